@@ -14,7 +14,10 @@ const npm = (/** @type {string[]} */ ...names) => names.map(name => `^node_modul
  * Hashing, signature and codec libraries. The codec library needs `buffer`, either as the npm
  * package or as Node's built-in module.
  */
-const CORE_LIBRARIES = [...npm('@noble/(ciphers|ed25519|hashes)/', '@chainsafe/(ssz|persistent-merkle-tree|as-sha256)/', 'buffer/'), '^buffer$']
+const CORE_LIBRARIES = [
+  ...npm('@noble/(ciphers|ed25519|hashes)/', '@chainsafe/(ssz|persistent-merkle-tree|as-sha256)/', 'buffer/'),
+  '^buffer$'
+]
 /** libp2p, plus a hash library because gossip must compute message ids synchronously. */
 const P2P_LIBRARIES = npm('libp2p/', '@libp2p/', '@multiformats/', '@noble/hashes/')
 /**
@@ -38,7 +41,9 @@ const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
 /** The types shared by the page and the node: view slices, intents and replies. */
-const BRIDGE_TYPES = ['^src/bridge/(views|api|audit|hex|memes|alliances|conflicts|space|classroom|arrivalHistory|resubmission)[.]ts$']
+const BRIDGE_TYPES = [
+  '^src/bridge/(views|api|audit|hex|memes|alliances|conflicts|space|classroom|arrivalHistory|resubmission)[.]ts$'
+]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/bridge/lab(Link)?[.]ts$'
 /**
@@ -83,7 +88,12 @@ const layer = (name, comment, from, { to, types = [], node = false }) => {
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...layer('core', 'Core may import only core and the hashing, signature and codec libraries.', { path: '^src/core/' }, { to: ['^src/core/', ...CORE_LIBRARIES] }),
+    ...layer(
+      'core',
+      'Core may import only core and the hashing, signature and codec libraries.',
+      { path: '^src/core/' },
+      { to: ['^src/core/', ...CORE_LIBRARIES] }
+    ),
     {
       name: 'no-cross-family-import',
       severity: 'error',
@@ -145,7 +155,16 @@ module.exports = {
       'Browser adapters may import only the ports, store logic, core types, libp2p, idb and the script interpreter.',
       { path: '^src/platform/', pathNot: [SERVER_ADAPTERS, '^src/platform/contract/', '/testing/'] },
       {
-        to: ['^src/platform/(?!server/|contract/)', PORTS, STORE, SCRIPT_VIEW, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...SANDBOX_LIBRARIES, ...npm('idb/')],
+        to: [
+          '^src/platform/(?!server/|contract/)',
+          PORTS,
+          STORE,
+          SCRIPT_VIEW,
+          ...CORE_FOR_ADAPTERS,
+          ...P2P_LIBRARIES,
+          ...SANDBOX_LIBRARIES,
+          ...npm('idb/')
+        ],
         types: ['^src/core/']
       }
     ),
@@ -153,14 +172,31 @@ module.exports = {
       'tab',
       'src/tab connects a node to the browser adapters. It may not import the page, the simulator or server code.',
       { path: '^src/tab/' },
-      { to: ['^src/tab/', '^src/node/', '^src/core/', '^src/agent/', '^src/bridge/', '^src/platform/(?!server/|contract/)', ...npm('comlink/')] }
+      {
+        to: [
+          '^src/tab/',
+          '^src/node/',
+          '^src/core/',
+          '^src/agent/',
+          '^src/bridge/',
+          '^src/platform/(?!server/|contract/)',
+          ...npm('comlink/')
+        ]
+      }
     ),
     ...layer(
       'platform-server',
       'Server adapters may import only the ports, store logic, core types, libp2p, the embedded database and Node.js modules.',
       { path: SERVER_ADAPTERS },
       {
-        to: ['^src/platform/(?!browser/|contract/)', PORTS, STORE, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...npm('classic-level/', 'prom-client/', 'ws/')],
+        to: [
+          '^src/platform/(?!browser/|contract/)',
+          PORTS,
+          STORE,
+          ...CORE_FOR_ADAPTERS,
+          ...P2P_LIBRARIES,
+          ...npm('classic-level/', 'prom-client/', 'ws/')
+        ],
         types: ['^src/core/'],
         node: true
       }
@@ -188,7 +224,12 @@ module.exports = {
         types: ['^src/core/']
       }
     ),
-    ...layer('app-rtc-wire', 'The file that connects the WebRTC bridge may import only the page, the bridge and browser adapters.', { path: RTC_WIRE }, { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }),
+    ...layer(
+      'app-rtc-wire',
+      'The file that connects the WebRTC bridge may import only the page, the bridge and browser adapters.',
+      { path: RTC_WIRE },
+      { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }
+    ),
     {
       name: 'secret-keys-use-library-curve',
       severity: 'error',
@@ -255,7 +296,13 @@ module.exports = {
       from: {},
       to: { path: '[.](test|spec)[.]ts$' }
     },
-    { name: 'resolvable', severity: 'error', comment: 'This import cannot be resolved.', from: {}, to: { couldNotResolve: true } },
+    {
+      name: 'resolvable',
+      severity: 'error',
+      comment: 'This import cannot be resolved.',
+      from: {},
+      to: { couldNotResolve: true }
+    },
     {
       name: 'declared',
       severity: 'error',
@@ -270,6 +317,10 @@ module.exports = {
     tsPreCompilationDeps: true,
     detectJSDocImports: false,
     tsConfig: { fileName: 'tsconfig.base.json' },
-    enhancedResolveOptions: { exportsFields: ['exports'], conditionNames: ['import', 'browser', 'default', 'types'], mainFields: ['module', 'main', 'types'] }
+    enhancedResolveOptions: {
+      exportsFields: ['exports'],
+      conditionNames: ['import', 'browser', 'default', 'types'],
+      mainFields: ['module', 'main', 'types']
+    }
   }
 }

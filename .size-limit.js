@@ -24,7 +24,17 @@ const FIRST_PEER_BUDGET = '540 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
-  { name: 'everything needed to reach the first remote peer, including wasm', path: inDist(firstPeer), limit: FIRST_PEER_BUDGET, gzip: true },
-  ...screens.map(({ name, files }) => ({ name: `lazy screen ${name}`, path: inDist(files), limit: EDITOR.test(name) ? '170 kB' : '75 kB', gzip: true })),
+  {
+    name: 'everything needed to reach the first remote peer, including wasm',
+    path: inDist(firstPeer),
+    limit: FIRST_PEER_BUDGET,
+    gzip: true
+  },
+  ...screens.map(({ name, files }) => ({
+    name: `lazy screen ${name}`,
+    path: inDist(files),
+    limit: EDITOR.test(name) ? '170 kB' : '75 kB',
+    gzip: true
+  })),
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true }
 ]

@@ -43,7 +43,10 @@ export default defineConfig(
       // With `noUncheckedIndexedAccess` on, `!` is the clearest way to use an index that has
       // already been checked.
       '@typescript-eslint/no-non-null-assertion': 'off',
-      '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_', caughtErrors: 'none' }],
+      '@typescript-eslint/no-unused-vars': [
+        'error',
+        { argsIgnorePattern: '^_', varsIgnorePattern: '^_', caughtErrors: 'none' }
+      ],
       // Each view slice is a `$state.raw` that is replaced as a whole, so its maps are deliberately
       // not reactive.
       'svelte/prefer-svelte-reactivity': 'off'

@@ -15,7 +15,12 @@ const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/
  * Files exempt from the purity rules: tests, the simulator's command-line entry points (which
  * measure wall time and print), and the shim that sets the global that the codec library needs.
  */
-const PURITY_EXCEPTIONS = ['**/*.test.ts', 'src/sim/cli/main.ts', 'src/sim/cli/fuzz.ts', 'src/core/encoding/bufferShim.ts']
+const PURITY_EXCEPTIONS = [
+  '**/*.test.ts',
+  'src/sim/cli/main.ts',
+  'src/sim/cli/fuzz.ts',
+  'src/core/encoding/bufferShim.ts'
+]
 const COMMAND_LINE = [
   'docs/examples/**',
   'scripts/**',
@@ -31,7 +36,9 @@ const COMMAND_LINE = [
 ]
 
 const builtin = new Set(Object.keys(globals.builtin))
-const environment = [globals.browser, globals.worker, globals.serviceworker, globals.node].flatMap(names => Object.keys(names))
+const environment = [globals.browser, globals.worker, globals.serviceworker, globals.node].flatMap(names =>
+  Object.keys(names)
+)
 /**
  * Every host-provided global, plus the built-in globals that depend on the machine or its locale.
  */
@@ -52,8 +59,18 @@ const impureGlobals = [
  * JavaScript engines may round these functions differently in the last bit, which would fork the
  * chain.
  */
-const unportableMath = 'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 fround hypot log log10 log1p log2 pow sin sinh sqrt tan tanh'.split(' ')
-const localeMethods = ['localeCompare', 'toLocaleString', 'toLocaleLowerCase', 'toLocaleUpperCase', 'toLocaleDateString', 'toLocaleTimeString']
+const unportableMath =
+  'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 fround hypot log log10 log1p log2 pow sin sinh sqrt tan tanh'.split(
+    ' '
+  )
+const localeMethods = [
+  'localeCompare',
+  'toLocaleString',
+  'toLocaleLowerCase',
+  'toLocaleUpperCase',
+  'toLocaleDateString',
+  'toLocaleTimeString'
+]
 
 /** @param {string} plugin @param {string} names @returns {Record<string, 'error'>} */
 const asErrors = (plugin, names) => Object.fromEntries(names.split(/\s+/).map(name => [`${plugin}${name}`, 'error']))
@@ -98,7 +115,10 @@ const typed = asErrors(
 )
 
 /** Svelte modules that must not be imported. */
-const SVELTE = { regex: '^svelte/(internal|store)', message: 'Do not import Svelte internals or stores. Use runes instead.' }
+const SVELTE = {
+  regex: '^svelte/(internal|store)',
+  message: 'Do not import Svelte internals or stores. Use runes instead.'
+}
 const INSPECT = { name: '$inspect', message: '$inspect is for debugging. Remove it before you commit.' }
 
 export default {
@@ -107,7 +127,18 @@ export default {
   env: { builtin: true },
   options: { reportUnusedDisableDirectives: 'error' },
   jsPlugins: [fileURLToPath(new URL('scripts/test/synchronousLintRule.mjs', import.meta.url))],
-  ignorePatterns: ['dist', 'program', '.cache', '.svelte-check', 'data', 'coverage', 'test-results', 'vectors', 'public', '**/*.svelte'],
+  ignorePatterns: [
+    'dist',
+    'program',
+    '.cache',
+    '.svelte-check',
+    'data',
+    'coverage',
+    'test-results',
+    'vectors',
+    'public',
+    '**/*.svelte'
+  ],
   rules: {
     ...recommended,
     ...strict,
@@ -148,15 +179,28 @@ export default {
         'eslint/no-restricted-globals': [
           'error',
           INSPECT,
-          ...impureGlobals.map(name => ({ name, message: 'Pure code must not use this global. Take the value as an input, or request it with an effect.' }))
+          ...impureGlobals.map(name => ({
+            name,
+            message: 'Pure code must not use this global. Take the value as an input, or request it with an effect.'
+          }))
         ],
         'eslint/no-restricted-properties': [
           'error',
           { object: 'Math', property: 'random', message: 'Pure code must use the seeded random number generator.' },
-          ...unportableMath.map(property => ({ object: 'Math', property, message: 'The result can differ between JavaScript engines. Use integer arithmetic.' })),
-          ...localeMethods.map(property => ({ property, message: 'The result depends on the system locale. Compare bytes or code units instead.' }))
+          ...unportableMath.map(property => ({
+            object: 'Math',
+            property,
+            message: 'The result can differ between JavaScript engines. Use integer arithmetic.'
+          })),
+          ...localeMethods.map(property => ({
+            property,
+            message: 'The result depends on the system locale. Compare bytes or code units instead.'
+          }))
         ],
-        'eslint/no-restricted-imports': ['error', { patterns: [SVELTE, { regex: '^node:', message: 'Pure code must not import Node.js modules.' }] }]
+        'eslint/no-restricted-imports': [
+          'error',
+          { patterns: [SVELTE, { regex: '^node:', message: 'Pure code must not import Node.js modules.' }] }
+        ]
       }
     },
     {
@@ -171,7 +215,10 @@ export default {
       ],
       rules: { 'quorumble/synchronous': 'error' }
     },
-    { files: [...COMMAND_LINE, '**/*.test.ts', 'src/platform/contract/**/*.ts'], rules: { 'eslint/no-console': 'off' } },
+    {
+      files: [...COMMAND_LINE, '**/*.test.ts', 'src/platform/contract/**/*.ts'],
+      rules: { 'eslint/no-console': 'off' }
+    },
     {
       // Tests are not in any TypeScript project. Floating promises are still reported in them, but
       // untyped values are allowed.

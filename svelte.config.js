@@ -6,5 +6,7 @@
 /** @type {import('@sveltejs/vite-plugin-svelte').SvelteConfig} */
 export default {
   compilerOptions: { runes: true },
-  preprocess: { markup: ({ content }) => ({ code: content.replace(/<(?:code|pre|time)(?=[\s>])/g, '$& translate="no"') }) }
+  preprocess: {
+    markup: ({ content }) => ({ code: content.replace(/<(?:code|pre|time)(?=[\s>])/g, '$& translate="no"') })
+  }
 }

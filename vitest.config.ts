@@ -11,7 +11,9 @@ const PURE_TIMEOUT_MS = 240_000
  * These tests leave no state behind except caches, so they share a process and load the code only
  * once.
  */
-const SHARED_PROCESS_TESTS = ['core', 'agent', 'node', 'sim', 'bridge', 'app'].map(folder => `src/${folder}/**/*.test.ts`).concat('scripts/**/*.test.ts')
+const SHARED_PROCESS_TESTS = ['core', 'agent', 'node', 'sim', 'bridge', 'app']
+  .map(folder => `src/${folder}/**/*.test.ts`)
+  .concat('scripts/**/*.test.ts')
 
 /**
  * Runs the unit, property, vector and contract tests, which need neither a browser nor a separate
@@ -36,7 +38,13 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'together', include: SHARED_PROCESS_TESTS, isolate: false, testTimeout: scaledTimeout(PURE_TIMEOUT_MS), hookTimeout: scaledTimeout(PURE_TIMEOUT_MS) }
+        test: {
+          name: 'together',
+          include: SHARED_PROCESS_TESTS,
+          isolate: false,
+          testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
+          hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
+        }
       },
       {
         extends: true,

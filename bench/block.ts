@@ -79,11 +79,18 @@ function createSample(amount: bigint): Sample {
 }
 
 /** Returns the block import function of a fresh node that knows only the parent block. */
-function createImporter({ network, parent }: Sample, store: NodeStore, verifier: AsyncVerifier): (bytes: Uint8Array) => Promise<void> {
+function createImporter(
+  { network, parent }: Sample,
+  store: NodeStore,
+  verifier: AsyncVerifier
+): (bytes: Uint8Array) => Promise<void> {
   const { networkId, rules } = network
   const ingress = new Ingress({ networkId, finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true })
   // Use a fresh parent state, because a state caches its proposer ranking.
-  const tree = new BlockTree(rules, rootEntry(parent.hashBytes, parent.header, new WorldState(parent.state!.view, parent.state!.index)))
+  const tree = new BlockTree(
+    rules,
+    rootEntry(parent.hashBytes, parent.header, new WorldState(parent.state!.view, parent.state!.index))
+  )
   return async bytes => {
     const opened = ingress.openReply('bodiesRequest', bytes)
     if (isRejection(opened)) throw new Error(opened.code)
@@ -120,7 +127,10 @@ export async function block(): Promise<Report> {
     warmCache = new VerificationCache()
     await localVerifier(warmCache).verifyAll(current.checks)
   }
-  const computeThread = availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('../server/threads/computeEntry.mjs', import.meta.url)), true)
+  const computeThread =
+    availableParallelism() < 2
+      ? null
+      : createComputeThread(workerThreadStarter(new URL('../server/threads/computeEntry.mjs', import.meta.url)), true)
   const measured = await withStore(
     async store => {
       const importSequentially = async (cache: VerificationCache): Promise<void> => {
@@ -128,13 +138,17 @@ export async function block(): Promise<Report> {
         for (const bytes of current.replies) await importBlock(bytes)
       }
       const verifyOnly = (): void => {
-        for (const check of current.checks) if (!fast.verify(check)) throw new Error('a transfer has an invalid signature')
+        for (const check of current.checks)
+          if (!fast.verify(check)) throw new Error('a transfer has an invalid signature')
       }
       const cold = (): Promise<void> => importSequentially(new VerificationCache())
       const warm = (): Promise<void> => importSequentially(warmCache)
       const pipelined = async (): Promise<void> => {
         const cache = new VerificationCache()
-        const verifier = computeThread === null ? localVerifier(cache) : createOffloadingVerifier({ cache, here: localVerifier(cache), elsewhere: computeThread })
+        const verifier =
+          computeThread === null
+            ? localVerifier(cache)
+            : createOffloadingVerifier({ cache, here: localVerifier(cache), elsewhere: computeThread })
         const importBlock = createImporter(current, store, verifier)
         await Promise.all(current.replies.map(importBlock))
       }
@@ -144,7 +158,11 @@ export async function block(): Promise<Report> {
   )
   computeThread?.end()
   const [bareMs, coldMs, pipelinedMs, warmMs] = measured.map(ms => ms / BLOCKS) as [number, number, number, number]
-  const row = (what: string, ms: number): Row => ({ what, absolute: formatDuration(ms), ratio: formatRatio(bareMs / ms) })
+  const row = (what: string, ms: number): Row => ({
+    what,
+    absolute: formatDuration(ms),
+    ratio: formatRatio(bareMs / ms)
+  })
   return {
     title: `Importing a block of ${TRANSFERS} transfers, from bytes to storage`,
     ratioOf: 'speed vs verification only',

@@ -50,7 +50,8 @@ interface Student {
   reached: Partial<Record<Milestone, number>>
 }
 
-const fetchStudents = async (url: string) => ((await (await fetch(`${url}/api/class?wall`)).json()) as ClassUpdate).board!.pupils
+const fetchStudents = async (url: string) =>
+  ((await (await fetch(`${url}/api/class?wall`)).json()) as ClassUpdate).board!.pupils
 
 /** Returns the CPU use of a whole browser, in cores. */
 async function measureCores(browser: Browser): Promise<number> {
@@ -67,14 +68,24 @@ async function measureCores(browser: Browser): Promise<number> {
 async function measureMemory(browser: Browser): Promise<number> {
   const pages = (await processesOf(browser)).filter(({ type }) => type === 'renderer')
   try {
-    return pages.reduce((sum, { id }) => sum + 1024 * Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1]), 0)
+    return pages.reduce(
+      (sum, { id }) =>
+        sum + 1024 * Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1]),
+      0
+    )
   } catch {
     return Number.NaN
   }
 }
 
 /** @param endsAt The deadline for the student to appear on the projector. */
-async function joinClass(browser: Browser, url: string, projector: Page, name: string, endsAt: number): Promise<Student> {
+async function joinClass(
+  browser: Browser,
+  url: string,
+  projector: Page,
+  name: string,
+  endsAt: number
+): Promise<Student> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
   const page = await openPage(context, 'about:blank', 'unseen')
   const student: Student = { name, page, openedAt: performance.now(), reached: {} }
@@ -94,15 +105,22 @@ async function joinClass(browser: Browser, url: string, projector: Page, name: s
   return student
 }
 
-const recordMilestone = (student: Student, milestone: Milestone) => (student.reached[milestone] ??= performance.now() - student.openedAt)
+const recordMilestone = (student: Student, milestone: Milestone) =>
+  (student.reached[milestone] ??= performance.now() - student.openedAt)
 
 /** Polls until every student votes or the deadline passes. */
 async function pollMilestones(url: string, students: readonly Student[], size: number, endsAt: number): Promise<void> {
-  while (performance.now() < endsAt && !(students.length === size && students.every(({ reached }) => reached.vote !== undefined))) {
+  while (
+    performance.now() < endsAt &&
+    !(students.length === size && students.every(({ reached }) => reached.vote !== undefined))
+  ) {
     const voting = new Set((await fetchStudents(url)).flatMap(({ name, votes }) => (votes ? [name] : [])))
     for (const student of students) {
       if (voting.has(student.name)) recordMilestone(student, 'vote')
-      if (student.reached.turn === undefined && (await student.page.evaluate(async () => (await window.quorumble?.status())?.eligible)) === true)
+      if (
+        student.reached.turn === undefined &&
+        (await student.page.evaluate(async () => (await window.quorumble?.status())?.eligible)) === true
+      )
         recordMilestone(student, 'turn')
     }
     await sleep(POLL_INTERVAL_MS)
@@ -113,12 +131,16 @@ async function measureClass(size: number): Promise<Row[]> {
   const server = await startServer()
   const [browser, projectorBrowser] = await Promise.all([launchBrowser(), launchBrowser()])
   try {
-    const projector = await openPage(await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }), `${server.url}/#/class`)
+    const projector = await openPage(
+      await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
+      `${server.url}/#/class`
+    )
     await projector.getByRole('heading', { name: 'Nobody is here yet.' }).waitFor()
     const students: Student[] = []
     const endsAt = performance.now() + TIMEOUT_MS
     const watched = pollMilestones(server.url, students, size, endsAt)
-    while (students.length < size && performance.now() < endsAt) students.push(await joinClass(browser, server.url, projector, `Student ${students.length + 1}`, endsAt))
+    while (students.length < size && performance.now() < endsAt)
+      students.push(await joinClass(browser, server.url, projector, `Student ${students.length + 1}`, endsAt))
     await watched
     const rows = MILESTONES.map((milestone): Row => {
       const all = students.flatMap(({ reached }) => reached[milestone] ?? [])
@@ -148,11 +170,19 @@ async function measureClass(size: number): Promise<Row[]> {
  */
 async function startFakeStudent(url: string, networkId: string, name: string): Promise<() => void> {
   const signer = createSigner(randomBytes(32))
-  const post = async (payload: object) => (await (await fetch(`${url}/api/class`, { method: 'POST', body: JSON.stringify(payload) })).json()) as ClassUpdate
+  const post = async (payload: object) =>
+    (await (await fetch(`${url}/api/class`, { method: 'POST', body: JSON.stringify(payload) })).json()) as ClassUpdate
   const text = JSON.stringify({ at: Date.now() })
-  const { token } = await post({ text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(networkId, text))) })
+  const { token } = await post({
+    text,
+    publicKey: toHex(signer.publicKey),
+    signature: toHex(signer.sign(classMessageHash(networkId, text)))
+  })
   await post({ token, since: 0, name })
-  const timer = setInterval(() => void post({ token, since: 0, report: { finalHeight: 0, blocks: [] } }).catch(() => undefined), REPORT_INTERVAL_MS)
+  const timer = setInterval(
+    () => void post({ token, since: 0, report: { finalHeight: 0, blocks: [] } }).catch(() => undefined),
+    REPORT_INTERVAL_MS
+  )
   return () => clearInterval(timer)
 }
 
@@ -161,13 +191,21 @@ async function measureProjector(count: number): Promise<Row> {
   const projectorBrowser = await launchBrowser()
   const stopFunctions: (() => void)[] = []
   try {
-    const projector = await openPage(await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }), `${server.url}/#/class`)
+    const projector = await openPage(
+      await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
+      `${server.url}/#/class`
+    )
     const { networkId } = (await (await fetch(`${server.url}/api/status`)).json()) as { networkId: string }
     await waitFor('the class API to be ready', () => fetchStudents(server.url), Array.isArray, TIMEOUT_MS)
-    for (let i = 0; i < count; i++) stopFunctions.push(await startFakeStudent(server.url, networkId, `Student ${i + 1}`))
+    for (let i = 0; i < count; i++)
+      stopFunctions.push(await startFakeStudent(server.url, networkId, `Student ${i + 1}`))
     await projector.getByRole('heading', { name: `${count} of us are here.` }).waitFor()
     const used = await measureCores(projectorBrowser)
-    return { what: `projector CPU with ${count} fake students, cores`, absolute: formatNumber(used), ratio: formatRatio(used / PROJECTOR_TARGET_CORES) }
+    return {
+      what: `projector CPU with ${count} fake students, cores`,
+      absolute: formatNumber(used),
+      ratio: formatRatio(used / PROJECTOR_TARGET_CORES)
+    }
   } finally {
     for (const end of stopFunctions) end()
     await projectorBrowser.close()

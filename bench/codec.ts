@@ -38,6 +38,10 @@ export function codec(): Report {
   return {
     title: `Codec: a block of ${TRANSACTIONS} transactions, ${formatNumber(bytes.length / 1000)} kB`,
     ratioOf: 'vs encode',
-    rows: cases.map(([what], i) => ({ what, absolute: formatDuration(measured[i]!), ratio: formatRatio(measured[i]! / measured[0]!) }))
+    rows: cases.map(([what], i) => ({
+      what,
+      absolute: formatDuration(measured[i]!),
+      ratio: formatRatio(measured[i]! / measured[0]!)
+    }))
   }
 }

@@ -43,7 +43,12 @@ const EXPERIMENTS: readonly Experiment[] = [
   { name: 'No faults: links of 40 to 60 ms', scenario: LINKS, dead: null, slow: null },
   { name: 'Node 3 is switched off after a minute', scenario: LINKS, dead: 3, slow: null },
   { name: 'Node 3 is slow: its links take 800 ms', scenario: LINKS, dead: null, slow: 3 },
-  { name: 'Standard faults and two Byzantine nodes', scenario: { taste: false, byzantine: 2, liars: ['equivocate'] }, dead: null, slow: null }
+  {
+    name: 'Standard faults and two Byzantine nodes',
+    scenario: { taste: false, byzantine: 2, liars: ['equivocate'] },
+    dead: null,
+    slow: null
+  }
 ]
 
 interface Row {
@@ -80,7 +85,9 @@ function measure(family: string, mode: number, experiment: Experiment): Row {
   let bytes = 0
   let forked = 0
   let rank0Wins = 0
-  const plan = planFaults(scenario).map(fault => (fault.kind === 'liar' ? { ...fault, at: EQUIVOCATION_START_MS } : fault))
+  const plan = planFaults(scenario).map(fault =>
+    fault.kind === 'liar' ? { ...fault, at: EQUIVOCATION_START_MS } : fault
+  )
   const simulation: Simulation = new Simulation(
     scenario,
     { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF },
@@ -97,7 +104,9 @@ function measure(family: string, mode: number, experiment: Experiment): Row {
         if (nodes.size > 1) return
         if ((core.rounds.peek(event.height)?.notarisations.size ?? 0) > 1) forked++
         if (event.rank === 0) rank0Wins++
-        const proposerIndex = simulation.nodes.findIndex(({ signer }) => toHex(signer.publicKey) === toHex(event.proposer))
+        const proposerIndex = simulation.nodes.findIndex(
+          ({ signer }) => toHex(signer.publicKey) === toHex(event.proposer)
+        )
         shares[proposerIndex] = (shares[proposerIndex] ?? 0) + 1
       }
     },
@@ -111,7 +120,8 @@ function measure(family: string, mode: number, experiment: Experiment): Row {
   simulation.runUntil(SIM_EPOCH_MS + scenario.virtualMs)
   delays.sort((a, b) => a - b)
   const heights = finalisedBy.size
-  const at = (permille: number): number => delays[Math.min(delays.length - 1, Math.floor((delays.length * permille) / 1000))] ?? 0
+  const at = (permille: number): number =>
+    delays[Math.min(delays.length - 1, Math.floor((delays.length * permille) / 1000))] ?? 0
   return {
     family: `${family} ${FAMILIES.find(({ name }) => name === family)?.modes[mode] ?? ''}`.trim(),
     heights,

@@ -53,7 +53,11 @@ function row(nodes: number, diskMs: readonly [number, number]): Row {
   const all = measureFinalityTimes(nodes, diskMs)
   const medianMs = median(all)
   const disk = diskMs[1] === 0 ? 'no disk latency' : `disk ${diskMs[0]}–${diskMs[1]} ms`
-  return { what: `${nodes} nodes, ${disk}, ${all.length} samples`, absolute: `${formatNumber(medianMs)} ms`, ratio: formatRatio(medianMs / MIN_FINALITY_MS) }
+  return {
+    what: `${nodes} nodes, ${disk}, ${all.length} samples`,
+    absolute: `${formatNumber(medianMs)} ms`,
+    ratio: formatRatio(medianMs / MIN_FINALITY_MS)
+  }
 }
 
 export function finality(): Report {

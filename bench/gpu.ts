@@ -44,7 +44,10 @@ export async function gpu(): Promise<Report> {
     )
     await page.goto(ORIGIN)
     const timings = await page.evaluate(
-      () => new Promise<GpuTimings | string>(done => new Worker('/card.js').addEventListener('message', ({ data }) => done(data as GpuTimings | string)))
+      () =>
+        new Promise<GpuTimings | string>(done =>
+          new Worker('/card.js').addEventListener('message', ({ data }) => done(data as GpuTimings | string))
+        )
     )
     if (typeof timings === 'string') throw new Error(timings)
     if (!timings.same) throw new Error('The GPU and the CPU found different best leaves.')
@@ -55,8 +58,16 @@ export async function gpu(): Promise<Report> {
       rows: [
         { what: 'reading from the origin private file system', absolute: formatDuration(reading), ratio: '' },
         { what: 'scoring on the CPU', absolute: formatDuration(processor), ratio: '' },
-        { what: 'copying to the GPU and back', absolute: formatDuration(handing), ratio: `${formatRatio(processor / handing)} as fast` },
-        { what: 'scoring on Chromium’s software device', absolute: formatDuration(gpuMs), ratio: `${formatRatio(processor / gpuMs)} as fast` },
+        {
+          what: 'copying to the GPU and back',
+          absolute: formatDuration(handing),
+          ratio: `${formatRatio(processor / handing)} as fast`
+        },
+        {
+          what: 'scoring on Chromium’s software device',
+          absolute: formatDuration(gpuMs),
+          ratio: `${formatRatio(processor / gpuMs)} as fast`
+        },
         {
           what: 'a full scan, if GPU compute took no time',
           absolute: formatDuration(reading + handing),

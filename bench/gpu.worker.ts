@@ -61,7 +61,10 @@ async function measure(): Promise<GpuTimings> {
   }
   handle.flush()
   const timings: GpuTimings = { reading: Infinity, processor: Infinity, handing: Infinity, card: Infinity, same: true }
-  const time = async <T>(what: 'reading' | 'processor' | 'handing' | 'card', work: () => T | Promise<T>): Promise<T> => {
+  const time = async <T>(
+    what: 'reading' | 'processor' | 'handing' | 'card',
+    work: () => T | Promise<T>
+  ): Promise<T> => {
     const began = performance.now()
     const result = await work()
     timings[what] = Math.min(timings[what], performance.now() - began)

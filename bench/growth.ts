@@ -41,7 +41,8 @@ export function growth(): Report {
     while (height() < wanted) simulation.runUntil(simulation.now + INTERVAL_MS * 8)
   }
   // Odd nodes prune and even nodes keep all blocks (src/sim/engine/simNode.ts).
-  const usedBytesOf = (parity: number): number => Math.max(...simulation.nodes.filter(({ index }) => index % 2 === parity).map(({ store }) => store.usedBytes))
+  const usedBytesOf = (parity: number): number =>
+    Math.max(...simulation.nodes.filter(({ index }) => index % 2 === parity).map(({ store }) => store.usedBytes))
   runToHeight(WARM_UP_BLOCKS)
   const [from, started, before] = [height(), simulation.now, [usedBytesOf(0), usedBytesOf(1)] as const]
   runToHeight(from + BLOCKS)

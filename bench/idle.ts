@@ -37,9 +37,13 @@ const POLL_INTERVAL_MS = 1000
 
 const spawnServer = async (data: string, ...options: string[]) => {
   const port = await findFreePort()
-  const child = spawn(process.execPath, [await programFile('server'), '--port', String(port), '--data', data, ...options], {
-    stdio: ['ignore', 'ignore', 'inherit']
-  })
+  const child = spawn(
+    process.execPath,
+    [await programFile('server'), '--port', String(port), '--data', data, ...options],
+    {
+      stdio: ['ignore', 'ignore', 'inherit']
+    }
+  )
   const read = (path: string) => fetch(`http://127.0.0.1:${port}/${path}`)
   const until = async (condition: (status: Status) => boolean) => {
     for (;;) {
@@ -81,7 +85,10 @@ async function addFillerBlocks(data: string) {
   const store = await openLevelStore(join(data, 'node'), null)
   const [block] = await store.range(1, 1)
   for (let written = 0; written < FILLER_BLOCKS; written += BLOCKS_PER_BATCH)
-    await store.commit({ ...EMPTY_BATCH, blocks: Array.from({ length: BLOCKS_PER_BATCH }, () => ({ ...block!, hash: randomBytes(32).toString('hex') })) })
+    await store.commit({
+      ...EMPTY_BATCH,
+      blocks: Array.from({ length: BLOCKS_PER_BATCH }, () => ({ ...block!, hash: randomBytes(32).toString('hex') }))
+    })
   await store.close()
 }
 

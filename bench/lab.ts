@@ -17,7 +17,12 @@ const SCRIPT: LabScript = { family: 'midnight', mode: null, seed: 7, nodes: 5, a
 const MIB = 2 ** 20
 
 export async function lab(): Promise<Report> {
-  const runs = new LabRunManager(async () => ({ fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: true, cache: new VerificationCache() }))
+  const runs = new LabRunManager(async () => ({
+    fastVerify: createNodeFastVerifier(),
+    fastSign: nodeFastSign,
+    trustOwn: true,
+    cache: new VerificationCache()
+  }))
   const opened = await runs.open(SCRIPT)
   if (!opened.ok) throw new Error(opened.message)
   const startedAt = performance.now()
@@ -35,8 +40,16 @@ export async function lab(): Promise<Report> {
     title: `Lab: one hour with five nodes, ${messages} messages`,
     ratioOf: 'ratio',
     rows: [
-      { what: 'time to simulate the hour', absolute: formatDuration(elapsedMs), ratio: `${formatRatio(HOUR_MS / elapsedMs)} real time` },
-      { what: 'memory added in the second half hour', absolute: `${formatNumber(memoryGrowth / MIB)} MiB`, ratio: `${formatNumber(memoryGrowth / memoryAtHalf)} of the memory at 30 min` }
+      {
+        what: 'time to simulate the hour',
+        absolute: formatDuration(elapsedMs),
+        ratio: `${formatRatio(HOUR_MS / elapsedMs)} real time`
+      },
+      {
+        what: 'memory added in the second half hour',
+        absolute: `${formatNumber(memoryGrowth / MIB)} MiB`,
+        ratio: `${formatNumber(memoryGrowth / memoryAtHalf)} of the memory at 30 min`
+      }
     ]
   }
 }

@@ -22,7 +22,13 @@ const STEP_MS = 100
 const TIMEOUT_MS = 40_000
 const BLOCK_MS = 2000
 
-const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
+const platform = {
+  fastVerify: createNodeFastVerifier(),
+  fastSign: nodeFastSign,
+  vrf: MODEL_VRF,
+  trustOwn: true,
+  cache: new VerificationCache()
+}
 
 /** @returns the virtual time until two more blocks are final, in ms */
 function measureStall(seed: number, leavers: number, withGoodbye: boolean): number {
@@ -52,7 +58,8 @@ function measureStall(seed: number, leavers: number, withGoodbye: boolean): numb
   }
   for (const node of leaving) simulation.crash(node, null)
   const [from, since] = [tree.final.height, simulation.now]
-  while (tree.final.height < from + 2 && simulation.now < since + TIMEOUT_MS) simulation.runUntil(simulation.now + STEP_MS)
+  while (tree.final.height < from + 2 && simulation.now < since + TIMEOUT_MS)
+    simulation.runUntil(simulation.now + STEP_MS)
   return simulation.now - since
 }
 
@@ -61,7 +68,9 @@ function row(leavers: number, withGoodbye: boolean): Row {
   const how = withGoodbye ? 'close their tabs' : 'disappear without a goodbye'
   return {
     what: `${leavers} of ${VISITORS + 1} validators ${how}`,
-    ...(longest >= TIMEOUT_MS ? { absolute: 'paused', ratio: '' } : { absolute: `${formatNumber(longest / 1000)} s`, ratio: formatRatio(longest / (2 * BLOCK_MS)) })
+    ...(longest >= TIMEOUT_MS
+      ? { absolute: 'paused', ratio: '' }
+      : { absolute: `${formatNumber(longest / 1000)} s`, ratio: formatRatio(longest / (2 * BLOCK_MS)) })
   }
 }
 

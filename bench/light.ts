@@ -52,7 +52,10 @@ function syncFrom(chain: LightChain, from: TrustedState): SyncResult {
     const header = encoded === null ? null : StateHeader.deserialize(encoded)
     if (header !== null) {
       const inspected = inspectStateHeader(chain.network, header)
-      assert(inspected.ok && inspected.value.checks.every(check => verifier.verify(check)), 'a state header of the test chain is invalid')
+      assert(
+        inspected.ok && inspected.value.checks.every(check => verifier.verify(check)),
+        'a state header of the test chain is invalid'
+      )
     }
     assert(sync.handleAnswer(header).ok, 'a state header does not follow from the previous one')
   }
@@ -72,13 +75,39 @@ export function light(): Report {
     const checkpoint = inspectStateHeader(chain.network, before)
     assert(checkpoint.ok, 'the checkpoint header is invalid')
     const warm = Array.from({ length: SAMPLES }, () => syncFrom(chain, checkpoint.value.state))
-    rows.push({ what: `${name}: ${first.headers} state headers`, absolute: `${formatNumber(first.bytes / 1024)} KiB`, ratio: formatRatio(first.bytes / TARGET_BYTES) })
-    rows.push({ what: '  verified from genesis', absolute: formatDuration(median(cold.map(({ ms }) => ms))), ratio: '' })
-    rows.push({ what: '  one new header after an earlier run', absolute: formatDuration(median(warm.map(({ ms }) => ms))), ratio: '' })
-    const proof = prove(chain.network.networkId, chain.headers.at(-1)!, chain.state, { kind: 'agent', key: signerAt(3).publicKey }, () => null)
+    rows.push({
+      what: `${name}: ${first.headers} state headers`,
+      absolute: `${formatNumber(first.bytes / 1024)} KiB`,
+      ratio: formatRatio(first.bytes / TARGET_BYTES)
+    })
+    rows.push({
+      what: '  verified from genesis',
+      absolute: formatDuration(median(cold.map(({ ms }) => ms))),
+      ratio: ''
+    })
+    rows.push({
+      what: '  one new header after an earlier run',
+      absolute: formatDuration(median(warm.map(({ ms }) => ms))),
+      ratio: ''
+    })
+    const proof = prove(
+      chain.network.networkId,
+      chain.headers.at(-1)!,
+      chain.state,
+      { kind: 'agent', key: signerAt(3).publicKey },
+      () => null
+    )
     assert(proof.ok, 'the agent to prove is not registered')
     const { length } = encode(StateProof, proof.value)
-    rows.push({ what: '  one agent with its proof and state header', absolute: `${formatNumber(length / 1024)} KiB`, ratio: formatRatio(length / TARGET_BYTES) })
+    rows.push({
+      what: '  one agent with its proof and state header',
+      absolute: `${formatNumber(length / 1024)} KiB`,
+      ratio: formatRatio(length / TARGET_BYTES)
+    })
   }
-  return { title: `Light client: ${FOUNDERS} validators, ${CHANGES} validator set changes, ${BLOCKS} blocks`, ratioOf: 'vs 64 KiB', rows }
+  return {
+    title: `Light client: ${FOUNDERS} validators, ${CHANGES} validator set changes, ${BLOCKS} blocks`,
+    ratioOf: 'vs 64 KiB',
+    rows
+  }
 }

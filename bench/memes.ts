@@ -29,7 +29,11 @@ const BUDGET_MS = 4_000
 
 export function memes(): Report {
   const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
-  const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: NODES, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  const cluster = new TestCluster({
+    verify: check => verifier.verify(check),
+    founders: NODES,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+  })
   const config = {
     ...DEFAULT_CONFIG,
     meme: { ...DEFAULT_CONFIG.meme, enabled: true, qualityThreshold: 0, creationStrategy: 'adaptive' as const },
@@ -42,7 +46,10 @@ export function memes(): Report {
   for (let left = WARM_UP_MS; left > 0; left -= 500) {
     for (const [node, agent] of agents.entries())
       for (const intent of agent.step()) {
-        const parsed = intent.kind === 'meme' || intent.kind === 'react' ? parseIntent(intent, requesterOf(cluster.cores[node]!)) : null
+        const parsed =
+          intent.kind === 'meme' || intent.kind === 'react'
+            ? parseIntent(intent, requesterOf(cluster.cores[node]!))
+            : null
         if (parsed?.ok === true) cluster.submit(node, parsed.value)
       }
     cluster.run(500)
@@ -54,15 +61,27 @@ export function memes(): Report {
   const moment = socialMomentOf(core, head, state, own)
   if (moment.memes.length < 8) throw new Error(`expected at least 8 memes on the chain, found ${moment.memes.length}`)
   let draw = 0
-  const random = (_label: string, below: number): number => (draw = (draw * 1_103_515_245 + 12_345) % 2_147_483_648) % below
+  const random = (_label: string, below: number): number =>
+    (draw = (draw * 1_103_515_245 + 12_345) % 2_147_483_648) % below
   const view = { moment, preferences: preferencesOf(config, moment), random }
   const rewards = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 1 }])) as Rewards
   const signer = signerAt(0)
-  const transfers = Array.from({ length: TRANSACTIONS }, (_, i) => compose.transfer(core.networkId, signer, own.nonce + i, signerAt(1).publicKey, 1n))
+  const transfers = Array.from({ length: TRANSACTIONS }, (_, i) =>
+    compose.transfer(core.networkId, signer, own.nonce + i, signerAt(1).publicKey, 1n)
+  )
   const cases: [what: string, run: () => unknown][] = [
     [
       `build and sign a block of ${TRANSACTIONS} transfers, including roots`,
-      () => buildBlock(core.rules, state, head.hashBytes, signer, { rank: 0, claim: new Uint8Array(0) }, state.timestamp + 2000, transfers)
+      () =>
+        buildBlock(
+          core.rules,
+          state,
+          head.hashBytes,
+          signer,
+          { rank: 0, claim: new Uint8Array(0) },
+          state.timestamp + 2000,
+          transfers
+        )
     ],
     ['read the state of the room', () => socialMomentOf(core, head, state, own)],
     ...PLAIN_STRATEGIES.map((strategy): [string, () => unknown] => [
@@ -77,6 +96,10 @@ export function memes(): Report {
   return {
     title: `Memes: ${moment.memes.length} on the chain, ${NODES} agents`,
     ratioOf: 'vs the block',
-    rows: cases.map(([what], i) => ({ what, absolute: formatDuration(measured[i]!), ratio: formatRatio(measured[i]! / measured[0]!) }))
+    rows: cases.map(([what], i) => ({
+      what,
+      absolute: formatDuration(measured[i]!),
+      ratio: formatRatio(measured[i]! / measured[0]!)
+    }))
   }
 }

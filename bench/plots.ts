@@ -39,7 +39,10 @@ function scryptWithLibsodium(): void {
 /** Starts a plot worker thread like the server's. */
 function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
-  const worker = new Worker(new URL('../server/threads/plotEntry.mjs', import.meta.url), { workerData: { folder, port: port2 }, transferList: [port2] })
+  const worker = new Worker(new URL('../server/threads/plotEntry.mjs', import.meta.url), {
+    workerData: { folder, port: port2 },
+    transferList: [port2]
+  })
   return { thread: wrap<PlotThread>(port1 as unknown as Endpoint), end: () => (port1.close(), void worker.terminate()) }
 }
 
@@ -60,8 +63,15 @@ async function timeGeneration(count: number, folder: string): Promise<number> {
 }
 
 /** Times scans of the same plot on disk and in memory. */
-async function timeScans(folder: string, pageMs: number): Promise<{ disk: number; memory: number; twoThreads: number; computed: number }> {
-  const onDisk = await PlotFile.begin(await (await openPlotFolder(folder)).open('bench.plot'), { owner, seed, leaves: LEAVES })
+async function timeScans(
+  folder: string,
+  pageMs: number
+): Promise<{ disk: number; memory: number; twoThreads: number; computed: number }> {
+  const onDisk = await PlotFile.begin(await (await openPlotFolder(folder)).open('bench.plot'), {
+    owner,
+    seed,
+    leaves: LEAVES
+  })
   await onDisk.make(neverCancel)
   const memory = new MemoryFolder()
   const copy = await memory.open('bench.plot')
@@ -77,9 +87,13 @@ async function timeScans(folder: string, pageMs: number): Promise<{ disk: number
       (...wanted) =>
         thread.scan(...wanted)
   )
-  const [disk = NaN, fromMemory = NaN, twoThreads = NaN] = await timeInterleavedAsync([scan(onDisk), scan(inMemory), scan(onDisk, scanners)], BUDGET_MS, round => {
-    challenge = new Uint8Array(32).fill(round + 3)
-  })
+  const [disk = NaN, fromMemory = NaN, twoThreads = NaN] = await timeInterleavedAsync(
+    [scan(onDisk), scan(inMemory), scan(onDisk, scanners)],
+    BUDGET_MS,
+    round => {
+      challenge = new Uint8Array(32).fill(round + 3)
+    }
+  )
   for (const thread of threads) thread.end()
   await onDisk.handle.close()
   return { disk, memory: fromMemory, twoThreads, computed: (pageMs * LEAVES) / 8 }
@@ -89,18 +103,41 @@ export async function plots(): Promise<Report> {
   await sodium.ready
   const folder = await mkdtemp(join(tmpdir(), 'quorumble-bench-'))
   try {
-    const [own = NaN, library = NaN] = timeInterleaved([() => plotPages(owner, seed, 0, PAGES), scryptWithLibsodium], BUDGET_MS).map(ms => ms / PAGES)
+    const [own = NaN, library = NaN] = timeInterleaved(
+      [() => plotPages(owner, seed, 0, PAGES), scryptWithLibsodium],
+      BUDGET_MS
+    ).map(ms => ms / PAGES)
     const [one, two] = [await timeGeneration(1, folder), await timeGeneration(2, folder)]
     const { disk, memory, twoThreads, computed } = await timeScans(folder, own)
     return {
       title: `Plots of ${LEAVES / 32_768} MiB`,
       ratioOf: 'comparison',
       rows: [
-        { what: 'generating a page of eight leaves', absolute: formatDuration(own), ratio: `${formatRatio(library / own)} as fast as libsodium` },
-        { what: `generating on two threads (${availableParallelism()} cores)`, absolute: formatDuration(two), ratio: `${formatRatio(one / two)} as fast as one` },
-        { what: 'scanning from disk', absolute: formatDuration(disk), ratio: `${formatRatio(memory / disk)} as fast as from memory` },
-        { what: 'scanning on two threads', absolute: formatDuration(twoThreads), ratio: `${formatRatio(disk / twoThreads)} as fast as one` },
-        { what: 'recomputing all leaves instead', absolute: formatDuration(computed), ratio: `${formatRatio(computed / disk)} the time of a scan` }
+        {
+          what: 'generating a page of eight leaves',
+          absolute: formatDuration(own),
+          ratio: `${formatRatio(library / own)} as fast as libsodium`
+        },
+        {
+          what: `generating on two threads (${availableParallelism()} cores)`,
+          absolute: formatDuration(two),
+          ratio: `${formatRatio(one / two)} as fast as one`
+        },
+        {
+          what: 'scanning from disk',
+          absolute: formatDuration(disk),
+          ratio: `${formatRatio(memory / disk)} as fast as from memory`
+        },
+        {
+          what: 'scanning on two threads',
+          absolute: formatDuration(twoThreads),
+          ratio: `${formatRatio(disk / twoThreads)} as fast as one`
+        },
+        {
+          what: 'recomputing all leaves instead',
+          absolute: formatDuration(computed),
+          ratio: `${formatRatio(computed / disk)} the time of a scan`
+        }
       ]
     }
   } finally {

@@ -47,7 +47,13 @@ export interface PresetTabs {
 /** The fields of the agent slice that this benchmark reads. */
 interface AgentSlice {
   program: string
-  metrics: { blocksMade: number; accepted: number; lost: number; acceptanceMilli: number | null; fillTransactionsMilli: number | null }
+  metrics: {
+    blocksMade: number
+    accepted: number
+    lost: number
+    acceptanceMilli: number | null
+    fillTransactionsMilli: number | null
+  }
   social: { influence: number; counts: { memes: number; proposed: number; accepted: number; gestures: number } } | null
 }
 
@@ -84,7 +90,10 @@ async function startTab(browser: Browser, url: string, preset: PresetName): Prom
  */
 const transfer = (page: Page): Promise<void> =>
   page.evaluate(async () => {
-    type Api = { submit(intent: { kind: 'transfer'; to: string; amount: string }): Promise<unknown>; subscribe(listener: (update: Update) => void): () => void }
+    type Api = {
+      submit(intent: { kind: 'transfer'; to: string; amount: string }): Promise<unknown>
+      subscribe(listener: (update: Update) => void): () => void
+    }
     interface Update {
       slices: { agents?: { publicKey: string; mine: boolean }[] }
     }
@@ -134,14 +143,20 @@ export async function runPresetTabs(blocks: number, log: (line: string) => void)
         if (now - sent >= TRANSFER_INTERVAL_MS) {
           sent = now
           await Promise.all(pages.map(transfer))
-          log((await Promise.all(pages.map(readAgentSlice))).map(({ metrics }, i) => `${PRESETS[i]!} ${metrics.accepted}`).join(', '))
+          log(
+            (await Promise.all(pages.map(readAgentSlice)))
+              .map(({ metrics }, i) => `${PRESETS[i]!} ${metrics.accepted}`)
+              .join(', ')
+          )
         }
         return Promise.all(pages.map(readAgentSlice))
       },
       agents => agents.every(({ metrics }) => metrics.accepted >= blocks),
       TIMEOUT_MS
     )
-    const states = await Promise.all(pages.map(page => waitForStatus(page, 'the status at the end of the run', () => true, JOIN_MS)))
+    const states = await Promise.all(
+      pages.map(page => waitForStatus(page, 'the status at the end of the run', () => true, JOIN_MS))
+    )
     const errors = pages.flatMap(page => consoleOf(page).filter(line => /^(error|uncaught)/.test(line)))
     if (errors.length > 0) throw new Error(`A tab logged an error: ${errors[0]!}`)
     return {

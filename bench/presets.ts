@@ -49,7 +49,10 @@ const ROWS: readonly [string, (stats: PresetStats) => string | number][] = [
 const TAB_ROWS: readonly [string, (stats: TabStats) => string | number][] = [
   ['blocks made', ({ made }) => made],
   ['blocks finalised', ({ accepted }) => accepted],
-  ['share of decided blocks accepted', ({ acceptanceMilli }) => (acceptanceMilli === null ? '–' : percent(acceptanceMilli))],
+  [
+    'share of decided blocks accepted',
+    ({ acceptanceMilli }) => (acceptanceMilli === null ? '–' : percent(acceptanceMilli))
+  ],
   ['share of own transaction limit used', ({ fillMilli }) => (fillMilli === null ? '–' : percent(fillMilli))],
   ['memes made', ({ memes }) => memes],
   ['alliances proposed in the last 100 heights', ({ proposed }) => proposed],
@@ -60,7 +63,11 @@ const TAB_ROWS: readonly [string, (stats: TabStats) => string | number][] = [
 
 const TABS_HEADING = '## In four real tabs'
 
-function renderTable<T>(names: readonly string[], rows: readonly [string, (stats: T) => string | number][], stats: readonly T[]): string {
+function renderTable<T>(
+  names: readonly string[],
+  rows: readonly [string, (stats: T) => string | number][],
+  stats: readonly T[]
+): string {
   return `| | ${names.join(' | ')} |
 |---|${names.map(() => '---|').join('')}
 ${rows.map(([label, of]) => `| ${label} | ${stats.map(of).join(' | ')} |`).join('\n')}
@@ -74,7 +81,10 @@ interface Output {
 }
 
 function runSimulated(): Output {
-  const room = runPresets({ ...PRESET_ROOM, configs }, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF })
+  const room = runPresets(
+    { ...PRESET_ROOM, configs },
+    { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF }
+  )
   const { seed, nodesPerPreset, blockIntervalMs, transfersPerMinute, heights } = PRESET_ROOM
   const text = `# The four agent presets compared
 
@@ -87,7 +97,10 @@ ${renderTable(
   ROWS,
   room.stats
 )}`
-  return { text, json: `${JSON.stringify({ finalHeight: room.finalHeight, blockIntervalMs, figures: room.stats }, null, 2)}\n` }
+  return {
+    text,
+    json: `${JSON.stringify({ finalHeight: room.finalHeight, blockIntervalMs, figures: room.stats }, null, 2)}\n`
+  }
 }
 
 async function runInTabs(): Promise<Output> {
@@ -109,13 +122,18 @@ ${renderTable(
 /** The number of final blocks that each preset must reach in the tabs. */
 const BLOCKS_IN_TABS = 20
 
-const { values } = parseArgs({ options: { write: { type: 'boolean', default: false }, tabs: { type: 'boolean', default: false } } })
+const { values } = parseArgs({
+  options: { write: { type: 'boolean', default: false }, tabs: { type: 'boolean', default: false } }
+})
 const { text, json } = values.tabs ? await runInTabs() : runSimulated()
 console.log(text)
 if (values.write) {
   const page = readFileSync(FILE, 'utf8')
   const at = page.indexOf(TABS_HEADING)
   const [first, second] = at === -1 ? [page, ''] : [page.slice(0, at), page.slice(at)]
-  writeFileSync(FILE, values.tabs ? `${first.trimEnd()}\n\n${text}` : `${text.trimEnd()}\n${second === '' ? '' : `\n${second}`}`)
+  writeFileSync(
+    FILE,
+    values.tabs ? `${first.trimEnd()}\n\n${text}` : `${text.trimEnd()}\n${second === '' ? '' : `\n${second}`}`
+  )
   if (json !== null) writeFileSync(JSON_FILE, json)
 }

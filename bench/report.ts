@@ -34,6 +34,8 @@ export function formatReport({ title, ratioOf, rows }: Report): string {
   const table = [{ what: title, absolute: '', ratio: ratioOf }, ...rows]
   const width = (pick: (row: Row) => string) => Math.max(...table.map(row => pick(row).length))
   const [what, absolute, ratio] = [width(row => row.what) + 2, width(row => row.absolute), width(row => row.ratio)]
-  const lines = table.map(row => `  ${row.what.padEnd(what)}${row.absolute.padStart(absolute)}  ${row.ratio.padStart(ratio)}`)
+  const lines = table.map(
+    row => `  ${row.what.padEnd(what)}${row.absolute.padStart(absolute)}  ${row.ratio.padStart(ratio)}`
+  )
   return [lines[0]!, `  ${'─'.repeat(what + absolute + 2 + ratio)}`, ...lines.slice(1)].join('\n')
 }

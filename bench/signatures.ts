@@ -37,14 +37,25 @@ function createVoteChecks(): SignatureCheck[] {
   })
 }
 
-function checkAll(checks: readonly SignatureCheck[], fast: SyncFastVerifier | null, expected: boolean, cache = new VerificationCache()): void {
+function checkAll(
+  checks: readonly SignatureCheck[],
+  fast: SyncFastVerifier | null,
+  expected: boolean,
+  cache = new VerificationCache()
+): void {
   const verifier = createSyncVerifier({ cache, fast })
-  for (const check of checks) if (verifier.verify(check) !== expected) throw new Error('a signature check returned the wrong result, so the timings would be meaningless')
+  for (const check of checks)
+    if (verifier.verify(check) !== expected)
+      throw new Error('a signature check returned the wrong result, so the timings would be meaningless')
 }
 
 /** Performs the curve arithmetic of one verification as it is done without WebAssembly. */
 function commitWithLibrary({ publicKey, message, signature }: SignatureCheck): void {
-  NOBLE_CURVE.keyCommitment(signature.subarray(32), bigIntToBytes(hashToScalar(signature.subarray(0, 32), publicKey, message)), publicKey)
+  NOBLE_CURVE.keyCommitment(
+    signature.subarray(32),
+    bigIntToBytes(hashToScalar(signature.subarray(0, 32), publicKey, message)),
+    publicKey
+  )
 }
 
 export function signatures(): Report {
@@ -67,7 +78,10 @@ export function signatures(): Report {
     ['sign: own WebAssembly (simulator)', () => messages.forEach(message => simulator.sign(message))],
     ['VRF prove: @noble/ed25519 (tab, server)', () => messages.forEach(message => tab.prove(message))],
     ['VRF prove: own WebAssembly (simulator)', () => messages.forEach(message => simulator.prove(message))],
-    ['VRF verify: own WebAssembly', () => messages.forEach((message, i) => verifyVrf(tab.publicKey, message, proofs[i]!))]
+    [
+      'VRF verify: own WebAssembly',
+      () => messages.forEach((message, i) => verifyVrf(tab.publicKey, message, proofs[i]!))
+    ]
   ]
   const measured = timeInterleaved(
     cases.map(([, run]) => run),
@@ -77,6 +91,10 @@ export function signatures(): Report {
   return {
     title: 'Signatures and VRF proofs: CPU time of one operation',
     ratioOf: 'vs node:crypto verify',
-    rows: cases.map(([what], i) => ({ what, absolute: formatDuration(measured[i]!), ratio: formatRatio(measured[i]! / measured[0]!) }))
+    rows: cases.map(([what], i) => ({
+      what,
+      absolute: formatDuration(measured[i]!),
+      ratio: formatRatio(measured[i]! / measured[0]!)
+    }))
   }
 }

@@ -22,7 +22,18 @@ const START_UP_MS = 6_000
 
 /** Uses honest nodes and no faults, to measure normal operation rather than fault handling. */
 function createFaultFreeSimulation(nodes: number): Simulation {
-  const scenario = { ...STANDARD, seed: 1, nodes, byzantine: 0, healAtMs: 0, lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0 }
+  const scenario = {
+    ...STANDARD,
+    seed: 1,
+    nodes,
+    byzantine: 0,
+    healAtMs: 0,
+    lossMilli: 0,
+    duplicateMilli: 0,
+    partitionMilli: 0,
+    crashMilli: 0,
+    freezeMilli: 0
+  }
   return new Simulation(scenario, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign })
 }
 

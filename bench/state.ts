@@ -37,7 +37,8 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
   })
   const parent = network.tree.final
   const block = makeBlock(network, parent, { transactions })
-  if (parent.state === null || block.transactions?.length !== TRANSFERS) throw new Error('the sample block does not contain all transfers')
+  if (parent.state === null || block.transactions?.length !== TRANSFERS)
+    throw new Error('the sample block does not contain all transfers')
   const { view, index } = parent.state
   const included = block.transactions
   const fast = createNodeFastVerifier()
@@ -50,7 +51,8 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
     verify: () => {
       for (const transaction of included) {
         const checks = inspectTransaction(networkId, transaction)
-        if (!checks.ok || !checks.value.every(check => fast.verify(check))) throw new Error('a transfer has an invalid signature')
+        if (!checks.ok || !checks.value.every(check => fast.verify(check)))
+          throw new Error('a transfer has an invalid signature')
       }
     }
   }
@@ -63,9 +65,16 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
 function rootOfManyAgents(): { incremental: () => void; full: () => void } {
   const index = new StateIndex()
   const value = State.defaultValue()
-  const records = Array.from({ length: AGENTS }, (_, i) => newAgent(taggedHash('bench-key', u32le(i)), nameToBytes(`Agent ${i}`), 100_000n, 0))
+  const records = Array.from({ length: AGENTS }, (_, i) =>
+    newAgent(taggedHash('bench-key', u32le(i)), nameToBytes(`Agent ${i}`), 100_000n, 0)
+  )
   const { first, next } = linkInKeyOrder(records.map(({ publicKey }) => publicKey))
-  value.agents = { treasury: 0n, first, records: records.map((record, position) => ({ ...record, next: next[position]! })), plots: [] }
+  value.agents = {
+    treasury: 0n,
+    first,
+    records: records.map((record, position) => ({ ...record, next: next[position]! })),
+    plots: []
+  }
   value.social.relationships = records.map(() => [])
   const state = WorldState.of(State.toViewDU(value), index)
   const before = state.root
@@ -76,10 +85,12 @@ function rootOfManyAgents(): { incremental: () => void; full: () => void } {
       const edit = state.edit()
       round++
       for (let i = 0; i < UPDATED; i++) edit.update(records[(i * step + round) % AGENTS]!.publicKey, { nonce: round })
-      if (edit.finish().root.every((byte, i) => byte === before[i])) throw new Error('the state root did not change after the update')
+      if (edit.finish().root.every((byte, i) => byte === before[i]))
+        throw new Error('the state root did not change after the update')
     },
     full: () => {
-      if (!State.hashTreeRoot(value).every((byte, i) => byte === before[i])) throw new Error('the recomputed state root differs from the original')
+      if (!State.hashTreeRoot(value).every((byte, i) => byte === before[i]))
+        throw new Error('the recomputed state root differs from the original')
     }
   }
 }
@@ -93,10 +104,22 @@ export function state(): Report {
     title: 'State',
     ratioOf: 'vs baseline',
     rows: [
-      { what: `verifying ${TRANSFERS} transfers, node:crypto only`, absolute: formatDuration(verifyMs!), ratio: formatRatio(1) },
-      { what: `executing their block and checking its root`, absolute: formatDuration(executeMs!), ratio: formatRatio(executeMs! / verifyMs!) },
+      {
+        what: `verifying ${TRANSFERS} transfers, node:crypto only`,
+        absolute: formatDuration(verifyMs!),
+        ratio: formatRatio(1)
+      },
+      {
+        what: `executing their block and checking its root`,
+        absolute: formatDuration(executeMs!),
+        ratio: formatRatio(executeMs! / verifyMs!)
+      },
       { what: `root of ${AGENTS} agents from scratch`, absolute: formatDuration(fullMs!), ratio: formatRatio(1) },
-      { what: `root after ${UPDATED} agents changed`, absolute: formatDuration(incrementalMs!), ratio: formatRatio(incrementalMs! / fullMs!) }
+      {
+        what: `root after ${UPDATED} agents changed`,
+        absolute: formatDuration(incrementalMs!),
+        ratio: formatRatio(incrementalMs! / fullMs!)
+      }
     ]
   }
 }

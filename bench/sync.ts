@@ -51,7 +51,8 @@ class SnapshotServer {
     agents: number
   ) {
     const edit = chain.state.edit()
-    for (let i = 0; i < agents; i++) edit.append(newAgent(taggedHash('bench-agent', u32le(i)), nameToBytes(`Agent ${i}`), 100_000n, 1))
+    for (let i = 0; i < agents; i++)
+      edit.append(newAgent(taggedHash('bench-agent', u32le(i)), nameToBytes(`Agent ${i}`), 100_000n, 1))
     this.state = edit.finish()
     this.#manifest = manifestOf(this.state)
     this.#chunksByRoot = new Map(this.#manifest.chunkRefs.map(place => [place.root, place]))
@@ -60,8 +61,16 @@ class SnapshotServer {
     const members = this.state.currentSet.weights
     const entries = [...members].map(([key, weight]) => ({ publicKey: chain.signers.get(key)!.publicKey, weight }))
     this.#snapshot = {
-      headers: [makeStateHeader(header, this.state, finalisedBy(chain.network.networkId, header, entries, chain.signers))],
-      blocks: [{ header, signature: proposer.sign(proposalBytes(chain.network.networkId, blockHash(chain.network.networkId, header))), transactions: [] }],
+      headers: [
+        makeStateHeader(header, this.state, finalisedBy(chain.network.networkId, header, entries, chain.signers))
+      ],
+      blocks: [
+        {
+          header,
+          signature: proposer.sign(proposalBytes(chain.network.networkId, blockHash(chain.network.networkId, header))),
+          transactions: []
+        }
+      ],
       manifest: this.#manifest.bytes
     }
   }
@@ -70,7 +79,14 @@ class SnapshotServer {
     if (request.kind === 'manifest') return { name: 'manifestReply', value: this.#snapshot }
     if (request.kind === 'chunks') {
       const chunks = request.roots.map(root => chunkOf(this.state, this.#chunksByRoot.get(root)!))
-      return { name: 'chunksReply', value: { chunks: corrupt ? chunks.map(bytes => bytes.map((byte, i) => (i === bytes.length - 1 ? byte ^ 1 : byte))) : chunks } }
+      return {
+        name: 'chunksReply',
+        value: {
+          chunks: corrupt
+            ? chunks.map(bytes => bytes.map((byte, i) => (i === bytes.length - 1 ? byte ^ 1 : byte)))
+            : chunks
+        }
+      }
     }
     const { above, height } = request.query
     const later = this.chain.headers.filter(({ header }) => header.height > above)
@@ -79,14 +95,23 @@ class SnapshotServer {
   }
 }
 
-const REQUESTS = { manifest: 'manifestRequest', stateHeader: 'stateHeaderRequest', chunks: 'chunksRequest' } as const satisfies Record<SnapshotSyncRequest['kind'], RequestName>
+const REQUESTS = {
+  manifest: 'manifestRequest',
+  stateHeader: 'stateHeaderRequest',
+  chunks: 'chunksRequest'
+} as const satisfies Record<SnapshotSyncRequest['kind'], RequestName>
 
 function measure(chain: LightChain, agents: number): Row {
   const server = new SnapshotServer(chain, agents)
   const { networkId } = chain.network
   const ingress = new Ingress({ networkId, finalHeight: () => 0, setAt: () => null, isAgent: () => true })
   const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
-  const sync = new SnapshotSync(chain.network, genesisTrust(chain.genesis), genesisState(chain.genesis, new StateIndex()), 0)
+  const sync = new SnapshotSync(
+    chain.network,
+    genesisTrust(chain.genesis),
+    genesisState(chain.genesis, new StateIndex()),
+    0
+  )
   sync.setPeers([BYZANTINE, STALLED, ...HONEST])
   let [bytes, headers, next] = [0, 0, 0]
   const started = performance.now()
@@ -127,12 +152,22 @@ function measure(chain: LightChain, agents: number): Row {
   const { total } = sync.progress
   const { state } = sync.outcome(new StateIndex())
   const ms = performance.now() - started
-  if (state.root.some((byte, i) => byte !== server.state.root[i])) throw new Error('the synced state differs from the state on the server')
-  return { what: `${agents} agents: ${total} chunks, ${headers} state headers`, absolute: formatDuration(ms), ratio: `${(bytes / 1024).toFixed(0)} KiB` }
+  if (state.root.some((byte, i) => byte !== server.state.root[i]))
+    throw new Error('the synced state differs from the state on the server')
+  return {
+    what: `${agents} agents: ${total} chunks, ${headers} state headers`,
+    absolute: formatDuration(ms),
+    ratio: `${(bytes / 1024).toFixed(0)} KiB`
+  }
 }
 
 export function sync(): Report {
-  const chain = createLightChain({ founders: VALIDATORS, blocks: BLOCKS, changes: SET_CHANGES, replaced: REPLACED_PER_CHANGE })
+  const chain = createLightChain({
+    founders: VALIDATORS,
+    blocks: BLOCKS,
+    changes: SET_CHANGES,
+    replaced: REPLACED_PER_CHANGE
+  })
   return {
     title: `State sync: ${BLOCKS} blocks, ${VALIDATORS} validators, ${SET_CHANGES} set changes, four peers (one Byzantine, one stalled)`,
     ratioOf: 'transferred',

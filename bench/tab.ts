@@ -46,8 +46,14 @@ export async function tab(): Promise<Report> {
     await server.stop()
     await rm(chain.dataDir, { recursive: true, force: true })
   }
-  if ([...cold, ...warm].some(({ hash }) => hash !== chain.hash)) throw new Error('a tab verified a different head than the chain has')
-  const ms = (what: string, all: readonly LightSyncStats[], pick: (stats: LightSyncStats) => number, target: number): Row => {
+  if ([...cold, ...warm].some(({ hash }) => hash !== chain.hash))
+    throw new Error('a tab verified a different head than the chain has')
+  const ms = (
+    what: string,
+    all: readonly LightSyncStats[],
+    pick: (stats: LightSyncStats) => number,
+    target: number
+  ): Row => {
     const medianMs = median(all.map(pick))
     return { what, absolute: formatDuration(medianMs), ratio: formatRatio(medianMs / target) }
   }

@@ -57,12 +57,18 @@ async function measure(windows: Windows): Promise<{ wallMs: number; parts: Map<P
 
 async function openRoom(windows: Windows, url: string): Promise<Page[]> {
   const pages: Page[] = []
-  for (let tab = 0; tab < TABS; tab++) pages.push(await windows.openWindow(url.replace('127.0.0.1', `tab-${tab}.localhost`)))
+  for (let tab = 0; tab < TABS; tab++)
+    pages.push(await windows.openWindow(url.replace('127.0.0.1', `tab-${tab}.localhost`)))
   await Promise.all(
     pages.map(async page => {
       await page.waitForFunction(() => window.quorumble !== undefined)
       await page.evaluate(() => window.quorumble!.join())
-      await waitForStatus(page, 'every tab to become a validator', each => each.validator && each.quorum.validators > TABS, JOIN_TIMEOUT_MS)
+      await waitForStatus(
+        page,
+        'every tab to become a validator',
+        each => each.validator && each.quorum.validators > TABS,
+        JOIN_TIMEOUT_MS
+      )
     })
   )
   return pages
@@ -88,7 +94,12 @@ export async function tabCost(trace?: string): Promise<Report> {
       const blocks = after.finalHeight - before.finalHeight
       const total = [...parts.values()].reduce((sum, ms) => sum + ms, 0)
       rows.push({ what: `${condition}, ${blocks} blocks`, absolute: formatDuration(total), ratio: cores(total) })
-      for (const part of PARTS) rows.push({ what: `  ${part}`, absolute: formatDuration(parts.get(part) ?? 0), ratio: cores(parts.get(part) ?? 0) })
+      for (const part of PARTS)
+        rows.push({
+          what: `  ${part}`,
+          absolute: formatDuration(parts.get(part) ?? 0),
+          ratio: cores(parts.get(part) ?? 0)
+        })
       if (trace !== undefined) await recordTrace(windows.cdp, `${trace}/${condition}.json`, () => sleep(TRACED_MS))
     }
     return {

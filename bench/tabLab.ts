@@ -89,11 +89,16 @@ async function measureSeeking(page: Page, what: string): Promise<Row> {
     for (const key of SEEK_KEYS) {
       const before = await timeShown(page)
       waits.push(await page.evaluate<number>(keyPressScript(key)))
-      if (key.length > 1 && (await timeShown(page)) === before) throw new Error(`pressing ${key} did not change the time in ${what}`)
+      if (key.length > 1 && (await timeShown(page)) === before)
+        throw new Error(`pressing ${key} did not change the time in ${what}`)
     }
   }
   const slowest = Math.max(...waits)
-  return { what: `seeking by key in ${what}`, absolute: `median ${formatDuration(median(waits))}, slowest ${formatDuration(slowest)}`, ratio: formatRatio(SEEK_TARGET_MS / slowest) }
+  return {
+    what: `seeking by key in ${what}`,
+    absolute: `median ${formatDuration(median(waits))}, slowest ${formatDuration(slowest)}`,
+    ratio: formatRatio(SEEK_TARGET_MS / slowest)
+  }
 }
 
 /** Returns the time in ms until the failing run that the search finds is displayed. */
@@ -114,10 +119,19 @@ async function compareLinks(page: Page): Promise<Row> {
     await page.getByRole('slider', { name: 'Time', exact: true }).waitFor()
     await page.getByRole('button', { name: /^Rules:/ }).click()
     const inPage = `four words: ${await page.getByText('This run in four words').locator('b').textContent()}`
-    const inNode = (await describeLinkedRun(link, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }, openSandbox)).at(-1)
-    if (inPage !== inNode) throw new Error(`The digests differ: "${inPage}" in the page, "${inNode}" in Node. To reproduce: npm run sim -- --lab '${link}'`)
+    const inNode = (
+      await describeLinkedRun(link, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }, openSandbox)
+    ).at(-1)
+    if (inPage !== inNode)
+      throw new Error(
+        `The digests differ: "${inPage}" in the page, "${inNode}" in Node. To reproduce: npm run sim -- --lab '${link}'`
+      )
   }
-  return { what: 'links with the same digest in the page and in Node', absolute: `${LINKS} of ${LINKS}`, ratio: formatRatio(1) }
+  return {
+    what: 'links with the same digest in the page and in Node',
+    absolute: `${LINKS} of ${LINKS}`,
+    ratio: formatRatio(1)
+  }
 }
 
 export async function tabLab(): Promise<Report> {
@@ -125,10 +139,16 @@ export async function tabLab(): Promise<Report> {
   const browser = await launchBrowser()
   const lab = `${host.url}#/lab`
   try {
-    const rows = [await withLabPage(browser, `${lab}?r=midnight.lowestHash&s=7&n=${MAX_LAB_NODES}&t=1990`, measurePlayback)]
-    for (const { what, query } of LONG_RUNS) rows.push(await withLabPage(browser, `${lab}?r=midnight.lowestHash&s=7&${query}`, page => measureSeeking(page, what)))
+    const rows = [
+      await withLabPage(browser, `${lab}?r=midnight.lowestHash&s=7&n=${MAX_LAB_NODES}&t=1990`, measurePlayback)
+    ]
+    for (const { what, query } of LONG_RUNS)
+      rows.push(
+        await withLabPage(browser, `${lab}?r=midnight.lowestHash&s=7&${query}`, page => measureSeeking(page, what))
+      )
     const searchTimes: number[] = []
-    for (const { id } of FLAWED_RULES) searchTimes.push(await withLabPage(browser, `${lab}/rule/${id}`, timeFaultSearch))
+    for (const { id } of FLAWED_RULES)
+      searchTimes.push(await withLabPage(browser, `${lab}/rule/${id}`, timeFaultSearch))
     const slowest = Math.max(...searchTimes)
     rows.push({
       what: `finding a new failing run for each of ${searchTimes.length} flawed rules`,

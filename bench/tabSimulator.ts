@@ -61,7 +61,9 @@ export async function tabSimulator(): Promise<Report> {
     const page = await openPage(await browser.newContext(), host.url)
     await page.waitForFunction(() => window.quorumble !== undefined)
     const run = async (options: SimRun) => {
-      const { result, busyMs } = await withThreadSampling(browser, () => page.evaluate(settings => window.quorumble!.simulate(settings), options))
+      const { result, busyMs } = await withThreadSampling(browser, () =>
+        page.evaluate(settings => window.quorumble!.simulate(settings), options)
+      )
       if (!result.ok) throw new Error(`${options.family}, ${options.nodes} nodes: ${result.message}`)
       return { ...result.value, busyMs }
     }
@@ -89,7 +91,11 @@ export async function tabSimulator(): Promise<Report> {
         }
       }
     }
-    return { title: 'Simulator in the worker of a tab (limited by the worker thread)', ratioOf: 'virtual s per real s', rows }
+    return {
+      title: 'Simulator in the worker of a tab (limited by the worker thread)',
+      ratioOf: 'virtual s per real s',
+      rows
+    }
   } finally {
     await browser.close()
     await host.stop()

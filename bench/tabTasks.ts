@@ -27,10 +27,17 @@ export async function tabTasks(): Promise<Report> {
     const page = await windows.openWindow(first.url)
     await page.waitForFunction(() => window.quorumble !== undefined)
     await page.evaluate(() => window.quorumble!.join())
-    await waitForStatus(page, 'all ten nodes to become validators', ({ quorum }) => quorum.validators === NODES, JOIN_TIMEOUT_MS)
+    await waitForStatus(
+      page,
+      'all ten nodes to become validators',
+      ({ quorum }) => quorum.validators === NODES,
+      JOIN_TIMEOUT_MS
+    )
     const longTasks = await page.evaluateHandle(() => {
       const tasks: number[] = []
-      new PerformanceObserver(list => tasks.push(...list.getEntries().map(task => task.duration))).observe({ type: 'longtask' })
+      new PerformanceObserver(list => tasks.push(...list.getEntries().map(task => task.duration))).observe({
+        type: 'longtask'
+      })
       return tasks
     })
     const drainTasks = () => longTasks.evaluate(tasks => tasks.splice(0))
@@ -40,15 +47,24 @@ export async function tabTasks(): Promise<Report> {
       await sleep(MEASURED_MS)
       const tasks = await drainTasks()
       const blocks = (await status(page)).finalHeight - before.finalHeight
-      return { what: `${what}, ${blocks} blocks`, absolute: tasks.map(ms => formatDuration(ms)).join(', ') || 'none', ratio: formatNumber(tasks.length / blocks) }
+      return {
+        what: `${what}, ${blocks} blocks`,
+        absolute: tasks.map(ms => formatDuration(ms)).join(', ') || 'none',
+        ratio: formatNumber(tasks.length / blocks)
+      }
     }
     const rows = [await measure('servers at normal priority')]
     for (const { pid } of servers) await lowerPriority(pid)
     rows.push(await measure('servers at lowest priority'))
     await page.evaluate('setTimeout(() => { for (const until = Date.now() + 80; Date.now() < until; ); })')
     await sleep(BLOCK_INTERVAL_MS)
-    if ((await drainTasks()).length === 0) throw new Error('a deliberate long task was not detected, so the results would be meaningless')
-    return { title: `Tasks above 50 ms on the Live screen: ${NODES} nodes, ${MEASURED_MS / 1000} s per phase`, ratioOf: 'tasks per block', rows }
+    if ((await drainTasks()).length === 0)
+      throw new Error('a deliberate long task was not detected, so the results would be meaningless')
+    return {
+      title: `Tasks above 50 ms on the Live screen: ${NODES} nodes, ${MEASURED_MS / 1000} s per phase`,
+      ratioOf: 'tasks per block',
+      rows
+    }
   } finally {
     await windows.close()
     await Promise.all(servers.map(server => server.stop()))

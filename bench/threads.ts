@@ -37,7 +37,12 @@ export function threadTimes(processes: readonly BrowserProcess[]): Map<string, T
       const nanoseconds = readOrNull(`/proc/${pid}/task/${tid}/schedstat`)?.split(' ')[0]
       const name = readOrNull(`/proc/${pid}/task/${tid}/comm`)?.trim()
       if (nanoseconds === undefined || name === undefined) continue
-      times.set(`${pid}/${tid}`, { process: type, thread: name, main: tid === String(pid), ms: Number(nanoseconds) / 1e6 })
+      times.set(`${pid}/${tid}`, {
+        process: type,
+        thread: name,
+        main: tid === String(pid),
+        ms: Number(nanoseconds) / 1e6
+      })
     }
   }
   return times

@@ -6,7 +6,16 @@ import { createWriteStream } from 'node:fs'
 import { once } from 'node:events'
 import type { CDPSession } from 'playwright-core'
 
-const CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline', 'disabled-by-default-v8.cpu_profiler', 'blink', 'cc', 'toplevel', 'v8', 'viz']
+const CATEGORIES = [
+  'devtools.timeline',
+  'disabled-by-default-devtools.timeline',
+  'disabled-by-default-v8.cpu_profiler',
+  'blink',
+  'cc',
+  'toplevel',
+  'v8',
+  'viz'
+]
 const CHUNK_BYTES = 4 * 1024 * 1024
 
 /**

@@ -33,7 +33,11 @@ const uniform = (random: Random): number => (random.uint32() + 0.5) / 2 ** 32
 /** Samples a Poisson distribution. */
 function poisson(mean: number, random: Random): number {
   // Use the normal approximation for a large mean.
-  if (mean > 60) return Math.max(0, Math.round(mean + Math.sqrt(-2 * mean * Math.log(uniform(random))) * Math.cos(2 * Math.PI * uniform(random))))
+  if (mean > 60)
+    return Math.max(
+      0,
+      Math.round(mean + Math.sqrt(-2 * mean * Math.log(uniform(random))) * Math.cos(2 * Math.PI * uniform(random)))
+    )
   let count = 0
   for (let left = uniform(random), end = Math.exp(-mean); left > end; left *= uniform(random)) count++
   return count
@@ -60,7 +64,8 @@ function simulateOwner(fraction: number, others: number, censors: boolean): Weig
       for (const [agent, own] of pages.entries()) {
         if (censors && agent > 0 && uniform(random) < fraction ** 2) continue
         const found = Math.min(MAX_SHARES, poisson((own * PAGE_PARTS) / difficulty, random))
-        if (found > 0 && ledger.counted + found <= MAX_BLOCK_SHARES) ledger = withShares(ledger, agent, height, found, difficulty)
+        if (found > 0 && ledger.counted + found <= MAX_BLOCK_SHARES)
+          ledger = withShares(ledger, agent, height, found, difficulty)
       }
       ledger = ledgerAfterBlock(ledger, height)
       if (ledger.decides === 0) continue

@@ -36,7 +36,8 @@ export class Windows {
     this.#targets.push(targetId)
     const page = await waitFor(
       `a window for ${url}`,
-      async () => this.browser.contexts().flatMap(context => context.pages().filter(each => each.url().startsWith(url)))[0],
+      async () =>
+        this.browser.contexts().flatMap(context => context.pages().filter(each => each.url().startsWith(url)))[0],
       found => found !== undefined,
       OPEN_TIMEOUT_MS
     )
@@ -47,7 +48,10 @@ export class Windows {
   async setVisible(visible: boolean): Promise<void> {
     for (const targetId of this.#targets) {
       const { windowId } = await this.cdp.send('Browser.getWindowForTarget', { targetId })
-      await this.cdp.send('Browser.setWindowBounds', { windowId, bounds: { windowState: visible ? 'normal' : 'minimized' } })
+      await this.cdp.send('Browser.setWindowBounds', {
+        windowId,
+        bounds: { windowState: visible ? 'normal' : 'minimized' }
+      })
     }
   }
 

@@ -49,14 +49,28 @@ function replySizes({ agents, voting }: (typeof ROOMS)[number]): { whole: number
   edit.chain.timestamp = genesis.time + HEIGHT * genesis.config.blockIntervalMs
   settleAttendance(edit, HEIGHT, genesis.heartbeatTtl, true)
   const state = edit.finish()
-  const parent = rootEntry(taggedHash('bench-parent'), { ...headerOver(state, HEIGHT), timestamp: state.timestamp }, state)
+  const parent = rootEntry(
+    taggedHash('bench-parent'),
+    { ...headerOver(state, HEIGHT), timestamp: state.timestamp },
+    state
+  )
   const transfer = compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 5n)
   const entry = makeBlock(network, parent, { transactions: [transfer] })
-  const votes = new Map(signers.map(signer => [toHex(signer.publicKey), voteFor(network, signer, entry, VOTE_FINALISE)]))
-  const stateHeader = makeStateHeader(entry.header, entry.state!, makeCertificate(VOTE_FINALISE, entry.height, entry.hashBytes, votes))
+  const votes = new Map(
+    signers.map(signer => [toHex(signer.publicKey), voteFor(network, signer, entry, VOTE_FINALISE)])
+  )
+  const stateHeader = makeStateHeader(
+    entry.header,
+    entry.state!,
+    makeCertificate(VOTE_FINALISE, entry.height, entry.hashBytes, votes)
+  )
   const block = { header: entry.header, signature: entry.signature, transactions: entry.transactions! }
   const witness = unwrap(makeWitness(rules, state, block))
-  const common = { proof: unwrap(prove(networkId, stateHeader, entry.state!, blockHashSubject(entry.height, true), () => null)), parent: [parent.header], block }
+  const common = {
+    proof: unwrap(prove(networkId, stateHeader, entry.state!, blockHashSubject(entry.height, true), () => null)),
+    parent: [parent.header],
+    block
+  }
   const code = new Uint8Array(0)
   return {
     whole: encodeMessage('witnessReply', { found: [{ ...common, witness }], code }).length,

@@ -35,15 +35,32 @@ const MAX_NODE_PAUSE_MS = 250
 interface AgentSlice {
   program: string
   fromHeight: number
-  script: { state: string; problem: string | null; decisions: number; failures: number; wallMs: number; fuelMilli: number; note: string } | null
-  attempts: { height: number; outcome: string; transactions: number; maxTransactions: number; maxBytes: number; scripted: boolean; note: string }[]
+  script: {
+    state: string
+    problem: string | null
+    decisions: number
+    failures: number
+    wallMs: number
+    fuelMilli: number
+    note: string
+  } | null
+  attempts: {
+    height: number
+    outcome: string
+    transactions: number
+    maxTransactions: number
+    maxBytes: number
+    scripted: boolean
+    note: string
+  }[]
 }
 
 /**
  * A script that only terminating its worker can stop. It takes a few very slow steps, and the
  * interpreter checks fuel only every 10,000 steps.
  */
-const UNSTOPPABLE = 'function decide() { let n = 3n; for (let i = 0; i < 17; i++) n *= n; for (let i = 0; i < 5000; i++) n * n; return { produce: true } }'
+const UNSTOPPABLE =
+  'function decide() { let n = 3n; for (let i = 0; i < 17; i++) n *= n; for (let i = 0; i < 5000; i++) n * n; return { produce: true } }'
 
 /**
  * Scripts that try to exhaust CPU time or memory. The unit tests run such scripts in a Node worker
@@ -121,18 +138,25 @@ async function sliceOf<T>(page: Page, name: string): Promise<T> {
 }
 
 const agentOf = (page: Page) => sliceOf<AgentSlice>(page, 'agent')
-const waitForAgent = (page: Page, what: string, accept: (agent: AgentSlice) => boolean) => waitFor(what, () => agentOf(page), accept, SOON_MS)
+const waitForAgent = (page: Page, what: string, accept: (agent: AgentSlice) => boolean) =>
+  waitFor(what, () => agentOf(page), accept, SOON_MS)
 /**
  * Returns the current agent once the height at which its program started is final. Tests tell
  * programs apart by `fromHeight`, so the next program must start at a greater height.
  */
 async function settledAgent(page: Page): Promise<AgentSlice> {
   const agent = await agentOf(page)
-  await waitForStatus(page, 'the program’s first height to become final', ({ finalHeight }) => finalHeight >= agent.fromHeight, SOON_MS)
+  await waitForStatus(
+    page,
+    'the program’s first height to become final',
+    ({ finalHeight }) => finalHeight >= agent.fromHeight,
+    SOON_MS
+  )
   return agent
 }
 const waitForNode = (page: Page) => waitForStatus(page, 'a running node', each => each.agentId !== '', JOIN_MS)
-const openEditorTab = (page: Page, name: 'Form' | 'TOML' | 'Script') => page.getByRole('group', { name: 'Edit as' }).getByText(name).click()
+const openEditorTab = (page: Page, name: 'Form' | 'TOML' | 'Script') =>
+  page.getByRole('group', { name: 'Edit as' }).getByText(name).click()
 const runButton = (page: Page) => page.getByRole('button', { name: 'Run it', exact: true })
 
 /** Replaces the editor's content by pasting from the clipboard, as a user would. */
@@ -159,7 +183,9 @@ describe('an agent', () => {
       await page.getByRole('button', { name: 'Join and run it' }).click()
       await waitForNode(page)
       const { fromHeight } = await waitForAgent(page, 'the custom program to run', ({ program }) => program === 'own')
-      const { attempts } = await waitForAgent(page, 'an accepted block from this agent', each => each.attempts.some(({ outcome }) => outcome === 'accepted'))
+      const { attempts } = await waitForAgent(page, 'an accepted block from this agent', each =>
+        each.attempts.some(({ outcome }) => outcome === 'accepted')
+      )
       const own = attempts.find(({ outcome, height }) => outcome === 'accepted' && height >= fromHeight)
       if (own !== undefined) expect(own).toMatchObject({ maxTransactions: 100, maxBytes: 128 * 1024 })
     }))
@@ -169,11 +195,22 @@ describe('an agent', () => {
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       const before = await settledAgent(page)
       await runButton(page).click()
-      const { fromHeight } = await waitForAgent(page, 'the new program to run', each => each.fromHeight > before.fromHeight)
-      const { attempts } = await waitForAgent(page, 'a block under the new limits', each =>
-        each.attempts.some(({ height, maxTransactions, outcome }) => height >= fromHeight && maxTransactions === 500 && outcome !== 'waiting')
+      const { fromHeight } = await waitForAgent(
+        page,
+        'the new program to run',
+        each => each.fromHeight > before.fromHeight
       )
-      expect(attempts.filter(({ height, outcome }) => height > fromHeight && outcome === 'accepted').every(each => each.maxTransactions === 500)).toBe(true)
+      const { attempts } = await waitForAgent(page, 'a block under the new limits', each =>
+        each.attempts.some(
+          ({ height, maxTransactions, outcome }) =>
+            height >= fromHeight && maxTransactions === 500 && outcome !== 'waiting'
+        )
+      )
+      expect(
+        attempts
+          .filter(({ height, outcome }) => height > fromHeight && outcome === 'accepted')
+          .every(each => each.maxTransactions === 500)
+      ).toBe(true)
       // The attempts made under the old limits are still listed, so the node did not restart.
       expect(attempts.some(({ maxTransactions }) => maxTransactions === 100)).toBe(true)
       await page.getByRole('region', { name: 'Attempts to propose a block' }).getByText('/ 500').first().waitFor()
@@ -200,17 +237,25 @@ describe('an agent', () => {
       await page.locator('.cm-content').getByText('max_transactions = 1', { exact: true }).waitFor()
       const before = await settledAgent(page)
       await runButton(page).click()
-      const { fromHeight } = await waitForAgent(page, 'the program with a limit of one transaction', each => each.fromHeight > before.fromHeight)
+      const { fromHeight } = await waitForAgent(
+        page,
+        'the program with a limit of one transaction',
+        each => each.fromHeight > before.fromHeight
+      )
       const agents = await sliceOf<{ publicKey: string; mine: boolean }[]>(page, 'agents')
       const { publicKey } = agents.find(({ mine }) => !mine)!
       await page.evaluate(async to => {
-        const api = window.quorumble as unknown as { submit(intent: { kind: 'transfer'; to: string; amount: string }): Promise<{ ok: boolean }> }
+        const api = window.quorumble as unknown as {
+          submit(intent: { kind: 'transfer'; to: string; amount: string }): Promise<{ ok: boolean }>
+        }
         for (let i = 0; i < 12; i++) await api.submit({ kind: 'transfer', to, amount: '1' })
       }, publicKey)
       const { attempts } = await waitForAgent(page, 'a block from this agent with exactly one transaction', each =>
         each.attempts.some(({ height, transactions }) => height > fromHeight && transactions === 1)
       )
-      expect(attempts.filter(({ height }) => height > fromHeight).every(({ transactions }) => transactions <= 1)).toBe(true)
+      expect(attempts.filter(({ height }) => height > fromHeight).every(({ transactions }) => transactions <= 1)).toBe(
+        true
+      )
     }))
 
   it('reports a misspelt key with its line number and disables the run button', () =>
@@ -267,7 +312,10 @@ describe('an agent', () => {
       const agent = await waitForAgent(
         page,
         'the script’s first decision or failure',
-        each => each.fromHeight > before.fromHeight && each.script !== null && each.script.decisions + each.script.failures > 0
+        each =>
+          each.fromHeight > before.fromHeight &&
+          each.script !== null &&
+          each.script.decisions + each.script.failures > 0
       )
       // A script that returned a decision would not have tested the sandbox's limits.
       expect(agent.script!.failures).toBeGreaterThan(0)
@@ -355,7 +403,10 @@ describe('the first-agent guide', () => {
       await guide.getByRole('button', { name: 'Leave the guide' }).click()
       await guide.waitFor({ state: 'detached' })
       await page.keyboard.press('?')
-      await page.getByRole('dialog', { name: 'Help' }).getByRole('link', { name: 'Your first agent, step by step' }).click()
+      await page
+        .getByRole('dialog', { name: 'Help' })
+        .getByRole('link', { name: 'Your first agent, step by step' })
+        .click()
       await step(3)
       await guide.getByRole('link', { name: 'Open your block' }).first().click()
       await page.getByRole('heading', { name: /^Block #\d+/ }).waitFor()

@@ -55,7 +55,9 @@ function useOwnServer(): void {
 }
 
 async function newContext(): Promise<BrowserContext> {
-  const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce', acceptDownloads: true })
+  const context = await (
+    await sharedBrowser()
+  ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce', acceptDownloads: true })
   contexts.push(context)
   watchRequests(context, server.url, foreignRequests)
   return context
@@ -68,7 +70,8 @@ async function visit(path = '', context?: BrowserContext): Promise<Page> {
 }
 
 const joinButton = (page: Page) => page.getByRole('button', { name: 'Take part' })
-const liveStatus = (page: Page, what = 'a running node') => waitForStatus(page, what, each => each !== null && each.agentId !== '', JOIN_MS)
+const liveStatus = (page: Page, what = 'a running node') =>
+  waitForStatus(page, what, each => each !== null && each.agentId !== '', JOIN_MS)
 
 async function visitAsNode(context?: BrowserContext): Promise<Page> {
   const page = await visit('', context)
@@ -87,10 +90,17 @@ async function shownFinalHeight(page: Page): Promise<number> {
   return Number(/final #(\d+)/.exec(await statusBar(page).innerText())?.[1] ?? -1)
 }
 
-async function tabTo(page: Page, what: string, found: (focused: { text: string; href: string }) => boolean): Promise<void> {
+async function tabTo(
+  page: Page,
+  what: string,
+  found: (focused: { text: string; href: string }) => boolean
+): Promise<void> {
   for (let i = 0; i < MAX_TAB_PRESSES; i++) {
     await page.keyboard.press('Tab')
-    const focused = await page.evaluate(() => ({ text: document.activeElement?.textContent ?? '', href: document.activeElement?.getAttribute('href') ?? '' }))
+    const focused = await page.evaluate(() => ({
+      text: document.activeElement?.textContent ?? '',
+      href: document.activeElement?.getAttribute('href') ?? ''
+    }))
     if (found(focused)) return
   }
   throw new Error(`Pressing Tab ${MAX_TAB_PRESSES} times did not reach ${what}.`)
@@ -116,7 +126,12 @@ const hasFinalTransaction = (page: Page, text: string, from: number) =>
       for (let at = height; at <= finalHeight; at++) {
         const found = await window.quorumble!.block(at)
         const detail = found.ok ? (found.value as unknown as Detail) : null
-        if (detail?.status === 'final' && detail.finalisation !== null && detail.transactionList.some(each => each.text === wanted)) return true
+        if (
+          detail?.status === 'final' &&
+          detail.finalisation !== null &&
+          detail.transactionList.some(each => each.text === wanted)
+        )
+          return true
       }
       return false
     },
@@ -219,7 +234,9 @@ describe('one visitor', () => {
       const started = performance.now()
       await page.locator('[data-mine="true"]').first().waitFor()
       const seconds = (performance.now() - started) / 1000
-      console.log(`own block on screen ${seconds.toFixed(1)} s after the tap (blocks every ${server.intervalMs! / 1000} s)`)
+      console.log(
+        `own block on screen ${seconds.toFixed(1)} s after the tap (blocks every ${server.intervalMs! / 1000} s)`
+      )
       const why = page.getByRole('region', { name: 'Why it won' })
       await waitFor(
         'an explanation of the winner',
@@ -276,7 +293,12 @@ describe('one visitor', () => {
   it('finds a block by height and sees its transactions, certificates and roots', () =>
     report('chain search', async () => {
       const page = main
-      const { name } = await waitForStatus(page, 'a registration on the chain', each => each.reasonCode === 'eligible' && each.finalHeight > 2, SOON_MS)
+      const { name } = await waitForStatus(
+        page,
+        'a registration on the chain',
+        each => each.reasonCode === 'eligible' && each.finalHeight > 2,
+        SOON_MS
+      )
       const registered = await page.evaluate(async () => {
         const found = await window.quorumble!.status()
         return (found as unknown as { seat: { registeredAt: number } }).seat.registeredAt
@@ -385,7 +407,12 @@ describe('one visitor', () => {
           .exec(await health.innerText())
           ?.slice(1)
           .map(Number) ?? [0, 0]
-      const [worker, own] = await waitFor('the page’s pause to be reported', gaps, ([, each]) => each! >= BLOCKED_MS * 0.8, SOON_MS)
+      const [worker, own] = await waitFor(
+        'the page’s pause to be reported',
+        gaps,
+        ([, each]) => each! >= BLOCKED_MS * 0.8,
+        SOON_MS
+      )
       console.log(`longest pause with the page blocked for ${BLOCKED_MS} ms: worker ${worker} ms, page ${own} ms`)
       expect(worker!).toBeLessThan(own! / 2)
     }))
@@ -393,9 +420,15 @@ describe('one visitor', () => {
   it('keeps its identity and chain across a reload, and gets a new identity after storage is cleared', () =>
     report('refresh and wipe', async () => {
       const page = main
-      const before = await waitForStatus(page, 'an eligible member with several final blocks', each => each.reasonCode === 'eligible' && each.finalHeight > 3, SOON_MS)
+      const before = await waitForStatus(
+        page,
+        'an eligible member with several final blocks',
+        each => each.reasonCode === 'eligible' && each.finalHeight > 3,
+        SOON_MS
+      )
       await page.reload()
-      const atTip = (each: NodeStatus | null) => each !== null && each.agentId !== '' && each.finalHeight >= before.finalHeight
+      const atTip = (each: NodeStatus | null) =>
+        each !== null && each.agentId !== '' && each.finalHeight >= before.finalHeight
       const after = await waitForStatus(page, 'the node to reach its previous height', atTip, JOIN_MS)
       expect(after.agentId).toBe(before.agentId)
 
@@ -416,7 +449,10 @@ describe('an agent’s key', () => {
       const page = await visitAsNode()
       const first = await status(page)
       await showScreen(page, '#/node')
-      const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save key' }).click()])
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('button', { name: 'Save key' }).click()
+      ])
       const key = await readFile(await download.path(), 'utf8')
 
       await page.getByRole('button', { name: 'Erase this agent' }).click()
@@ -446,10 +482,22 @@ describe('an agent’s key', () => {
       }
       const file = dialog.getByLabel('or a key file')
       await file.setInputFiles({ name: 'good.json', mimeType: 'application/json', buffer: Buffer.from(key) })
-      await waitFor('the file’s key in the text field', () => dialog.getByLabel('Key text').inputValue(), Boolean, SOON_MS)
-      await file.setInputFiles({ name: 'old.json', mimeType: 'application/json', buffer: Buffer.from(key.replace('"name": "', '"name": "Zoë '), 'latin1') })
+      await waitFor(
+        'the file’s key in the text field',
+        () => dialog.getByLabel('Key text').inputValue(),
+        Boolean,
+        SOON_MS
+      )
+      await file.setInputFiles({
+        name: 'old.json',
+        mimeType: 'application/json',
+        buffer: Buffer.from(key.replace('"name": "', '"name": "Zoë '), 'latin1')
+      })
       await dialog.getByText('old.json is saved in an old encoding').waitFor()
-      expect(await dialog.getByLabel('Key text').inputValue(), 'a rejected file must clear the previous file’s key').toBe('')
+      expect(
+        await dialog.getByLabel('Key text').inputValue(),
+        'a rejected file must clear the previous file’s key'
+      ).toBe('')
       await dialog.getByLabel('Key text').fill(`Here it is:\n\`\`\`\n${key}\n\`\`\``)
       await dialog.getByRole('button', { name: 'Replace the key' }).click()
       await dialog.getByText(second.agentId.slice(0, 20)).waitFor()
@@ -471,7 +519,11 @@ describe('several tabs', () => {
   it('transfer an amount between them, and a third tab joins through a room link with one tap', () =>
     report('transfer and room', async () => {
       const [sender, recipient] = await Promise.all([visitAsNode(), visitAsNode()])
-      const [from, to] = await Promise.all([sender, recipient].map(page => waitForStatus(page, 'a member', each => each.reasonCode === 'eligible', SOON_MS)))
+      const [from, to] = await Promise.all(
+        [sender, recipient].map(page =>
+          waitForStatus(page, 'a member', each => each.reasonCode === 'eligible', SOON_MS)
+        )
+      )
       await showScreen(sender, '#/node')
       const choice = sender.getByLabel('To', { exact: true })
       const option = await waitFor(
@@ -491,7 +543,12 @@ describe('several tabs', () => {
       await sender.getByRole('button', { name: 'Send' }).click()
       await sender.getByText(`Sent to the network: 2.5 to ${to!.name}`).waitFor()
       const sentence = `${from!.name} sends 2.5 to ${to!.name}`
-      await waitFor(`"${sentence}" to become final in the recipient’s tab`, () => hasFinalTransaction(recipient, sentence, from!.finalHeight), Boolean, SOON_MS)
+      await waitFor(
+        `"${sentence}" to become final in the recipient’s tab`,
+        () => hasFinalTransaction(recipient, sentence, from!.finalHeight),
+        Boolean,
+        SOON_MS
+      )
 
       await showScreen(sender, '#/')
       await sender.getByRole('button', { name: 'Invite' }).first().click()
@@ -505,7 +562,9 @@ describe('several tabs', () => {
 })
 
 it('causes no console errors, warnings, security policy violations or third-party requests in any test above', () => {
-  const problems = pages.flatMap(page => consoleOf(page).filter(line => /^(error|warning|uncaught)|content security policy|trusted ?type/i.test(line)))
+  const problems = pages.flatMap(page =>
+    consoleOf(page).filter(line => /^(error|warning|uncaught)|content security policy|trusted ?type/i.test(line))
+  )
   expect(problems).toEqual([])
   expect(foreignRequests).toEqual([])
   expect(pages.length).toBeGreaterThan(5)

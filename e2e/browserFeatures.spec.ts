@@ -39,7 +39,10 @@ describe('without WebAssembly', () => {
         const page = await openPage(context, `${server.url}/${hash}`)
         await page.getByRole('heading', { name: 'WebAssembly is switched off' }).waitFor()
         expect(await page.locator('main').innerText()).toContain('Lockdown Mode')
-        expect(await page.evaluate(() => window.quorumble.checkProof('{}'))).toMatchObject({ ok: false, message: expect.stringContaining('WebAssembly') })
+        expect(await page.evaluate(() => window.quorumble.checkProof('{}'))).toMatchObject({
+          ok: false,
+          message: expect.stringContaining('WebAssembly')
+        })
         await page.getByRole('link', { name: 'Read the concepts' }).click()
         await page.locator('.screen h1').waitFor()
         expect(uncaught(page)).toEqual([])
@@ -55,7 +58,10 @@ describe('without WebAssembly', () => {
     const { publicKey } = await join(page)
     await page.route(`${server.url}/`, async route => {
       const response = await route.fetch()
-      await route.fulfill({ response, headers: { ...response.headers(), 'content-security-policy': "script-src 'self'" } })
+      await route.fulfill({
+        response,
+        headers: { ...response.headers(), 'content-security-policy': "script-src 'self'" }
+      })
     })
     await page.reload()
     await page.getByRole('heading', { name: 'This site blocks WebAssembly' }).waitFor()
@@ -111,7 +117,10 @@ describe('the page', () => {
       input.files = picked.files
       input.dispatchEvent(new Event('change', { bubbles: true }))
     })
-    const outcome = page.locator('.own').getByText('after compression on this device').or(page.locator('.own').getByRole('alert'))
+    const outcome = page
+      .locator('.own')
+      .getByText('after compression on this device')
+      .or(page.locator('.own').getByRole('alert'))
     expect(await outcome.innerText()).toContain('1024 × 1024')
   })
 })
@@ -136,7 +145,12 @@ describe('a class', () => {
           },
           [...png]
         )
-        expect({ mode, theme, margin: row[0], darkest: Math.min(...row) }).toEqual({ mode, theme, margin: 255, darkest: 0 })
+        expect({ mode, theme, margin: row[0], darkest: Math.min(...row) }).toEqual({
+          mode,
+          theme,
+          margin: 255,
+          darkest: 0
+        })
       }
     }
   })

@@ -49,15 +49,18 @@ describe('a classroom lesson', () => {
       room = await Classroom.open(server)
       const { students, teacher, projector } = room
       const at = <T>(student: Page, action: () => Promise<T>) => room!.asStudent(student, action)
-      const waitForProjector = (what: string, text: string | RegExp, ms?: number) => room!.waitForProjector(what, text, ms)
-      for (const [i, name] of NAMES.entries()) await room.enter(name, { phone: i >= FIRST_PHONE_INDEX, copy: i === 0 ? staticHost.url : '' })
+      const waitForProjector = (what: string, text: string | RegExp, ms?: number) =>
+        room!.waitForProjector(what, text, ms)
+      for (const [i, name] of NAMES.entries())
+        await room.enter(name, { phone: i >= FIRST_PHONE_INDEX, copy: i === 0 ? staticHost.url : '' })
       expect(await waitForProjector('distinct names for the two Annas', 'Anna 2')).toContain('Anna\n')
       await room.waitForStates('voting', FIRST_PHONE_INDEX)
       expect(await audit(teacher, 'teacher')).toEqual([])
 
       await press(teacher, /^Split the room/)
       await press(teacher, 'Ask the class')
-      for (const [i, student] of students.entries()) await at(student, () => press(student, new RegExp(OPTIONS[i % OPTIONS.length]!)))
+      for (const [i, student] of students.entries())
+        await at(student, () => press(student, new RegExp(OPTIONS[i % OPTIONS.length]!)))
       await waitForProjector('all answers', '6 of 6 have answered')
       expect(await audit(projector, 'projector, question')).toEqual([])
       await projector.setViewportSize({ width: 1280, height: 720 })
@@ -66,11 +69,16 @@ describe('a classroom lesson', () => {
       await waitForProjector('the split room', 'Cannot finalise blocks', PARTITION_MS)
       await waitFor(
         'blocks in each half',
-        () => projector.locator('.halves section').evaluateAll(halves => halves.map(half => half.querySelectorAll('ol li:not(.all)').length)),
+        () =>
+          projector
+            .locator('.halves section')
+            .evaluateAll(halves => halves.map(half => half.querySelectorAll('ol li:not(.all)').length)),
         counts => counts.length === 2 && counts.every(count => count > 1),
         PARTITION_MS
       )
-      const overflow = await projector.evaluate(() => document.documentElement.scrollHeight - document.documentElement.clientHeight)
+      const overflow = await projector.evaluate(
+        () => document.documentElement.scrollHeight - document.documentElement.clientHeight
+      )
       expect(overflow, 'the projector view must fit without scrolling').toBe(0)
       expect(await audit(projector, 'projector, split')).toEqual([])
       const phone = students[FIRST_PHONE_INDEX]!

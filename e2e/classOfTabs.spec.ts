@@ -45,19 +45,32 @@ describe('a class without a server', () => {
       const students = []
       for (let i = 0; i < STUDENTS; i++) students.push(await joinTab(context, url, 'unseen'))
       pages.push(...students)
-      const voting = students.map(student => waitForStatus(student, 'the student to become a validator', each => each.validator && each.quorum.validators > STUDENTS, VOTES_MS))
+      const voting = students.map(student =>
+        waitForStatus(
+          student,
+          'the student to become a validator',
+          each => each.validator && each.quorum.validators > STUDENTS,
+          VOTES_MS
+        )
+      )
       const names = (await Promise.all(voting)).map(each => each.name)
       const shown = await waitForProjector('the students', `${STUDENTS} students are here`)
       expect(names.filter(each => !shown.includes(each))).toEqual([])
       expect(shown, 'the founder must not be listed as a student').not.toContain(`${name}\nvoting`)
 
       await translated.getByRole('heading', { name: `${STUDENTS} STUDENTS ARE HERE.` }).waitFor()
-      expect(await translated.locator('body').innerText(), 'a translated projector view must keep updating and leave names untranslated').toContain(names[0]!)
+      expect(
+        await translated.locator('body').innerText(),
+        'a translated projector view must keep updating and leave names untranslated'
+      ).toContain(names[0]!)
       await translated.close()
 
       // Open the teacher's screen through the link on the founder's page, as a teacher would.
       await showTab(founder)
-      const [teacher] = await Promise.all([context.waitForEvent('page'), founder.getByRole('link', { name: 'Teacher’s screen' }).click()])
+      const [teacher] = await Promise.all([
+        context.waitForEvent('page'),
+        founder.getByRole('link', { name: 'Teacher’s screen' }).click()
+      ])
       await hideTab(founder)
       pages.push(teacher)
       await press(teacher, /^Split the room/)
@@ -66,7 +79,12 @@ describe('a class without a server', () => {
       await press(teacher, 'Back to normal')
       await waitForProjector('the experiment’s result', 'Neither half finalised a block.')
       const { finalHeight } = await status(founder)
-      await waitForStatus(students[0]!, 'new final blocks after the partition heals', each => each.finalHeight > finalHeight, SOON_MS)
+      await waitForStatus(
+        students[0]!,
+        'new final blocks after the partition heals',
+        each => each.finalHeight > finalHeight,
+        SOON_MS
+      )
 
       await founder.close()
       await teacher.getByText('The tab that hosted this class was closed.').waitFor()

@@ -16,7 +16,14 @@ import { waitFor } from './support/wait'
 const BLOCK_INTERVAL_MS = 500
 const JOIN_MS = 40_000
 const SOON_MS = 30_000
-const TERMS = { durationBlocks: 5000, supportVote: false, exclusive: true, memeBoost: 0, rewardShare: 0, breakPenalty: 100 }
+const TERMS = {
+  durationBlocks: 5000,
+  supportVote: false,
+  exclusive: true,
+  memeBoost: 0,
+  rewardShare: 0,
+  breakPenalty: 100
+}
 
 let server: RunningServer
 let pages: Page[] = []
@@ -28,11 +35,18 @@ const report = reporter(
 )
 
 async function joinNewTab(): Promise<Page> {
-  const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
+  const context = await (
+    await sharedBrowser()
+  ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
   contexts.push(context)
   const page = await openPage(context, `${server.url}/`)
   await page.getByRole('button', { name: 'Take part' }).click()
-  await waitForStatus(page, 'a registered node', each => each !== null && (each.reasonCode === 'eligible' || each.reasonCode === 'no-quorum'), JOIN_MS)
+  await waitForStatus(
+    page,
+    'a registered node',
+    each => each !== null && (each.reasonCode === 'eligible' || each.reasonCode === 'no-quorum'),
+    JOIN_MS
+  )
   return page
 }
 
@@ -55,13 +69,17 @@ describe('a conflict', () => {
       // The accused joins two mutually exclusive alliances. Each partner signs in good faith.
       for (const other of [voter, accuser]) {
         const { publicKey } = (await status(other)) as unknown as { publicKey: string }
-        const sent = await accused.evaluate(intent => (window.quorumble as unknown as { submit(intent: object): Promise<{ ok: boolean }> }).submit(intent), {
-          kind: 'propose-alliance',
-          members: [publicKey],
-          purpose: 'defence',
-          label: '',
-          terms: TERMS
-        })
+        const sent = await accused.evaluate(
+          intent =>
+            (window.quorumble as unknown as { submit(intent: object): Promise<{ ok: boolean }> }).submit(intent),
+          {
+            kind: 'propose-alliance',
+            members: [publicKey],
+            purpose: 'defence',
+            label: '',
+            terms: TERMS
+          }
+        )
         expect(sent).toMatchObject({ ok: true })
         await other.getByRole('button', { name: 'Accept' }).click()
       }
@@ -73,7 +91,8 @@ describe('a conflict', () => {
       expect(await dialog.innerText()).toContain('final blocks are never reversed')
       await dialog.getByRole('button', { name: 'Open the dispute' }).press('Enter')
 
-      const card = (page: Page, decided: boolean) => conflicts(page).locator(`[data-conflict][data-decided="${decided}"]`)
+      const card = (page: Page, decided: boolean) =>
+        conflicts(page).locator(`[data-conflict][data-decided="${decided}"]`)
       for (const page of [voter, accuser]) {
         await card(page, false)
           .getByText(/blocks? left/)
@@ -89,7 +108,9 @@ describe('a conflict', () => {
       await card(accused, true)
         .getByText(/“Keep the first” has more than half of the weight \(2 of 2\)/)
         .waitFor()
-      expect(await card(accused, true).innerText()).toContain(`The second alliance ends, and ${name} pays the penalty for breaking it`)
+      expect(await card(accused, true).innerText()).toContain(
+        `The second alliance ends, and ${name} pays the penalty for breaking it`
+      )
       await accused.locator('[data-alliance][data-status="broken"]').waitFor()
       expect(await accused.locator('[data-alliance][data-status="active"]').count()).toBe(1)
 
@@ -109,15 +130,17 @@ describe('a discarded history', () => {
       const { port, dataDir } = server
       const backup = `${dataDir}-backup`
       onTestFinished(async () => {
- for (const folder of [dataDir, backup]) await rm(folder, { recursive: true, force: true })
-})
+        for (const folder of [dataDir, backup]) await rm(folder, { recursive: true, force: true })
+      })
       await server.kill('SIGTERM')
       await cp(dataDir, backup, { recursive: true })
       server = await startServer({ port, dataDir })
       const page = await joinNewTab()
       pages = [page]
       const { publicKey: to } = await serverStatus(server.url)
-      expect(await page.evaluate(intent => window.quorumble.submit(intent), { kind: 'transfer', to, amount: '7' })).toMatchObject({ ok: true })
+      expect(
+        await page.evaluate(intent => window.quorumble.submit(intent), { kind: 'transfer', to, amount: '7' })
+      ).toMatchObject({ ok: true })
       await waitForStatus(page, 'a final transfer', each => each.mempool === 0, SOON_MS)
       const { height } = await status(page)
       await waitForStatus(page, 'a final transfer', each => each.finalHeight >= height, SOON_MS)
@@ -140,7 +163,10 @@ describe('a discarded history', () => {
       await page.getByText('Resubmitted: 1. Already in the room’s chain: 0. Not resubmitted: 0.').waitFor()
       const transfers = async () => {
         const { finalHeight } = await serverStatus(server.url)
-        const blocks = await page.evaluate(count => Promise.all(Array.from({ length: count }, (_, i) => window.quorumble.block(i + 1))), finalHeight)
+        const blocks = await page.evaluate(
+          count => Promise.all(Array.from({ length: count }, (_, i) => window.quorumble.block(i + 1))),
+          finalHeight
+        )
         return blocks.flatMap(block => block.value?.transactionList ?? []).filter(({ kind }) => kind === 'transfer')
       }
       await waitFor('one transfer in the surviving chain', transfers, found => found.length === 1, SOON_MS)

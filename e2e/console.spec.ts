@@ -29,9 +29,13 @@ it('runs every example in docs/CONSOLE.md without a failed call', () =>
             return answer
           }
         const real = window.quorumble as unknown as Record<string, (...args: unknown[]) => unknown>
-        const watched = Object.fromEntries(Object.entries(real).map(([name, fn]) => [name, name === 'subscribe' ? fn : call(fn)]))
+        const watched = Object.fromEntries(
+          Object.entries(real).map(([name, fn]) => [name, name === 'subscribe' ? fn : call(fn)])
+        )
         // oxlint-disable-next-line typescript/no-implied-eval -- runs each example as if it were pasted into the console
-        await (new Function('quorumble', `return (async () => {${code}})()`) as (api: unknown) => Promise<void>)(watched)
+        await (new Function('quorumble', `return (async () => {${code}})()`) as (api: unknown) => Promise<void>)(
+          watched
+        )
         return answers.filter(answer => (answer as { ok?: boolean } | null)?.ok === false)
       }, example)
       expect(failures, example).toEqual([])

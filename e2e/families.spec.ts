@@ -101,15 +101,24 @@ class Room {
     const [family = '', mode] = rules.split(':')
     await this.waitForAllEligible(family)
     const from = Math.max(...(await Promise.all(this.pages.map(status))).map(each => each.finalHeight))
-    for (const page of this.pages) await waitForStatus(page, `${COMPARED_BLOCKS} more final blocks`, each => each.finalHeight >= from + COMPARED_BLOCKS, CHAIN_MS)
+    for (const page of this.pages)
+      await waitForStatus(
+        page,
+        `${COMPARED_BLOCKS} more final blocks`,
+        each => each.finalHeight >= from + COMPARED_BLOCKS,
+        CHAIN_MS
+      )
     const [first, ...others] = await Promise.all(this.pages.map(page => chainOf(page, from + 1, COMPARED_BLOCKS)))
     expect(first).toHaveLength(COMPARED_BLOCKS)
     for (const other of others) expect(other).toEqual(first)
     for (const each of first!) expect(each.rules).toMatchObject({ family, ...(mode === undefined ? {} : { mode }) })
     const proposers = new Set(first!.map(({ proposer }) => proposer))
-    console.log(`${rules}: ${COMPARED_BLOCKS} blocks from height ${from + 1}, proposed by ${proposers.size} of ${TABS + 1} nodes`)
+    console.log(
+      `${rules}: ${COMPARED_BLOCKS} blocks from height ${from + 1}, proposed by ${proposers.size} of ${TABS + 1} nodes`
+    )
     // In firstToQuorum the fastest block wins, so the server may beat four busy tabs every time.
-    if (rules !== 'midnight:firstToQuorum') expect(proposers.size, 'more than one node must win blocks').toBeGreaterThan(1)
+    if (rules !== 'midnight:firstToQuorum')
+      expect(proposers.size, 'more than one node must win blocks').toBeGreaterThan(1)
   }
 
   /** Stops the room and checks that replaying the server's recording gives identical results. */
@@ -117,7 +126,13 @@ class Room {
     const seen = (await (await fetch(`${this.server.url}/api/status`)).json()) as { finalHeight: number }
     await this.#leave()
     await this.server.kill('SIGTERM')
-    const { stdout } = await run(process.execPath, [await programFile('server'), '--data', this.server.dataDir, '--relive', this.recordingPath])
+    const { stdout } = await run(process.execPath, [
+      await programFile('server'),
+      '--data',
+      this.server.dataDir,
+      '--relive',
+      this.recordingPath
+    ])
     expect(stdout).toMatch(/^\d+ steps replayed, and all of them match the recording/)
     expect(Number(/Final block #(\d+)/.exec(stdout)?.[1])).toBeGreaterThanOrEqual(seen.finalHeight)
   }
@@ -163,16 +178,23 @@ describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules)
     () => [room.recordingPath, room.server.dataDir]
   )
 
-  it.each(rules)(`%s: four tabs and a server agree on the hashes and state roots of ${COMPARED_BLOCKS} final blocks`, each =>
-    report(`family ${each}`, async () => {
-      if (each !== rules[0]) {
-        const [family, mode] = each.split(':')
-        room.server.changeRules(familyOption(each))
-        for (const page of room.pages)
-          await waitForStatus(page, `the switch to ${each}`, now => now.family === family && (mode === undefined || now.mode === mode), CHAIN_MS)
-      }
-      await room.compare(each)
-    })
+  it.each(rules)(
+    `%s: four tabs and a server agree on the hashes and state roots of ${COMPARED_BLOCKS} final blocks`,
+    each =>
+      report(`family ${each}`, async () => {
+        if (each !== rules[0]) {
+          const [family, mode] = each.split(':')
+          room.server.changeRules(familyOption(each))
+          for (const page of room.pages)
+            await waitForStatus(
+              page,
+              `the switch to ${each}`,
+              now => now.family === family && (mode === undefined || now.mode === mode),
+              CHAIN_MS
+            )
+        }
+        await room.compare(each)
+      })
   )
 
   it('replays the server’s recording with identical results', () => report('replay', () => room.checkReplay()))
@@ -192,11 +214,40 @@ describe('simulator determinism', () => {
         ['spacetime', 7]
       ] as const
       for (const [family, seed] of SEEDS) {
-        const settings = { family, seed, nodes: 4, byzantine: 1, faults: true, virtualSeconds: 120, blockIntervalMs: 2000 }
-        const args = ['--mix', 'fixed', '--family', family, '--nodes', '4', '--byzantine', '1', '--seeds', '1', '--seed-start', String(seed), '--minutes', '2']
+        const settings = {
+          family,
+          seed,
+          nodes: 4,
+          byzantine: 1,
+          faults: true,
+          virtualSeconds: 120,
+          blockIntervalMs: 2000
+        }
+        const args = [
+          '--mix',
+          'fixed',
+          '--family',
+          family,
+          '--nodes',
+          '4',
+          '--byzantine',
+          '1',
+          '--seeds',
+          '1',
+          '--seed-start',
+          String(seed),
+          '--minutes',
+          '2'
+        ]
         const [inTab, { stdout }] = await Promise.all([
           page.evaluate(each => window.quorumble!.simulate(each), settings),
-          run(process.execPath, [simulator, ...args, ...(family === 'spacetime' ? ['--plots'] : []), '--real-vrf', '--verbose'])
+          run(process.execPath, [
+            simulator,
+            ...args,
+            ...(family === 'spacetime' ? ['--plots'] : []),
+            '--real-vrf',
+            '--verbose'
+          ])
         ])
         const inNode = /log ([0-9a-f]{16})/.exec(stdout)?.[1]
         expect(inTab).toMatchObject({ ok: true })

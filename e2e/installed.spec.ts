@@ -48,14 +48,26 @@ describe('the installed package', () => {
           expect(await server.stop()).toBe(0)
 
           server = await installed.serve()
-          const again = (await (await fetch(`${server.url}/api/status`)).json()) as { networkId: string; finalHeight: number }
+          const again = (await (await fetch(`${server.url}/api/status`)).json()) as {
+            networkId: string
+            finalHeight: number
+          }
           expect(again.networkId).toBe(networkId)
           expect(again.finalHeight).toBeGreaterThanOrEqual(finalHeight)
         }
       )
-      expect(await installed.command('--version')).toMatchObject({ code: 0, output: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) })
-      expect(await installed.command('--help')).toMatchObject({ code: 0, output: expect.stringContaining('quorumble sim') })
-      expect(await installed.command('serv')).toMatchObject({ code: 1, output: 'Unknown command "serv". Run "quorumble --help" for the list of commands.\n' })
+      expect(await installed.command('--version')).toMatchObject({
+        code: 0,
+        output: expect.stringMatching(/^\d+\.\d+\.\d+\n$/)
+      })
+      expect(await installed.command('--help')).toMatchObject({
+        code: 0,
+        output: expect.stringContaining('quorumble sim')
+      })
+      expect(await installed.command('serv')).toMatchObject({
+        code: 1,
+        output: 'Unknown command "serv". Run "quorumble --help" for the list of commands.\n'
+      })
       expect(await installed.command('--prot', '9000')).toMatchObject({
         code: 1,
         output: 'Unknown option \'--prot\'. Run "quorumble --help" for the options.\n'

@@ -11,7 +11,12 @@ import { openPage, showScreen } from './support/page'
 import { withoutServer } from './support/withoutServer'
 
 const TIMEOUT_MS = 60_000
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
+const PHONE = {
+  viewport: { width: 390, height: 844 },
+  hasTouch: true,
+  isMobile: true,
+  reducedMotion: 'reduce'
+} as const
 const OLD_PASSPHRASE = 'correct horse'
 const NEW_PASSPHRASE = 'battery staple'
 
@@ -79,18 +84,28 @@ describe.concurrent('a passphrase-protected key', () => {
       // the write.
       for (const pause of [50, 700, 1400]) {
         const next = known === OLD_PASSPHRASE ? NEW_PASSPHRASE : OLD_PASSPHRASE
-        await pages[0]!.evaluate(([from, to]) => void window.quorumble!.changePassphrase(from, to), [known, next] as const)
+        await pages[0]!.evaluate(([from, to]) => void window.quorumble!.changePassphrase(from, to), [
+          known,
+          next
+        ] as const)
         await pages[0]!.waitForTimeout(pause)
         await crashTab(pages[0]!)
         pages[0] = await openPage(context, url)
         await prompt(pages[0]).waitFor()
         await unlock(pages[0], next)
         const wrongPassphrase = pages[0].getByRole('alert').getByText('This is not the passphrase')
-        const opened = waitForStatus(pages[0], 'a running node', each => each.agentId !== '', TIMEOUT_MS).then(() => true)
+        const opened = waitForStatus(pages[0], 'a running node', each => each.agentId !== '', TIMEOUT_MS).then(
+          () => true
+        )
         const changed = await Promise.race([opened, wrongPassphrase.waitFor().then(() => false)])
         if (changed) known = next
         else await unlock(pages[0], known)
-        await waitForStatus(pages[0], `the agent after a crash ${pause} ms into a change`, each => each.agentId === agentId, TIMEOUT_MS)
+        await waitForStatus(
+          pages[0],
+          `the agent after a crash ${pause} ms into a change`,
+          each => each.agentId === agentId,
+          TIMEOUT_MS
+        )
       }
     })
   })
@@ -108,9 +123,19 @@ describe.concurrent('a passphrase-protected key', () => {
         expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
         await page.getByRole('button', { name: 'I forgot the passphrase' }).click()
         await page.getByRole('button', { name: /^Erase .* and start again$/ }).click()
-        const newAgent = await waitForStatus(page, 'a new agent', each => each.agentId !== '' && each.agentId !== agentId, TIMEOUT_MS)
+        const newAgent = await waitForStatus(
+          page,
+          'a new agent',
+          each => each.agentId !== '' && each.agentId !== agentId,
+          TIMEOUT_MS
+        )
         await page.reload()
-        await waitForStatus(page, 'the new agent to start without a passphrase prompt', each => each.agentId === newAgent.agentId, TIMEOUT_MS)
+        await waitForStatus(
+          page,
+          'the new agent to start without a passphrase prompt',
+          each => each.agentId === newAgent.agentId,
+          TIMEOUT_MS
+        )
       },
       PHONE
     )

@@ -32,7 +32,9 @@ const report = reporter(
 )
 
 async function visit(hash: string, phone = false): Promise<Page> {
-  const screen = phone ? { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } : { viewport: { width: 1280, height: 800 } }
+  const screen = phone
+    ? { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+    : { viewport: { width: 1280, height: 800 } }
   const context = await (await sharedBrowser()).newContext({ ...screen, reducedMotion: 'reduce' })
   contexts.push(context)
   const page = await openPage(context, host.url + hash)
@@ -49,7 +51,13 @@ const digest = async (page: Page): Promise<string> => {
 
 /** Returns the fingerprint that the simulator's command line prints for the same link. */
 async function digestFromCli(query: string): Promise<string> {
-  const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', 'src/sim/cli/main.ts', '--lab', query])
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    '--import',
+    'tsx',
+    'src/sim/cli/main.ts',
+    '--lab',
+    query
+  ])
   return /^four words: (.+)$/m.exec(stdout)![1]!
 }
 
@@ -89,7 +97,8 @@ describe('the lab', () => {
       expect(await audit(page, 'the lab on a phone')).toEqual([])
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
       await page.getByRole('button', { name: 'All rules side by side' }).tap()
-      for (const family of ['Chaos', 'Midnight', 'Spacetime', 'Vision']) await page.getByRole('slider', { name: `Time: ${family}` }).waitFor()
+      for (const family of ['Chaos', 'Midnight', 'Spacetime', 'Vision'])
+        await page.getByRole('slider', { name: `Time: ${family}` }).waitFor()
       expect(await audit(page, 'all rules side by side')).toEqual([])
     }))
 
@@ -120,7 +129,9 @@ describe('the lab', () => {
       expect(await digest(page)).toBe(await digestFromCli(own))
       // Open other links without reloading the page.
       await showScreen(page, '#/lab?r=yesterday&s=1')
-      await page.getByText('there is no family yesterday. The run is shown without this change.', { exact: false }).waitFor()
+      await page
+        .getByText('there is no family yesterday. The run is shown without this change.', { exact: false })
+        .waitFor()
       await showScreen(page, '#/lab?r=chaos&s=1&a=off.1.4500')
       await page.getByRole('list', { name: 'Faults you have added' }).getByText('Fern crashes').waitFor()
     }))
@@ -148,7 +159,8 @@ describe('the lab', () => {
       await page.getByRole('button', { name: 'Run it' }).click()
       await page.getByRole('alert').waitFor({ state: 'detached' })
       await page.getByRole('button', { name: 'Compare', exact: true }).click()
-      for (const rules of ['Yours', 'Chaos', 'Midnight', 'Spacetime', 'Vision']) await page.getByRole('slider', { name: `Time: ${rules}` }).waitFor()
+      for (const rules of ['Yours', 'Chaos', 'Midnight', 'Spacetime', 'Vision'])
+        await page.getByRole('slider', { name: `Time: ${rules}` }).waitFor()
     }))
 
   it('asks for a prediction first, and decides from the run whether a level is solved', () =>
@@ -208,7 +220,9 @@ describe('the lab', () => {
 
   it('replays the tab’s real room and continues it as a simulation', () =>
     report('the last minutes of a room', async () => {
-      const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
+      const context = await (
+        await sharedBrowser()
+      ).newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
       contexts.push(context)
       const page = await openPage(context, `${host.url}#/lab/room`)
       pages.push(page)

@@ -65,7 +65,8 @@ class KeyboardControls implements Controls {
     // others.
     const group = this.page.locator(`input[type="radio"][name="${await goal.getAttribute('name')}"]`)
     const [first, all] = [group.first(), await group.count()]
-    const chosen = (await group.and(this.page.locator(':checked')).count()) > 0 ? group.and(this.page.locator(':checked')) : first
+    const chosen =
+      (await group.and(this.page.locator(':checked')).count()) > 0 ? group.and(this.page.locator(':checked')) : first
     await this.#tabTo(chosen)
     await this.page.keyboard.press('Space')
     for (let steps = 0; steps < all && !(await goal.isChecked()); steps++) await this.page.keyboard.press('ArrowDown')
@@ -188,7 +189,8 @@ async function chooseEachNode(controls: Controls): Promise<void> {
 /** A solution for each level, in level order. */
 const SOLUTIONS: Record<string, (controls: Controls) => Promise<void>> = {
   fourthVote: async controls => {
-    for (let steps = 0; steps < 40 && !(await controls.page.getByText('✓ Solved').isVisible()); steps++) await controls.press('One step forward')
+    for (let steps = 0; steps < 40 && !(await controls.page.getByText('✓ Solved').isVisible()); steps++)
+      await controls.press('One step forward')
   },
   lastToKnow: chooseEachNode,
   costlyLoss: controls => tryVotes(controls, /vote\n[^]*This message arrives/, 'Drop it', 'd'),
@@ -215,7 +217,8 @@ const SOLUTIONS: Record<string, (controls: Controls) => Promise<void>> = {
     await controls.choose(2)
     await controls.act('Restart it', 'o')
   },
-  sentTwice: controls => tryVotes(controls, /vote\n[^]*Sent to (?!Wren)[^]*This message never arrives/, 'Send it twice', '2'),
+  sentTwice: controls =>
+    tryVotes(controls, /vote\n[^]*Sent to (?!Wren)[^]*This message never arrives/, 'Send it twice', '2'),
   liar: chooseEachNode,
   slowLink: async controls => {
     await controls.choose(2)
@@ -247,7 +250,14 @@ const SOLUTIONS: Record<string, (controls: Controls) => Promise<void>> = {
 }
 
 /** The index of the correct answer, for levels that start with a prediction. */
-const CORRECT_ANSWERS: Record<string, number> = { oneMove: 2, fewestOut: 1, oneHalf: 1, fewBack: 1, fewMessages: 0, biggerRoom: 2 }
+const CORRECT_ANSWERS: Record<string, number> = {
+  oneMove: 2,
+  fewestOut: 1,
+  oneHalf: 1,
+  fewBack: 1,
+  fewMessages: 0,
+  biggerRoom: 2
+}
 const LESSONS = 12
 
 describe('the lab’s levels and lessons', () => {
@@ -293,7 +303,8 @@ describe('the lab’s levels and lessons', () => {
       }
       await SOLUTIONS[name]!(controls)
       await page.getByText('✓ Solved').waitFor()
-      if (right !== undefined) await page.getByText(by === 'by touch' ? 'That is correct.' : 'That is not what happened.').waitFor()
+      if (right !== undefined)
+        await page.getByText(by === 'by touch' ? 'That is correct.' : 'That is not what happened.').waitFor()
       expect(await audit(page, `level ${title}`)).toEqual([])
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
     })
@@ -304,7 +315,8 @@ describe('the lab’s levels and lessons', () => {
     report(`lesson ${title} ${by}`, async () => {
       const controls = await visit(`#/lab/lesson/${title}`, by === 'by touch')
       const open = page.getByRole('radio').and(page.locator(':enabled'))
-      const nameOf = async (answer: Locator): Promise<string> => (await answer.locator('xpath=ancestor::label').textContent())!.trim()
+      const nameOf = async (answer: Locator): Promise<string> =>
+        (await answer.locator('xpath=ancestor::label').textContent())!.trim()
       await open.first().waitFor()
       const first = await nameOf(open.first())
       await controls.press(first, 'radio')

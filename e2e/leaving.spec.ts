@@ -70,7 +70,12 @@ describe('visitors who join and leave a room', () => {
     const { finalHeight } = await room()
     const opened = Date.now()
     const page = await visitor()
-    const { reasonCode } = await waitForStatus(page, 'two new final blocks', status => status.finalHeight >= finalHeight + 2, PAUSE_MS)
+    const { reasonCode } = await waitForStatus(
+      page,
+      'two new final blocks',
+      status => status.finalHeight >= finalHeight + 2,
+      PAUSE_MS
+    )
     expect(reasonCode).not.toBe('no-quorum')
     return { page, ms: Date.now() - opened }
   }
@@ -101,7 +106,14 @@ describe('visitors who join and leave a room', () => {
   it('syncs four simultaneous tabs to a 2,000-block chain within ten seconds and makes them validators, without a pause in finality', () =>
     report('joining', async () => {
       const joins = Promise.all(Array.from({ length: VISITORS }, timeJoin))
-      const allVoting = joins.then(() => waitFor('all four visitors in the validator set', room, ({ quorum }) => quorum.validators === VISITORS + 1, BECOME_VALIDATOR_MS))
+      const allVoting = joins.then(() =>
+        waitFor(
+          'all four visitors in the validator set',
+          room,
+          ({ quorum }) => quorum.validators === VISITORS + 1,
+          BECOME_VALIDATOR_MS
+        )
+      )
       const gap = await longestGap(allVoting)
       await allVoting
       const times = (await joins).map(({ ms }) => ms)
@@ -116,11 +128,19 @@ describe('visitors who join and leave a room', () => {
     report('leaving', async () => {
       const [closed, away, killed, last] = pages as [Page, Page, Page, Page]
       const pauses: number[] = []
-      for (const leave of [() => closed.close(), () => away.goto('about:blank'), restartServer, () => crashTab(killed), () => last.close()]) {
+      for (const leave of [
+        () => closed.close(),
+        () => away.goto('about:blank'),
+        restartServer,
+        () => crashTab(killed),
+        () => last.close()
+      ]) {
         await leave()
         pauses.push(await timeProgress())
       }
-      console.log(`seconds to two final blocks after each departure or restart: ${pauses.map(pause => pause.toFixed(1)).join(', ')}`)
+      console.log(
+        `seconds to two final blocks after each departure or restart: ${pauses.map(pause => pause.toFixed(1)).join(', ')}`
+      )
       await restartServer()
       const { ms } = await timeJoin()
       console.log(`seconds from opening the page to two final blocks: ${(ms / 1000).toFixed(1)}`)
@@ -132,15 +152,30 @@ describe('visitors who join and leave a room', () => {
       // One visitor is left from the previous test. With two more, the server holds a quarter of
       // the weight.
       const visitors = [pages.at(-1)!, await visitor(), await visitor()]
-      await waitFor('four validators', room, ({ quorum }) => quorum.validators === 4 && quorum.present === 4, BECOME_VALIDATOR_MS)
+      await waitFor(
+        'four validators',
+        room,
+        ({ quorum }) => quorum.validators === 4 && quorum.present === 4,
+        BECOME_VALIDATOR_MS
+      )
       await Promise.all(visitors.map(page => crashTab(page)))
       const output = async () => server.output()
-      await waitFor('the pause in the terminal', output, text => text.includes('The room is paused'), BECOME_VALIDATOR_MS)
+      await waitFor(
+        'the pause in the terminal',
+        output,
+        text => text.includes('The room is paused'),
+        BECOME_VALIDATOR_MS
+      )
       const { finalHeight, networkId } = await room()
       expect(await (await fetch(`${server.url}/healthz`)).json()).toMatchObject({ ok: true, paused: true })
 
       await restartServer(['--re-anchor'])
-      await waitFor('the forced restart', output, text => text.includes('The forced restart succeeded'), BECOME_VALIDATOR_MS)
+      await waitFor(
+        'the forced restart',
+        output,
+        text => text.includes('The forced restart succeeded'),
+        BECOME_VALIDATOR_MS
+      )
       const after = await room()
       expect(after).toMatchObject({ networkId, quorum: { validators: 1 } })
       expect(after.finalHeight).toBeGreaterThan(finalHeight)

@@ -22,13 +22,21 @@ const JOIN_MS = 40_000
 /** Allows for registering and entering the validator set four epochs later. */
 const BECOME_VALIDATOR_MS = 90_000
 const SOON_MS = 40_000
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
+const PHONE = {
+  viewport: { width: 390, height: 844 },
+  hasTouch: true,
+  isMobile: true,
+  reducedMotion: 'reduce'
+} as const
 
 interface ProofApi {
   prove(subject: string): Promise<{ ok: true; value: string } | { ok: false; code: string }>
   checkProof(
     text: string
-  ): Promise<{ ok: true; value: { ok: boolean; height: number; proved: { value: Record<string, unknown> } } } | { ok: false; code: string }>
+  ): Promise<
+    | { ok: true; value: { ok: boolean; height: number; proved: { value: Record<string, unknown> } } }
+    | { ok: false; code: string }
+  >
   submit(intent: object): Promise<{ ok: boolean; code?: string }>
 }
 type LightStatus = NodeStatus & { role: string; publicKey: string }
@@ -87,7 +95,12 @@ describe('a light tab', () => {
       )
       light = await joinNewTab(phone)
       expect(await lightStatus()).toMatchObject({ role: 'light', eligible: false })
-      const own = await waitFor('a verified head close to the server’s', lightStatus, each => each.finalHeight > 0 && each.reasonCode === 'light', JOIN_MS)
+      const own = await waitFor(
+        'a verified head close to the server’s',
+        lightStatus,
+        each => each.finalHeight > 0 && each.reasonCode === 'light',
+        JOIN_MS
+      )
       const there = await serverStatus(server.url)
       expect(there.finalHeight - own.finalHeight).toBeLessThan(10)
       expect(own.reason).toContain('This light node does not vote')
@@ -108,7 +121,10 @@ describe('a light tab', () => {
         text => text.includes('100'),
         SOON_MS
       )
-      expect((await light.evaluate(() => window.quorumble!.block(1))) as object).toMatchObject({ ok: false, code: 'light' })
+      expect((await light.evaluate(() => window.quorumble!.block(1))) as object).toMatchObject({
+        ok: false,
+        code: 'light'
+      })
     }))
 
   it('verifies a final block from a peer’s witness, with the same result as the server', () =>
@@ -118,7 +134,9 @@ describe('a light tab', () => {
       const card = light.getByRole('region', { name: 'Check it without the state' })
       await card.getByRole('button', { name: 'Check this block without the state' }).click()
       await card.getByText('The block is valid: executing it turns the previous state root into the new one').waitFor()
-      const answer = (await (await fetch(`${server.url}/api/witness/${finalHeight - 2}`)).json()) as { check: { hash: string; newRoot: string; finding: null } }
+      const answer = (await (await fetch(`${server.url}/api/witness/${finalHeight - 2}`)).json()) as {
+        check: { hash: string; newRoot: string; finding: null }
+      }
       expect(answer.check.finding).toBeNull()
       await card.getByText(answer.check.hash).waitFor()
       await card.getByText(answer.check.newRoot).waitFor()
@@ -146,7 +164,10 @@ describe('a light tab', () => {
       await sharer!.keyboard.press('Escape')
       await hideTab(sharer!)
       const [, height, hash] = /checkpoint=(\d+)-([0-9a-f]{64})$/.exec(link)!
-      expect((await sharer!.evaluate(at => window.quorumble!.block(at), Number(height))) as object).toMatchObject({ ok: true, value: { hash } })
+      expect((await sharer!.evaluate(at => window.quorumble!.block(at), Number(height))) as object).toMatchObject({
+        ok: true,
+        value: { hash }
+      })
 
       const context = await (await sharedBrowser()).newContext(PHONE)
       const guest = await openPage(context, link)
@@ -154,8 +175,15 @@ describe('a light tab', () => {
       await guest.getByText('It trusts the sender of the link that the block is final').waitFor()
       await guest.getByRole('button', { name: /^Join as / }).tap()
       const note = guest.getByRole('region', { name: 'Light node' })
-      await note.getByText(`Verification starts at the link’s checkpoint, block #${height} (${hash!.slice(0, 16)}`).waitFor()
-      const own = await waitForStatus(guest, 'a head above the checkpoint', each => each.finalHeight > Number(height), SOON_MS)
+      await note
+        .getByText(`Verification starts at the link’s checkpoint, block #${height} (${hash!.slice(0, 16)}`)
+        .waitFor()
+      const own = await waitForStatus(
+        guest,
+        'a head above the checkpoint',
+        each => each.finalHeight > Number(height),
+        SOON_MS
+      )
       const file = await guest.evaluate(async () => {
         const text = await (window.quorumble as unknown as ProofApi).prove('head')
         return text.ok ? text.value : text.code
@@ -165,7 +193,9 @@ describe('a light tab', () => {
       // The tab stores the checkpoint and uses it again after a reload.
       await guest.reload()
       await note.getByText(`block #${height} (${hash!.slice(0, 16)}`).waitFor()
-      expect((await waitForStatus(guest, 'the previous head', each => each.finalHeight >= own.finalHeight, JOIN_MS)).agentId).toBe(own.agentId)
+      expect(
+        (await waitForStatus(guest, 'the previous head', each => each.finalHeight >= own.finalHeight, JOIN_MS)).agentId
+      ).toBe(own.agentId)
 
       // A link must never replace the chain that the tab already has.
       await guest.goto(`${server.url}#/node`)
@@ -175,7 +205,9 @@ describe('a light tab', () => {
       await guest.getByText(`but this tab has ${hash!.slice(0, 16)}`).waitFor()
       await guest.goto(link.slice(0, -1))
       await guest.getByText('The checkpoint in this link is damaged').waitFor()
-      expect(await guest.getByRole('link', { name: 'Join without the checkpoint' }).getAttribute('href')).not.toContain('checkpoint')
+      expect(await guest.getByRole('link', { name: 'Join without the checkpoint' }).getAttribute('href')).not.toContain(
+        'checkpoint'
+      )
       await context.close()
     }))
 
@@ -184,7 +216,10 @@ describe('a light tab', () => {
       const to = ((await status(pages[0]!)) as LightStatus).publicKey
       const key = (await lightStatus()).publicKey
       const before = await provedBalance(pages[0]!, `agent/${to}`)
-      const sent = await light.evaluate(target => (window.quorumble as unknown as ProofApi).submit({ kind: 'transfer', to: target, amount: '1500' }), to)
+      const sent = await light.evaluate(
+        target => (window.quorumble as unknown as ProofApi).submit({ kind: 'transfer', to: target, amount: '1500' }),
+        to
+      )
       expect(sent).toMatchObject({ ok: true })
       await waitFor(
         'a proof of its new balance',
@@ -197,7 +232,12 @@ describe('a light tab', () => {
       // The light node registers and immediately leaves the validator set. If those land in
       // different blocks, it is a validator for one epoch.
       for (const each of [pages[0]!, pages[1]!])
-        await waitForStatus(each, 'a validator set of only full nodes', ({ quorum }) => quorum.validators === FULL_TABS + 1, SOON_MS)
+        await waitForStatus(
+          each,
+          'a validator set of only full nodes',
+          ({ quorum }) => quorum.validators === FULL_TABS + 1,
+          SOON_MS
+        )
     }))
 
   it('produces a proof that can be verified and inspected offline on a static host', () =>
@@ -234,7 +274,11 @@ describe('a light tab', () => {
       expect(after.agentId).toBe(before.agentId)
       await waitForStatus(light, 'membership of the validator set', each => each.validator, BECOME_VALIDATOR_MS)
       const { finalHeight } = await serverStatus(server.url)
-      await waitForAgreement([() => status(light), () => status(pages[0]!), () => serverStatus(server.url)], finalHeight + 4, SOON_MS)
+      await waitForAgreement(
+        [() => status(light), () => status(pages[0]!), () => serverStatus(server.url)],
+        finalHeight + 4,
+        SOON_MS
+      )
       // The page stays subscribed while its node is replaced, which must not cause errors.
       expect(consoleOf(light).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))

@@ -81,7 +81,9 @@ describe('a long chain', () => {
       await page.getByText(`Block #${OLD_BLOCK} is in the final chain as of final block #${chain.height}.`).waitFor()
       await page.getByRole('button', { name: /Up the era’s tree/ }).waitFor()
       const file = await page.evaluate(async subject => {
-        const api = window.quorumble as unknown as { prove(subject: string): Promise<{ ok: true; value: string } | { ok: false; code: string }> }
+        const api = window.quorumble as unknown as {
+          prove(subject: string): Promise<{ ok: true; value: string } | { ok: false; code: string }>
+        }
         const proved = await api.prove(subject)
         return proved.ok ? proved.value : proved.code
       }, `block/${OLD_BLOCK}`)

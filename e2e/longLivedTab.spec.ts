@@ -32,7 +32,10 @@ afterAll(async () => {
 // Close each test's pages, because their simulations would keep running and take CPU time from
 // later tests.
 afterEach(async () => {
-  const [own, shared] = [pages.filter(page => page.url().startsWith(host.url)), pages.filter(page => !page.url().startsWith(host.url))]
+  const [own, shared] = [
+    pages.filter(page => page.url().startsWith(host.url)),
+    pages.filter(page => !page.url().startsWith(host.url))
+  ]
   await Promise.all(own.map(page => page.context().close()))
   pages.splice(0, pages.length, ...shared)
 })
@@ -42,7 +45,11 @@ const report = reporter(
   () => host.missed.join('\n')
 )
 
-async function visit(hash: string, url = host.url, prepare?: (context: BrowserContext) => Promise<void>): Promise<Page> {
+async function visit(
+  hash: string,
+  url = host.url,
+  prepare?: (context: BrowserContext) => Promise<void>
+): Promise<Page> {
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
   await prepare?.(context)
   const page = await openPage(context, url + hash)
@@ -107,14 +114,18 @@ it('loads a screen’s styles and code even if the first request for each file f
     await page.getByRole('heading', { name: 'Chain', exact: true, level: 1 }).waitFor()
     const styles = [...missed].filter(address => address.endsWith('.css'))
     expect(styles.length).toBeGreaterThan(0)
-    expect(await page.evaluate(() => [...document.styleSheets].map(({ href }) => href))).toEqual(expect.arrayContaining(styles))
+    expect(await page.evaluate(() => [...document.styleSheets].map(({ href }) => href))).toEqual(
+      expect.arrayContaining(styles)
+    )
     expect(await reloadButton(page).count()).toBe(0)
   }))
 
 it('suggests a remedy when the page’s script fails to run', () =>
   report('not started', async () => {
     const page = await visit('', host.url, context =>
-      context.route(/\/index-[^/]+\.js$/, route => route.fulfill({ contentType: 'text/javascript', body: 'newer syntax' }))
+      context.route(/\/index-[^/]+\.js$/, route =>
+        route.fulfill({ contentType: 'text/javascript', body: 'newer syntax' })
+      )
     )
     await page.getByText('open it in a newer browser').waitFor()
   }))
@@ -220,11 +231,19 @@ describe('a tab in a room', () => {
    * Joins through a room link, from a host that makes the browser behave like one from early 2023.
    */
   const joinWithOldBrowser = async () => {
-    const { networkId, relays } = (await (await fetch(`${server.url}/api/bootstrap`)).json()) as { networkId: string; relays: string[] }
-    const page = await visit(`#/room/${networkId}?relay=${encodeURIComponent(relays[0]!)}`, oldHost.url, context => context.addInitScript({ content: REMOVE_NEWER_APIS }))
+    const { networkId, relays } = (await (await fetch(`${server.url}/api/bootstrap`)).json()) as {
+      networkId: string
+      relays: string[]
+    }
+    const page = await visit(`#/room/${networkId}?relay=${encodeURIComponent(relays[0]!)}`, oldHost.url, context =>
+      context.addInitScript({ content: REMOVE_NEWER_APIS })
+    )
     members.push(page)
     await page.getByRole('button', { name: /^Join as / }).click()
-    return { page, ...(await waitForStatus(page, 'the tab to become a node', ({ agentId }) => agentId !== '', LINKED_MS)) }
+    return {
+      page,
+      ...(await waitForStatus(page, 'the tab to become a node', ({ agentId }) => agentId !== '', LINKED_MS))
+    }
   }
   /** Returns the age of each link in seconds, keyed by transport and peer ID. */
   const linkAges = (page: Page) =>
@@ -233,7 +252,11 @@ describe('a tab in a room', () => {
         new Promise<Record<string, number>>(resolve => {
           const stop = window.quorumble!.subscribe(({ slices }) => {
             if (slices.peers === undefined) return
-            resolve(Object.fromEntries(slices.peers.map(({ peerId, transport, sinceS }) => [`${transport} ${peerId}`, sinceS])))
+            resolve(
+              Object.fromEntries(
+                slices.peers.map(({ peerId, transport, sinceS }) => [`${transport} ${peerId}`, sinceS])
+              )
+            )
             stop()
           })
         })
@@ -245,7 +268,8 @@ describe('a tab in a room', () => {
       await watcher.getByRole('button', { name: 'Just watch' }).click()
       const { page, name } = await joinMember()
       await page.getByText('This computer’s clock is 10 minutes behind').waitFor()
-      const finalProposer = async () => ((await (await fetch(`${server.url}/api/blocks/final`)).json()) as { proposerName: string }).proposerName
+      const finalProposer = async () =>
+        ((await (await fetch(`${server.url}/api/blocks/final`)).json()) as { proposerName: string }).proposerName
       await waitFor('a final block proposed by this tab', finalProposer, found => found === name, BLOCKS_MS)
       expect(await page.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
       // A tab that only watches receives final blocks but no votes.
@@ -271,7 +295,12 @@ describe('a tab in a room', () => {
       await sleep(SUSPEND_MS)
       await wake()
       const { height } = await status(other.page)
-      await waitForStatus(old.page, 'the blocks that the tab missed while suspended', ({ finalHeight }) => finalHeight >= height, BLOCKS_MS)
+      await waitForStatus(
+        old.page,
+        'the blocks that the tab missed while suspended',
+        ({ finalHeight }) => finalHeight >= height,
+        BLOCKS_MS
+      )
       const after = await linkAges(old.page)
       const isNew = (link: string) => !((after[link] ?? 0) >= SUSPEND_MS / 1000)
       expect(
@@ -284,7 +313,17 @@ describe('a tab in a room', () => {
   it('keeps finalising blocks when most clocks disagree with the server’s', () =>
     report('most clocks are right', async () => {
       while (members.length < 3) await joinMember()
-      const { finalHeight } = await waitForStatus(members[0]!, 'all members to be validators', ({ quorum }) => quorum.validators > members.length, BLOCKS_MS)
-      await waitForStatus(members[0]!, 'ten more final blocks', status => status.finalHeight >= finalHeight + 10, BLOCKS_MS)
+      const { finalHeight } = await waitForStatus(
+        members[0]!,
+        'all members to be validators',
+        ({ quorum }) => quorum.validators > members.length,
+        BLOCKS_MS
+      )
+      await waitForStatus(
+        members[0]!,
+        'ten more final blocks',
+        status => status.finalHeight >= finalHeight + 10,
+        BLOCKS_MS
+      )
     }))
 })

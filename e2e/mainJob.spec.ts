@@ -48,9 +48,19 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
   async function expectProgress(): Promise<void> {
     const target = (await serverStatus(server.url)).height + 2
     const reached = (each: { finalHeight: number }) => each.finalHeight >= target
-    const { finalHeight, finalHash } = await waitFor(`final block ${target}`, () => serverStatus(server.url), reached, BLOCKS_MS)
+    const { finalHeight, finalHash } = await waitFor(
+      `final block ${target}`,
+      () => serverStatus(server.url),
+      reached,
+      BLOCKS_MS
+    )
     for (const tab of tabs) {
-      await waitForStatus(tab, `final block ${finalHeight} in a tab`, each => each.finalHeight >= finalHeight, BLOCKS_MS)
+      await waitForStatus(
+        tab,
+        `final block ${finalHeight} in a tab`,
+        each => each.finalHeight >= finalHeight,
+        BLOCKS_MS
+      )
       expect(await hashAt(tab, finalHeight)).toBe(finalHash)
     }
   }
@@ -58,7 +68,9 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
   it('makes each tab a node with one click', () =>
     report('main job join', async () => {
       for (let count = 0; count < 3; count++) {
-        const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
+        const context = await (
+          await sharedBrowser()
+        ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
         contexts.push(context)
         const tab = await openPage(context, server.url, 'unseen')
         tabs.push(tab)
@@ -75,7 +87,13 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
 
   it('makes all four nodes validators that finalise the same blocks', () =>
     report('main job vote', async () => {
-      for (const tab of tabs) await waitForStatus(tab, 'a set of four validators', each => each.validator && each.quorum.validators === 4, BLOCKS_MS)
+      for (const tab of tabs)
+        await waitForStatus(
+          tab,
+          'a set of four validators',
+          each => each.validator && each.quorum.validators === 4,
+          BLOCKS_MS
+        )
       await expectProgress()
     }))
 
@@ -84,7 +102,14 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       const tab = tabs[0]!
       const before = await status(tab)
       await tab.reload()
-      await inForeground(tab, () => waitForStatus(tab, 'the restarted validator', each => each.validator && each.finalHeight >= before.finalHeight, BLOCKS_MS))
+      await inForeground(tab, () =>
+        waitForStatus(
+          tab,
+          'the restarted validator',
+          each => each.validator && each.finalHeight >= before.finalHeight,
+          BLOCKS_MS
+        )
+      )
       expect((await status(tab)).agentId).toBe(before.agentId)
       expect(await hashAt(tab, before.finalHeight)).toBe(before.finalHash)
       await expectProgress()
@@ -103,7 +128,9 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       await inForeground(viewer, async () => {
         await showScreen(viewer, '#/memes/gallery')
         await viewer.locator('[data-meme] canvas[data-painted]').first().waitFor()
-        expect(await viewer.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain('Finish line')
+        expect(await viewer.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain(
+          'Finish line'
+        )
       })
     }))
 
@@ -141,7 +168,12 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
         // This button appears once the example has loaded.
         await button(tab, 'Dry run').waitFor()
         await button(tab, /^Run it$/).click()
-        const running = await waitFor('a decision by the script', script, each => each !== null && each.decisions > 0, BLOCKS_MS)
+        const running = await waitFor(
+          'a decision by the script',
+          script,
+          each => each !== null && each.decisions > 0,
+          BLOCKS_MS
+        )
         expect(running).toMatchObject({ state: 'running', problem: null })
       })
       await expectProgress()

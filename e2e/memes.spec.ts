@@ -101,7 +101,14 @@ beforeAll(async () => {
   // All members vote only once the room has four. In a smaller room it is enough that their
   // registrations are final.
   await Promise.all(
-    pages.map(page => waitForStatus(page, 'a registered node', each => each.reasonCode === 'eligible' || each.reasonCode === 'no-quorum', JOIN_MS))
+    pages.map(page =>
+      waitForStatus(
+        page,
+        'a registered node',
+        each => each.reasonCode === 'eligible' || each.reasonCode === 'no-quorum',
+        JOIN_MS
+      )
+    )
   )
 })
 
@@ -111,12 +118,16 @@ afterAll(async () => {
 })
 
 async function newContext(): Promise<BrowserContext> {
-  const opened = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce', acceptDownloads: true })
+  const opened = await (
+    await sharedBrowser()
+  ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce', acceptDownloads: true })
   watchRequests(opened, server.url, foreignRequests)
   await opened.addInitScript(() => {
     const globals = globalThis as unknown as AttackSignals
     globals.violations = []
-    addEventListener('securitypolicyviolation', event => globals.violations!.push(`${event.violatedDirective}: ${event.blockedURI}`))
+    addEventListener('securitypolicyviolation', event =>
+      globals.violations!.push(`${event.violatedDirective}: ${event.blockedURI}`)
+    )
   })
   return opened
 }
@@ -147,7 +158,10 @@ const waitForProgress = (page: Page, what: RegExp) =>
  */
 const submit = (page: Page, intent: unknown) =>
   page.evaluate(
-    request => (globalThis as unknown as { quorumble: { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> } }).quorumble.submit(request),
+    request =>
+      (
+        globalThis as unknown as { quorumble: { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> } }
+      ).quorumble.submit(request),
     intent
   )
 
@@ -165,7 +179,9 @@ describe('memes', () => {
       for (const page of others) {
         await page.locator('[data-meme]').first().waitFor()
         await page.locator('[data-meme] canvas[data-painted]').first().waitFor()
-        expect(await page.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain('Finish line')
+        expect(await page.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain(
+          'Finish line'
+        )
       }
       await author.getByTestId('progress').getByRole('link').click()
       await author.getByRole('link', { name: /^block #/ }).click()
@@ -280,7 +296,9 @@ describe('memes', () => {
       await page.evaluate(() => {
         const globals = globalThis as unknown as { tasks: number[] }
         globals.tasks = []
-        new PerformanceObserver(list => globals.tasks.push(...list.getEntries().map(entry => entry.duration))).observe({ type: 'longtask' })
+        new PerformanceObserver(list => globals.tasks.push(...list.getEntries().map(entry => entry.duration))).observe({
+          type: 'longtask'
+        })
       })
       await page.bringToFront()
       const box = (await page.locator('.frame canvas').boundingBox())!
@@ -288,13 +306,16 @@ describe('memes', () => {
       for (let line = 0; line < 8; line++) {
         await page.mouse.move(box.x + 40, box.y + 60 + line * 40)
         await page.mouse.down()
-        for (let i = 0; i < 30; i++) await page.mouse.move(box.x + 40 + i * 12, box.y + 60 + line * 40 + 20 * Math.sin(i / 3))
+        for (let i = 0; i < 30; i++)
+          await page.mouse.move(box.x + 40 + i * 12, box.y + 60 + line * 40 + 20 * Math.sin(i / 3))
         await page.mouse.up()
       }
       await waitForStatus(page, 'three more blocks', each => each.height >= height + 3, SOON_MS)
       await page.getByText('red line').nth(7).waitFor()
       const tasks = await page.evaluate(() => (globalThis as unknown as { tasks: number[] }).tasks)
-      console.log(`drawing eight lines during 3 blocks: ${tasks.length} tasks over 50 ms, the longest ${Math.max(0, ...tasks)} ms`)
+      console.log(
+        `drawing eight lines during 3 blocks: ${tasks.length} tasks over 50 ms, the longest ${Math.max(0, ...tasks)} ms`
+      )
     }))
 })
 
@@ -402,7 +423,11 @@ describe('hostile memes', () => {
       await showScreen(author, '#/memes')
       await author.getByRole('button', { name: 'Start over' }).click()
       await author.getByRole('button', { name: '“When the clock says midnight”', exact: true }).click()
-      const fields = [author.getByLabel('Text', { exact: true }).and(author.locator('textarea')), author.getByLabel('Caption'), author.getByLabel('Tags')]
+      const fields = [
+        author.getByLabel('Text', { exact: true }).and(author.locator('textarea')),
+        author.getByLabel('Caption'),
+        author.getByLabel('Tags')
+      ]
       for (const field of fields) await typePayloads(field, 160)
       await author.getByRole('button', { name: 'Add', exact: true }).click()
       for (const kind of ['Text', 'ASCII'] as const) {
@@ -414,9 +439,27 @@ describe('hostile memes', () => {
       await showScreen(viewer, '#/memes/gallery')
       let published = 0
       for (const [i, payload] of PAYLOADS.entries()) {
-        const layer = { kind: 'text', x: 500, y: 500, size: 60, turn: 0, colour: 0, style: 'bold', text: `${i} ${payload}`.slice(0, 160) }
-        const content = i % 2 === 0 ? { format: 'picture', picture: { template: 0, ground: 1, layers: [layer] } } : { format: 'text', text: `${i} ${payload}` }
-        const draft = { content, caption: payload.slice(0, 280), tags: [payload.slice(0, 24)], references: [], targets: [] }
+        const layer = {
+          kind: 'text',
+          x: 500,
+          y: 500,
+          size: 60,
+          turn: 0,
+          colour: 0,
+          style: 'bold',
+          text: `${i} ${payload}`.slice(0, 160)
+        }
+        const content =
+          i % 2 === 0
+            ? { format: 'picture', picture: { template: 0, ground: 1, layers: [layer] } }
+            : { format: 'text', text: `${i} ${payload}` }
+        const draft = {
+          content,
+          caption: payload.slice(0, 280),
+          tags: [payload.slice(0, 24)],
+          references: [],
+          targets: []
+        }
         const sent = await submit(author, { kind: 'meme', draft, attach: false })
         if (sent.ok) published++
         // The mempool holds at most 64 transactions per sender.
@@ -442,16 +485,24 @@ describe('hostile memes', () => {
       expect(pages.flatMap(page => consoleOf(page)).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))
 
-  const waitForEmptyMempool = (page: Page) => waitForStatus(page, 'an empty mempool', each => each.mempool === 0, SOON_MS)
+  const waitForEmptyMempool = (page: Page) =>
+    waitForStatus(page, 'an empty mempool', each => each.mempool === 0, SOON_MS)
 
   it.each([
     [
       'picture.svg',
       'image/svg+xml',
-      Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" onload="window.pwned=1"><image href="https://evil.example/x.png"/></svg>'),
+      Buffer.from(
+        '<svg xmlns="http://www.w3.org/2000/svg" onload="window.pwned=1"><image href="https://evil.example/x.png"/></svg>'
+      ),
       /Only PNG, JPEG, WebP and GIF files can be opened/
     ],
-    ['page.png', 'image/png', Buffer.from('<!doctype html><script>window.pwned=1</script>'), /Only PNG, JPEG, WebP and GIF files can be opened/],
+    [
+      'page.png',
+      'image/png',
+      Buffer.from('<!doctype html><script>window.pwned=1</script>'),
+      /Only PNG, JPEG, WebP and GIF files can be opened/
+    ],
     ['huge.png', 'image/png', pngBomb(20_000), /This picture is too large/],
     ['cut.png', 'image/png', pngBomb(64).subarray(0, 50), /cannot read this picture/],
     ['fat.png', 'image/png', Buffer.concat([pngBomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]

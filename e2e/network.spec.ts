@@ -72,9 +72,19 @@ describe('the network in real tabs', () => {
 
   beforeAll(async () => {
     dist = await mkdtemp(join(tmpdir(), 'quorumble-network-'))
-    const config = { configFile: false, root: join(root, HARNESS), baseline: './', logLevel: 'error', worker: { format: 'es' } } as const
+    const config = {
+      configFile: false,
+      root: join(root, HARNESS),
+      baseline: './',
+      logLevel: 'error',
+      worker: { format: 'es' }
+    } as const
     await build({ ...config, build: { outDir: dist, emptyOutDir: true, target: 'es2023' } })
-    server = await preview({ ...config, build: { outDir: dist }, preview: { host: '127.0.0.1', port: 0, allowedHosts: [INSECURE_HOST] } })
+    server = await preview({
+      ...config,
+      build: { outDir: dist },
+      preview: { host: '127.0.0.1', port: 0, allowedHosts: [INSECURE_HOST] }
+    })
     port = (server.httpServer.address() as AddressInfo).port
   })
 
@@ -94,8 +104,15 @@ describe('the network in real tabs', () => {
    * Opens a tab that runs the network layer, in a new browser context or in the context of
    * `neighbour`.
    */
-  async function openTab(options: RoomOptions, relays: string[], seed = [...randomBytes(32)], neighbour?: Page): Promise<Page> {
-    const page = await (neighbour?.context() ?? (await (options.browser ?? (await sharedBrowser())).newContext())).newPage()
+  async function openTab(
+    options: RoomOptions,
+    relays: string[],
+    seed = [...randomBytes(32)],
+    neighbour?: Page
+  ): Promise<Page> {
+    const page = await (
+      neighbour?.context() ?? (await (options.browser ?? (await sharedBrowser())).newContext())
+    ).newPage()
     const hash = {
       networkId: 'harness',
       relays,
@@ -103,7 +120,9 @@ describe('the network in real tabs', () => {
       transports: { webrtc: true, relay: true, tab: false, ...options.transports },
       forwardOnly: options.forwardOnly ?? false
     }
-    await page.goto(`http://${options.host ?? '127.0.0.1'}:${port}/index.html#${encodeURIComponent(JSON.stringify(hash))}`)
+    await page.goto(
+      `http://${options.host ?? '127.0.0.1'}:${port}/index.html#${encodeURIComponent(JSON.stringify(hash))}`
+    )
     const started = await page.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.started)
     expect(started).toEqual(expect.stringMatching(/^12D3KooW/))
     pages.push(page)
@@ -118,7 +137,9 @@ describe('the network in real tabs', () => {
   }
 
   async function startRelay(): Promise<string> {
-    const child = spawn(process.execPath, [await programFile('relay'), 'harness'], { stdio: ['pipe', 'pipe', 'inherit'] })
+    const child = spawn(process.execPath, [await programFile('relay'), 'harness'], {
+      stdio: ['pipe', 'pipe', 'inherit']
+    })
     relay = child
     for await (const line of createInterface(child.stdout)) return line
     throw new Error('The relay exited before it printed its address.')
@@ -130,16 +151,23 @@ describe('the network in real tabs', () => {
 
   const everyPairHas = (transport: Transport) => (all: State[]) =>
     all.every(({ peerId, links }) =>
-      all.every(other => other.peerId === peerId || links.some(link => link.peerId === other.peerId && link.transport === transport))
+      all.every(
+        other =>
+          other.peerId === peerId || links.some(link => link.peerId === other.peerId && link.transport === transport)
+      )
     )
-  const waitForLinks = (transport: Transport) => waitFor(`${transport} links between all pairs of tabs`, states, everyPairHas(transport), LINKED_MS)
+  const waitForLinks = (transport: Transport) =>
+    waitFor(`${transport} links between all pairs of tabs`, states, everyPairHas(transport), LINKED_MS)
 
   /** Publishes ten messages from each tab and checks that every other tab receives them. */
   async function expectGossip(tag: string): Promise<void> {
     const sent = pages.map((_page, index) => Array.from({ length: 10 }, (_, count) => `${tag} ${index}.${count}`))
-    for (const [index, page] of pages.entries()) for (const text of sent[index]!) await call(page, { op: 'publish', text })
+    for (const [index, page] of pages.entries())
+      for (const text of sent[index]!) await call(page, { op: 'publish', text })
     const complete = (all: State[]) =>
-      all.every(({ texts }, index) => sent.every((list, author) => author === index || list.every(text => texts.includes(text))))
+      all.every(({ texts }, index) =>
+        sent.every((list, author) => author === index || list.every(text => texts.includes(text)))
+      )
     await waitFor(`every "${tag}" message in every tab`, states, complete, DELIVERED_MS)
   }
 
@@ -170,10 +198,16 @@ describe('the network in real tabs', () => {
 
   async function killRelay(): Promise<void> {
     relay!.kill('SIGKILL')
-    await waitFor('all tabs to notice that the relay is gone', states, all => all.every(({ info }) => info.relays[0]!.state !== 'connected'), LINKED_MS)
+    await waitFor(
+      'all tabs to notice that the relay is gone',
+      states,
+      all => all.every(({ info }) => info.relays[0]!.state !== 'connected'),
+      LINKED_MS
+    )
   }
 
-  const longestGap = (times: number[]) => times.slice(1).reduce((worst, time, index) => Math.max(worst, time - times[index]!), 0)
+  const longestGap = (times: number[]) =>
+    times.slice(1).reduce((worst, time, index) => Math.max(worst, time - times[index]!), 0)
 
   // These tests must run in order, because each leaves the room in the state that the next one
   // needs.
@@ -204,9 +238,18 @@ describe('the network in real tabs', () => {
       const relayId = all[0]!.links.find(({ transport }) => transport === 'websocket')!.peerId
       // The relay also forwards gossip, so a partition must cut it off too.
       for (const page of pages.slice(0, 2)) await call(page, { op: 'cut', peers: [ids[2], ids[3], relayId] })
-      await publishUntilReceived('gossip within each side of the partition', 'left', 'right', ([, left, right]) => left!.texts.includes('left') && right!.texts.includes('right'))
-      expect(await call(pages[0]!, { op: 'request', peer: ids[2], bytes: 10 })).toMatchObject({ error: expect.any(String) as string })
-      expect(await call(pages[2]!, { op: 'request', peer: ids[0], bytes: 10 })).toMatchObject({ error: expect.any(String) as string })
+      await publishUntilReceived(
+        'gossip within each side of the partition',
+        'left',
+        'right',
+        ([, left, right]) => left!.texts.includes('left') && right!.texts.includes('right')
+      )
+      expect(await call(pages[0]!, { op: 'request', peer: ids[2], bytes: 10 })).toMatchObject({
+        error: expect.any(String) as string
+      })
+      expect(await call(pages[2]!, { op: 'request', peer: ids[0], bytes: 10 })).toMatchObject({
+        error: expect.any(String) as string
+      })
       const cut = await states()
       expect(cut.map(({ texts }) => [texts.includes('left'), texts.includes('right')])).toEqual([
         [false, false],
@@ -215,7 +258,8 @@ describe('the network in real tabs', () => {
         [false, false]
       ])
       for (const page of pages.slice(0, 2)) await call(page, { op: 'cut', peers: [] })
-      const hasCrossed = ([, left, right]: State[]) => right!.texts.includes('healed left') && left!.texts.includes('healed right')
+      const hasCrossed = ([, left, right]: State[]) =>
+        right!.texts.includes('healed left') && left!.texts.includes('healed right')
       await publishUntilReceived('gossip across the healed partition', 'healed left', 'healed right', hasCrossed)
       await expectRequests()
     })
@@ -228,7 +272,12 @@ describe('the network in real tabs', () => {
       const { peerId } = (await waitForLinks('webrtc')).at(-1)!
       pages.pop()
       await lost.context().close()
-      await waitFor('the closed tab to disappear from every peer list', states, all => all.every(({ links }) => links.every(link => link.peerId !== peerId)), LEFT_MS)
+      await waitFor(
+        'the closed tab to disappear from every peer list',
+        states,
+        all => all.every(({ links }) => links.every(link => link.peerId !== peerId)),
+        LEFT_MS
+      )
       await openTab({ tabs: 1 }, relays, seed)
       expect((await waitForLinks('webrtc')).at(-1)!.peerId).toBe(peerId)
       await expectGossip('returned')
@@ -243,7 +292,10 @@ describe('the network in real tabs', () => {
       await receiver.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals.splice(0))
       // One page blocks its main thread while the other publishes every few milliseconds for twice
       // as long.
-      const blocked = receiver.evaluate(ms => void setTimeout(() => (globalThis as unknown as { harness: Harness }).harness.block(ms), 200), BLOCK_MS)
+      const blocked = receiver.evaluate(
+        ms => void setTimeout(() => (globalThis as unknown as { harness: Harness }).harness.block(ms), 200),
+        BLOCK_MS
+      )
       const published = sender.evaluate(async ms => {
         const { harness } = globalThis as unknown as { harness: Harness }
         const end = performance.now() + ms
@@ -254,7 +306,9 @@ describe('the network in real tabs', () => {
       }, 2 * BLOCK_MS)
       await Promise.all([blocked, published])
       const { arrivals } = await call<State>(receiver, { op: 'state' })
-      const pageArrivals = await receiver.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals)
+      const pageArrivals = await receiver.evaluate(
+        () => (globalThis as unknown as { harness: Harness }).harness.pageArrivals
+      )
       console.log(
         `main thread blocked for ${BLOCK_MS} ms: longest gap ${Math.round(longestGap(arrivals))} ms in the worker, ${Math.round(longestGap(pageArrivals))} ms in the page, ${arrivals.length} messages`
       )

@@ -15,7 +15,12 @@ import type { RunningServer } from './support/server'
 
 const BLOCK_INTERVAL_MS = 1000
 const LAPTOP = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' } as const
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
+const PHONE = {
+  viewport: { width: 390, height: 844 },
+  hasTouch: true,
+  isMobile: true,
+  reducedMotion: 'reduce'
+} as const
 
 describe('a newcomer', () => {
   let server: RunningServer
@@ -33,11 +38,17 @@ describe('a newcomer', () => {
     return context
   }
   const nodeButton = (on: Page, name: string) => on.getByRole('button', { name: new RegExp(`^${name}, online`) })
-  const readOwnName = async (on: Page) => /^You are (.+)\. /.exec(await on.getByText(/^You are .+\. (No other node is connected|Your messages reach)/).innerText())![1]!
+  const readOwnName = async (on: Page) =>
+    /^You are (.+)\. /.exec(
+      await on.getByText(/^You are .+\. (No other node is connected|Your messages reach)/).innerText()
+    )![1]!
 
   beforeAll(async () => {
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
-    ;[page, friend] = await Promise.all([openPage(await openContext(LAPTOP), server.url), joinTab(await openContext(LAPTOP), server.url, 'unseen')])
+    ;[page, friend] = await Promise.all([
+      openPage(await openContext(LAPTOP), server.url),
+      joinTab(await openContext(LAPTOP), server.url, 'unseen')
+    ])
     pages.push(page, friend)
     friendName = (await status(friend)).name
   })

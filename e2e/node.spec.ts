@@ -29,24 +29,42 @@ const TENTATIVE_MS = 60_000
 
 const statusReaders = (pages: readonly Page[]): (() => Promise<NodeStatus>)[] => pages.map(page => () => status(page))
 
-async function waitForMoreFinalBlocks(pages: readonly Page[], count: number, timeoutMs = SET_CHANGE_MS): Promise<NodeStatus> {
+async function waitForMoreFinalBlocks(
+  pages: readonly Page[],
+  count: number,
+  timeoutMs = SET_CHANGE_MS
+): Promise<NodeStatus> {
   const from = Math.max(...(await Promise.all(pages.map(page => status(page)))).map(each => each.finalHeight))
   return (await waitForAgreement(statusReaders(pages), from + count, timeoutMs))[0]!
 }
 
 function hasDirectLinksTo(others: readonly NodeStatus[]): (each: NodeStatus) => boolean {
-  return each => others.every(other => other.peerId === each.peerId || each.peers.some(peer => peer.peerId === other.peerId && peer.transport === 'webrtc'))
+  return each =>
+    others.every(
+      other =>
+        other.peerId === each.peerId ||
+        each.peers.some(peer => peer.peerId === other.peerId && peer.transport === 'webrtc')
+    )
 }
 
 async function waitForDirectLinks(pages: readonly Page[]): Promise<void> {
   const all = await Promise.all(pages.map(page => status(page)))
-  await Promise.all(pages.map((page, i) => waitForStatus(page, `tab ${i} to connect to all others by WebRTC`, hasDirectLinksTo(all), JOIN_MS)))
+  await Promise.all(
+    pages.map((page, i) =>
+      waitForStatus(page, `tab ${i} to connect to all others by WebRTC`, hasDirectLinksTo(all), JOIN_MS)
+    )
+  )
 }
 
 async function waitForValidators(pages: readonly Page[], validators: number): Promise<void> {
   await Promise.all(
     pages.map((page, i) =>
-      waitForStatus(page, `tab ${i} to be one of ${validators} validators`, each => each.validator && each.quorum.validators === validators, SET_CHANGE_MS)
+      waitForStatus(
+        page,
+        `tab ${i} to be one of ${validators} validators`,
+        each => each.validator && each.quorum.validators === validators,
+        SET_CHANGE_MS
+      )
     )
   )
 }
@@ -97,7 +115,12 @@ describe('four tabs and a server', () => {
 
   it('work on an insecure origin, where the Node screen lists the missing features', () =>
     report('insecure origin', async () => {
-      expect(await Promise.all(pages.map(page => page.evaluate(() => window.isSecureContext)))).toEqual([false, false, true, true])
+      expect(await Promise.all(pages.map(page => page.evaluate(() => window.isSecureContext)))).toEqual([
+        false,
+        false,
+        true,
+        true
+      ])
       await expectMissing(pages[0]!, 'Secure origin')
       // Without the origin private file system, plots are stored in a database.
       await plots(pages[0]!, { kind: 'make', bytes: MIB })
@@ -113,11 +136,13 @@ describe('four tabs and a server', () => {
       // This is the tab's first transaction. The code that builds it was prefetched while the
       // server was running.
       const submitted = await pages[2]!.evaluate(() =>
-        (window.quorumble as unknown as { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> }).submit({
-          kind: 'poll',
-          question: 'Who is still here?',
-          options: ['I am', 'me too']
-        })
+        (window.quorumble as unknown as { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> }).submit(
+          {
+            kind: 'poll',
+            question: 'Who is still here?',
+            options: ['I am', 'me too']
+          }
+        )
       )
       expect(submitted).toMatchObject({ ok: true })
       await hideTab(pages[2]!)
@@ -171,14 +196,22 @@ describe('four tabs and a server', () => {
       )
       await waitForMoreFinalBlocks(withAuthority, 5)
       const later = await Promise.all(
-        withoutAuthority.map((page, i) => waitForStatus(page, `tab ${i} to extend its tentative chain`, each => each.height > stalled[i]!.height, TENTATIVE_MS))
+        withoutAuthority.map((page, i) =>
+          waitForStatus(
+            page,
+            `tab ${i} to extend its tentative chain`,
+            each => each.height > stalled[i]!.height,
+            TENTATIVE_MS
+          )
+        )
       )
       later.forEach((each, i) => expect(each.finalHeight).toBe(stalled[i]!.finalHeight))
       const split = [...stalled, ...(await Promise.all(withAuthority.map(page => status(page))))]
       const finalHashes = await Promise.all(split.map((each, i) => hashAt(pages[i]!, each.finalHeight)))
       await Promise.all(pages.map(page => page.evaluate(() => window.quorumble!.cut([]))))
       await waitForMoreFinalBlocks(pages, 5)
-      for (const page of pages) for (const [i, each] of split.entries()) expect(await hashAt(page, each.finalHeight)).toBe(finalHashes[i])
+      for (const page of pages)
+        for (const [i, each] of split.entries()) expect(await hashAt(page, each.finalHeight)).toBe(finalHashes[i])
       // The tabs tracked the outcomes of their proposals throughout, and the server kept updating
       // its metrics.
       const claims = await Promise.all(pages.map(page => page.evaluate(() => window.quorumble!.mining())))
@@ -218,11 +251,22 @@ describe('a room without direct links', () => {
         () => pages,
         () => server.output(),
         async () => {
-          pages.push(...(await Promise.all(contexts.map(context => joinTab(context, `${server.url}/?transports=relay`, 'unseen')))))
+          pages.push(
+            ...(await Promise.all(
+              contexts.map(context => joinTab(context, `${server.url}/?transports=relay`, 'unseen'))
+            ))
+          )
           await waitForValidators(pages, 4)
           const { finalHeight } = await serverStatus(server.url)
-          await waitForAgreement([...statusReaders(pages), () => serverStatus(server.url)], finalHeight + 4, SET_CHANGE_MS)
-          for (const page of pages) expect((await status(page)).peers.every(peer => peer.transport === 'websocket' || peer.transport === 'relayed')).toBe(true)
+          await waitForAgreement(
+            [...statusReaders(pages), () => serverStatus(server.url)],
+            finalHeight + 4,
+            SET_CHANGE_MS
+          )
+          for (const page of pages)
+            expect(
+              (await status(page)).peers.every(peer => peer.transport === 'websocket' || peer.transport === 'relayed')
+            ).toBe(true)
           await expectMissing(pages[0]!, 'WebRTC')
         }
       )

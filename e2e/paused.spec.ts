@@ -26,7 +26,9 @@ it('reports a paused class on every screen, and labels the blocks that a forced 
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)
       // Cut all three off together, so that no goodbye arrives and no recovery can happen in
       // between.
-      const peerIds = (await Promise.all([serverStatus(server.url), ...[phone, ...voters].map(page => status(page))])).map(({ peerId }) => peerId)
+      const peerIds = (
+        await Promise.all([serverStatus(server.url), ...[phone, ...voters].map(page => status(page))])
+      ).map(({ peerId }) => peerId)
       await Promise.all(voters.map(voter => voter.evaluate(ids => window.quorumble!.cut(ids), peerIds)))
       await Promise.all(voters.map(voter => voter.context().close()))
 
@@ -41,7 +43,8 @@ it('reports a paused class on every screen, and labels the blocks that a forced 
       await teacher.getByText('The room is paused.').waitFor({ state: 'detached' })
       await phone.getByText('The room is paused.').waitFor({ state: 'detached', timeout: FINAL_MS })
       const labelAt = async (height: number) =>
-        ((await (await fetch(`${server.url}/api/blocks/${height}`)).json()) as { checkpointHeight?: number }).checkpointHeight
+        ((await (await fetch(`${server.url}/api/blocks/${height}`)).json()) as { checkpointHeight?: number })
+          .checkpointHeight
       await waitFor(
         'a checkpoint label on the first block after the pause began',
         () => labelAt(finalHeight + 1),

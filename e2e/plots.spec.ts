@@ -40,12 +40,26 @@ it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to thei
           owners.set((await page.evaluate(() => window.quorumble!.mining()))!.my_node_id, PLOT_SIZES_MIB[i]!)
           await plots(page, { kind: 'make', bytes: PLOT_SIZES_MIB[i]! * MIB })
         }
-        const maturePlots = await Promise.all(pages.map(page => waitForPlots(page, 'that count in the room', ({ countsFrom }) => countsFrom !== null, MATURITY_MS)))
-        const from = Math.max(...maturePlots.map(([plot]) => plot!.countsFrom!), (await status(pages[0]!)).finalHeight + 1)
-        await waitForStatus(pages[0]!, `${BLOCKS} more blocks`, ({ finalHeight }) => finalHeight >= from + BLOCKS, CHAIN_MS)
+        const maturePlots = await Promise.all(
+          pages.map(page =>
+            waitForPlots(page, 'that count in the room', ({ countsFrom }) => countsFrom !== null, MATURITY_MS)
+          )
+        )
+        const from = Math.max(
+          ...maturePlots.map(([plot]) => plot!.countsFrom!),
+          (await status(pages[0]!)).finalHeight + 1
+        )
+        await waitForStatus(
+          pages[0]!,
+          `${BLOCKS} more blocks`,
+          ({ finalHeight }) => finalHeight >= from + BLOCKS,
+          CHAIN_MS
+        )
         const proposers = await pages[0]!.evaluate(
           async ([first, count]) => {
-            const found = await Promise.all(Array.from({ length: count! }, (_, i) => window.quorumble!.block(first! + i)))
+            const found = await Promise.all(
+              Array.from({ length: count! }, (_, i) => window.quorumble!.block(first! + i))
+            )
             return found.map(block => (block.ok ? block.value.proposer : block.message))
           },
           [from, BLOCKS]
@@ -53,7 +67,8 @@ it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to thei
         // The server has only the default plot, which is a thousandth of the smallest one here, so
         // it counts as 0.
         const sizes = proposers.map(proposer => owners.get(proposer) ?? 0)
-        const winsPerTab = (count: number): string => PLOT_SIZES_MIB.map(size => sizes.slice(0, count).filter(each => each === size).length).join(' : ')
+        const winsPerTab = (count: number): string =>
+          PLOT_SIZES_MIB.map(size => sizes.slice(0, count).filter(each => each === size).length).join(' : ')
         console.log(`wins per tab: ${winsPerTab(20)} in the first 20 blocks, ${winsPerTab(BLOCKS)} in all ${BLOCKS}`)
         expect(sizes.reduce((sum, size) => sum + size, 0) / BLOCKS).toBeGreaterThan(MIN_MEAN_PLOT_MIB)
         const won = (await Promise.all(pages.map(page => plots(page)))).map(([plot]) => plot!.wins)

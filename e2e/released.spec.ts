@@ -33,8 +33,14 @@ describe('browser data from release 9675733', () => {
   beforeAll(async () => {
     host = await startStaticServer('/', `const { now } = Date; Date.now = () => now() + ${REOPENED_AT - Date.now()}`)
     profile = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
-    execFileSync('tar', ['-xzf', '-', '--no-same-owner'], { cwd: profile, input: await readFile(sample('browser/profile-static-8320.tar.gz')) })
-    context = await chromium.launchPersistentContext(profile, await launchOptions([`--host-resolver-rules=MAP ${ORIGINAL_HOST} 127.0.0.1:${host.port}`]))
+    execFileSync('tar', ['-xzf', '-', '--no-same-owner'], {
+      cwd: profile,
+      input: await readFile(sample('browser/profile-static-8320.tar.gz'))
+    })
+    context = await chromium.launchPersistentContext(
+      profile,
+      await launchOptions([`--host-resolver-rules=MAP ${ORIGINAL_HOST} 127.0.0.1:${host.port}`])
+    )
     context.setDefaultTimeout(scaleTimeout(START_MS))
     page = await openPage(context, `http://${ORIGINAL_HOST}/`)
   })
@@ -55,9 +61,15 @@ describe('browser data from release 9675733', () => {
   it('restores the agent with its key, chain and plot', () =>
     report('released-agent', async () => {
       const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 25, START_MS)
-      expect(status).toMatchObject({ name: 'Comet-13', agentId: '0322a15ace0748b6f4772043341abf7feb1f7d82', family: 'spacetime' })
+      expect(status).toMatchObject({
+        name: 'Comet-13',
+        agentId: '0322a15ace0748b6f4772043341abf7feb1f7d82',
+        family: 'spacetime'
+      })
       expect(await hashAt(page, 25)).toBe('4e3ce36c19eaa7052ecce8be1987fa7eff6ee7f364cd19bf031a1cd42dd414a7')
-      expect(await waitForPlots(page, 'the stored plot', plot => plot.state === 'whole')).toMatchObject([{ bytes: 1081344, mended: 0, trouble: null }])
+      expect(await waitForPlots(page, 'the stored plot', plot => plot.state === 'whole')).toMatchObject([
+        { bytes: 1081344, mended: 0, trouble: null }
+      ])
       await waitForStatus(page, 'a new final block', each => each.finalHeight > 26, START_MS)
     }))
 

@@ -54,7 +54,10 @@ describe('a server that opens a new network', () => {
    * @returns the size of the downloaded file in bytes
    */
   async function saveNodeFile(): Promise<number> {
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save my key and chain' }).click()])
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save my key and chain' }).click()
+    ])
     expect(download.suggestedFilename()).toMatch(/^quorumble-.+[.]node$/)
     await page.getByText('Keep this file private, because anyone who has it can act as your agent').first().waitFor()
     let bytes = 0
@@ -75,7 +78,12 @@ describe('a server that opens a new network', () => {
       await page.getByRole('button', { name: 'Join the new room' }).click()
       const second = await roomStatus()
       expect(second.networkId).not.toBe(first.networkId)
-      await waitForStatus(page, 'the new room', each => each.networkId === second.networkId && each.finalHeight > second.finalHeight + MIN_FINAL_BLOCKS, BLOCKS_MS)
+      await waitForStatus(
+        page,
+        'the new room',
+        each => each.networkId === second.networkId && each.finalHeight > second.finalHeight + MIN_FINAL_BLOCKS,
+        BLOCKS_MS
+      )
       // A busy disk can take seconds to store the first blocks, and closing the tab before then
       // would lose them.
       const storedBytes = () =>

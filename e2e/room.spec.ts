@@ -63,7 +63,9 @@ describe('a room and its authority', () => {
   beforeAll(async () => {
     // Serve the page from a subfolder, as personal static hosts often do.
     host = await startStaticServer('/~class/quorumble/')
-    context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
+    context = await (
+      await sharedBrowser()
+    ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
   })
   afterAll(async () => {
     await context?.close()
@@ -109,7 +111,11 @@ describe('a room and its authority', () => {
       const pace = dialog.getByLabel('Seconds between blocks')
       const old = await pace.inputValue()
       await pace.fill('86400')
-      await dialog.getByText(/the next block is due within about 24 h\. Changing back will take one block, which can be up to 24 h/).waitFor()
+      await dialog
+        .getByText(
+          /the next block is due within about 24 h\. Changing back will take one block, which can be up to 24 h/
+        )
+        .waitFor()
       await dialog.getByText('Parameters of this family').click()
       await dialog.getByLabel('daily').fill('1')
       await dialog.getByText(/the next block is due at 00:00 UTC on \w+,? \d+ \w+, in about \d+ (h|min|s)\b/).waitFor()
@@ -128,9 +134,19 @@ describe('a room and its authority', () => {
 
       const after = await waitForRoom(page, 'the new family', each => each.family === 'chaos', CHANGE_MS)
       expect(after.networkId).toBe(before.networkId)
-      const further = await waitForRoom(page, 'final blocks of the new family', each => each.finalHeight > room.scheduled!.fromHeight + 2, CHANGE_MS)
+      const further = await waitForRoom(
+        page,
+        'final blocks of the new family',
+        each => each.finalHeight > room.scheduled!.fromHeight + 2,
+        CHANGE_MS
+      )
       for (const other of pages)
-        await waitForRoom(other, 'the same family in every tab', each => each.family === 'chaos' && each.finalHeight >= further.finalHeight, SOON_MS)
+        await waitForRoom(
+          other,
+          'the same family in every tab',
+          each => each.family === 'chaos' && each.finalHeight >= further.finalHeight,
+          SOON_MS
+        )
       const all = await Promise.all(pages.map(roomOf))
       expect(new Set(all.map(each => each.agentId)).size, 'each tab must be a different agent').toBe(TABS)
       for (const { peers } of all) expect(peers.map(({ transport }) => transport)).toEqual(Array(TABS - 1).fill('tab'))
@@ -150,10 +166,10 @@ describe('a room and its authority', () => {
 
   /** Counts the distinct proposers of the latest `2 * TABS` final blocks. */
   const countProposers = async (finalHeight: number): Promise<number> => {
-    const found = await founder().evaluate(([last, count]) => Promise.all(Array.from({ length: count }, (_, i) => window.quorumble!.block(last - i))), [
-      finalHeight,
-      2 * TABS
-    ] as const)
+    const found = await founder().evaluate(
+      ([last, count]) => Promise.all(Array.from({ length: count }, (_, i) => window.quorumble!.block(last - i))),
+      [finalHeight, 2 * TABS] as const
+    )
     return new Set(found.map(each => (each.ok ? (each.value as { proposer?: string }).proposer : undefined))).size
   }
 
@@ -168,7 +184,11 @@ describe('a room and its authority', () => {
         const { finalHeight, quorum, reasonCode } = await status(founder())
         return { finalHeight, quorum, reasonCode, makers: await countProposers(finalHeight) }
       },
-      each => each.quorum.validators === TABS && each.quorum.present === TABS && each.reasonCode !== 'no-quorum' && each.makers === TABS,
+      each =>
+        each.quorum.validators === TABS &&
+        each.quorum.present === TABS &&
+        each.reasonCode !== 'no-quorum' &&
+        each.makers === TABS,
       CHANGE_MS
     )
 
@@ -178,7 +198,12 @@ describe('a room and its authority', () => {
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)
       const { peers } = await roomOf(founder())
       await cut(peers.map(({ peerId }) => peerId))
-      const { finalHeight } = await waitForRoom(founder(), 'the loss of the quorum', each => each.reasonCode === 'no-quorum', STALL_MS)
+      const { finalHeight } = await waitForRoom(
+        founder(),
+        'the loss of the quorum',
+        each => each.reasonCode === 'no-quorum',
+        STALL_MS
+      )
 
       const card = founder().getByRole('region', { name: 'This room' })
       await card.getByRole('button', { name: 'Force a restart…' }).click()
@@ -190,7 +215,12 @@ describe('a room and its authority', () => {
       await card.getByRole('button', { name: 'Force a restart…' }).click()
       await dialog.getByRole('button', { name: 'Force the restart' }).click()
       await dialog.getByText('Done. The room continues with those present.').waitFor()
-      await waitForRoom(founder(), 'blocks finalised by the authority alone', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === 1, STALL_MS)
+      await waitForRoom(
+        founder(),
+        'blocks finalised by the authority alone',
+        each => each.finalHeight > finalHeight + 2 && each.quorum.validators === 1,
+        STALL_MS
+      )
 
       await cut([])
       const others = pages.slice(1)
@@ -219,7 +249,12 @@ describe('a room and its authority', () => {
       await founder().close()
       pages.splice(0, 1, first, second, third, last)
       const { finalHeight } = await status(last)
-      await waitForRoom(last, 'final blocks without the founder', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === TABS - 1, STALL_MS)
+      await waitForRoom(
+        last,
+        'final blocks without the founder',
+        each => each.finalHeight > finalHeight + 2 && each.quorum.validators === TABS - 1,
+        STALL_MS
+      )
       await Promise.all([first.close(), second.close()])
       pages.splice(0, 2)
       await showTab(last)
@@ -227,7 +262,9 @@ describe('a room and its authority', () => {
         .getByText(/No blocks are becoming final|No block has become final/)
         .getByRole('button', { name: 'Why?' })
         .click()
-      await last.getByText(`${name} opened this room, and that tab is closed. The next tab that you open takes its place`).waitFor()
+      await last
+        .getByText(`${name} opened this room, and that tab is closed. The next tab that you open takes its place`)
+        .waitFor()
       const before = await status(last)
       await Promise.all([third.close(), last.close()])
 
@@ -237,7 +274,12 @@ describe('a room and its authority', () => {
       // the room.
       await next.getByRole('button', { name: 'Force a restart…' }).click({ timeout: STALL_MS })
       await next.getByRole('button', { name: 'Force the restart' }).click()
-      const after = await waitForRoom(next, 'new final blocks', each => each.finalHeight > before.finalHeight + 2, STALL_MS)
+      const after = await waitForRoom(
+        next,
+        'new final blocks',
+        each => each.finalHeight > before.finalHeight + 2,
+        STALL_MS
+      )
       expect(after).toMatchObject({ agentId, networkId: before.networkId })
       expect(await hashAt(next, before.finalHeight)).toBe(before.finalHash)
     }))

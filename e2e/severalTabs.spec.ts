@@ -22,11 +22,21 @@ describe('tabs of one browser', () => {
       const agents = await Promise.all(nodes.map(async node => (await status(node)).agentId))
       expect(new Set(agents).size).toBe(2)
       await watching.getByRole('button', { name: /^Theme: / }).click()
-      const themes = () => Promise.all([watching, nodes[0]!].map(page => page.evaluate(() => document.documentElement.dataset['theme'])))
-      await waitFor('the same theme in both tabs', themes, ([here, there]) => here !== undefined && here === there, SOON_MS)
+      const themes = () =>
+        Promise.all([watching, nodes[0]!].map(page => page.evaluate(() => document.documentElement.dataset['theme'])))
+      await waitFor(
+        'the same theme in both tabs',
+        themes,
+        ([here, there]) => here !== undefined && here === there,
+        SOON_MS
+      )
 
       await Promise.all(nodes.map(node => node.reload()))
-      const back = await Promise.all(nodes.map((node, i) => waitForStatus(node, `tab ${i} to return as the same agent`, each => each.agentId === agents[i], BACK_MS)))
+      const back = await Promise.all(
+        nodes.map((node, i) =>
+          waitForStatus(node, `tab ${i} to return as the same agent`, each => each.agentId === agents[i], BACK_MS)
+        )
+      )
       expect(back.map(each => each.agentId)).toEqual(agents)
     }))
 
@@ -38,7 +48,8 @@ describe('tabs of one browser', () => {
       await busy.getByLabel('Text', { exact: true }).first().check({ force: true })
       const draftText = 'half an hour of work'
       await busy.locator('.side textarea').fill(draftText)
-      const isStored = () => idle.evaluate(text => Object.values(localStorage).some(value => String(value).includes(text)), draftText)
+      const isStored = () =>
+        idle.evaluate(text => Object.values(localStorage).some(value => String(value).includes(text)), draftText)
       await waitFor('the draft to be stored', isStored, Boolean, SOON_MS)
       await busy.close()
       // Leaving the studio saves only that tab's changes, and this tab has none.

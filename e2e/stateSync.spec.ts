@@ -30,7 +30,9 @@ const FAULTS = ['holds', 'holds', 'lies', 'stalls']
 const START_MS = 60_000
 const SYNC_MS = 90_000
 
-type Syncing = NodeStatus & { syncing: { phase: string; done: number; total: number; bytes: number; etaMs: number | null } | null }
+type Syncing = NodeStatus & {
+  syncing: { phase: string; done: number; total: number; bytes: number; etaMs: number | null } | null
+}
 
 describe('state sync from four peers', () => {
   let chain: GeneratedChain
@@ -46,7 +48,9 @@ describe('state sync from four peers', () => {
       await cp(chain.dataDir, copy, { recursive: true })
       folders.push(copy)
     }
-    const starting = FAULTS.map((fault, i) => startServer({ by: 'faultyServer', dataDir: folders[i]!, env: { QUORUMBLE_FAULT: fault } }))
+    const starting = FAULTS.map((fault, i) =>
+      startServer({ by: 'faultyServer', dataDir: folders[i]!, env: { QUORUMBLE_FAULT: fault } })
+    )
     servers.push(...(await Promise.all(starting)))
   })
   afterAll(async () => {
@@ -55,7 +59,8 @@ describe('state sync from four peers', () => {
   })
 
   const syncing = async (page: Page): Promise<Syncing> => (await status(page)) as Syncing
-  const relayOf = async ({ url }: RunningServer): Promise<string> => ((await (await fetch(`${url}/api/bootstrap`)).json()) as { relays: string[] }).relays[0]!
+  const relayOf = async ({ url }: RunningServer): Promise<string> =>
+    ((await (await fetch(`${url}/api/bootstrap`)).json()) as { relays: string[] }).relays[0]!
 
   it('drops a Byzantine peer, skips a silent peer, shows the time left and resumes after a reload', () =>
     withReport(
@@ -74,12 +79,22 @@ describe('state sync from four peers', () => {
         const partial = await waitFor(
           'part of the state',
           () => syncing(page),
-          each => each.syncing !== null && each.syncing.done > 0 && each.syncing.done < each.syncing.total && each.syncing.etaMs !== null,
+          each =>
+            each.syncing !== null &&
+            each.syncing.done > 0 &&
+            each.syncing.done < each.syncing.total &&
+            each.syncing.etaMs !== null,
           START_MS
         )
-        await page.getByText(/Downloading the state at block #\d+ from \d+ peers?: \d+ of \d+ parts verified .* left/).waitFor()
-        const byzantineLog = new RegExp(`invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('lies')]}: chunk`)
-        const timeoutLog = new RegExp(`Peer ${names[FAULTS.indexOf('stalls')]} did not respond in time\\. Requesting its part of the snapshot from other peers`)
+        await page
+          .getByText(/Downloading the state at block #\d+ from \d+ peers?: \d+ of \d+ parts verified .* left/)
+          .waitFor()
+        const byzantineLog = new RegExp(
+          `invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('lies')]}: chunk`
+        )
+        const timeoutLog = new RegExp(
+          `Peer ${names[FAULTS.indexOf('stalls')]} did not respond in time\\. Requesting its part of the snapshot from other peers`
+        )
         await waitFor(
           'log entries about the Byzantine peer and the silent peer',
           () => logOf(page),
@@ -102,9 +117,10 @@ describe('state sync from four peers', () => {
         )
         const serverState = await serverStatus(first!.url)
         expect(done).toMatchObject({ finalHash: chain.hash, stateRoot: serverState.stateRoot })
-        const [logLine, reusedChunks] = /Loaded the snapshot at #\d+ and verified every part against its certificate: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
-          await logOf(page)
-        )!
+        const [logLine, reusedChunks] =
+          /Loaded the snapshot at #\d+ and verified every part against its certificate: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
+            await logOf(page)
+          )!
         console.log(logLine)
         // The chunks from the first attempt were not downloaded again.
         expect(Number(reusedChunks)).toBeGreaterThanOrEqual(storedChunks)

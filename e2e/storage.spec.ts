@@ -31,7 +31,12 @@ describe.concurrent('a tab’s storage', () => {
       await waitForAgreement([() => status(founder), () => status(witness)], 2, BLOCKS_MS)
       const { networkId, agentId } = await status(founder)
       const copied = await copyDatabase(witness, networkId, 0)
-      const later = await waitForStatus(witness, 'blocks after the copy', each => each.finalHeight >= copied + 4, BLOCKS_MS)
+      const later = await waitForStatus(
+        witness,
+        'blocks after the copy',
+        each => each.finalHeight >= copied + 4,
+        BLOCKS_MS
+      )
       const expectedHash = await hashAt(witness, copied + 1)
       await founder.close()
       await restoreDatabase(witness, networkId, 0)
@@ -40,7 +45,11 @@ describe.concurrent('a tab’s storage', () => {
       const reopened = await joinTab(context, url, 'unseen')
       pages[0] = reopened
       expect((await status(reopened)).agentId).toBe(agentId)
-      const [again] = await waitForAgreement([() => status(reopened), () => status(witness)], later.finalHeight + 3, BLOCKS_MS)
+      const [again] = await waitForAgreement(
+        [() => status(reopened), () => status(witness)],
+        later.finalHeight + 3,
+        BLOCKS_MS
+      )
       expect(again!.agentId).toBe(agentId)
       expect(await hashAt(reopened, copied + 1)).toBe(expectedHash)
       expect(await logOf(reopened)).toMatch(/abstains up to height \d+/)
@@ -65,7 +74,10 @@ describe.concurrent('a tab’s storage', () => {
       const to = await openPage(otherContext, url)
       pages[0] = to
       const importFile = (bytes: number[], passphrase?: string) =>
-        to.evaluate(async ([content, secret]) => window.quorumble!.importNode(Uint8Array.from(content), secret), [bytes, passphrase] as const)
+        to.evaluate(async ([content, secret]) => window.quorumble!.importNode(Uint8Array.from(content), secret), [
+          bytes,
+          passphrase
+        ] as const)
       expect(await importFile(file)).toMatchObject({ ok: false, code: 'needs-passphrase' })
       expect(await importFile(file, 'wrong horse')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
       expect(
@@ -74,11 +86,19 @@ describe.concurrent('a tab’s storage', () => {
           'correct horse'
         )
       ).toMatchObject({ ok: false })
-      expect(await importFile(file, 'correct horse')).toMatchObject({ ok: true, value: { networkId: before.networkId, agentId: before.agentId } })
+      expect(await importFile(file, 'correct horse')).toMatchObject({
+        ok: true,
+        value: { networkId: before.networkId, agentId: before.agentId }
+      })
       await to.goto(`${url}#/room/${before.networkId}`)
       await to.reload()
       await to.locator('.room .button.primary').click()
-      const after = await waitForStatus(to, 'the imported node to finalise new blocks', each => each.agentId === before.agentId && each.finalHeight > before.finalHeight + 1, BLOCKS_MS)
+      const after = await waitForStatus(
+        to,
+        'the imported node to finalise new blocks',
+        each => each.agentId === before.agentId && each.finalHeight > before.finalHeight + 1,
+        BLOCKS_MS
+      )
       expect(after.networkId).toBe(before.networkId)
       expect(await hashAt(to, before.finalHeight)).toBe(before.finalHash)
       await otherContext.close()
@@ -90,7 +110,12 @@ describe.concurrent('a tab’s storage', () => {
       async ({ url, context, pages }) => {
         const page = await joinTab(context, url, 'unseen')
         pages.push(page)
-        const { networkId } = await waitForStatus(page, 'the first final block', each => each.finalHeight >= 1, BLOCKS_MS)
+        const { networkId } = await waitForStatus(
+          page,
+          'the first final block',
+          each => each.finalHeight >= 1,
+          BLOCKS_MS
+        )
         const cdp = await context.newCDPSession(page)
         const { origin } = new URL(url)
         await cdp.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 20 * MIB })
@@ -132,10 +157,17 @@ describe.concurrent('a tab’s storage', () => {
       await waitForStatus(founder!, 'the first final block', each => each.finalHeight >= 1, BLOCKS_MS)
       const key = await founder!.evaluate(() => window.quorumble!.exportKey())
       if (!key.ok) throw new Error(key.message)
-      expect(await duplicate!.evaluate(text => window.quorumble!.importKey(text), key.value)).toMatchObject({ ok: true })
+      expect(await duplicate!.evaluate(text => window.quorumble!.importKey(text), key.value)).toMatchObject({
+        ok: true
+      })
       await duplicate!.evaluate(() => window.quorumble!.restart())
       const { agentId, finalHeight } = await status(founder!)
-      await waitForStatus(duplicate!, 'the second tab to run as the same agent', each => each.agentId === agentId, BLOCKS_MS)
+      await waitForStatus(
+        duplicate!,
+        'the second tab to run as the same agent',
+        each => each.agentId === agentId,
+        BLOCKS_MS
+      )
       const all = await waitForAgreement(
         pages.map(page => () => status(page)),
         finalHeight + 8,
@@ -159,7 +191,11 @@ describe('killed processes', () => {
         () => harness.serverOutput(),
         async () => {
           await plots(harness.pages()[0]!, { kind: 'make', bytes: 8 * MIB })
-          for (const stats of [await harness.crashRenderers(seeds.length), await harness.killBrowsers(1), await harness.killServers(1)]) {
+          for (const stats of [
+            await harness.crashRenderers(seeds.length),
+            await harness.killBrowsers(1),
+            await harness.killServers(1)
+          ]) {
             expect(stats).toMatchObject({ torn: 0, lost: 0, doubleVotes: 0, back: stats.kills })
           }
           // Any tab may own the plot now, because tabs that reopen together take whichever identity

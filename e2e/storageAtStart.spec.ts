@@ -8,7 +8,8 @@ import { withoutServer } from './support/withoutServer'
 
 const START_MS = 60_000
 
-const agentOf = async (page: Page): Promise<string> => (await waitForStatus(page, 'a running node', each => each.agentId !== '', START_MS)).agentId
+const agentOf = async (page: Page): Promise<string> =>
+  (await waitForStatus(page, 'a running node', each => each.agentId !== '', START_MS)).agentId
 
 const insecure = (url: string): string => url.replace('127.0.0.1', INSECURE_HOST)
 

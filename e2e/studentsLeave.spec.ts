@@ -12,7 +12,14 @@ import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 const CLASS_SIZE = 6
-const EXPERIMENTS = ['Split the room', 'Disconnect one', 'Disconnect a third', 'Slow one down', 'Byzantine node', 'Pause all']
+const EXPERIMENTS = [
+  'Split the room',
+  'Disconnect one',
+  'Disconnect a third',
+  'Slow one down',
+  'Byzantine node',
+  'Pause all'
+]
 
 describe('a class that loses a third of its students', () => {
   let server: RunningServer

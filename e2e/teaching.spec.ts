@@ -57,7 +57,10 @@ describe('a teacher', () => {
   /** Moves a student to the other half with the mouse, and back with the keyboard. */
   const moveStudentAndBack = async (teacher: Page) => {
     await teacher.setViewportSize({ width: 1280, height: 800 })
-    const [left, right] = ['Left half', 'Right half'].map(name => teacher.getByRole('region', { name })) as [Locator, Locator]
+    const [left, right] = ['Left half', 'Right half'].map(name => teacher.getByRole('region', { name })) as [
+      Locator,
+      Locator
+    ]
     const chip = left.getByRole('button').first()
     await chip.scrollIntoViewIfNeeded()
     const name = (await chip.innerText()).trim()
@@ -71,7 +74,10 @@ describe('a teacher', () => {
     await teacher.keyboard.press('Enter')
     const back = left.getByRole('button', { name: `Move ${name} to the right half` })
     await back.waitFor()
-    expect(await back.evaluate(element => element === document.activeElement), 'focus must follow the moved student').toBe(true)
+    expect(
+      await back.evaluate(element => element === document.activeElement),
+      'focus must follow the moved student'
+    ).toBe(true)
   }
   /** Waits for the server to finalise two more blocks. */
   const expectProgress = async () => {

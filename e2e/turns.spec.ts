@@ -103,8 +103,12 @@ describe('turns in a vision room', () => {
     pages.push(...(await Promise.all(Array.from({ length: TABS }, join))))
     await waitFor(
       'all members to be eligible proposers and validators',
-      async () => ({ statuses: await Promise.all(pages.map(mining)), set: (await status(pages[0]!)).quorum.validators }),
-      ({ statuses, set }) => set === TABS + 1 && statuses.every(({ in_pool, backups }) => in_pool && backups.length === TABS),
+      async () => ({
+        statuses: await Promise.all(pages.map(mining)),
+        set: (await status(pages[0]!)).quorum.validators
+      }),
+      ({ statuses, set }) =>
+        set === TABS + 1 && statuses.every(({ in_pool, backups }) => in_pool && backups.length === TABS),
       CHAIN_MS
     )
   })
@@ -135,7 +139,9 @@ describe('turns in a vision room', () => {
         all => new Set(all.map(({ next_height }) => next_height)).size === 1,
         CHAIN_MS
       )
-      expect(new Set(rankings.map(({ current_winner, backups }) => JSON.stringify([current_winner, backups]))).size).toBe(1)
+      expect(
+        new Set(rankings.map(({ current_winner, backups }) => JSON.stringify([current_winner, backups]))).size
+      ).toBe(1)
       await hideTab(page)
     }))
 
@@ -154,7 +160,9 @@ describe('turns in a vision room', () => {
       await asked
       await waitForStatus(frozen, 'the frozen tab to catch up', each => each.finalHeight >= top, CHAIN_MS)
       const [before, during] = [meanBlockIntervalMs(healthy, 'left out'), meanBlockIntervalMs(blocks, 'left out')]
-      console.log(`mean block interval: ${before.toFixed(0)} ms normally, ${during.toFixed(0)} ms with one of ${TABS + 1} nodes frozen`)
+      console.log(
+        `mean block interval: ${before.toFixed(0)} ms normally, ${during.toFixed(0)} ms with one of ${TABS + 1} nodes frozen`
+      )
       expect(during).toBeLessThanOrEqual(before * MAX_SLOWDOWN)
       await waitForAgreement(
         [watcher, frozen].map(page => () => status(page)),
@@ -178,9 +186,15 @@ describe('turns in a vision room', () => {
       const release = await throttleWorkers(throttled, THROTTLED_RUN_MS)
       const blocks = await nextBlocks(watcher, 2 * WINDOW_BLOCKS)
       // A tab gets about every fifth turn at random, but sometimes waits much longer.
-      for (let more = 0; more < MAX_BLOCKS_UNTIL_TURN && !blocks.some(({ proposer }) => proposer === own); more++) blocks.push(...(await nextBlocks(watcher, 1)))
+      for (let more = 0; more < MAX_BLOCKS_UNTIL_TURN && !blocks.some(({ proposer }) => proposer === own); more++)
+        blocks.push(...(await nextBlocks(watcher, 1)))
       const top = await finalHeight(watcher)
-      await waitForStatus(throttled, 'the throttled tab to reach the final head', each => each.finalHeight >= top, CHAIN_MS)
+      await waitForStatus(
+        throttled,
+        'the throttled tab to reach the final head',
+        each => each.finalHeight >= top,
+        CHAIN_MS
+      )
       await release()
       const [before, during] = [meanBlockIntervalMs(healthy, 'counted'), meanBlockIntervalMs(blocks, 'counted')]
       const made = blocks.filter(({ proposer }) => proposer === own).length
@@ -199,7 +213,9 @@ describe('turns in a vision room', () => {
       const [watcher] = pages as [Page]
       let seen: { height: number; dead: string; backup: string } | null = null
       for (let kills = 0; kills < MAX_KILLS && seen === null; kills++) {
-        const keys = new Map(await Promise.all(pages.map(async page => [(await mining(page)).my_node_id, page] as const)))
+        const keys = new Map(
+          await Promise.all(pages.map(async page => [(await mining(page)).my_node_id, page] as const))
+        )
         // Wait for a height that has just started, so that most of the interval is left to kill its
         // leader.
         let height = Infinity
@@ -217,7 +233,12 @@ describe('turns in a vision room', () => {
         const victim = keys.get(ranking.current_winner!)!
         await crashTab(victim)
         pages.splice(pages.indexOf(victim), 1)
-        await waitForStatus(watcher, 'the killed leader’s height to become final', each => each.finalHeight >= ranking.next_height, CHAIN_MS)
+        await waitForStatus(
+          watcher,
+          'the killed leader’s height to become final',
+          each => each.finalHeight >= ranking.next_height,
+          CHAIN_MS
+        )
         const made = await block(watcher, ranking.next_height)
         // The leader may have proposed before it was killed, or the first backup may have been late
         // too. In that case, try again.
@@ -234,10 +255,21 @@ describe('turns in a vision room', () => {
         )
         // A killed node stays a validator until its heartbeats expire. With two of six dead, there
         // would be no quorum.
-        const areAllPresent = ({ validators, present }: { validators: number; present: number }) => validators === TABS + 1 && present === validators
-        if (seen === null) await waitForStatus(watcher, 'a validator set without the killed node', ({ quorum }) => areAllPresent(quorum), CHAIN_MS)
+        const areAllPresent = ({ validators, present }: { validators: number; present: number }) =>
+          validators === TABS + 1 && present === validators
+        if (seen === null)
+          await waitForStatus(
+            watcher,
+            'a validator set without the killed node',
+            ({ quorum }) => areAllPresent(quorum),
+            CHAIN_MS
+          )
       }
       expect(seen, 'the first backup must replace one of the killed leaders').not.toBeNull()
-      await waitForAgreement([...pages.map(page => () => status(page)), () => serverStatus(server.url)], seen!.height + 3, CHAIN_MS)
+      await waitForAgreement(
+        [...pages.map(page => () => status(page)), () => serverStatus(server.url)],
+        seen!.height + 3,
+        CHAIN_MS
+      )
     }))
 })

@@ -40,7 +40,11 @@ function traceChecks(scenario: TraceScenario): Check[] {
     run(name) {
       const { result, detail } = checkTrace(name, trace())
       const missing = scenario.expects.filter(kind => !trace().events.some(event => event[0] === kind))
-      if (missing.length > 0) return { ok: false, detail: `the run has no ${missing.join(' or ')} event; adjust its scenario in model/traces.ts` }
+      if (missing.length > 0)
+        return {
+          ok: false,
+          detail: `the run has no ${missing.join(' or ')} event; adjust its scenario in model/traces.ts`
+        }
       return { ok: result === 'accepted', detail: `${result}: ${detail}` }
     }
   }
@@ -73,7 +77,9 @@ const names = checks.map(({ name }) => name)
 const wanted = process.argv.slice(2)
 const unknown = wanted.find(name => !names.includes(name))
 if (unknown !== undefined) {
-  console.error(`The model has no check named "${unknown}". Usage: npm run model -- [NAME ...], with these names:\n${names.join('\n')}`)
+  console.error(
+    `The model has no check named "${unknown}". Usage: npm run model -- [NAME ...], with these names:\n${names.join('\n')}`
+  )
   process.exit(2)
 }
 
@@ -89,7 +95,10 @@ for (const check of checks.filter(({ name }) => wanted.length === 0 || wanted.in
   const { ok, detail } = outcomeOf(check)
   count[ok ? 'passed' : 'failed']++
   console.log(`${ok ? 'ok  ' : 'FAIL'}  ${check.name}: ${check.claim} (${detail})`)
-  if (!ok) console.log(`      Run it again: npm run model -- ${check.name}\n      Print its steps: (cd ${folderOf(check.name)} && spin ${check.replay})`)
+  if (!ok)
+    console.log(
+      `      Run it again: npm run model -- ${check.name}\n      Print its steps: (cd ${folderOf(check.name)} && spin ${check.replay})`
+    )
 }
 console.log(`${count.passed} passed, ${count.failed} failed`)
 process.exitCode = count.failed === 0 ? 0 : 1

@@ -50,7 +50,15 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     initialSets: [FOUR],
     // Two branches of three blocks with a further fork at height 2. Block 1 changes the set of
     // height 3.
-    blocks: [{ parent: 0, elects: [0, 1] }, { parent: 0 }, { parent: 1 }, { parent: 1 }, { parent: 2 }, { parent: 3 }, { parent: 5 }],
+    blocks: [
+      { parent: 0, elects: [0, 1] },
+      { parent: 0 },
+      { parent: 1 },
+      { parent: 1 },
+      { parent: 2 },
+      { parent: 3 },
+      { parent: 5 }
+    ],
     checkpoints: 0,
     lastRecoveryRound: 0,
     newSets: [],
@@ -97,7 +105,14 @@ export const CONFIGURATIONS: readonly Configuration[] = [
       [1, 2]
     ],
     // The set of height 3 depends on the branch.
-    blocks: [{ parent: 0, elects: [2] }, { parent: 0 }, { parent: 1 }, { parent: 2 }, { parent: 3 }, { parent: 1, carries: 1 }],
+    blocks: [
+      { parent: 0, elects: [2] },
+      { parent: 0 },
+      { parent: 1 },
+      { parent: 2 },
+      { parent: 3 },
+      { parent: 1, carries: 1 }
+    ],
     lastRecoveryRound: 2,
     newSets: [[0], [0, 1], [0, 2], [0, 1, 2]],
     bugs: ['BUG_CURRENT_SET_ONLY']
@@ -109,7 +124,15 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     lookahead: 2,
     initialSets: [[0, 1], [0, 1], [2]],
     // Above block 1, one branch carries the checkpoint and the other does not.
-    blocks: [{ parent: 0 }, { parent: 1 }, { parent: 1, carries: 1 }, { parent: 2 }, { parent: 3 }, { parent: 2, carries: 1 }, { parent: 0 }],
+    blocks: [
+      { parent: 0 },
+      { parent: 1 },
+      { parent: 1, carries: 1 },
+      { parent: 2 },
+      { parent: 3 },
+      { parent: 2, carries: 1 },
+      { parent: 0 }
+    ],
     lastRecoveryRound: 2,
     newSets: [[0], [0, 1], [0, 2], [0, 1, 2]],
     bugs: ['BUG_R15_FINALISE_ONLY', 'BUG_NO_R15']

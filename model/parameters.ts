@@ -45,7 +45,9 @@ export function parametersHeader(network: Network, more: Record<string, number> 
     // The two extra heights are the root's and the round after the highest block.
     HEIGHTS: Math.max(...heights) + 2,
     CHECKPOINTS: network.checkpoints,
-    'INITIAL_SET(h)': masks.slice(0, -1).reduceRight((later, mask, index) => `((h) == ${index + 1} -> ${mask} : ${later})`, String(masks.at(-1))),
+    'INITIAL_SET(h)': masks
+      .slice(0, -1)
+      .reduceRight((later, mask, index) => `((h) == ${index + 1} -> ${mask} : ${later})`, String(masks.at(-1))),
     ...more
   }
   return Object.entries(values)
@@ -56,6 +58,9 @@ export function parametersHeader(network: Network, more: Record<string, number> 
 export function setupHeader({ weights, blocks, initialSets }: Network): string {
   return [
     ...weights.map((weight, node) => `addNode(${node}, ${weight});\n`),
-    ...blocks.map(({ parent, carries = 0, elects = initialSets.at(-1)! }, index) => `addBlock(${index + 1}, ${parent}, ${carries}, ${maskOf(elects)});\n`)
+    ...blocks.map(
+      ({ parent, carries = 0, elects = initialSets.at(-1)! }, index) =>
+        `addBlock(${index + 1}, ${parent}, ${carries}, ${maskOf(elects)});\n`
+    )
   ].join('')
 }

@@ -14,7 +14,16 @@ import { maskOf } from './parameters'
 import type { Block, Network, NodeSet } from './parameters'
 
 export type Room = ReturnType<typeof defaultRoom>
-export type EventKind = 'NOTARISE' | 'FINALISE' | 'FINAL' | 'ABSTAIN' | 'RELEASE' | 'RESUME' | 'CHECKPOINT' | 'LEARN' | 'RESTART'
+export type EventKind =
+  | 'NOTARISE'
+  | 'FINALISE'
+  | 'FINAL'
+  | 'ABSTAIN'
+  | 'RELEASE'
+  | 'RESUME'
+  | 'CHECKPOINT'
+  | 'LEARN'
+  | 'RESTART'
 export type TraceEvent = readonly [kind: EventKind, node: number, first: number | 'GOODBYE', second: number | 'GOODBYE']
 
 export interface Trace {
@@ -100,7 +109,9 @@ export class Recorder {
     if (kind !== 'rest' || node === AUTHORITY) return
     const { from, until } = decodeAbstention(hash)
     if (until === GOODBYE) this.#goodbyes.set(node, from)
-    this.#events.push(until === 0 ? ['RESUME', node, 0, 0] : ['ABSTAIN', node, from, until === GOODBYE ? 'GOODBYE' : until])
+    this.#events.push(
+      until === 0 ? ['RESUME', node, 0, 0] : ['ABSTAIN', node, from, until === GOODBYE ? 'GOODBYE' : until]
+    )
   }
 
   #onEvent(node: number, event: CoreEvent): void {
@@ -110,14 +121,20 @@ export class Recorder {
     if (event.kind !== 'anchored') return
     if (node === AUTHORITY) {
       this.#checkpoints.push(event.hash)
-      this.#events.push(['CHECKPOINT', node, this.#numberOf(event.hash), maskOf(this.#nodesOf(rounds.setAt(event.height + 1)!))])
+      this.#events.push([
+        'CHECKPOINT',
+        node,
+        this.#numberOf(event.hash),
+        maskOf(this.#nodesOf(rounds.setAt(event.height + 1)!))
+      ])
     } else {
       this.#events.push(['LEARN', node, this.#checkpoints.indexOf(event.hash) + 1, 0])
     }
   }
 
   #addBlock({ hash, parent, transactions, state }: BlockEntry): void {
-    if (this.#blocks.length === MAX_BLOCKS) throw new Error(`The run has more than ${MAX_BLOCKS} blocks, which the model cannot hold. Shorten it.`)
+    if (this.#blocks.length === MAX_BLOCKS)
+      throw new Error(`The run has more than ${MAX_BLOCKS} blocks, which the model cannot hold. Shorten it.`)
     const carried = transactions!.find(({ kind }) => kind === TX_REANCHOR)
     const payload = carried && decode(ReanchorPayload, carried.payload)
     const carries = payload?.ok === true ? this.#checkpoints.indexOf(toHex(payload.value.hash)) + 1 : 0

@@ -22,7 +22,11 @@ export interface Verdict {
 export const folderOf = (name: string): string => join('.cache', 'model', name)
 
 /** @returns a function that runs a command in the new folder and returns its output */
-function prepare(name: string, main: string, headers: Record<string, string>): (command: string, ...args: string[]) => string {
+function prepare(
+  name: string,
+  main: string,
+  headers: Record<string, string>
+): (command: string, ...args: string[]) => string {
   const cwd = join(root, folderOf(name))
   rmSync(cwd, { recursive: true, force: true })
   mkdirSync(cwd, { recursive: true })
@@ -37,7 +41,12 @@ function prepare(name: string, main: string, headers: Record<string, string>): (
 /** Visits every reachable state, or stops at the first fork. */
 export function search(name: string, configuration: Configuration, bug?: Bug): Verdict {
   const { lastRecoveryRound, leavers = [], restarts = false, newSets } = configuration
-  const switches = { LAST_RECOVERY_ROUND: lastRecoveryRound, LEAVERS: maskOf(leavers), RESTARTS: Number(restarts), ...(bug && { [bug]: 1 }) }
+  const switches = {
+    LAST_RECOVERY_ROUND: lastRecoveryRound,
+    LEAVERS: maskOf(leavers),
+    RESTARTS: Number(restarts),
+    ...(bug && { [bug]: 1 })
+  }
   const run = prepare(name, 'search.pml', {
     'parameters.h': parametersHeader(configuration, switches),
     'setup.h': setupHeader(configuration) + newSets.map(set => `allowCheckpoints(${maskOf(set)});\n`).join('')
@@ -50,10 +59,15 @@ export function search(name: string, configuration: Configuration, bug?: Bug): V
     run('./pan', '-E', '-n', '-w22')
   ].join('')
   const states = /(\d+) states, stored/.exec(output)?.[1]
-  const fork = output.includes('assertion violated') ? /FORK: (.*)/.exec(run('spin', '-t', 'search.pml'))?.[1] : undefined
+  const fork = output.includes('assertion violated')
+    ? /FORK: (.*)/.exec(run('spin', '-t', 'search.pml'))?.[1]
+    : undefined
   if (fork !== undefined) return { result: 'fork', detail: fork }
-  const isComplete = states !== undefined && output.includes('errors: 0') && !/not completed|too small|MEMLIM bound/.test(output)
-  return isComplete ? { result: 'safe', detail: `${Number(states).toLocaleString('en')} states` } : { result: 'error', detail: output }
+  const isComplete =
+    states !== undefined && output.includes('errors: 0') && !/not completed|too small|MEMLIM bound/.test(output)
+  return isComplete
+    ? { result: 'safe', detail: `${Number(states).toLocaleString('en')} states` }
+    : { result: 'error', detail: output }
 }
 
 /**

@@ -22,8 +22,13 @@ beforeAll(async () => {
 })
 afterAll(() => rm(data, { recursive: true, force: true }))
 
-function runMain(env: Record<string, string>, args: string[] = []): Promise<{ code: number | null; out: string; err: string }> {
-  const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], { env: { ...process.env, QUORUMBLE_DATA: data, ...env } })
+function runMain(
+  env: Record<string, string>,
+  args: string[] = []
+): Promise<{ code: number | null; out: string; err: string }> {
+  const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], {
+    env: { ...process.env, QUORUMBLE_DATA: data, ...env }
+  })
   let [out, err] = ['', '']
   child.stdout.on('data', (chunk: Buffer) => (out += chunk.toString()))
   child.stderr.on('data', (chunk: Buffer) => (err += chunk.toString()))
@@ -62,39 +67,62 @@ describe('npm start: command line and errors', () => {
   it('prints the options with --help', async () => {
     const { code, out, err } = await runMain({}, ['--help'])
     expect([code, err]).toEqual([0, ''])
-    for (const name of ['PORT', 'HOST', 'QUORUMBLE_DATA', '--new-network', '--block-interval']) expect(out).toContain(name)
+    for (const name of ['PORT', 'HOST', 'QUORUMBLE_DATA', '--new-network', '--block-interval'])
+      expect(out).toContain(name)
   })
 
   it('prints the version with --version and exits', async () =>
-    expect(await runMain({}, ['--version'])).toMatchObject({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' }))
+    expect(await runMain({}, ['--version'])).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/),
+      err: ''
+    }))
 })
 
 describe('npm start with --invite', () => {
-  it('invites guests into a room whose authority is the server', { tags: 'slow', timeout: scaledTimeout(60_000) }, async () => {
-    const port = await findFreePort()
-    const folder = await mkdtemp(join(tmpdir(), 'quorumble-guests-'))
-    const ada = toHex(signerAt(1).publicKey)
-    const args = ['--membership', 'invited', '--invite', `${ada}=Ada`, '--data', folder, '--port', String(port), '--block-interval', '500']
-    const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], { env: { ...process.env, HOST: '127.0.0.1' } })
-    let output = ''
-    const invitationLogged = new Promise<void>((resolve, reject) => {
-      child.once('exit', () => reject(new Error(`The server exited early: ${output}`)))
-      for (const stream of [child.stdout, child.stderr])
-        stream.on('data', (chunk: Buffer) => {
-          output += chunk.toString()
-          if (/Ada is (not )?invited/.test(output)) resolve()
-        })
-    })
-    try {
-      await invitationLogged
-      expect(output).toContain('Ada is invited.')
-      // In an invited room, only the server and its guests have an agent record that can be proved.
-      while ((await fetch(`http://127.0.0.1:${port}/api/proof/agent/${ada}`)).status !== 200) await new Promise(resolve => setTimeout(resolve, 100))
-    } finally {
-      const closed = new Promise(resolve => child.once('close', resolve))
-      child.kill('SIGTERM')
-      await closed
-      await rm(folder, { recursive: true, force: true })
+  it(
+    'invites guests into a room whose authority is the server',
+    { tags: 'slow', timeout: scaledTimeout(60_000) },
+    async () => {
+      const port = await findFreePort()
+      const folder = await mkdtemp(join(tmpdir(), 'quorumble-guests-'))
+      const ada = toHex(signerAt(1).publicKey)
+      const args = [
+        '--membership',
+        'invited',
+        '--invite',
+        `${ada}=Ada`,
+        '--data',
+        folder,
+        '--port',
+        String(port),
+        '--block-interval',
+        '500'
+      ]
+      const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], {
+        env: { ...process.env, HOST: '127.0.0.1' }
+      })
+      let output = ''
+      const invitationLogged = new Promise<void>((resolve, reject) => {
+        child.once('exit', () => reject(new Error(`The server exited early: ${output}`)))
+        for (const stream of [child.stdout, child.stderr])
+          stream.on('data', (chunk: Buffer) => {
+            output += chunk.toString()
+            if (/Ada is (not )?invited/.test(output)) resolve()
+          })
+      })
+      try {
+        await invitationLogged
+        expect(output).toContain('Ada is invited.')
+        // In an invited room, only the server and its guests have an agent record that can be proved.
+        while ((await fetch(`http://127.0.0.1:${port}/api/proof/agent/${ada}`)).status !== 200)
+          await new Promise(resolve => setTimeout(resolve, 100))
+      } finally {
+        const closed = new Promise(resolve => child.once('close', resolve))
+        child.kill('SIGTERM')
+        await closed
+        await rm(folder, { recursive: true, force: true })
+      }
     }
-  })
+  )
 })

@@ -58,7 +58,11 @@ afterAll(() => vi.restoreAllMocks())
 
 /** Starts a server on a data folder, and waits until it has finalised a block after `final`. */
 async function resume(data, final) {
-  const server = await startServer({ ...readOptions(['--data', data, '--host', '127.0.0.1'], {}), port: 0 }, openNode, join(data, 'no page'))
+  const server = await startServer(
+    { ...readOptions(['--data', data, '--host', '127.0.0.1'], {}), port: 0 },
+    openNode,
+    join(data, 'no page')
+  )
   onTestFinished(() => server.stop())
   const url = `http://127.0.0.1:${server.port}`
   const get = async path => (await fetch(new URL(path, url))).json()
@@ -76,7 +80,12 @@ function fieldsOf(value, path = '') {
   if (value === null) return [path]
   const own = [path, `${path}: ${Array.isArray(value) ? 'array' : typeof value}`]
   if (typeof value !== 'object') return own
-  return [...own, ...Object.entries(value).flatMap(([key, field]) => fieldsOf(field, Array.isArray(value) ? `${path}[]` : `${path}.${key}`))]
+  return [
+    ...own,
+    ...Object.entries(value).flatMap(([key, field]) =>
+      fieldsOf(field, Array.isArray(value) ? `${path}[]` : `${path}.${key}`)
+    )
+  ]
 }
 
 describe('server data from release 9675733', () => {
@@ -95,7 +104,9 @@ describe('server data from release 9675733', () => {
 
   it('resumes a spacetime room with the plots of server and miner, and the miner catches up', async () => {
     const { port, get } = await resumeSample('spacetime-plot')
-    await expect.poll(async () => (await get('/api/space')).plots, POLL).toMatchObject([{ state: 'whole', bytes: 1081344, mended: 0, registeredAt: 6 }])
+    await expect
+      .poll(async () => (await get('/api/space')).plots, POLL)
+      .toMatchObject([{ state: 'whole', bytes: 1081344, mended: 0, registeredAt: 6 }])
 
     const file = join(unpack('miner/miner.tar.gz'), 'miner', 'miner.json')
     writeFileSync(file, readFileSync(file, 'utf8').replace('8322', String(port)))
@@ -104,7 +115,9 @@ describe('server data from release 9675733', () => {
     expect(miner.node.status().name).toBe('Vole-27')
     const plot = { name: '546518989322ca53-32768.plot', state: 'whole', mended: 0, registeredAt: 8 }
     await expect.poll(async () => (await miner.node.space(null)).value.plots, POLL).toMatchObject([plot])
-    await expect.poll(() => miner.node.status().finalHeight, POLL).toBeGreaterThan(FINAL_BLOCKS['spacetime-plot'].height)
+    await expect
+      .poll(() => miner.node.status().finalHeight, POLL)
+      .toBeGreaterThan(FINAL_BLOCKS['spacetime-plot'].height)
   })
 
   it('resumes a vision room and accepts a transaction signed with a released key file', async () => {
@@ -118,7 +131,9 @@ describe('server data from release 9675733', () => {
     })
     expect(signed).toMatchObject({ ok: true })
     expect((await fetch(`${url}/api/transactions`, { method: 'POST', body: signed.value })).status).toBe(202)
-    await expect.poll(async () => (await get('/api/agents')).items[1], POLL).toMatchObject({ name: 'Ada', nonce: Number(ada.nonce) + 1 })
+    await expect
+      .poll(async () => (await get('/api/agents')).items[1], POLL)
+      .toMatchObject({ name: 'Ada', nonce: Number(ada.nonce) + 1 })
   })
 
   it('still serves every HTTP field and metric of the release', async () => {
@@ -137,7 +152,9 @@ describe('server data from release 9675733', () => {
     }
     // The runtime's own metrics differ between operating systems and Node versions.
     const metricsOf = text => text.match(/^# TYPE (?!process_|nodejs_).+$/gm)
-    expect(metricsOf(await (await fetch(`${url}/metrics`)).text())).toEqual(expect.arrayContaining(metricsOf(sampleText('http/metrics.txt'))))
+    expect(metricsOf(await (await fetch(`${url}/metrics`)).text())).toEqual(
+      expect.arrayContaining(metricsOf(sampleText('http/metrics.txt')))
+    )
   })
 })
 
@@ -148,7 +165,10 @@ describe('files from release 9675733', () => {
   ])('imports %s with its key and continues the chain', async (name, environment) => {
     const data = scratchFolder()
     await exportOrImport(readOptions(['--data', data, '--import', samplePath(`nodes/${name}`)], environment))
-    const { get } = await resume(data, { height: 85, hash: '3adca115c0982cc8b4af6b160890c8069a3279fa253d16d7c2909ac1e0eac035' })
+    const { get } = await resume(data, {
+      height: 85,
+      hash: '3adca115c0982cc8b4af6b160890c8069a3279fa253d16d7c2909ac1e0eac035'
+    })
     expect((await get('/api/status')).agentId).toBe('428a66b9664dfe59f63baf1c4b4ce5b7048bf2ce')
   })
 
@@ -156,12 +176,18 @@ describe('files from release 9675733', () => {
     ['ada.key', 'Ada', 0],
     ['tab.key', 'Comet-13', 26]
   ])('reads %s with its watermark', (file, name, height) => {
-    expect(readKeyFile(sampleText(`keys/${file}`))).toMatchObject({ ok: true, value: { identity: { name }, promised: { height } } })
+    expect(readKeyFile(sampleText(`keys/${file}`))).toMatchObject({
+      ok: true,
+      value: { identity: { name }, promised: { height } }
+    })
   })
 
   it('verifies the released proof file', () => {
     const parsed = parseProofFile(sampleText('proofs/proof-agent.json'))
     expect(parsed).toMatchObject({ ok: true })
-    expect(checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))).toMatchObject({ ok: true, failed: null })
+    expect(checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))).toMatchObject({
+      ok: true,
+      failed: null
+    })
   })
 })

@@ -34,13 +34,20 @@ it('--relive detects an altered effect in the recording', async () => {
   const changed = steps.findIndex(step => step.effects?.length > 2)
   steps[changed].effects[0] = '0'.repeat(16)
   writeFileSync(file, steps.map(step => `${JSON.stringify(step)}\n`).join(''))
-  await expect(replayRecording(readOptions(['--data', join(folder, 'data')], {}), file)).rejects.toThrow(`Step ${changed} of 380`)
+  await expect(replayRecording(readOptions(['--data', join(folder, 'data')], {}), file)).rejects.toThrow(
+    `Step ${changed} of 380`
+  )
 })
 
 it('replays the faults of the exported simulator run without violating an invariant', () => {
   const log = new LogComparison(linesOf('sim/run.jsonl.gz').values())
   const { scenario, plan } = log.run
-  const { minFinalHeight } = new Simulation(scenario, { fastVerify: createNodeFastVerifier(), vrf: MODEL_VRF }, { log: line => log.compare(line) }, plan).run()
+  const { minFinalHeight } = new Simulation(
+    scenario,
+    { fastVerify: createNodeFastVerifier(), vrf: MODEL_VRF },
+    { log: line => log.compare(line) },
+    plan
+  ).run()
   expect(minFinalHeight).toBeGreaterThan(10)
   expect(log.finish()).toEqual({ isAccepted: true, lines: [expect.stringContaining('earlier recovery rules')] })
 })

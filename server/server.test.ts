@@ -67,13 +67,24 @@ describe('startServer', () => {
     const statuses = new Set()
     const poll = async () => {
       while (!statuses.has(403) && !statuses.has(200)) {
-        const response = await fetch(`http://127.0.0.1:${probe.port}/api/class`, { method: 'POST', body }).catch(() => null)
+        const response = await fetch(`http://127.0.0.1:${probe.port}/api/class`, { method: 'POST', body }).catch(
+          () => null
+        )
         await response?.arrayBuffer()
         statuses.add(response?.status)
       }
     }
-    const withClassControls = async (...args) => ({ ...(await openWith(1)(...args)), controls: { setSuspended: () => undefined } })
-    const [server] = await Promise.all([startServer(options({ port: probe.port }), withClassControls, dist()), poll(), poll(), poll(), poll()])
+    const withClassControls = async (...args) => ({
+      ...(await openWith(1)(...args)),
+      controls: { setSuspended: () => undefined }
+    })
+    const [server] = await Promise.all([
+      startServer(options({ port: probe.port }), withClassControls, dist()),
+      poll(),
+      poll(),
+      poll(),
+      poll()
+    ])
     await server.stop()
     expect(statuses).toContain(403)
     expect(statuses).not.toContain(200)

@@ -60,11 +60,16 @@ export interface RunningServer {
  * data. It then opens the store and the node. The API returns 503 until the node is running.
  * @throws StartError if the port, the store or the node cannot be opened
  */
-export async function startServer(options: ServerOptions, openNode: OpenNode, dist: string = DIST): Promise<RunningServer> {
+export async function startServer(
+  options: ServerOptions,
+  openNode: OpenNode,
+  dist: string = DIST
+): Promise<RunningServer> {
   let opened: OpenedNode | null = null
   const node = (): ServerNode | null => opened?.node ?? null
   const gate = new RelayGate(() => opened?.relayPort ?? null)
-  const openBehindGate: OpenNode = (store, roomOptions) => openNode(store, { ...roomOptions, isLocalPort: port => gate.isLocalPort(port) })
+  const openBehindGate: OpenNode = (store, roomOptions) =>
+    openNode(store, { ...roomOptions, isLocalPort: port => gate.isLocalPort(port) })
   const files = await loadStaticFiles(dist)
   const metrics = createMetrics(node, () => gate.size)
   let secret: string | null = null
@@ -94,7 +99,9 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const replaceRoom = (status: Status): void => {
     changeRoom(sameRulesOptions(options, status), () => retireRoom(options, status)).catch((error: unknown) => {
       // Without a node /healthz answers 503, so a supervisor can restart the server.
-      console.error(`The new room could not be started: ${(error as Error).message} Fix the cause and restart the server.`)
+      console.error(
+        `The new room could not be started: ${(error as Error).message} Fix the cause and restart the server.`
+      )
     })
   }
   const address = (): string => pageUrls(options.host, port)[0]!.replace(/^http:\/\/|\/$/g, '')
@@ -107,7 +114,11 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
     next: () => changeRoom(nextRoomOptions(options)),
     file: new ClassFile(options.dataDirectory)
   })
-  const front = new FrontServer({ files, gate, handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom }) })
+  const front = new FrontServer({
+    files,
+    gate,
+    handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom })
+  })
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode
   try {
@@ -151,7 +162,10 @@ export async function openStore(options: ServerOptions): Promise<NodeStore> {
   else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())
   const directory = storeDirectory(options.dataDirectory)
   try {
-    return await openLevelStore(directory, watermarksInFolder(join(options.dataDirectory, WATERMARKS_FOLDER), watermarkFileName))
+    return await openLevelStore(
+      directory,
+      watermarksInFolder(join(options.dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
+    )
   } catch (error) {
     if (error instanceof StoreError) throw new StartError(error.message)
     throw error

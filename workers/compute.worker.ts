@@ -7,12 +7,16 @@ import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createAsyncVerifier } from '../src/core/crypto/verifier'
 import { createWebCryptoFastVerifier } from '../src/platform/crypto/webCryptoFast'
 
-const verifier = createWebCryptoFastVerifier(globalThis.crypto.subtle).then(fast => createAsyncVerifier({ cache: new VerificationCache(), fast }))
+const verifier = createWebCryptoFastVerifier(globalThis.crypto.subtle).then(fast =>
+  createAsyncVerifier({ cache: new VerificationCache(), fast })
+)
 let previousReply: Promise<unknown> = Promise.resolve()
 
 self.onmessage = ({ data }: MessageEvent<Uint8Array>) => {
   const verdicts = verifier.then(rule => rule.verifyAll(unpackChecks(data))).then(packVerdicts)
-  previousReply = Promise.all([verdicts, previousReply]).then(([bytes]) => self.postMessage(bytes, { transfer: [bytes.buffer] }))
+  previousReply = Promise.all([verdicts, previousReply]).then(([bytes]) =>
+    self.postMessage(bytes, { transfer: [bytes.buffer] })
+  )
 }
 
 self.postMessage(new Uint8Array())

@@ -7,4 +7,13 @@ import { createGpuScanner } from '../src/tab/plots/gpuScanner'
 import { createGpuPageGenerator } from '../src/tab/plots/gpuPages'
 import { spawnPlotHelper } from '../src/tab/plots/plotHelper'
 
-expose(new PlotService({ folderOf: openPlotFolder, yieldToEventLoop, now: () => performance.now(), spawnHelper: spawnPlotHelper, gpuGenerator: createGpuPageGenerator, gpuScanner: createGpuScanner }))
+expose(
+  new PlotService({
+    folderOf: openPlotFolder,
+    yieldToEventLoop,
+    now: () => performance.now(),
+    spawnHelper: spawnPlotHelper,
+    gpuGenerator: createGpuPageGenerator,
+    gpuScanner: createGpuScanner
+  })
+)

@@ -6,7 +6,10 @@ import { SimService } from '../src/sim/service/simService'
 import type { SimPlatform } from '../src/sim/engine/simulation'
 import { createTabComputeThread } from '../src/tab/computeThread'
 
-const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, openVerifierThread: () => createTabComputeThread(true) })
+const platform = async (): Promise<SimPlatform> => ({
+  fastVerify: null,
+  openVerifierThread: () => createTabComputeThread(true)
+})
 
 /** Loaded on demand, because the sandbox is half a megabyte and only user-written rules need it. */
 const openSandbox = async () => (await import('../src/platform/sandbox/quickjs')).openSandbox()

@@ -33,7 +33,12 @@ async function waitForSignatures({ server, tabs }: Room): Promise<void> {
     }
     return [...missing.values()]
   }
-  const slow = await waitFor('a certificate with votes from two engines', readNewBlocks, engines => engines.length <= 1, CONSENSUS_MS)
+  const slow = await waitFor(
+    'a certificate with votes from two engines',
+    readNewBlocks,
+    engines => engines.length <= 1,
+    CONSENSUS_MS
+  )
   if (slow.length === 0) return
 
   // A certificate holds the first three votes of four, so the slowest engine may never be in one.
@@ -53,7 +58,10 @@ async function waitForSignatures({ server, tabs }: Room): Promise<void> {
 
 async function waitForFullValidatorSet({ server, tabs }: Room): Promise<void> {
   const read = async () =>
-    (await Promise.all([serverStatus(server.url), ...tabs.map(tab => tab.status())])).map(({ validator, quorum }) => ({ validator, ...quorum }))
+    (await Promise.all([serverStatus(server.url), ...tabs.map(tab => tab.status())])).map(({ validator, quorum }) => ({
+      validator,
+      ...quorum
+    }))
   await waitFor(
     'the server and all engines in the validator set',
     read,
@@ -111,7 +119,12 @@ describe.each([
         await tab.driver.goto(`${room.url}favicon.svg`)
         await goBack()
         const read = () => tab.status().catch(() => null)
-        const later = await waitFor(`a new final block in ${tab.engine}`, read, now => now !== null && now.finalHeight > finalHeight, CONSENSUS_MS)
+        const later = await waitFor(
+          `a new final block in ${tab.engine}`,
+          read,
+          now => now !== null && now.finalHeight > finalHeight,
+          CONSENSUS_MS
+        )
         expect(later?.agentId, tab.engine).toBe(agentId)
       }
     }
@@ -131,8 +144,12 @@ describe.each([
     }
     const authors = await Promise.all(tabs.map(async tab => (await tab.status()).publicKey))
     for (const tab of tabs) {
-      const finalMemes = () => tab.run(async () => (await (window.quorumble as unknown as MemeApi).memes()).value.memes.filter(meme => meme.final))
-      const hasAll = (memes: { creator: string }[]) => authors.every(author => memes.some(meme => meme.creator === author))
+      const finalMemes = () =>
+        tab.run(async () =>
+          (await (window.quorumble as unknown as MemeApi).memes()).value.memes.filter(meme => meme.final)
+        )
+      const hasAll = (memes: { creator: string }[]) =>
+        authors.every(author => memes.some(meme => meme.creator === author))
       await waitFor(`a final meme from every engine in ${tab.engine}`, finalMemes, hasAll, CONSENSUS_MS)
       await tab.show('#/memes/gallery')
       for (const engine of ENGINES) {
@@ -143,7 +160,11 @@ describe.each([
 
   it('agrees on the final hash and the state root, without uncaught errors', async () => {
     const server = () => serverStatus(room.server.url)
-    const statuses = await waitForAgreement([server, ...tabs.map(tab => () => tab.status())], (await server()).finalHeight + 1, CONSENSUS_MS)
+    const statuses = await waitForAgreement(
+      [server, ...tabs.map(tab => () => tab.status())],
+      (await server()).finalHeight + 1,
+      CONSENSUS_MS
+    )
     expect(statuses[0]!.finalHash).toMatch(/^[0-9a-f]{64}$/)
     for (const tab of tabs) expect(await tab.errors(), tab.engine).toEqual([])
   })

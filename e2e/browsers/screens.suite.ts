@@ -67,7 +67,11 @@ const SCREENS: Screen[] = [
     },
     ready: '[data-testid=progress] a'
   },
-  { name: 'meme', reach: tab => tab.run(() => document.querySelector<HTMLElement>('[data-testid=progress] a')!.click()), ready: 'canvas[data-painted]' },
+  {
+    name: 'meme',
+    reach: tab => tab.run(() => document.querySelector<HTMLElement>('[data-testid=progress] a')!.click()),
+    ready: 'canvas[data-painted]'
+  },
   { name: 'gallery', reach: '#/memes/gallery', ready: 'canvas[data-painted]' },
   { name: 'chain', reach: '#/chain', ready: '.chain svg, .chain table' },
   { name: 'block', reach: '#/chain/block/2', ready: 'main section' },
@@ -99,20 +103,23 @@ const folder = process.env.QUORUMBLE_SCREENSHOTS
 describe.each(ENGINES)('the screens in %s', engine => {
   const room = useRoom([engine], SECURE_HOST)
 
-  it.each(SCREENS.map(screen => [screen.name, screen] as const))('%s fits a laptop and a phone', async (name, { reach, ready }) => {
-    const tab = room.tabs[0]!
-    await tab.driver.resize(LAPTOP)
-    await tab.run(() => document.querySelector<HTMLDialogElement>('dialog[open]')?.close())
-    await (typeof reach === 'string' ? tab.show(reach) : reach(tab, room))
-    for (const size of [LAPTOP, PHONE]) {
-      await tab.driver.resize(size)
-      await tab.waitForElement(ready)
-      await waitForStableLayout(tab)
-      if (folder) await takeScreenshots(tab, folder, name, size)
-      expect.soft((await tab.run(layoutFaults)).join(' '), `at ${size.width} px`).toBe('')
+  it.each(SCREENS.map(screen => [screen.name, screen] as const))(
+    '%s fits a laptop and a phone',
+    async (name, { reach, ready }) => {
+      const tab = room.tabs[0]!
+      await tab.driver.resize(LAPTOP)
+      await tab.run(() => document.querySelector<HTMLDialogElement>('dialog[open]')?.close())
+      await (typeof reach === 'string' ? tab.show(reach) : reach(tab, room))
+      for (const size of [LAPTOP, PHONE]) {
+        await tab.driver.resize(size)
+        await tab.waitForElement(ready)
+        await waitForStableLayout(tab)
+        if (folder) await takeScreenshots(tab, folder, name, size)
+        expect.soft((await tab.run(layoutFaults)).join(' '), `at ${size.width} px`).toBe('')
+      }
+      expect(await tab.errors()).toEqual([])
     }
-    expect(await tab.errors()).toEqual([])
-  })
+  )
 })
 
 if (folder) afterAll(() => makeContactSheets(folder))

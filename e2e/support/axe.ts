@@ -15,13 +15,19 @@ const VIEWS = sampleOf(
 )
 
 interface Axe {
-  run(options: { resultTypes: string[] }): Promise<{ violations: { id: string; nodes: { target: unknown[]; failureSummary?: string }[] }[] }>
+  run(options: {
+    resultTypes: string[]
+  }): Promise<{ violations: { id: string; nodes: { target: unknown[]; failureSummary?: string }[] }[] }>
 }
 
 async function violations(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource)
-  const found = await page.evaluate(() => (globalThis as unknown as { axe: Axe }).axe.run({ resultTypes: ['violations'] }))
-  return found.violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => `${String(node.target)} (${node.failureSummary ?? ''})`).join('; ')}`)
+  const found = await page.evaluate(() =>
+    (globalThis as unknown as { axe: Axe }).axe.run({ resultTypes: ['violations'] })
+  )
+  return found.violations.map(
+    ({ id, nodes }) => `${id}: ${nodes.map(node => `${String(node.target)} (${node.failureSummary ?? ''})`).join('; ')}`
+  )
 }
 
 /**

@@ -14,8 +14,21 @@ const LAUNCH_TIMEOUT_MS = 60_000
  */
 const DISABLED_FEATURES = [
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup'],
-  ...['AimEnabled', 'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'HttpsFirstBalancedModeAutoEnable', 'HttpsUpgrades'],
-  ...['MediaRouter', 'NetworkTimeServiceQuerying', 'OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning']
+  ...[
+    'AimEnabled',
+    'AvoidUnnecessaryBeforeUnloadCheckSync',
+    'DestroyProfileOnBrowserClose',
+    'HttpsFirstBalancedModeAutoEnable',
+    'HttpsUpgrades'
+  ],
+  ...[
+    'MediaRouter',
+    'NetworkTimeServiceQuerying',
+    'OptimizationHints',
+    'PaintHolding',
+    'PreconnectToSearch',
+    'ThirdPartyStoragePartitioning'
+  ]
 ]
 
 /** Disables the GPU, first-run pages and the browser's own background traffic. */
@@ -92,6 +105,7 @@ let shared: Promise<Browser> | null = null
  * Callers must close the contexts that they open.
  */
 export async function sharedBrowser(): Promise<Browser> {
-  if ((await shared)?.isConnected() !== true) shared = launchBrowser([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`])
+  if ((await shared)?.isConnected() !== true)
+    shared = launchBrowser([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`])
   return shared!
 }

@@ -100,11 +100,21 @@ export class Classroom {
   /** Waits until the projector view shows `state` under the names of exactly `count` students. */
   async waitForStates(state: string, count: number): Promise<void> {
     const readStates = () => this.projector.locator('.wall .state').allInnerTexts()
-    await waitFor(`${count} students in the state "${state}"`, readStates, all => all.filter(each => each === state).length === count, VOTES_MS)
+    await waitFor(
+      `${count} students in the state "${state}"`,
+      readStates,
+      all => all.filter(each => each === state).length === count,
+      VOTES_MS
+    )
   }
 }
 
-async function openIn(contexts: BrowserContext[], url: string, options: BrowserContextOptions = {}, visibility: TabVisibility = 'seen'): Promise<Page> {
+async function openIn(
+  contexts: BrowserContext[],
+  url: string,
+  options: BrowserContextOptions = {},
+  visibility: TabVisibility = 'seen'
+): Promise<Page> {
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce', ...options })
   contexts.push(context)
   return openPage(context, url, visibility)

@@ -40,21 +40,31 @@ export async function inspectDatabase(page: Page, networkId: string, slot: numbe
       const db = await window.settled!(indexedDB.open(name))
       const tx = db.transaction(['meta', 'blocks', 'snapshots', 'chunks', 'votes'])
       const meta = tx.objectStore('meta')
-      const final = ((await window.settled!(meta.get('final'))) as { height: number; hash: string } | undefined) ?? { height: 0, hash: '' }
+      const final = ((await window.settled!(meta.get('final'))) as { height: number; hash: string } | undefined) ?? {
+        height: 0,
+        hash: ''
+      }
       const watermark = ((await window.settled!(meta.get('watermark'))) as number | undefined) ?? 0
       const blocks = (await window.settled!(tx.objectStore('blocks').getAll())) as { height: number; hash: string }[]
-      const snapshots = (await window.settled!(tx.objectStore('snapshots').getAll())) as { height: number; hash: string; chunkRoots: string[] }[]
+      const snapshots = (await window.settled!(tx.objectStore('snapshots').getAll())) as {
+        height: number
+        hash: string
+        chunkRoots: string[]
+      }[]
       const chunks = new Set(await window.settled!(tx.objectStore('chunks').getAllKeys()))
       const votes = (await window.settled!(tx.objectStore('votes').getAll())) as { height: number }[]
       db.close()
       const torn: string[] = []
       const heights = new Set(blocks.map(block => block.height))
       const newest = snapshots.at(-1)
-      for (let height = Math.max(1, newest?.height ?? 1); height <= final.height; height++) if (!heights.has(height)) torn.push(`the block at height ${height} is missing`)
+      for (let height = Math.max(1, newest?.height ?? 1); height <= final.height; height++)
+        if (!heights.has(height)) torn.push(`the block at height ${height} is missing`)
       if (final.height > 0 && !blocks.some(block => block.hash === final.hash)) torn.push('the final block is missing')
       if (watermark < final.height) torn.push(`watermark ${watermark} is below the final height ${final.height}`)
       if (votes.some(vote => vote.height <= final.height)) torn.push('a vote is stored at or below the final height')
-      for (const snapshot of snapshots) if (snapshot.chunkRoots.some(root => !chunks.has(root))) torn.push(`snapshot ${snapshot.height} is missing a chunk`)
+      for (const snapshot of snapshots)
+        if (snapshot.chunkRoots.some(root => !chunks.has(root)))
+          torn.push(`snapshot ${snapshot.height} is missing a chunk`)
       return { finalHeight: final.height, from: newest?.height ?? 0, blocks: blocks.length, torn }
     },
     databaseName(networkId, slot)
@@ -107,7 +117,10 @@ export async function copyDatabase(page: Page, networkId: string, slot: number):
       const tx = db.transaction(names)
       const final = window.settled!(tx.objectStore('meta').get('final')) as Promise<{ height: number } | undefined>
       const copy = names.map(async store => {
-        const [keys, values] = await Promise.all([window.settled!(tx.objectStore(store).getAllKeys()), window.settled!(tx.objectStore(store).getAll())])
+        const [keys, values] = await Promise.all([
+          window.settled!(tx.objectStore(store).getAllKeys()),
+          window.settled!(tx.objectStore(store).getAll())
+        ])
         return { store, keys, values: values as unknown[] }
       })
       Object.assign(window, { databaseCopy: await Promise.all(copy) })
@@ -126,7 +139,9 @@ export async function restoreDatabase(page: Page, networkId: string, slot: numbe
   await page.evaluate(SETTLED_SCRIPT)
   await page.evaluate(
     async name => {
-      const { databaseCopy } = window as unknown as { databaseCopy: { store: string; keys: IDBValidKey[]; values: unknown[] }[] }
+      const { databaseCopy } = window as unknown as {
+        databaseCopy: { store: string; keys: IDBValidKey[]; values: unknown[] }[]
+      }
       const db = await window.settled!(indexedDB.open(name))
       const tx = db.transaction(
         databaseCopy.map(({ store }) => store),
@@ -171,7 +186,9 @@ export async function fillQuota(page: Page, quotaBytes: number): Promise<void> {
         }
         const tx = opening.result.transaction('hoard', 'readwrite')
         tx.objectStore('hoard').add(crypto.getRandomValues(new Uint8Array(Math.min(size, 65536))))
-        if (size > 65536) for (let i = 1; i < size / 65536; i++) tx.objectStore('hoard').add(crypto.getRandomValues(new Uint8Array(65536)))
+        if (size > 65536)
+          for (let i = 1; i < size / 65536; i++)
+            tx.objectStore('hoard').add(crypto.getRandomValues(new Uint8Array(65536)))
         const committed = await new Promise(resolve => {
           tx.oncomplete = () => resolve(true)
           tx.onabort = () => resolve(false)

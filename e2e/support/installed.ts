@@ -30,7 +30,9 @@ const UNPRIVILEGED_UID = 65_534
  * this process.
  */
 const environment = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_ENV$|NODE_OPTIONS$|VITEST|QUORUMBLE_|PORT$|HOST$)/i.test(name))
+  Object.entries(process.env).filter(
+    ([name]) => !/^(npm_|NODE_ENV$|NODE_OPTIONS$|VITEST|QUORUMBLE_|PORT$|HOST$)/i.test(name)
+  )
 )
 
 async function npm(cwd: string, ...args: string[]): Promise<void> {
@@ -76,7 +78,8 @@ const INSTALL: Record<Source, (top: string, folder: string) => Promise<string>> 
   Containerfile: async (top, folder) => {
     const localise = (text: string): string => text.replaceAll('/tmp', top).replaceAll('/opt/quorumble', folder)
     const text = await readFile(join(root, 'Containerfile'), 'utf8')
-    for (const [, step] of text.matchAll(/^RUN (npm .+)$/gm)) await promisify(execFile)('sh', ['-c', localise(step!)], { cwd: root, env: environment })
+    for (const [, step] of text.matchAll(/^RUN (npm .+)$/gm))
+      await promisify(execFile)('sh', ['-c', localise(step!)], { cwd: root, env: environment })
     return localise(/^ENTRYPOINT \["(.+)"\]$/m.exec(text)![1]!)
   }
 }
@@ -94,9 +97,14 @@ export async function install(source: Source): Promise<Installed> {
     throw error
   })
   const start = (args: readonly string[]) => {
-    const child = spawn(process.execPath, args, { cwd: folder, env: { ...environment, HOME: home, XDG_DATA_HOME: '' }, ...user })
+    const child = spawn(process.execPath, args, {
+      cwd: folder,
+      env: { ...environment, HOME: home, XDG_DATA_HOME: '' },
+      ...user
+    })
     let printed = ''
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
     const end = new Promise<number | null>(resolve => child.once('close', resolve))
     return { child, end, output: () => printed }
   }
@@ -122,7 +130,10 @@ export async function install(source: Source): Promise<Installed> {
         child.kill('SIGTERM')
         return end
       }
-      const health = async () => (child.exitCode === null ? (await fetch(`${url}/healthz`)).ok : Promise.reject(new Error(`The server exited: ${output()}`)))
+      const health = async () =>
+        child.exitCode === null
+          ? (await fetch(`${url}/healthz`)).ok
+          : Promise.reject(new Error(`The server exited: ${output()}`))
       await waitFor(`the installed server at ${url}`, health, Boolean, START_MS).catch(async (error: unknown) => {
         await stop()
         throw error

@@ -66,7 +66,15 @@ export interface SharedKeyStats {
   forks: number
 }
 
-const EMPTY_STATS: KillStats = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
+const EMPTY_STATS: KillStats = {
+  kills: 0,
+  torn: 0,
+  lost: 0,
+  doubleVotes: 0,
+  thrownAway: 0,
+  back: 0,
+  slowestReturnMs: 0
+}
 
 export class KillHarness {
   readonly #finals = new Map<number, string>()
@@ -91,7 +99,12 @@ export class KillHarness {
     const harness = new KillHarness(server, profile, await profile.start(), seededRandom(seed))
     await harness.#openTabs()
     for (const page of harness.#pages)
-      await waitForStatus(page, 'all nodes to be validators', each => each.validator && each.quorum.validators === TABS + 1, TIMEOUT_MS)
+      await waitForStatus(
+        page,
+        'all nodes to be validators',
+        each => each.validator && each.quorum.validators === TABS + 1,
+        TIMEOUT_MS
+      )
     const all = await Promise.all(harness.#pages.map(page => status(page)))
     harness.#agents = all.map(each => each.agentId)
     harness.#networkId = all[0]!.networkId
@@ -200,7 +213,12 @@ export class KillHarness {
     if (!taken.ok) throw new Error(taken.message)
     await duplicate.evaluate(() => window.quorumble!.restart())
     const { agentId, finalHeight: from } = await status(first)
-    await waitForStatus(duplicate, 'the second tab to run as the same agent', each => each.agentId === agentId, TIMEOUT_MS)
+    await waitForStatus(
+      duplicate,
+      'the second tab to run as the same agent',
+      each => each.agentId === agentId,
+      TIMEOUT_MS
+    )
     const both = [first, duplicate] as const
     const heldBack: [Set<number>, Set<number>] = [new Set(), new Set()]
     const evidenceLines = new Set<string>()
@@ -303,7 +321,10 @@ export class KillHarness {
         // Blocks below a snapshot may have been pruned, but a different block at such a height
         // still counts as a loss.
         const gone = found.ok ? found.value.hash !== hash : height >= this.#snapshotHeight
-        if (gone) console.log(`final block ${height} is ${found.ok ? 'different' : 'missing'}; the newest snapshot is at height ${this.#snapshotHeight}`)
+        if (gone)
+          console.log(
+            `final block ${height} is ${found.ok ? 'different' : 'missing'}; the newest snapshot is at height ${this.#snapshotHeight}`
+          )
         if (gone) lost++
       }
     }

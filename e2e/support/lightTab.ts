@@ -44,7 +44,12 @@ interface Measurements {
 }
 
 const TIMEOUT_MS = 60_000
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
+const PHONE = {
+  viewport: { width: 390, height: 844 },
+  hasTouch: true,
+  isMobile: true,
+  reducedMotion: 'reduce'
+} as const
 
 /**
  * Returns a script that runs before the page's own scripts. It joins as soon as the console API
@@ -102,7 +107,13 @@ export class LightTab {
     return LightTab.#in(context, await context.newPage(), meter, height, () => context.close())
   }
 
-  static async #in(context: BrowserContext, page: Page, meter: WireMeter, height: number, close: () => Promise<void>): Promise<LightTab> {
+  static async #in(
+    context: BrowserContext,
+    page: Page,
+    meter: WireMeter,
+    height: number,
+    close: () => Promise<void>
+  ): Promise<LightTab> {
     recordConsole(page)
     await context.addInitScript({ content: measuringScript(height) })
     return new LightTab(page, meter, height, close)
@@ -112,7 +123,8 @@ export class LightTab {
   async visit(): Promise<LightSyncStats> {
     this.meter.reset()
     await this.page.goto(this.meter.url)
-    const read = (): Promise<Measurements> => this.page.evaluate(() => (window as unknown as { lightNotes: Measurements }).lightNotes)
+    const read = (): Promise<Measurements> =>
+      this.page.evaluate(() => (window as unknown as { lightNotes: Measurements }).lightNotes)
     try {
       await this.page.waitForFunction(
         () => {
@@ -123,11 +135,23 @@ export class LightTab {
         { timeout: TIMEOUT_MS, polling: 50 }
       )
     } catch (error) {
-      throw new Error(`The light node did not verify a head. Measurements: ${JSON.stringify(await read())}. Console:\n${consoleOf(this.page).join('\n')}`, { cause: error })
+      throw new Error(
+        `The light node did not verify a head. Measurements: ${JSON.stringify(await read())}. Console:\n${consoleOf(this.page).join('\n')}`,
+        { cause: error }
+      )
     }
     const { pageMs, headMs, newestMs, answerBytes, signatures, hash } = await read()
     const { here = 0, elsewhere = 0 } = signatures ?? {}
-    return { pageMs: pageMs!, headMs: headMs!, newestMs: newestMs!, answerBytes: answerBytes!, wireBytes: this.meter.bytes(), here, elsewhere, hash: hash! }
+    return {
+      pageMs: pageMs!,
+      headMs: headMs!,
+      newestMs: newestMs!,
+      answerBytes: answerBytes!,
+      wireBytes: this.meter.bytes(),
+      here,
+      elsewhere,
+      hash: hash!
+    }
   }
 
   /**

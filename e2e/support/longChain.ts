@@ -8,6 +8,9 @@ import { programFile } from '../../scripts/build/testPrograms.mjs'
 import type { ChainOptions, GeneratedChain } from '../../scripts/test/fixtures/makeChain'
 
 export async function longChain(options: ChainOptions): Promise<GeneratedChain> {
-  const { stdout } = await promisify(execFile)(process.execPath, [await programFile('makeChain'), JSON.stringify(options)])
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    await programFile('makeChain'),
+    JSON.stringify(options)
+  ])
   return JSON.parse(stdout) as GeneratedChain
 }

@@ -84,18 +84,39 @@ interface ConsoleApi {
     faults?: boolean
     blockIntervalMs?: number
   }): Promise<
-    | { ok: true; value: { finalHeight: number; logHash: string; messages: number; signaturesVerified: number; virtualMs: number; wallMs: number } }
+    | {
+        ok: true
+        value: {
+          finalHeight: number
+          logHash: string
+          messages: number
+          signaturesVerified: number
+          virtualMs: number
+          wallMs: number
+        }
+      }
     | { ok: false; code: string; message: string }
   >
   submit(intent: { kind: 'leave' }): Promise<{ ok: boolean }>
-  exportNode(options: { withKey: boolean; passphrase?: string }): Promise<{ ok: true; value: Uint8Array } | { ok: false; code: string; message: string }>
+  exportNode(options: {
+    withKey: boolean
+    passphrase?: string
+  }): Promise<{ ok: true; value: Uint8Array } | { ok: false; code: string; message: string }>
   importNode(
     file: Uint8Array,
     passphrase?: string
-  ): Promise<{ ok: true; value: { networkId: string; finalHeight: number; agentId: string } } | { ok: false; code: string; message: string }>
+  ): Promise<
+    | { ok: true; value: { networkId: string; finalHeight: number; agentId: string } }
+    | { ok: false; code: string; message: string }
+  >
   exportKey(): Promise<{ ok: true; value: string } | { ok: false; code: string; message: string }>
-  importKey(text: string): Promise<{ ok: true; value: { agentId: string } } | { ok: false; code: string; message: string }>
-  changePassphrase(current: string | null, next: string | null): Promise<{ ok: true; value: string } | { ok: false; code: string; message: string }>
+  importKey(
+    text: string
+  ): Promise<{ ok: true; value: { agentId: string } } | { ok: false; code: string; message: string }>
+  changePassphrase(
+    current: string | null,
+    next: string | null
+  ): Promise<{ ok: true; value: string } | { ok: false; code: string; message: string }>
   restart(): Promise<unknown>
   subscribe(
     listener: (update: {
@@ -127,16 +148,29 @@ export async function status(page: Page): Promise<NodeStatus> {
 /**
  * Polls `quorumble.status()` until the predicate holds. The timeout error includes the last status.
  */
-export async function waitForStatus(page: Page, what: string, predicate: (status: NodeStatus) => boolean, timeoutMs: number): Promise<NodeStatus> {
+export async function waitForStatus(
+  page: Page,
+  what: string,
+  predicate: (status: NodeStatus) => boolean,
+  timeoutMs: number
+): Promise<NodeStatus> {
   return waitFor(what, () => status(page), predicate, timeoutMs)
 }
 
 /** Waits until all given nodes report the same final block and state root, at or above `height`. */
-export async function waitForAgreement(read: readonly (() => Promise<NodeStatus>)[], height: number, timeoutMs: number): Promise<NodeStatus[]> {
+export async function waitForAgreement(
+  read: readonly (() => Promise<NodeStatus>)[],
+  height: number,
+  timeoutMs: number
+): Promise<NodeStatus[]> {
   return waitFor(
     `${read.length} nodes to agree on a final block at or above height ${height}`,
     () => Promise.all(read.map(each => each())),
-    all => all.every(each => each.finalHeight >= height && each.finalHash === all[0]!.finalHash && each.stateRoot === all[0]!.stateRoot),
+    all =>
+      all.every(
+        each =>
+          each.finalHeight >= height && each.finalHash === all[0]!.finalHash && each.stateRoot === all[0]!.stateRoot
+      ),
     timeoutMs
   )
 }
@@ -177,7 +211,8 @@ export const hashAt = (page: Page, height: number): Promise<string | null> =>
   }, height)
 
 /** Returns the node's log as one JSON string. */
-export const logOf = async (page: Page): Promise<string> => JSON.stringify(await page.evaluate(() => window.quorumble!.log()))
+export const logOf = async (page: Page): Promise<string> =>
+  JSON.stringify(await page.evaluate(() => window.quorumble!.log()))
 
 /** Returns the server's response to `GET /api/status`. */
 export async function serverStatus(serverUrl: string): Promise<NodeStatus> {

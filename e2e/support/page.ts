@@ -52,7 +52,11 @@ declare global {
  * @param visibility `unseen` opens a background tab, like most tabs in a class. Its node works as
  *   usual, but the tab uses much less CPU. See `showTab`.
  */
-export async function openPage(context: BrowserContext, url: string, visibility: TabVisibility = 'seen'): Promise<Page> {
+export async function openPage(
+  context: BrowserContext,
+  url: string,
+  visibility: TabVisibility = 'seen'
+): Promise<Page> {
   const page = await context.newPage()
   page.setDefaultTimeout(scaleTimeout(APPEAR_MS))
   recordConsole(page)
@@ -89,7 +93,8 @@ export function recordConsole(page: Page): void {
 }
 
 /** Navigates to a screen by changing the URL hash, without a reload, as the app's own links do. */
-export const showScreen = (page: Page, hash: string): Promise<void> => page.evaluate(to => void (location.hash = to), hash)
+export const showScreen = (page: Page, hash: string): Promise<void> =>
+  page.evaluate(to => void (location.hash = to), hash)
 
 /** Appends the URL of every HTTP request to another origin to `foreignRequests`. */
 export function watchRequests(context: BrowserContext, origin: string, foreignRequests: string[]): void {

@@ -28,7 +28,12 @@ interface Space {
 
 async function space(page: Page, command: PlotCommand | { kind: 'card' } | null): Promise<Space> {
   const found = await page.evaluate(
-    request => (window.quorumble as unknown as { space(command: unknown): Promise<{ ok: boolean; message?: string; value?: Space }> }).space(request ?? undefined),
+    request =>
+      (
+        window.quorumble as unknown as {
+          space(command: unknown): Promise<{ ok: boolean; message?: string; value?: Space }>
+        }
+      ).space(request ?? undefined),
     command
   )
   if (!found.ok) throw new Error(found.message)
@@ -36,7 +41,8 @@ async function space(page: Page, command: PlotCommand | { kind: 'card' } | null)
 }
 
 /** Returns the tab's plots, after running `command` if one is given. */
-export const plots = async (page: Page, command: PlotCommand | null = null): Promise<Plot[]> => (await space(page, command)).plots
+export const plots = async (page: Page, command: PlotCommand | null = null): Promise<Plot[]> =>
+  (await space(page, command)).plots
 
 /**
  * Returns how many times faster the GPU searches plots than the CPU, or 0 if their results differ.
@@ -47,7 +53,12 @@ export const gpuSpeedup = async (page: Page): Promise<number | null> => (await s
  * Waits until the tab has at least one plot and all of its plots satisfy `predicate`.
  * @returns the plots
  */
-export const waitForPlots = (page: Page, what: string, predicate: (plot: Plot) => boolean, timeoutMs = CREATE_TIMEOUT_MS): Promise<Plot[]> =>
+export const waitForPlots = (
+  page: Page,
+  what: string,
+  predicate: (plot: Plot) => boolean,
+  timeoutMs = CREATE_TIMEOUT_MS
+): Promise<Plot[]> =>
   waitFor(
     `plots ${what}`,
     () => plots(page),

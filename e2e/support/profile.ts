@@ -33,7 +33,14 @@ export class ProfileBrowser {
     const { executablePath, env } = await ordinaryChromium()
     const portFile = join(this.directory, 'DevToolsActivePort')
     await rm(portFile, { force: true })
-    const args = [...FLAGS, ...sandboxFlags(), '--headless=new', `--user-data-dir=${this.directory}`, '--remote-debugging-port=0', 'about:blank']
+    const args = [
+      ...FLAGS,
+      ...sandboxFlags(),
+      '--headless=new',
+      `--user-data-dir=${this.directory}`,
+      '--remote-debugging-port=0',
+      'about:blank'
+    ]
     // Use a separate process group, so that SIGKILL also reaches the child processes.
     this.#child = spawn(executablePath, args, { detached: true, stdio: 'ignore', env })
     const port = await waitFor(

@@ -22,7 +22,8 @@ export async function scanQrCode(screen: Page): Promise<string> {
       drawing.drawImage(bitmap, 0, 0)
       const { data } = drawing.getImageData(0, 0, canvas.width, canvas.height)
       let brightness = ''
-      for (let i = 0; i < data.length; i += 4) brightness += String.fromCharCode((data[i]! + data[i + 1]! + data[i + 2]!) / 3)
+      for (let i = 0; i < data.length; i += 4)
+        brightness += String.fromCharCode((data[i]! + data[i + 1]! + data[i + 2]!) / 3)
       return { width: canvas.width, height: canvas.height, seen: brightness }
     }, picture)
     const data = new Uint8Array(3 * seen.length)

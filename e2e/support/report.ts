@@ -50,7 +50,8 @@ export async function withReport<T>(
     for (const file of files()) await cp(file, join(folder, basename(file)), { recursive: true })
     const open = pages().filter(page => !page.isClosed())
     await Promise.all(open.map((page, index) => reportPage(page, join(folder, `page-${index + 1}`))))
-    if (error instanceof Error) error.message += `\nState of ${open.length} pages: ${folder}\nReplay: ${replayCommand()}`
+    if (error instanceof Error)
+      error.message += `\nState of ${open.length} pages: ${folder}\nReplay: ${replayCommand()}`
     throw error
   }
 }

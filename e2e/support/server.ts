@@ -96,20 +96,24 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const url = `http://127.0.0.1:${port}`
   const { by = 'server' } = options
   const intervalMs = options.intervalMs === undefined ? null : scaleBlockInterval(options.intervalMs)
-  const child = spawn(process.execPath, [by === 'npm start' ? 'scripts/build/start.mjs' : await programFile(by), ...(options.args ?? [])], {
-    cwd: root,
-    env: {
-      ...process.env,
-      PORT: String(port),
-      QUORUMBLE_DATA: dataDir,
-      QUORUMBLE_BLOCK_INTERVAL: intervalMs === null ? '' : String(intervalMs),
-      ...options.env
-    },
-    // The IPC channel closes if this process is killed, which lets the server notice.
-    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-    // Use a separate process group, so that SIGKILL also reaches the child processes.
-    detached: true
-  })
+  const child = spawn(
+    process.execPath,
+    [by === 'npm start' ? 'scripts/build/start.mjs' : await programFile(by), ...(options.args ?? [])],
+    {
+      cwd: root,
+      env: {
+        ...process.env,
+        PORT: String(port),
+        QUORUMBLE_DATA: dataDir,
+        QUORUMBLE_BLOCK_INTERVAL: intervalMs === null ? '' : String(intervalMs),
+        ...options.env
+      },
+      // The IPC channel closes if this process is killed, which lets the server notice.
+      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+      // Use a separate process group, so that SIGKILL also reaches the child processes.
+      detached: true
+    }
+  )
   const output = collectOutput(child)
   const exit = new Promise<void>(resolve => child.once('exit', () => resolve()))
   const kill = async (signal: NodeJS.Signals = 'SIGKILL') => {
@@ -129,14 +133,18 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
 
   const healthy = async () => (await fetch(`${url}/healthz`, { signal: AbortSignal.timeout(HEALTH_TIMEOUT_MS) })).status
   const up = waitFor(`a healthy server at ${url}`, healthy, status => status === 200, START_TIMEOUT_MS)
-  const ended = exit.then(() => Promise.reject(new Error(`The server exited with code ${child.exitCode ?? child.signalCode}.`)))
+  const ended = exit.then(() =>
+    Promise.reject(new Error(`The server exited with code ${child.exitCode ?? child.signalCode}.`))
+  )
   try {
     await Promise.race([up, ended])
   } catch (error) {
     up.catch(() => undefined)
     await kill()
     if (!options.dataDir) await rm(dataDir, { recursive: true, force: true })
-    throw new Error(`${error instanceof Error ? error.message : String(error)}\nServer output:\n${output()}`, { cause: error })
+    throw new Error(`${error instanceof Error ? error.message : String(error)}\nServer output:\n${output()}`, {
+      cause: error
+    })
   }
   ended.catch(() => undefined)
   const stop = async () => {

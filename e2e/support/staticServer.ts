@@ -55,7 +55,10 @@ export async function startStaticServer(folder = '/', workerPrelude = ''): Promi
   const server = createServer((request, response) => {
     void resolveRequest(request.url ?? '/', folder, assets, workerPrelude).then(found => {
       if (!found) missed.push(request.url ?? '/')
-      response.writeHead(found ? 200 : 404, { 'content-type': found?.type ?? 'text/plain', 'cache-control': 'no-store' })
+      response.writeHead(found ? 200 : 404, {
+        'content-type': found?.type ?? 'text/plain',
+        'cache-control': 'no-store'
+      })
       response.end(found?.body ?? 'not found')
     })
   })
@@ -79,7 +82,12 @@ export async function startStaticServer(folder = '/', workerPrelude = ''): Promi
  * @param assets the current name of the assets folder. Assets refer to each other without the
  *   folder name, so only the page needs rewriting.
  */
-async function resolveRequest(url: string, folder: string, assets: string, workerPrelude: string): Promise<{ type: string; body: Buffer } | null> {
+async function resolveRequest(
+  url: string,
+  folder: string,
+  assets: string,
+  workerPrelude: string
+): Promise<{ type: string; body: Buffer } | null> {
   try {
     const path = decodeURIComponent(new URL(url, 'http://host').pathname)
     if (!path.startsWith(folder)) return null
@@ -102,5 +110,7 @@ async function resolveRequest(url: string, folder: string, assets: string, worke
 
 function rewriteFile(name: string, body: Buffer, assets: string, workerPrelude: string): Buffer {
   if (name === PAGE) return Buffer.from(body.toString().replaceAll(`./${ASSETS}`, `./${assets}`))
-  return workerPrelude !== '' && name.includes('.worker-') ? Buffer.concat([Buffer.from(`import './${PRELUDE_FILE}';`), body]) : body
+  return workerPrelude !== '' && name.includes('.worker-')
+    ? Buffer.concat([Buffer.from(`import './${PRELUDE_FILE}';`), body])
+    : body
 }

@@ -23,7 +23,9 @@ async function attachToWorkers(page: Page): Promise<WorkerControls> {
   let id = 0
   const sendToWorkers = async (method: string): Promise<void> => {
     const message = () => JSON.stringify({ id: ++id, method, params: {} })
-    await Promise.all(workers.map(sessionId => session.send('Target.sendMessageToTarget', { sessionId, message: message() })))
+    await Promise.all(
+      workers.map(sessionId => session.send('Target.sendMessageToTarget', { sessionId, message: message() }))
+    )
   }
   await sendToWorkers('Debugger.enable')
   return {

@@ -36,7 +36,8 @@ export const scaleTimeout = (ms: number): number => ms * loadFactor()
  * load is ignored, since most of it comes from the tabs themselves.
  * @param ms the interval for an idle two-core machine
  */
-export const scaleBlockInterval = (ms: number): number => Math.max(ms, Math.min(INTERVAL_MS.max, Math.floor((ms * machineSlowdown()) / INTERVAL_MS.step) * INTERVAL_MS.step))
+export const scaleBlockInterval = (ms: number): number =>
+  Math.max(ms, Math.min(INTERVAL_MS.max, Math.floor((ms * machineSlowdown()) / INTERVAL_MS.step) * INTERVAL_MS.step))
 
 /**
  * Polls `read` until it returns a value that satisfies `accept`. An error from `read` counts as
@@ -66,7 +67,10 @@ export async function waitFor<T>(
     } catch (error) {
       lastError = ` Last error: ${String(error)}.`
     }
-    if (waited() >= scaleTimeout(timeoutMs)) throw new Error(`Timed out after ${(waited() / 1000).toFixed(0)} s waiting for: ${what}. Last value: ${last}.${lastError}`)
+    if (waited() >= scaleTimeout(timeoutMs))
+      throw new Error(
+        `Timed out after ${(waited() / 1000).toFixed(0)} s waiting for: ${what}. Last value: ${last}.${lastError}`
+      )
     await pause(Math.min(maxPollMs, Math.max(POLL_MS.min, waited() / 10)))
   }
 }

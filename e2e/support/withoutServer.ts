@@ -25,7 +25,11 @@ interface VisitOptions extends BrowserContextOptions {
  * Sets up a static host for a group of specs.
  * @returns a function that runs one spec, given a name for its failure report
  */
-export function withoutServer(): (name: string, body: (visit: Visit) => Promise<void>, options?: VisitOptions) => Promise<void> {
+export function withoutServer(): (
+  name: string,
+  body: (visit: Visit) => Promise<void>,
+  options?: VisitOptions
+) => Promise<void> {
   let host: StaticServer
   beforeAll(async () => {
     host = await startStaticServer()

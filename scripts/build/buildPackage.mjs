@@ -48,14 +48,23 @@ const installedCommandsPlugin = {
   transform: (code, id) =>
     id.includes('node_modules') || !/npm (?:start|run sim)/.test(code)
       ? null
-      : { code: code.replaceAll('npm run sim --', 'quorumble sim').replaceAll(/npm start(?: --)?(?= )|npm start(?=\W)/g, 'quorumble'), map: null }
+      : {
+          code: code
+            .replaceAll('npm run sim --', 'quorumble sim')
+            .replaceAll(/npm start(?: --)?(?= )|npm start(?=\W)/g, 'quorumble'),
+          map: null
+        }
 }
 
 async function buildPackage() {
   // The output folder is flat, because the programs locate the page and each other by relative
   // path.
   const chunks = '[name]-[hash].mjs'
-  await bundleForNode(folder, ENTRIES, { plugins: [installedCommandsPlugin, emitInterpreterPlugin, licenceNoticePlugins().write], external: ['classic-level'], chunks })
+  await bundleForNode(folder, ENTRIES, {
+    plugins: [installedCommandsPlugin, emitInterpreterPlugin, licenceNoticePlugins().write],
+    external: ['classic-level'],
+    chunks
+  })
   writeDeclarations(join(root, ENTRIES.library), root, join(folder, 'types'))
 }
 

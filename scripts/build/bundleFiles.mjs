@@ -76,12 +76,17 @@ export function readBundle(dist) {
   const entry = Object.values(manifest).find(chunk => chunk.isEntry && chunk.file.endsWith('.js'))
   if (!entry) throw new Error(`${dist} has no page entry: run "npm run build".`)
   const firstScreen = importClosure(dist, [entry.file], { wasm: false })
-  const lazyChunks = [...reachable(manifest, entry)].filter(chunk => chunk !== entry && !firstScreen.includes(chunk.file))
+  const lazyChunks = [...reachable(manifest, entry)].filter(
+    chunk => chunk !== entry && !firstScreen.includes(chunk.file)
+  )
   const isScreen = (/** @type {Chunk} */ chunk) => chunk.src?.endsWith('.svelte') === true
   const isDynamic = dynamicSources(manifest)
   const screens = lazyChunks
     .filter(chunk => isScreen(chunk))
-    .map(chunk => ({ name: chunk.src ?? chunk.file, files: importClosure(dist, [chunk.file], { wasm: false }).filter(file => !firstScreen.includes(file)) }))
+    .map(chunk => ({
+      name: chunk.src ?? chunk.file,
+      files: importClosure(dist, [chunk.file], { wasm: false }).filter(file => !firstScreen.includes(file))
+    }))
   // Lazy chunks that are not screens hold the code that connects the page to its worker and its
   // peers.
   const supportChunks = lazyChunks.filter(chunk => !isScreen(chunk) && isDynamic.has(chunk)).map(chunk => chunk.file)
@@ -109,7 +114,8 @@ function reachable(manifest, start) {
 }
 
 /** @param {Manifest} manifest */
-const dynamicSources = manifest => new Set(Object.values(manifest).flatMap(chunk => (chunk.dynamicImports ?? []).map(key => manifest[key])))
+const dynamicSources = manifest =>
+  new Set(Object.values(manifest).flatMap(chunk => (chunk.dynamicImports ?? []).map(key => manifest[key])))
 
 /**
  * Returns the path of the named worker.

@@ -17,19 +17,37 @@ const write = (path: string, text: string) => {
 beforeEach(() => {
   dist = mkdtempSync(join(tmpdir(), 'quorumble-bundle-'))
   const manifest = {
-    'index.html': { file: 'assets/index.js', isEntry: true, imports: ['_shared.js'], dynamicImports: ['src/app/Chain.svelte', 'src/app/client.ts'] },
+    'index.html': {
+      file: 'assets/index.js',
+      isEntry: true,
+      imports: ['_shared.js'],
+      dynamicImports: ['src/app/Chain.svelte', 'src/app/client.ts']
+    },
     '_shared.js': { file: 'assets/shared.js' },
     '_rows.js': { file: 'assets/rows.js' },
-    'src/app/Chain.svelte': { file: 'assets/Chain.js', src: 'src/app/Chain.svelte', imports: ['index.html', '_rows.js'] },
+    'src/app/Chain.svelte': {
+      file: 'assets/Chain.js',
+      src: 'src/app/Chain.svelte',
+      imports: ['index.html', '_rows.js']
+    },
     'src/app/client.ts': { file: 'assets/client.js', src: 'src/app/client.ts' }
   }
   write('.vite/manifest.json', JSON.stringify(manifest))
-  write('assets/index.js', 'import{a}from"./shared.js";import("./Chain.js");import("./client.js");new Worker(new URL(`sim.worker-1.js`,import.meta.url))')
+  write(
+    'assets/index.js',
+    'import{a}from"./shared.js";import("./Chain.js");import("./client.js");new Worker(new URL(`sim.worker-1.js`,import.meta.url))'
+  )
   write('assets/shared.js', 'export const a=1')
   write('assets/rows.js', 'export const b=1')
   write('assets/Chain.js', 'import{a}from"./index.js";import{b}from"./rows.js"')
-  write('assets/client.js', 'new Worker(new URL(new URL(`node.worker-1.js`,import.meta.url).href,``+import.meta.url),{type:`module`})')
-  write('assets/node.worker-1.js', 'new URL(`x.wasm`,import.meta.url);new Worker(new URL(`agent.worker-1.js`,import.meta.url))')
+  write(
+    'assets/client.js',
+    'new Worker(new URL(new URL(`node.worker-1.js`,import.meta.url).href,``+import.meta.url),{type:`module`})'
+  )
+  write(
+    'assets/node.worker-1.js',
+    'new URL(`x.wasm`,import.meta.url);new Worker(new URL(`agent.worker-1.js`,import.meta.url))'
+  )
   write('assets/agent.worker-1.js', 'new URL(`quick.wasm`,import.meta.url)')
   write('assets/quick.wasm', 'wasm')
   write('assets/sim.worker-1.js', 'import"./core.js"')
@@ -43,7 +61,13 @@ it('counts only the entry and its static imports towards the first screen', () =
 })
 
 it('counts the lazy client, the node worker and its wasm towards the first peer, but no other screen or worker', () => {
-  const expected = ['assets/client.js', 'assets/index.js', 'assets/node.worker-1.js', 'assets/shared.js', 'assets/x.wasm']
+  const expected = [
+    'assets/client.js',
+    'assets/index.js',
+    'assets/node.worker-1.js',
+    'assets/shared.js',
+    'assets/x.wasm'
+  ]
   expect(readBundle(dist).firstPeer.sort()).toEqual(expected)
 })
 
@@ -52,7 +76,9 @@ it('counts the script worker and its wasm towards the sandbox', () => {
 })
 
 it('counts only the files that a lazy screen adds to the first screen', () => {
-  expect(readBundle(dist).screens).toEqual([{ name: 'src/app/Chain.svelte', files: ['assets/Chain.js', 'assets/rows.js'] }])
+  expect(readBundle(dist).screens).toEqual([
+    { name: 'src/app/Chain.svelte', files: ['assets/Chain.js', 'assets/rows.js'] }
+  ])
 })
 
 it('throws if the build has no node worker', () => {

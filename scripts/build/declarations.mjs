@@ -18,7 +18,10 @@ export function writeDeclarations(entry, folder, target) {
   const files = [entry]
   for (const file of files) {
     const source = readFileSync(file, 'utf8')
-    const { outputText } = ts.transpileDeclaration(source, { fileName: file, compilerOptions: { target: ts.ScriptTarget.ES2023, stripInternal: true } })
+    const { outputText } = ts.transpileDeclaration(source, {
+      fileName: file,
+      compilerOptions: { target: ts.ScriptTarget.ES2023, stripInternal: true }
+    })
     for (const [, , , path] of outputText.matchAll(IMPORT)) {
       const imported = `${join(dirname(file), path ?? '')}.ts`
       if (!files.includes(imported)) files.push(imported)

@@ -14,16 +14,34 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 function typeErrors(script: string): string[] {
   const file = join(folder, 'script.mts')
   writeFileSync(file, script)
-  const options = { strict: true, noEmit: true, skipLibCheck: true, module: ts.ModuleKind.NodeNext, target: ts.ScriptTarget.ES2023, types: [] }
-  return ts.getPreEmitDiagnostics(ts.createProgram([file], options)).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
+  const options = {
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    module: ts.ModuleKind.NodeNext,
+    target: ts.ScriptTarget.ES2023,
+    types: []
+  }
+  return ts
+    .getPreEmitDiagnostics(ts.createProgram([file], options))
+    .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
 }
 
 it('generates declarations that type-check a script’s use of the node status and transactions', () => {
   writeDeclarations(join(root, 'server/library/library.ts'), root, folder)
-  const scriptWith = (line: string) => `import { startNode } from './server/library/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
+  const scriptWith = (line: string) =>
+    `import { startNode } from './server/library/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
   expect(
-    typeErrors(scriptWith('const height: number = node.status().room.terms.epochLength\nawait node.submit({ kind: "transfer", to: "ab", amount: String(height) })'))
+    typeErrors(
+      scriptWith(
+        'const height: number = node.status().room.terms.epochLength\nawait node.submit({ kind: "transfer", to: "ab", amount: String(height) })'
+      )
+    )
   ).toEqual([])
-  expect(typeErrors(scriptWith('const height: string = node.status().height'))).toEqual([expect.stringContaining("'number' is not assignable to type 'string'")])
-  expect(typeErrors(scriptWith('await node.submit({ kind: "transfers", to: "ab" })'))).toEqual([expect.stringContaining('transfers')])
+  expect(typeErrors(scriptWith('const height: string = node.status().height'))).toEqual([
+    expect.stringContaining("'number' is not assignable to type 'string'")
+  ])
+  expect(typeErrors(scriptWith('await node.submit({ kind: "transfers", to: "ab" })'))).toEqual([
+    expect.stringContaining('transfers')
+  ])
 })

@@ -25,13 +25,20 @@ function packageFolder(file) {
 
 /** @param {string} folder */
 const readManifest = folder =>
-  /** @type {{name?: string, version?: string, license?: string}} */ (JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')))
+  /** @type {{name?: string, version?: string, license?: string}} */ (
+    JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
+  )
 
 /** @param {string} folder @returns {Notice} */
 function readNotice(folder) {
   const { name = '', version = '', license = '' } = readManifest(folder)
   const texts = readdirSync(folder).filter(file => /^(licen[cs]e|copying|notice)/i.test(file))
-  return { name, version, licence: license, text: texts.map(file => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n') }
+  return {
+    name,
+    version,
+    licence: license,
+    text: texts.map(file => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n')
+  }
 }
 
 /**
@@ -76,6 +83,8 @@ function renderNotices(all) {
     const title = `${name} ${version} (${licence})`
     byText.set(text, [...new Set([...(byText.get(text) ?? []), title])].sort())
   }
-  const parts = [...byText].map(([text, titles]) => `${titles.join('\n')}\n\n${text || 'The package includes no licence text.'}`)
+  const parts = [...byText].map(
+    ([text, titles]) => `${titles.join('\n')}\n\n${text || 'The package includes no licence text.'}`
+  )
   return `Quorumble is released under the MIT licence. It includes parts of the following packages, each under its own licence.\n\n${parts.sort().join(`\n\n${'-'.repeat(80)}\n\n`)}\n`
 }

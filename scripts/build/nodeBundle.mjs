@@ -24,7 +24,10 @@ export async function bundleForNode(folder, input, { plugins, external, chunks }
       outDir: folder,
       emptyOutDir: true,
       // Polyfills must run before the libraries that need them.
-      rolldownOptions: { input, output: { entryFileNames: '[name].mjs', chunkFileNames: chunks, strictExecutionOrder: true } }
+      rolldownOptions: {
+        input,
+        output: { entryFileNames: '[name].mjs', chunkFileNames: chunks, strictExecutionOrder: true }
+      }
     }
   })
 }

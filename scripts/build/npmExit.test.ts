@@ -11,7 +11,10 @@ console.log(process.ppid)`
 it.skipIf(process.platform === 'win32')('calls back when the shell that npm started is terminated', async () => {
   const env = { ...process.env, PROGRAM, npm_lifecycle_event: 'start' }
   // The second command stops the shell from replacing itself with the first through exec.
-  const shell = spawn('sh', ['-c', `"${process.execPath}" --input-type=module -e "$PROGRAM"; true`], { env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const shell = spawn('sh', ['-c', `"${process.execPath}" --input-type=module -e "$PROGRAM"; true`], {
+    env,
+    stdio: ['ignore', 'pipe', 'inherit']
+  })
   let output = ''
   const closed = new Promise(resolve => shell.stdout.once('close', resolve))
   await new Promise<void>(resolve => {

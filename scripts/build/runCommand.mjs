@@ -63,7 +63,12 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
   // Tools turn colours off when they write to a pipe, so force them on for a terminal.
   const colours = process.stdout.isTTY ? { FORCE_COLOR: '1' } : {}
   return new Promise(resolve => {
-    const child = spawn(file, args, { cwd: root, env: { ...process.env, ...colours, ...env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
+    const child = spawn(file, args, {
+      cwd: root,
+      env: { ...process.env, ...colours, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: true
+    })
     /** @type {Buffer[]} */
     const printed = []
     const onOutput = (/** @type {Buffer} */ chunk) => {
@@ -98,7 +103,12 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
       clearTimeout(graceTimer)
       process.off('SIGINT', interrupt)
       process.off('SIGTERM', interrupt)
-      resolve({ ok, seconds: (performance.now() - started) / 1000, timedOut, output: Buffer.concat(printed).toString() })
+      resolve({
+        ok,
+        seconds: (performance.now() - started) / 1000,
+        timedOut,
+        output: Buffer.concat(printed).toString()
+      })
     }
     child.once('error', error => {
       onOutput(Buffer.from(`${error.message}\n`))
@@ -132,6 +142,8 @@ export async function drainJobs(jobs) {
 export function printTable(results) {
   const width = Math.max(...results.map(result => result.name.length))
   for (const { name, ok, seconds, remark } of results) {
-    console.log(`  ${name.padEnd(width)}  ${ok ? 'ok  ' : 'FAIL'}  ${seconds.toFixed(1).padStart(7)} s${remark ? `  ${remark}` : ''}`)
+    console.log(
+      `  ${name.padEnd(width)}  ${ok ? 'ok  ' : 'FAIL'}  ${seconds.toFixed(1).padStart(7)} s${remark ? `  ${remark}` : ''}`
+    )
   }
 }

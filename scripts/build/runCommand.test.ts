@@ -9,12 +9,17 @@ const node = (code: string) => [process.execPath, '-e', code]
 
 it('reports success for exit code 0, and failure for other codes or a command that cannot start', async () => {
   expect(await runCommand(node(''), { timeoutMs: TIMEOUT_MS })).toMatchObject({ ok: true, timedOut: false })
-  expect(await runCommand(node('process.exit(3)'), { timeoutMs: TIMEOUT_MS })).toMatchObject({ ok: false, timedOut: false })
+  expect(await runCommand(node('process.exit(3)'), { timeoutMs: TIMEOUT_MS })).toMatchObject({
+    ok: false,
+    timedOut: false
+  })
   expect(await runCommand(['/nowhere/at/all'], { timeoutMs: TIMEOUT_MS })).toMatchObject({ ok: false, timedOut: false })
 })
 
 it('captures stdout, stderr and spawn errors', async () => {
-  const { output } = await runCommand(node('console.log("one"); console.error("two"); console.log("three")'), { timeoutMs: TIMEOUT_MS })
+  const { output } = await runCommand(node('console.log("one"); console.error("two"); console.log("three")'), {
+    timeoutMs: TIMEOUT_MS
+  })
   expect(output.trim().split('\n').sort()).toEqual(['one', 'three', 'two'])
   expect((await runCommand(['/nowhere/at/all'], { timeoutMs: TIMEOUT_MS })).output).toMatch(/ENOENT/)
 })

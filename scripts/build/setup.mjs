@@ -92,12 +92,19 @@ export async function ensureInstalled() {
   const [file = '', ...prefix] = npmCommand()
   // The tests and the build need the dev dependencies regardless of NODE_ENV. No package needs its
   // install scripts.
-  const result = spawnSync(file, [...prefix, command, '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], {
-    cwd: root,
-    stdio: 'inherit',
-    shell: prefix.length === 0 && process.platform === 'win32'
-  })
-  if (result.error) exitWithError(`Could not run npm (${result.error.message}). Install npm 10 or newer, which comes with Node, and run the command again.`)
+  const result = spawnSync(
+    file,
+    [...prefix, command, '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'],
+    {
+      cwd: root,
+      stdio: 'inherit',
+      shell: prefix.length === 0 && process.platform === 'win32'
+    }
+  )
+  if (result.error)
+    exitWithError(
+      `Could not run npm (${result.error.message}). Install npm 10 or newer, which comes with Node, and run the command again.`
+    )
   if (result.status !== 0)
     exitWithError(
       `npm ${command} failed (see above). Usually the package registry is unreachable or the disk is full. Fix the cause and run the command again.`

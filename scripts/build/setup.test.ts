@@ -6,14 +6,23 @@ import { isStale } from './freshness.mjs'
 import { isInstalled, nodeVersionError } from './setup.mjs'
 
 describe('nodeVersionError', () => {
-  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('accepts Node %s', version => expect(nodeVersionError(version)).toBeNull())
-  it.each(['20.18.9', '18.20.0', '4.0.0', '21.7.3', '22.0.0', '22.11.0'])('rejects Node %s with upgrade instructions', version => {
-    expect(nodeVersionError(version)).toMatch(/20\.19.*nodejs\.org/)
-  })
+  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('accepts Node %s', version =>
+    expect(nodeVersionError(version)).toBeNull()
+  )
+  it.each(['20.18.9', '18.20.0', '4.0.0', '21.7.3', '22.0.0', '22.11.0'])(
+    'rejects Node %s with upgrade instructions',
+    version => {
+      expect(nodeVersionError(version)).toMatch(/20\.19.*nodejs\.org/)
+    }
+  )
 })
 
 describe('isInstalled', () => {
-  const wanted = { '': {}, 'node_modules/a': { version: '1.0.0', resolved: 'r' }, 'node_modules/win': { version: '1.0.0', optional: true } }
+  const wanted = {
+    '': {},
+    'node_modules/a': { version: '1.0.0', resolved: 'r' },
+    'node_modules/win': { version: '1.0.0', optional: true }
+  }
   it('returns true when every required package is installed in the locked version', () => {
     expect(isInstalled(wanted, { 'node_modules/a': { version: '1.0.0', resolved: 'r' } })).toBe(true)
     expect(isInstalled(null, {})).toBe(true)
@@ -23,7 +32,10 @@ describe('isInstalled', () => {
     ['a package is missing', {}],
     ['a package has a different version', { 'node_modules/a': { version: '1.0.1', resolved: 'r' } }],
     ['a package came from a different source', { 'node_modules/a': { version: '1.0.0', resolved: 'fork' } }],
-    ['an optional package has a different version', { 'node_modules/a': { version: '1.0.0', resolved: 'r' }, 'node_modules/win': { version: '0.9.0' } }]
+    [
+      'an optional package has a different version',
+      { 'node_modules/a': { version: '1.0.0', resolved: 'r' }, 'node_modules/win': { version: '0.9.0' } }
+    ]
   ])('returns false when %s', (_, installed) => {
     expect(isInstalled(wanted, installed)).toBe(false)
   })
@@ -42,7 +54,8 @@ describe('isStale', () => {
     await mkdir(join(root, 'src', 'deep'), { recursive: true })
   })
   afterEach(() => rm(root, { recursive: true, force: true }))
-  const setFolderTimes = (seconds: number): Promise<unknown> => Promise.all(['src', 'src/deep'].map(name => utimes(join(root, name), seconds, seconds)))
+  const setFolderTimes = (seconds: number): Promise<unknown> =>
+    Promise.all(['src', 'src/deep'].map(name => utimes(join(root, name), seconds, seconds)))
 
   it('returns true if the target is missing or a nested source is newer', async () => {
     const [target, source] = [await touch('index.html', 2000), await touch('src/deep/a.ts', 1000)]

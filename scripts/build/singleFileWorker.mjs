@@ -15,7 +15,10 @@ export function singleFileWorker() {
     outputOptions: options => ({ ...options, codeSplitting: false }),
     generateBundle(_, bundle) {
       const extra = Object.values(bundle).find(file => file.type === 'chunk' && !file.isEntry)
-      if (extra) this.error(`${extra.fileName} was split from a worker. WebKit runs a worker's entry twice if a chunk imports it: keep code splitting off.`)
+      if (extra)
+        this.error(
+          `${extra.fileName} was split from a worker. WebKit runs a worker's entry twice if a chunk imports it: keep code splitting off.`
+        )
     }
   }
 }

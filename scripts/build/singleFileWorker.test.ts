@@ -17,7 +17,13 @@ function buildWorker(plugin) {
     'shared.js': 'export const seen = new Set()'
   }
   for (const [name, text] of Object.entries(files)) writeFileSync(join(root, name), text)
-  return build({ root, configFile: false, logLevel: 'silent', build: { write: false }, worker: { format: 'es', plugins: () => [plugin] } })
+  return build({
+    root,
+    configFile: false,
+    logLevel: 'silent',
+    build: { write: false },
+    worker: { format: 'es', plugins: () => [plugin] }
+  })
 }
 
 it('bundles a worker and its lazy imports into one file', async () => {
@@ -27,5 +33,7 @@ it('bundles a worker and its lazy imports into one file', async () => {
 })
 
 it('fails the build when a worker is split', async () => {
-  await expect(buildWorker({ ...singleFileWorker(), outputOptions: undefined })).rejects.toThrow(/lazy.*was split from a worker/)
+  await expect(buildWorker({ ...singleFileWorker(), outputOptions: undefined })).rejects.toThrow(
+    /lazy.*was split from a worker/
+  )
 })

@@ -16,8 +16,12 @@ const onlyPrintsInfo = ['--help', '-h', '--version'].some(flag => args.includes(
 if (!onlyPrintsInfo) ensurePageBuilt('npm start')
 
 // The server detects that this process was killed when the IPC channel closes.
-const server = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts', ...args], { cwd: root, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] })
-for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, () => server.kill(signal === 'SIGHUP' ? 'SIGTERM' : signal))
+const server = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts', ...args], {
+  cwd: root,
+  stdio: ['inherit', 'inherit', 'inherit', 'ipc']
+})
+for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
+  process.on(signal, () => server.kill(signal === 'SIGHUP' ? 'SIGTERM' : signal))
 onNpmExit(() => server.kill('SIGTERM'))
 server.once('error', error => {
   console.error(`The server could not be started: ${error.message}`)

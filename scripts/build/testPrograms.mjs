@@ -35,11 +35,17 @@ const sourceUrlPlugin = {
   name: 'own-addresses',
   /** @param {string} code @param {string} id */
   transform: (code, id) =>
-    code.includes('import.meta.url') ? { code: code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)), map: null } : null
+    code.includes('import.meta.url')
+      ? { code: code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)), map: null }
+      : null
 }
 
 const buildPrograms = () =>
-  bundleForNode(folder, ENTRIES, { plugins: [sourceUrlPlugin], external: ['classic-level', 'tsx', 'vite'], chunks: 'shared/[name]-[hash].mjs' })
+  bundleForNode(folder, ENTRIES, {
+    plugins: [sourceUrlPlugin],
+    external: ['classic-level', 'tsx', 'vite'],
+    chunks: 'shared/[name]-[hash].mjs'
+  })
 
 /** @type {Promise<void> | undefined} */
 let ready

@@ -8,7 +8,11 @@ import { DEFAULT_CONFIG } from '../../src/agent/config/config'
 import { CONFIG_KEYS, configKeyPath } from '../../src/agent/config/schema'
 import type { ConfigKey, Effect } from '../../src/agent/config/schema'
 
-const EFFECT_TEXT: Record<Effect, string> = { 'next-block': 'next own block', 'next-height': 'next height', 'next-start': 'next start' }
+const EFFECT_TEXT: Record<Effect, string> = {
+  'next-block': 'next own block',
+  'next-height': 'next height',
+  'next-start': 'next start'
+}
 
 function allowedValuesText({ kind }: ConfigKey): string {
   switch (kind.type) {
@@ -39,7 +43,10 @@ function defaultValueText(key: ConfigKey): string {
 }
 
 it('docs/AGENTS.md lists every configuration key with its range, default and effect', () => {
-  const rows = CONFIG_KEYS.map(key => `| \`${configKeyPath(key)}\` | ${allowedValuesText(key)} | ${defaultValueText(key)} | ${EFFECT_TEXT[key.effect]} |`)
+  const rows = CONFIG_KEYS.map(
+    key =>
+      `| \`${configKeyPath(key)}\` | ${allowedValuesText(key)} | ${defaultValueText(key)} | ${EFFECT_TEXT[key.effect]} |`
+  )
   const text = readFileSync(new URL('../../docs/AGENTS.md', import.meta.url), 'utf8')
   const found = text.split('\n').filter(line => line.startsWith('| `'))
   expect(found).toEqual(rows)

@@ -45,7 +45,13 @@ export async function collectApiExamples(): Promise<ApiExample[]> {
     const submissions = [
       peer.submit({
         kind: 'meme',
-        draft: { content: { format: 'text', text: 'One room, one chain.' }, caption: '', tags: ['calm'], references: [], targets: [] },
+        draft: {
+          content: { format: 'text', text: 'One room, one chain.' },
+          caption: '',
+          tags: ['calm'],
+          references: [],
+          targets: []
+        },
         attach: false
       }),
       peer.submit({
@@ -53,20 +59,32 @@ export async function collectApiExamples(): Promise<ApiExample[]> {
         members: [agent],
         purpose: 'custom',
         label: 'Neighbours',
-        terms: { durationBlocks: 100, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 100 }
+        terms: {
+          durationBlocks: 100,
+          supportVote: true,
+          exclusive: false,
+          memeBoost: 0,
+          rewardShare: 0,
+          breakPenalty: 100
+        }
       })
     ]
     for (const result of await Promise.all(submissions)) if (!result.ok) throw new Error(result.message)
     await peer.until(({ mempool, finalHeight }) => mempool === 0 && finalHeight > 6)
     const request = async (endpoint: Endpoint): Promise<ApiExample> => {
       const isPost = endpoint.method === 'POST'
-      const response = await fetch(url + endpoint.example, isPost ? { method: 'POST', body: await signRegistration(networkId) } : {})
+      const response = await fetch(
+        url + endpoint.example,
+        isPost ? { method: 'POST', body: await signRegistration(networkId) } : {}
+      )
       const text = await response.text()
       const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
       const command = `${isPost ? `node sign.mjs ${PAGE_URL} | curl --data @- ` : 'curl '}${PAGE_URL}${endpoint.example}`
       return { endpoint, status: response.status, command, body: isJson ? JSON.parse(text) : text }
     }
-    const mempoolEndpoints = ENDPOINTS.filter(({ path }) => path === '/api/transactions').sort((a, b) => b.method.localeCompare(a.method))
+    const mempoolEndpoints = ENDPOINTS.filter(({ path }) => path === '/api/transactions').sort((a, b) =>
+      b.method.localeCompare(a.method)
+    )
     let examples: ApiExample[]
     // A block may include the submitted transaction before it is listed. In that case, submit
     // another.
@@ -86,7 +104,9 @@ export async function collectApiExamples(): Promise<ApiExample[]> {
 /** Signs a registration with a new key on every call. */
 async function signRegistration(networkId: string): Promise<string> {
   const key = await newKey({ name: 'Ada', networkId })
-  const signed = key.ok ? await signTransaction({ key: key.value, networkId, nonce: 0, intent: { kind: 'register', name: 'Ada' } }) : key
+  const signed = key.ok
+    ? await signTransaction({ key: key.value, networkId, nonce: 0, intent: { kind: 'register', name: 'Ada' } })
+    : key
   if (!signed.ok) throw new Error(signed.message)
   return signed.value
 }
@@ -100,7 +120,8 @@ function abbreviate(value: unknown): unknown {
     if (/^[0-9a-f]{24,}$/.test(value)) return `${value.slice(0, SHORT_HEX_LENGTH)}…`
     return value.length > MAX_TEXT_LENGTH ? `${value.slice(0, MAX_TEXT_LENGTH)}…` : value
   }
-  if (Array.isArray(value)) return value.slice(0, 1).map(each => (Array.isArray(each) ? each.map(abbreviate) : abbreviate(each)))
+  if (Array.isArray(value))
+    return value.slice(0, 1).map(each => (Array.isArray(each) ? each.map(abbreviate) : abbreviate(each)))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, abbreviate(part)]))
 }
@@ -114,11 +135,15 @@ const renderResponse = async ({ body }: ApiExample): Promise<string> =>
     : `\`\`\`json\n${(await format(JSON.stringify(abbreviate(body)), { parser: 'json', printWidth: PAGE_WIDTH })).trim()}\n\`\`\``
 
 /** Renders the heading and description that precede an endpoint's example. */
-export const renderEndpointIntro = ({ method, path, description }: Endpoint): string => `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${description}\n`
+export const renderEndpointIntro = ({ method, path, description }: Endpoint): string =>
+  `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${description}\n`
 
 export async function renderApiPage(examples: readonly ApiExample[]): Promise<string> {
   const sections: string[] = []
-  for (const apiExample of examples) sections.push(`${renderEndpointIntro(apiExample.endpoint)}\n\`\`\`sh\n${apiExample.command}\n\`\`\`\n\n${await renderResponse(apiExample)}\n`)
+  for (const apiExample of examples)
+    sections.push(
+      `${renderEndpointIntro(apiExample.endpoint)}\n\`\`\`sh\n${apiExample.command}\n\`\`\`\n\n${await renderResponse(apiExample)}\n`
+    )
   return `# HTTP API
 
 The server provides this API on the same port as the web page (see [SERVER](SERVER.md)). Every endpoint under \`/api\` returns JSON and accepts requests from any origin, because it exposes only data that is already public in the room.

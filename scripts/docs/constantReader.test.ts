@@ -49,6 +49,8 @@ describe('ConstantReader', () => {
   })
 
   it('reads constants from the script of a Svelte component', () => {
-    expect(reader.numbersOf('a/Three.svelte')).toEqual([{ name: 'ROWS', value: 12, file: 'a/Three.svelte', comment: 'Rows shown.' }])
+    expect(reader.numbersOf('a/Three.svelte')).toEqual([
+      { name: 'ROWS', value: 12, file: 'a/Three.svelte', comment: 'Rows shown.' }
+    ])
   })
 })

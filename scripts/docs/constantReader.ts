@@ -36,7 +36,11 @@ export class ConstantReader {
   readonly #read: (file: string) => string
   readonly #exists: (file: string) => boolean
 
-  constructor(root: string, read = (file: string) => readFileSync(join(root, file), 'utf8'), exists = (file: string) => existsSync(join(root, file))) {
+  constructor(
+    root: string,
+    read = (file: string) => readFileSync(join(root, file), 'utf8'),
+    exists = (file: string) => existsSync(join(root, file))
+  ) {
     this.#read = read
     this.#exists = exists
   }
@@ -61,7 +65,11 @@ export class ConstantReader {
     return found
   }
 
-  #numbersIn(expression: ts.Expression, file: string, source: ts.SourceFile): [suffix: string, value: number, comment: string | null][] {
+  #numbersIn(
+    expression: ts.Expression,
+    file: string,
+    source: ts.SourceFile
+  ): [suffix: string, value: number, comment: string | null][] {
     const plain = unwrap(expression)
     const value = this.#evaluate(plain, file)
     if (value !== null) return [['', value, null]]
@@ -69,7 +77,9 @@ export class ConstantReader {
     const members = plain.properties.map(property => {
       if (!ts.isPropertyAssignment(property) || !ts.isIdentifier(property.name)) return null
       const number = this.#evaluate(unwrap(property.initializer), file)
-      return number === null ? null : ([`.${property.name.text}`, number, commentAbove(source, property)] as [string, number, string | null])
+      return number === null
+        ? null
+        : ([`.${property.name.text}`, number, commentAbove(source, property)] as [string, number, string | null])
     })
     return members.every(member => member !== null) ? members : []
   }
@@ -81,7 +91,8 @@ export class ConstantReader {
   #evaluate(expression: ts.Expression, file: string): number | null {
     const plain = unwrap(expression)
     if (ts.isNumericLiteral(plain)) return Number(plain.text)
-    if (ts.isPrefixUnaryExpression(plain) && plain.operator === ts.SyntaxKind.MinusToken) return negative(this.#evaluate(plain.operand, file))
+    if (ts.isPrefixUnaryExpression(plain) && plain.operator === ts.SyntaxKind.MinusToken)
+      return negative(this.#evaluate(plain.operand, file))
     if (ts.isIdentifier(plain)) return this.#resolve(plain.text, file)
     if (!ts.isBinaryExpression(plain)) return null
     const left = this.#evaluate(plain.left, file)
@@ -117,12 +128,18 @@ export class ConstantReader {
     const target = normalize(join(dirname(file), `${from}.ts`))
     const names = statement.importClause?.namedBindings
     if (!from.startsWith('.') || !this.#exists(target) || names === undefined || !ts.isNamedImports(names)) return
-    for (const { name, propertyName } of names.elements) scope.imports.set(name.text, { file: target, name: (propertyName ?? name).text })
+    for (const { name, propertyName } of names.elements)
+      scope.imports.set(name.text, { file: target, name: (propertyName ?? name).text })
   }
 
   #parse(file: string): ts.SourceFile {
     const text = this.#read(file)
-    return ts.createSourceFile(file, file.endsWith('.svelte') ? firstScriptOf(text) : text, ts.ScriptTarget.Latest, true)
+    return ts.createSourceFile(
+      file,
+      file.endsWith('.svelte') ? firstScriptOf(text) : text,
+      ts.ScriptTarget.Latest,
+      true
+    )
   }
 }
 
@@ -132,7 +149,8 @@ function firstScriptOf(component: string): string {
 }
 
 function unwrap(expression: ts.Expression): ts.Expression {
-  if (ts.isParenthesizedExpression(expression) || ts.isAsExpression(expression) || ts.isSatisfiesExpression(expression)) return unwrap(expression.expression)
+  if (ts.isParenthesizedExpression(expression) || ts.isAsExpression(expression) || ts.isSatisfiesExpression(expression))
+    return unwrap(expression.expression)
   return expression
 }
 

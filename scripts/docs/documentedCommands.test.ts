@@ -21,12 +21,20 @@ import { programFile } from '../build/testPrograms.mjs'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const { scripts: npmScripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
-const pages = ['README.md', 'CONTRIBUTING.md', ...readdirSync(join(root, 'docs')).flatMap(name => (name.endsWith('.md') ? [`docs/${name}`] : []))]
+const pages = [
+  'README.md',
+  'CONTRIBUTING.md',
+  ...readdirSync(join(root, 'docs')).flatMap(name => (name.endsWith('.md') ? [`docs/${name}`] : []))
+]
 
 /** Code blocks in these languages show output or configure other programs, so they are not run. */
 const NON_EXECUTABLE_LANGUAGES = ['json', 'text', 'nginx']
 const blocks = pages.flatMap(page =>
-  [...read(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].map(([, language, text]) => ({ page, language: language!, text: text! }))
+  [...read(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].map(([, language, text]) => ({
+    page,
+    language: language!,
+    text: text!
+  }))
 )
 /** All commands in shell blocks, without their trailing comments. */
 const commands = blocks.flatMap(({ language, text }) =>
@@ -96,11 +104,16 @@ interface Expectation {
  * files that earlier ones create.
  */
 const WHILE_SERVER_RUNS: Record<string, Expectation> = {
-  'quorumble --join http://192.168.0.7:8080 --port 8081 --data second': { longRunning: true, expectedOutput: /data in second/ },
+  'quorumble --join http://192.168.0.7:8080 --port 8081 --data second': {
+    longRunning: true,
+    expectedOutput: /data in second/
+  },
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
   'quorumble page site': { expectedOutput: /The page is in site/ },
   'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
-  'npm run sim -- --as-written revote-without-lock': { expectedOutput: /the failure is there, and with the sound rule gone/ }
+  'npm run sim -- --as-written revote-without-lock': {
+    expectedOutput: /the failure is there, and with the sound rule gone/
+  }
 }
 /** Commands that use the server's data directory, and so must run after the server has stopped. */
 const AFTER_SERVER_STOPS: Record<string, Expectation> = {
@@ -111,20 +124,31 @@ const AFTER_SERVER_STOPS: Record<string, Expectation> = {
 const SERVER_COMMAND = 'npx quorumble'
 
 it('every code block declares its language, so that no command is missed', () => {
-  expect(blocks.filter(({ language }) => !['sh', 'js', ...NON_EXECUTABLE_LANGUAGES].includes(language)).map(({ page, text }) => `${page}: ${text}`)).toEqual([])
-  const indented = pages.flatMap(page => [...read(page).matchAll(/^ {4}(?:npm|npx|node|quorumble|curl) .*/gm)].map(([line]) => `${page}: ${line}`))
+  expect(
+    blocks
+      .filter(({ language }) => !['sh', 'js', ...NON_EXECUTABLE_LANGUAGES].includes(language))
+      .map(({ page, text }) => `${page}: ${text}`)
+  ).toEqual([])
+  const indented = pages.flatMap(page =>
+    [...read(page).matchAll(/^ {4}(?:npm|npx|node|quorumble|curl) .*/gm)].map(([line]) => `${page}: ${line}`)
+  )
   expect(indented).toEqual([])
 })
 
 it('every documented command is either run or listed as an exception', () => {
-  const known = [SERVER_COMMAND, ...[RUN_ELSEWHERE, NOT_RUNNABLE, SIMULATIONS, WHILE_SERVER_RUNS, AFTER_SERVER_STOPS].flatMap(Object.keys)]
+  const known = [
+    SERVER_COMMAND,
+    ...[RUN_ELSEWHERE, NOT_RUNNABLE, SIMULATIONS, WHILE_SERVER_RUNS, AFTER_SERVER_STOPS].flatMap(Object.keys)
+  ]
   const curlCommands = commands.filter(command => /\bcurl /.test(command))
   expect(commands.filter(command => !curlCommands.includes(command) && !known.includes(command))).toEqual([])
   expect(curlCommands.length).toBeGreaterThan(0)
 })
 
 it('the server accepts every option that the documentation shows inline', () => {
-  const shown = pages.flatMap(page => [...read(page).matchAll(/`(?:npm start --|(?:npx )?quorumble) (--[^`]+)`/g)].map(match => match[1]!))
+  const shown = pages.flatMap(page =>
+    [...read(page).matchAll(/`(?:npm start --|(?:npx )?quorumble) (--[^`]+)`/g)].map(match => match[1]!)
+  )
   const samples = shown.map(options => options.replace('<seconds>', '120')).filter(options => options !== '--version')
   for (const options of samples) expect(() => readOptions(options.split(' '), {}), options).not.toThrow()
   expect(samples.length).toBeGreaterThan(0)
@@ -135,11 +159,15 @@ describe('documented scripts', () => {
     const shown = scripts.filter(({ page }) => page === 'docs/AGENTS.md')
     const { run } = await openSandbox()
     const view = { head: { hash: 'ab' }, mempool: { count: 2 } } as ScriptView
-    expect(shown.map(({ text }) => run(text, view).result)).toEqual([{ ok: true, json: '{"produce":true,"order":"age","note":"2 wait"}' }])
+    expect(shown.map(({ text }) => run(text, view).result)).toEqual([
+      { ok: true, json: '{"produce":true,"order":"age","note":"2 wait"}' }
+    ])
   })
 
   it('appear only on pages whose scripts are tested (e2e/console.spec.ts covers the console page)', () => {
-    expect(scripts.filter(({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'CONTRIBUTING.md'].includes(page))).toEqual([])
+    expect(
+      scripts.filter(({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'CONTRIBUTING.md'].includes(page))
+    ).toEqual([])
   })
 })
 
@@ -160,7 +188,9 @@ describe('commands in code blocks', () => {
       .replace(/^quorumble/, program)
       .replace(/^node /, '')
       .replace(/http:\/\/(?:127\.0\.0\.1|192\.168\.0\.7):8080/g, url)
-    const inherited = Object.entries(process.env).filter(([name]) => !/^(QUORUMBLE_.*|PORT|HOST|XDG_DATA_HOME)$/.test(name))
+    const inherited = Object.entries(process.env).filter(
+      ([name]) => !/^(QUORUMBLE_.*|PORT|HOST|XDG_DATA_HOME)$/.test(name)
+    )
     const child = spawn(process.execPath, [...commandLine.split(' '), ...extraArgs.split(' ').filter(Boolean)], {
       cwd: folder,
       env: { ...Object.fromEntries(inherited), HOME: folder, QUORUMBLE_BLOCK_INTERVAL: '500' },
@@ -172,10 +202,13 @@ describe('commands in code blocks', () => {
       new Promise<void>((resolve, reject) => {
         const checkOutput = () => expectedOutput.test(printed) && resolve()
         for (const stream of [child.stdout, child.stderr]) stream.on('data', checkOutput)
-        void exited.then(() => reject(new Error(`The command exited without the expected output. It printed: ${printed}`)))
+        void exited.then(() =>
+          reject(new Error(`The command exited without the expected output. It printed: ${printed}`))
+        )
         checkOutput()
       })
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
     const stop = () => {
       child.kill('SIGTERM')
       return exited
@@ -217,9 +250,13 @@ describe('commands in code blocks', () => {
 
   it('start every documented simulation without errors', async () => {
     // Running all simulations in one process loads the code only once.
-    const runs = Object.entries(SIMULATIONS).map(([command, extraArgs]) => `${command.replace('npm run sim -- ', '')} ${extraArgs}`.split(' '))
+    const runs = Object.entries(SIMULATIONS).map(([command, extraArgs]) =>
+      `${command.replace('npm run sim -- ', '')} ${extraArgs}`.split(' ')
+    )
     const simulator = JSON.stringify(await programFile('simulator'))
-    const lines = runs.map((args, i) => `process.argv.splice(2, Infinity, ...${JSON.stringify(args)})\nawait import(${simulator} + '?${i}')`)
+    const lines = runs.map(
+      (args, i) => `process.argv.splice(2, Infinity, ...${JSON.stringify(args)})\nawait import(${simulator} + '?${i}')`
+    )
     writeFileSync(join(folder, 'simulations.mjs'), lines.join('\n'))
     const running = start('node simulations.mjs')
     expect(await running.exited, running.output()).toBe(0)
@@ -233,11 +270,15 @@ describe('commands in code blocks', () => {
     const status = async () => (await (await fetch(`${url}/api/status`)).json()) as Status
     while ((await status()).finalHeight < 3) await new Promise(resolve => setTimeout(resolve, 50))
     for (const command of commands.filter(each => /\bcurl /.test(each))) {
-      const [, before, path] = /^(?:(node .+) \| curl --data @-|curl) http:\/\/127\.0\.0\.1:8080(\/\S*)$/.exec(command) ?? []
+      const [, before, path] =
+        /^(?:(node .+) \| curl --data @-|curl) http:\/\/127\.0\.0\.1:8080(\/\S*)$/.exec(command) ?? []
       expect(path, command).toBeDefined()
       const signing = before === undefined ? null : start(before)
       await signing?.exited
-      const response = await fetch(url + path!, signing === null ? {} : { method: 'POST', body: signing.output().trim() })
+      const response = await fetch(
+        url + path!,
+        signing === null ? {} : { method: 'POST', body: signing.output().trim() }
+      )
       expect(response.ok, `${command}: ${await response.text()}`).toBe(true)
     }
   })
@@ -271,8 +312,16 @@ function commandsIn(page: string): DocumentedCommand[] {
     file: OPTION_FILES[name!] ?? /[\w./-]+\.(?:mjs|ts)(?= |$)/.exec(npmScripts[name!] ?? '')?.[0] ?? name!,
     rest: rest!
   }))
-  const node = [...page.matchAll(/\bnode --import tsx (\S+\.ts)([^`\n#]*)/g)].map(([text, file, rest]) => ({ text, file: file!, rest: rest! }))
-  return [...npm, ...node].map(({ text, file, rest }) => ({ text, file, flags: [...rest.matchAll(/(?<=^|\s)--([a-z][a-z-]*)/g)].map(match => match[1]!) }))
+  const node = [...page.matchAll(/\bnode --import tsx (\S+\.ts)([^`\n#]*)/g)].map(([text, file, rest]) => ({
+    text,
+    file: file!,
+    rest: rest!
+  }))
+  return [...npm, ...node].map(({ text, file, rest }) => ({
+    text,
+    file,
+    flags: [...rest.matchAll(/(?<=^|\s)--([a-z][a-z-]*)/g)].map(match => match[1]!)
+  }))
 }
 
 /** Returns true if the file declares the flag for `parseArgs` or checks for it directly. */

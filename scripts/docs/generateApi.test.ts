@@ -22,12 +22,17 @@ describe('docs/API.md', () => {
     answers = await collectApiExamples()
   })
 
-  it.each(ENDPOINTS.map(endpoint => [`${endpoint.method} ${endpoint.path}`, endpoint] as const))('matches the real response to %s', (_, endpoint) => {
-    const { status, body } = answers.find(answer => answer.endpoint === endpoint)!
-    expect(status).toBe(endpoint.method === 'POST' ? 202 : 200)
-    expect(page, 'run "npm run api -- --write"').toContain(renderEndpointIntro(endpoint))
-    const section = page.split(renderEndpointIntro(endpoint))[1]!.split('\n## ')[0]!
-    if (typeof body === 'string') return expect(body).toContain(/^quorumble_\w+ /m.exec(section)![0])
-    expect(fieldNames(body), 'run "npm run api -- --write"').toEqual(fieldNames(JSON.parse(/```json\n([^]+?)```/.exec(section)![1]!)))
-  })
+  it.each(ENDPOINTS.map(endpoint => [`${endpoint.method} ${endpoint.path}`, endpoint] as const))(
+    'matches the real response to %s',
+    (_, endpoint) => {
+      const { status, body } = answers.find(answer => answer.endpoint === endpoint)!
+      expect(status).toBe(endpoint.method === 'POST' ? 202 : 200)
+      expect(page, 'run "npm run api -- --write"').toContain(renderEndpointIntro(endpoint))
+      const section = page.split(renderEndpointIntro(endpoint))[1]!.split('\n## ')[0]!
+      if (typeof body === 'string') return expect(body).toContain(/^quorumble_\w+ /m.exec(section)![0])
+      expect(fieldNames(body), 'run "npm run api -- --write"').toEqual(
+        fieldNames(JSON.parse(/```json\n([^]+?)```/.exec(section)![1]!))
+      )
+    }
+  )
 })

@@ -38,9 +38,14 @@ const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta
 const entryOf = (name: string) => catalogue.entries.find(entry => entry.name === name)!
 
 /** Every exported container schema, with its name. */
-const exportedSchemas = Object.entries({ ...lightSchema, ...proofSchema, ...witnessReplySchema, ...coreSchema, ...witnessSchema, ...syncSchema }).filter(
-  ([, schema]) => isContainer(schema)
-)
+const exportedSchemas = Object.entries({
+  ...lightSchema,
+  ...proofSchema,
+  ...witnessReplySchema,
+  ...coreSchema,
+  ...witnessSchema,
+  ...syncSchema
+}).filter(([, schema]) => isContainer(schema))
 const payloads = transactionKinds().flatMap(({ payload }) => (payload === null ? [] : [payload as unknown]))
 const messages = MESSAGE_NAMES.map(name => MESSAGES[name].schema as unknown)
 const records = RECORD_NAMES.map(name => RECORD_MEANINGS[name].schema as unknown)
@@ -53,19 +58,31 @@ const drawArbitrary = fc.gen().map(
 
 describe('message catalogue', () => {
   it('matches the committed files that `npm run catalogue -- --write` generates', () => {
-    expect(read('docs/MESSAGES.md') === renderMessagesPage(catalogue), 'docs/MESSAGES.md is out of date: run "npm run catalogue -- --write"').toBe(true)
-    expect(read('src/app/features/learn/catalogue.json') === renderCatalogueJson(catalogue), 'catalogue.json is out of date: run "npm run catalogue -- --write"').toBe(true)
+    expect(
+      read('docs/MESSAGES.md') === renderMessagesPage(catalogue),
+      'docs/MESSAGES.md is out of date: run "npm run catalogue -- --write"'
+    ).toBe(true)
+    expect(
+      read('src/app/features/learn/catalogue.json') === renderCatalogueJson(catalogue),
+      'catalogue.json is out of date: run "npm run catalogue -- --write"'
+    ).toBe(true)
   })
 
   it('lists exactly the messages, transaction kinds and exported schemas', () => {
-    expect(catalogue.entries.map(({ name }) => name).sort()).toEqual([...MESSAGE_NAMES, ...TRANSACTION_NAMES, ...RECORD_NAMES].sort())
+    expect(catalogue.entries.map(({ name }) => name).sort()).toEqual(
+      [...MESSAGE_NAMES, ...TRANSACTION_NAMES, ...RECORD_NAMES].sort()
+    )
     const kinds = TRANSACTION_NAMES.map(name => TRANSACTION_MEANINGS[name].kind as number)
     expect(kinds.sort((a, b) => a - b)).toEqual(transactionKinds().map(({ kind }) => kind))
     const known = new Set([...messages, ...payloads, ...records])
     expect(exportedSchemas.filter(([, schema]) => !known.has(schema)).map(([name]) => name)).toEqual([])
     const named = new Set(exportedSchemas.map(([, schema]) => schema as unknown))
     expect(RECORD_NAMES.filter(name => !named.has(RECORD_MEANINGS[name].schema))).toEqual([])
-    for (const name of RECORD_NAMES) expect(exportedSchemas.find(([, schema]) => schema === RECORD_MEANINGS[name].schema)?.[0], 'the entry has the name of its schema').toBe(name)
+    for (const name of RECORD_NAMES)
+      expect(
+        exportedSchemas.find(([, schema]) => schema === RECORD_MEANINGS[name].schema)?.[0],
+        'the entry has the name of its schema'
+      ).toBe(name)
   })
 
   it('describes each entry and its sender, and cites only rules that docs/PROTOCOL.md defines', () => {
@@ -79,7 +96,8 @@ describe('message catalogue', () => {
 
   it('links field types only to entries that exist', () => {
     const names = new Set(catalogue.entries.map(({ name }) => name))
-    for (const { fields } of catalogue.entries) for (const { entry } of fields) if (entry !== null) expect(names).toContain(entry)
+    for (const { fields } of catalogue.entries)
+      for (const { entry } of fields) if (entry !== null) expect(names).toContain(entry)
     expect(entryOf('announce').fields.map(({ name, entry }) => [name, entry])).toEqual([
       ['header', 'Header'],
       ['signature', null],
@@ -111,7 +129,8 @@ function referenceEncoding(value: unknown, size: number): Uint8Array {
   return new Uint8Array(0)
 }
 
-const valueAtPath = (value: unknown, path: string): unknown => path.split('/').reduce((part, step) => (part as Record<string, unknown>)[step], value)
+const valueAtPath = (value: unknown, path: string): unknown =>
+  path.split('/').reduce((part, step) => (part as Record<string, unknown>)[step], value)
 
 describe('byte spans', () => {
   it.each(exportedSchemas)('cover an encoded %s without gaps, and each holds the value at its path', (_, schema) => {
@@ -122,7 +141,9 @@ describe('byte spans', () => {
         const bytes = encode(codec, value)
         const spans = spansOf(schema, bytes, new Map())
         expect(toHex(concat(...spans.map(span => span.bytes)))).toBe(toHex(bytes))
-        for (const { path, type, bytes: spanBytes } of spans) if (type !== OFFSET) expect(toHex(spanBytes), path).toBe(toHex(referenceEncoding(valueAtPath(value, path), spanBytes.length)))
+        for (const { path, type, bytes: spanBytes } of spans)
+          if (type !== OFFSET)
+            expect(toHex(spanBytes), path).toBe(toHex(referenceEncoding(valueAtPath(value, path), spanBytes.length)))
       }),
       { numRuns: 20 }
     )
@@ -138,12 +159,15 @@ describe('catalogue examples', () => {
   const { rules, messages: traffic } = examples
   const { networkId, genesis } = rules
   const light = lightNetwork(genesis)
-  const verifies = (publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array) => verifyZip215({ publicKey, message, signature })
+  const verifies = (publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array) =>
+    verifyZip215({ publicKey, message, signature })
 
   it('have valid signatures on all signed messages', () => {
     const { announce, vote, presence, opinion, certificate } = traffic
     const { header } = announce
-    expect(verifies(header.proposer, proposalBytes(networkId, blockHash(networkId, header)), announce.signature)).toBe(true)
+    expect(verifies(header.proposer, proposalBytes(networkId, blockHash(networkId, header)), announce.signature)).toBe(
+      true
+    )
     expect(verifies(vote.voter, voteBytes(networkId, vote), vote.signature)).toBe(true)
     expect(verifies(presence.sender, presenceBytes(networkId, presence), presence.signature)).toBe(true)
     expect(verifies(opinion.agent, opinionBytes(networkId, opinion), opinion.signature)).toBe(true)
@@ -162,7 +186,10 @@ describe('catalogue examples', () => {
     expect(opened).toMatchObject({ ok: true, value: { value: { nonce: 1, publicKey: traffic.transaction.sender } } })
     const [found] = traffic.witnessReply.found
     expect(openBlockWitness(rules, traffic.witnessRequest, found!).ok).toBe(true)
-    expect(reexecuteBlock(rules, found!, check => verifyZip215(check))).toMatchObject({ ok: true, value: { height: 1, transactions: 1, finding: null } })
+    expect(reexecuteBlock(rules, found!, check => verifyZip215(check))).toMatchObject({
+      ok: true,
+      value: { height: 1, transactions: 1, finding: null }
+    })
   })
 
   it('include a state chunk that matches the manifest', () => {

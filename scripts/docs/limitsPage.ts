@@ -124,7 +124,8 @@ function formatBytes(bytes: number): string {
   return bytes % 1024 === 0 ? `${bytes / 1024} KiB` : `${bytes.toLocaleString('en-US')} bytes`
 }
 
-const formatValue = (name: string, value: number): string => (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
+const formatValue = (name: string, value: number): string =>
+  (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
 
 /** Splits a comment of the form "what it limits: why" into two table cells. */
 function splitComment(comment: string): [what: string, why: string] | null {
@@ -144,12 +145,21 @@ export function renderLimitsPage(root: string): string {
     return names.map(name => {
       const number = numbers.get(name)
       const cells = splitComment(number?.comment ?? '')
-      if (number === undefined || cells === null) throw new Error(`${file} must define ${name} with a comment of the form "what it limits: why".`)
+      if (number === undefined || cells === null)
+        throw new Error(`${file} must define ${name} with a comment of the form "what it limits: why".`)
       return `| ${cells[0]} | [${formatValue(name, number.value)}](../${file}) | ${cells[1]} |`
     })
   }
   const sections = SECTIONS.map(({ heading, text, limits }) =>
-    [`## ${heading}`, '', ...(text === undefined ? [] : [text, '']), '| Limit | Value | Reason |', '|---|---|---|', ...limits.flatMap(renderRows), ''].join('\n')
+    [
+      `## ${heading}`,
+      '',
+      ...(text === undefined ? [] : [text, '']),
+      '| Limit | Value | Reason |',
+      '|---|---|---|',
+      ...limits.flatMap(renderRows),
+      ''
+    ].join('\n')
   )
   return `# Limits
 

@@ -37,7 +37,8 @@ const TABLE_HEADER = '| switch |'
 const [introduction = ''] = readFileSync(pagePath, 'utf8').split(TABLE_HEADER, 1)
 
 function measure(entry: FlawedRule, seeds: number): RuleResults {
-  const failures = (sound: boolean): number => Array.from({ length: seeds }, (_, i) => entry.run(sound, i + 1, platform)).filter(({ failed }) => failed).length
+  const failures = (sound: boolean): number =>
+    Array.from({ length: seeds }, (_, i) => entry.run(sound, i + 1, platform)).filter(({ failed }) => failed).length
   return {
     entry,
     flawed: entry.run(false, entry.storedSeed, platform),
@@ -70,7 +71,9 @@ for (const entry of entries) {
   const each = measure(entry, Number(values.seeds))
   measured.push(each)
   const { seeds, flawedFailed, soundFailed } = each.trials
-  console.log(`${entry.id}, seed ${entry.storedSeed}; of ${seeds} seeds, ${flawedFailed} failed with the flawed rule and ${soundFailed} with the sound rule`)
+  console.log(
+    `${entry.id}, seed ${entry.storedSeed}; of ${seeds} seeds, ${flawedFailed} failed with the flawed rule and ${soundFailed} with the sound rule`
+  )
   for (const line of formatOutcome(entry, each.flawed)) console.log(`  flawed: ${line}`)
   for (const line of formatOutcome(entry, each.sound)) console.log(`  sound: ${line}`)
 }

@@ -38,7 +38,8 @@ const findOnPath = name =>
 export async function findChromium() {
   const configured = process.env.CHROMIUM_PATH
   if (configured) {
-    if (!isExecutable(configured)) throw new Error(`CHROMIUM_PATH is "${configured}", which is not an executable. Correct the variable or unset it.`)
+    if (!isExecutable(configured))
+      throw new Error(`CHROMIUM_PATH is "${configured}", which is not an executable. Correct the variable or unset it.`)
     return configured
   }
   for (const name of SYSTEM_NAMES) {
@@ -65,16 +66,35 @@ const PROBE_TIMEOUT_MS = 30_000
  */
 export function hasUsableSandbox(executable) {
   const profile = mkdtempSync(join(tmpdir(), 'quorumble-probe-'))
-  const args = ['--headless', '--disable-gpu', '--no-first-run', '--disable-background-networking', `--user-data-dir=${profile}`, '--dump-dom', 'about:blank']
-  const { status, stderr } = spawnSync(executable, args, { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS, killSignal: 'SIGKILL' })
+  const args = [
+    '--headless',
+    '--disable-gpu',
+    '--no-first-run',
+    '--disable-background-networking',
+    `--user-data-dir=${profile}`,
+    '--dump-dom',
+    'about:blank'
+  ]
+  const { status, stderr } = spawnSync(executable, args, {
+    encoding: 'utf8',
+    timeout: PROBE_TIMEOUT_MS,
+    killSignal: 'SIGKILL'
+  })
   rmSync(profile, { recursive: true, force: true, maxRetries: 5 })
-  return status === 0 || !/No usable sandbox|SUID sandbox|without --no-sandbox|Failed to move to new namespace/.test(stderr)
+  return (
+    status === 0 || !/No usable sandbox|SUID sandbox|without --no-sandbox|Failed to move to new namespace/.test(stderr)
+  )
 }
 
 /** @param {string} command @param {string[]} args @returns {boolean} whether it succeeded */
 function run(command, args) {
   console.log(`  $ ${command} ${args.join(' ')}`)
-  return spawnSync(command, args, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }).status === 0
+  return (
+    spawnSync(command, args, {
+      stdio: ['ignore', 'inherit', 'inherit'],
+      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
+    }).status === 0
+  )
 }
 
 /**
@@ -84,11 +104,16 @@ function run(command, args) {
  */
 function rootPrefix() {
   if (process.getuid?.() === 0) return []
-  return findOnPath('sudo') && spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
+  return findOnPath('sudo') && spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0
+    ? ['sudo', '-n']
+    : null
 }
 
 /** Matches only Debian itself, because Ubuntu's chromium package is just a stub for a snap. */
-const isDebian = () => existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8')) && findOnPath('apt-get') !== null
+const isDebian = () =>
+  existsSync('/etc/os-release') &&
+  /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8')) &&
+  findOnPath('apt-get') !== null
 
 /** @param {string[]} prefix */
 function installFromDebian(prefix) {
@@ -129,6 +154,9 @@ export async function ensureChromium() {
     installFromPlaywright(prefix !== null)
   }
   const path = await findChromium()
-  if (!path) throw new Error('Chromium was not found and could not be installed. Install it (Debian: apt-get install chromium) or set CHROMIUM_PATH.')
+  if (!path)
+    throw new Error(
+      'Chromium was not found and could not be installed. Install it (Debian: apt-get install chromium) or set CHROMIUM_PATH.'
+    )
   return path
 }

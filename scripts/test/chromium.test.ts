@@ -7,7 +7,11 @@ import { hasUsableSandbox } from './chromium.mjs'
 it.each([
   ['starts', 'exit 0', true],
   ['finds no sandbox', 'echo "FATAL: No usable sandbox!" >&2; exit 134', false],
-  ['has a misconfigured helper', 'echo "The SUID sandbox helper binary was found, but is not configured correctly." >&2; exit 134', false],
+  [
+    'has a misconfigured helper',
+    'echo "The SUID sandbox helper binary was found, but is not configured correctly." >&2; exit 134',
+    false
+  ],
   ['fails for another reason', 'echo "libnss3.so: cannot open shared object file" >&2; exit 127', true]
 ])('detects whether the sandbox is usable when Chromium %s', (_, script, usable) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-chromium-'))

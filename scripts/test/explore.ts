@@ -31,15 +31,22 @@ function exitWithError(message: string): never {
 
 function parseInteger(name: string, text: string): number {
   const value = Number(text)
-  return Number.isInteger(value) && value >= 0 ? value : exitWithError(`--${name} must be a non-negative integer (got "${text}").`)
+  return Number.isInteger(value) && value >= 0
+    ? value
+    : exitWithError(`--${name} must be a non-negative integer (got "${text}").`)
 }
 
 function readExploreOptions(): ExploreOptions {
   const { mutant } = values
-  if (mutant !== undefined) return EXPLORE_MUTANTS.find(({ name }) => name === mutant)?.options ?? exitWithError(`Unknown mutant "${mutant}". Run with --help for a list.`)
+  if (mutant !== undefined)
+    return (
+      EXPLORE_MUTANTS.find(({ name }) => name === mutant)?.options ??
+      exitWithError(`Unknown mutant "${mutant}". Run with --help for a list.`)
+    )
   const deviations = values.deviations === undefined ? null : parseInteger('deviations', values.deviations)
   const progress = values.progress ?? (deviations === null ? 'every' : 'drained')
-  if (progress !== 'every' && progress !== 'drained' && progress !== 'none') exitWithError('--progress must be every, drained or none.')
+  if (progress !== 'every' && progress !== 'drained' && progress !== 'none')
+    exitWithError('--progress must be every, drained or none.')
   return {
     ...ONE_HEIGHT,
     heights: parseInteger('heights', values.heights),

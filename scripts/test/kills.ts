@@ -35,7 +35,9 @@ try {
     ['database erased', Number(values.wiped), kills => harness.wipeDatabases(kills)],
     ['disk full', Number(values.full), times => harness.exhaustQuota(times)]
   ]
-  console.log('fault             kills  torn  lost finals  double votes    databases discarded  back at the tip slowest (s)')
+  console.log(
+    'fault             kills  torn  lost finals  double votes    databases discarded  back at the tip slowest (s)'
+  )
   for (const [fault, kills, run] of rows) {
     const total: KillStats = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
     if (kills === 0) continue
@@ -45,8 +47,8 @@ try {
       for (const key of ['doubleVotes', 'slowestReturnMs'] as const) total[key] = Math.max(total[key], stats[key])
     }
     failures += total.torn + total.lost + total.doubleVotes + (kills - total.back)
-    const cells = [total.kills, total.torn, total.lost, total.doubleVotes, total.thrownAway, total.back].map((cell, i) =>
-      String(cell).padStart([5, 6, 13, 14, 23, 17][i]!)
+    const cells = [total.kills, total.torn, total.lost, total.doubleVotes, total.thrownAway, total.back].map(
+      (cell, i) => String(cell).padStart([5, 6, 13, 14, 23, 17][i]!)
     )
     console.log(`${fault.padEnd(18)}${cells.join('')}${(total.slowestReturnMs / 1000).toFixed(1).padStart(12)}`)
   }

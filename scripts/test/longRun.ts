@@ -20,7 +20,21 @@ import { FAMILIES } from '../../src/core/families/registry'
 import { RULES_VERSION, STATE_VERSION } from '../../src/core/state/version'
 import { ADVERSARY_KINDS } from '../../src/sim/engine/scenario'
 import type { AdversaryKind } from '../../src/sim/engine/scenario'
-import { countFailures, renderResults, campaignName, newProgress, nextSeedsPerCampaign, recordResult, restartCampaigns, resetFailedSlices, pickSamples, seedsDone, remainingSlices, summariseRun, serialiseRun } from './longRunPlan'
+import {
+  countFailures,
+  renderResults,
+  campaignName,
+  newProgress,
+  nextSeedsPerCampaign,
+  recordResult,
+  restartCampaigns,
+  resetFailedSlices,
+  pickSamples,
+  seedsDone,
+  remainingSlices,
+  summariseRun,
+  serialiseRun
+} from './longRunPlan'
 import type { Campaign, LongRun, Sample, SeedResult, Slice } from './longRunPlan'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -31,7 +45,18 @@ const FIRST_SEED = 20_000
 /** How often to print progress and save the record. */
 const REPORT_INTERVAL_MS = 30_000
 /** Adversaries that need their own `--attack` scenario. */
-const STRATEGIC_ADVERSARIES = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phantom', 'echo', 'clone', 'gate', 'claimant'] as const satisfies readonly AdversaryKind[]
+const STRATEGIC_ADVERSARIES = [
+  'lateShow',
+  'heldVote',
+  'censor',
+  'starve',
+  'upstart',
+  'phantom',
+  'echo',
+  'clone',
+  'gate',
+  'claimant'
+] as const satisfies readonly AdversaryKind[]
 /** Virtual minutes per seed. An attack on its own takes effect within about sixty blocks. */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
 /** Seeds of open rooms per family, of each adversary, and of each visitor pattern (25 hours). */
@@ -64,16 +89,23 @@ const { values } = parseArgs({
 })
 
 /** The path of the record, and the marker of its section in docs/FIGURES.md. */
-const [RECORD, PAGE_MARKER] = values.rooms ? [`${root}vectors/roomRun.json`, 'sim:rooms'] : [`${root}vectors/longRun.json`, 'sim:long']
+const [RECORD, PAGE_MARKER] = values.rooms
+  ? [`${root}vectors/roomRun.json`, 'sim:rooms']
+  : [`${root}vectors/longRun.json`, 'sim:long']
 
 function exitWithError(message: string): never {
   console.error(message)
   process.exit(2)
 }
 
-function integerOption(name: 'each' | 'jobs' | 'nodes' | 'max-minutes' | 'seeds' | 'seeds-7' | 'seeds-mode', min: number): number {
+function integerOption(
+  name: 'each' | 'jobs' | 'nodes' | 'max-minutes' | 'seeds' | 'seeds-7' | 'seeds-mode',
+  min: number
+): number {
   const value = Number(values[name])
-  return Number.isInteger(value) && value >= min ? value : exitWithError(`--${name} must be an integer of at least ${min} (got "${values[name]}").`)
+  return Number.isInteger(value) && value >= min
+    ? value
+    : exitWithError(`--${name} must be an integer of at least ${min} (got "${values[name]}").`)
 }
 
 if (values.help) {
@@ -92,7 +124,8 @@ if (values.help) {
   process.exit(0)
 }
 
-const currentCommit = (): string => execFileSync('git', ['rev-parse', '--short=10', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
+const currentCommit = (): string =>
+  execFileSync('git', ['rev-parse', '--short=10', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
 
 /** Bundles the simulator CLI into one file. npm packages remain external. */
 async function bundleSimulator(): Promise<void> {
@@ -121,13 +154,26 @@ function roomCampaigns(): Campaign[] {
   const base = { rules: RULES_VERSION, mode: null, nodes: 4, byzantine: 1 }
   const mix = { ...base, mix: 'room', nodes: null, minutes: ROOM_MINUTES.mix } as const
   const withVisitors = { ...base, family: 'midnight', minutes: ROOM_MINUTES.visitors }
-  const mixedAdversaries = ADVERSARY_KINDS.filter(kind => kind === 'clone' || !STRATEGIC_ADVERSARIES.some(strategic => strategic === kind))
+  const mixedAdversaries = ADVERSARY_KINDS.filter(
+    kind => kind === 'clone' || !STRATEGIC_ADVERSARIES.some(strategic => strategic === kind)
+  )
   return [
     ...families.map(family => ({ ...mix, family, byzantine: 0, seeds: ROOM_SEEDS.open })),
     ...['passing', 'groups'].map(visitors => ({ ...withVisitors, visitors, byzantine: 0, seeds: ROOM_SEEDS.visitors })),
-    ...mixedAdversaries.map((adversary, i) => ({ ...mix, family: families[i % families.length]!, liars: adversary, seeds: ROOM_SEEDS.adversary })),
+    ...mixedAdversaries.map((adversary, i) => ({
+      ...mix,
+      family: families[i % families.length]!,
+      liars: adversary,
+      seeds: ROOM_SEEDS.adversary
+    })),
     ...STRATEGIC_ADVERSARIES.flatMap(attack =>
-      families.map(family => ({ ...base, family, attack, minutes: ROOM_MINUTES.attack, seeds: ROOM_SEEDS.adversary / families.length }))
+      families.map(family => ({
+        ...base,
+        family,
+        attack,
+        minutes: ROOM_MINUTES.attack,
+        seeds: ROOM_SEEDS.adversary / families.length
+      }))
     ),
     { ...withVisitors, visitors: 'passing', seeds: ROOM_SEEDS.otherVisitors },
     ...[0, 1].map(byzantine => ({ ...withVisitors, visitors: 'class', byzantine, seeds: ROOM_SEEDS.otherVisitors }))
@@ -147,7 +193,9 @@ function campaigns(): Campaign[] {
   return FAMILIES.flatMap(({ name, modes }): Campaign[] => [
     { rules, family: name, mode: null, nodes: 4, byzantine: 1, seeds: fourNodeSeeds },
     { rules, family: name, mode: null, nodes: 7, byzantine: 2, seeds: sevenNodeSeeds },
-    ...modes.slice(1).map((mode): Campaign => ({ rules, family: name, mode, nodes: 4, byzantine: 1, seeds: seedsPerMode }))
+    ...modes
+      .slice(1)
+      .map((mode): Campaign => ({ rules, family: name, mode, nodes: 4, byzantine: 1, seeds: seedsPerMode }))
   ]).filter(({ seeds }) => seeds > 0)
 }
 
@@ -169,13 +217,17 @@ function createRecord(earlier: LongRun | null): LongRun {
   if (family !== undefined && !FAMILIES.some(({ name }) => name === family))
     return exitWithError(`--family must be one of ${FAMILIES.map(({ name }) => name).join(', ')} (got "${family}").`)
   const nodes = values.nodes === undefined ? null : integerOption('nodes', 1)
-  return restartCampaigns(earlier, campaign => (family ?? campaign.family) === campaign.family && (nodes ?? campaign.nodes) === campaign.nodes, {
-    minutes: 10,
-    commit: currentCommit(),
-    processMs: 0,
-    earlier: null,
-    plan: campaigns().map(each => newProgress(each, FIRST_SEED))
-  })
+  return restartCampaigns(
+    earlier,
+    campaign => (family ?? campaign.family) === campaign.family && (nodes ?? campaign.nodes) === campaign.nodes,
+    {
+      minutes: 10,
+      commit: currentCommit(),
+      processMs: 0,
+      earlier: null,
+      plan: campaigns().map(each => newProgress(each, FIRST_SEED))
+    }
+  )
 }
 
 function statusLines(run: LongRun): string[] {
@@ -187,7 +239,19 @@ function statusLines(run: LongRun): string[] {
 }
 
 const simulatorArgs = (campaign: Campaign, recordMinutes: number, firstSeed: number, seeds: number): string[] => {
-  const { rules = STATE_VERSION, family, mode, nodes, byzantine, attack, visitors, liars, mix = 'fixed', leaks = false, minutes = recordMinutes } = campaign
+  const {
+    rules = STATE_VERSION,
+    family,
+    mode,
+    nodes,
+    byzantine,
+    attack,
+    visitors,
+    liars,
+    mix = 'fixed',
+    leaks = false,
+    minutes = recordMinutes
+  } = campaign
   const options = {
     mix,
     rules,
@@ -202,7 +266,10 @@ const simulatorArgs = (campaign: Campaign, recordMinutes: number, firstSeed: num
     seeds,
     'seed-start': firstSeed
   }
-  return [...Object.entries(options).flatMap(([name, value]) => (value == null ? [] : [`--${name}`, String(value)])), ...(leaks ? ['--leaks'] : [])]
+  return [
+    ...Object.entries(options).flatMap(([name, value]) => (value == null ? [] : [`--${name}`, String(value)])),
+    ...(leaks ? ['--leaks'] : [])
+  ]
 }
 
 // ----------------------------------------------------------------------------------------- running
@@ -216,7 +283,9 @@ let stopping = false
  */
 function simulate(options: string[], onResult: (result: SeedResult) => void): Promise<number> {
   const startedAt = performance.now()
-  const child = spawn(process.execPath, [...GC_FLAGS, BUNDLE, '--json', '--trust-own', ...options], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, [...GC_FLAGS, BUNDLE, '--json', '--trust-own', ...options], {
+    stdio: ['ignore', 'pipe', 'inherit']
+  })
   running.add(child)
   createInterface({ input: child.stdout }).on('line', line => onResult(JSON.parse(line) as SeedResult))
   return new Promise((resolve, reject) => {
@@ -237,7 +306,9 @@ async function runSlice(run: LongRun, { campaign: campaignIndex, slice, firstSee
     recordResult(progress, slice, result)
     if (result.failed === null) return
     const replay = simulatorArgs(campaign, run.minutes, result.seed, 1).join(' ')
-    console.log(`FAILED ${campaignName(campaign)} seed ${result.seed}: ${result.failed.message}\n  replay: npm run sim -- ${replay} --verbose`)
+    console.log(
+      `FAILED ${campaignName(campaign)} seed ${result.seed}: ${result.failed.message}\n  replay: npm run sim -- ${replay} --verbose`
+    )
     saveRecord(run)
   })
   // Add the time only after the await, because other slices update the total in the meantime.
@@ -265,9 +336,12 @@ async function verify(run: LongRun, samples: Sample[], jobs: number): Promise<nu
       resultCount++
       const same = result.logHash === logHash
       if (!same) differing++
-      console.log(`${same ? 'same' : 'DIFFERENT'} history: ${campaignName(campaign)} seed ${seed}${same ? '' : `, recorded ${logHash}, now ${result.logHash}`}`)
+      console.log(
+        `${same ? 'same' : 'DIFFERENT'} history: ${campaignName(campaign)} seed ${seed}${same ? '' : `, recorded ${logHash}, now ${result.logHash}`}`
+      )
     })
-    if (resultCount !== 1) throw new Error(`The simulator reported ${resultCount} results instead of one. Options: ${options.join(' ')}`)
+    if (resultCount !== 1)
+      throw new Error(`The simulator reported ${resultCount} results instead of one. Options: ${options.join(' ')}`)
   })
   return differing
 }
@@ -309,14 +383,20 @@ async function main(): Promise<void> {
   if (values.again) run.plan.forEach(resetFailedSlices)
   run.commit = currentCommit()
   const { seeds: doneBefore } = summariseRun(run)
-  const slices = values.each === undefined ? remainingSlices(run.plan) : nextSeedsPerCampaign(remainingSlices(run.plan), integerOption('each', 0)).filter(({ seeds }) => seeds > 0)
+  const slices =
+    values.each === undefined
+      ? remainingSlices(run.plan)
+      : nextSeedsPerCampaign(remainingSlices(run.plan), integerOption('each', 0)).filter(({ seeds }) => seeds > 0)
   const startedAt = performance.now()
   console.log(`${slices.length} slices left in ${RECORD}`)
   const timer = setInterval(() => {
     saveRecord(run)
     printProgress(run, performance.now() - startedAt, doneBefore)
   }, REPORT_INTERVAL_MS)
-  const end = values['max-minutes'] === undefined ? null : setTimeout(() => process.kill(process.pid, 'SIGTERM'), integerOption('max-minutes', 1) * 60_000)
+  const end =
+    values['max-minutes'] === undefined
+      ? null
+      : setTimeout(() => process.kill(process.pid, 'SIGTERM'), integerOption('max-minutes', 1) * 60_000)
   try {
     await runInParallel(slices, jobs, slice => runSlice(run, slice))
   } finally {

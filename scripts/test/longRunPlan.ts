@@ -135,7 +135,11 @@ export interface Slice {
 const sliceSeeds = ({ minutes = 1 }: Campaign): number => Math.min(SLICE_SEEDS, Math.floor(SLICE_MINUTES / minutes))
 
 export function newProgress(campaign: Campaign, firstSeed: number): Progress {
-  const slices = Array.from({ length: Math.ceil(campaign.seeds / sliceSeeds(campaign)) }, (): SliceRecord => ({ done: 0, first: '', digest: '' }))
+  const slices = Array.from({ length: Math.ceil(campaign.seeds / sliceSeeds(campaign)) }, (): SliceRecord => ({
+    done: 0,
+    first: '',
+    digest: ''
+  }))
   return { campaign, firstSeed, failures: [], slices, ...(tracksRoomTotals(campaign) ? { rooms: emptyTotals() } : {}) }
 }
 
@@ -154,7 +158,13 @@ export function remainingSlices(plan: readonly Progress[]): Slice[] {
       const size = Math.min(sliceSeeds(campaign), campaign.seeds - offset)
       // Sorting by relative position spreads the slices of a short campaign among those of a long
       // one.
-      return { campaign: campaignIndex, slice, firstSeed: firstSeed + offset + done, seeds: size - done, turn: (slice + 0.5) / records.length }
+      return {
+        campaign: campaignIndex,
+        slice,
+        firstSeed: firstSeed + offset + done,
+        seeds: size - done,
+        turn: (slice + 0.5) / records.length
+      }
     })
   )
   return slices
@@ -175,9 +185,22 @@ export function nextSeedsPerCampaign(slices: readonly Slice[], seeds: number): S
 export function recordResult(progress: Progress, slice: number, result: SeedResult): void {
   const record = progress.slices[slice]!
   if (record.done === 0) record.first = result.logHash
-  record.digest = createHash('sha256').update(`${record.digest}:${result.logHash}`).digest('hex').slice(0, DIGEST_DIGITS)
+  record.digest = createHash('sha256')
+    .update(`${record.digest}:${result.logHash}`)
+    .digest('hex')
+    .slice(0, DIGEST_DIGITS)
   record.done++
-  const { seed, finalHeight, messages, logHash, failed, peopledMs = 0, quietMs = 0, longestMs = 0, diedAtMs = null } = result
+  const {
+    seed,
+    finalHeight,
+    messages,
+    logHash,
+    failed,
+    peopledMs = 0,
+    quietMs = 0,
+    longestMs = 0,
+    diedAtMs = null
+  } = result
   if (failed !== null) progress.failures.push({ seed, finalHeight, messages, logHash, failed })
   if (progress.campaign.mix === 'room') {
     const mix = (record.mix ??= { virtualMs: 0, outOfBound: 0 })
@@ -203,7 +226,9 @@ export function recordResult(progress: Progress, slice: number, result: SeedResu
  * fix. The recorded digest is no longer valid, because the failed history ended at the failure.
  */
 export function resetFailedSlices({ campaign, firstSeed, failures, slices, rooms }: Progress): void {
-  for (const slice of new Set(failures.splice(0).map(({ seed }) => Math.floor((seed - firstSeed) / sliceSeeds(campaign))))) {
+  for (const slice of new Set(
+    failures.splice(0).map(({ seed }) => Math.floor((seed - firstSeed) / sliceSeeds(campaign)))
+  )) {
     const { peopledMs, quietMs, dead } = slices[slice]!.rooms ?? emptyTotals()
     slices[slice] = { done: 0, first: '', digest: '' }
     if (rooms === undefined) continue
@@ -211,7 +236,8 @@ export function resetFailedSlices({ campaign, firstSeed, failures, slices, rooms
     rooms.quietMs -= quietMs
     rooms.dead -= dead
     // Older records have no per-slice totals, and then the longest pause cannot be recomputed.
-    if (slices.every(each => each.done === 0 || each.rooms !== undefined)) rooms.longestMs = Math.max(0, ...slices.map(each => each.rooms?.longestMs ?? 0))
+    if (slices.every(each => each.done === 0 || each.rooms !== undefined))
+      rooms.longestMs = Math.max(0, ...slices.map(each => each.rooms?.longestMs ?? 0))
   }
 }
 
@@ -229,7 +255,12 @@ export function countFailures({ failures }: Progress): { violations: number; sta
 }
 
 export function campaignName({ family, mode, nodes, byzantine, attack, visitors, liars }: Campaign): string {
-  return [`${family}${mode === null ? '' : `:${mode}`}`, visitors ?? `n=${nodes ?? '4-7'}`, `f=${byzantine}`, ...[attack ?? liars ?? []].flat()].join(' ')
+  return [
+    `${family}${mode === null ? '' : `:${mode}`}`,
+    visitors ?? `n=${nodes ?? '4-7'}`,
+    `f=${byzantine}`,
+    ...[attack ?? liars ?? []].flat()
+  ].join(' ')
 }
 
 const toHours = (seeds: number, minutes: number): number => Math.round((seeds * minutes) / 6) / 10
@@ -261,10 +292,16 @@ export function summariseRun({ commit, minutes, plan }: LongRun): RunSummary {
  * Creates the record that replaces `earlier` after histories have changed.
  * @param changed selects the campaigns to restart; the others keep their progress
  */
-export function restartCampaigns(earlier: LongRun | null, changed: (campaign: Campaign) => boolean, next: LongRun): LongRun {
+export function restartCampaigns(
+  earlier: LongRun | null,
+  changed: (campaign: Campaign) => boolean,
+  next: LongRun
+): LongRun {
   if (earlier === null) return next
   const unchanged = earlier.plan.filter(({ campaign }) => !changed(campaign))
-  const plan = next.plan.map(fresh => unchanged.find(({ campaign }) => campaignName(campaign) === campaignName(fresh.campaign)) ?? fresh)
+  const plan = next.plan.map(
+    fresh => unchanged.find(({ campaign }) => campaignName(campaign) === campaignName(fresh.campaign)) ?? fresh
+  )
   const outdated = summariseRun({ ...earlier, plan: earlier.plan.filter(progress => !unchanged.includes(progress)) })
   return { ...next, processMs: unchanged.length === 0 ? 0 : earlier.processMs, earlier: outdated, plan }
 }
@@ -313,7 +350,8 @@ export function renderResults(run: LongRun): string {
 }
 
 const tableRow = (cells: readonly unknown[]): string => `| ${cells.join(' | ')} |`
-const formatProgress = (done: number, seeds: number): string => `${done.toLocaleString('en')} of ${seeds.toLocaleString('en')}`
+const formatProgress = (done: number, seeds: number): string =>
+  `${done.toLocaleString('en')} of ${seeds.toLocaleString('en')}`
 
 function faultRows({ plan, minutes }: LongRun): string[] {
   const rows = plan.map(progress => {
@@ -330,7 +368,11 @@ function faultRows({ plan, minutes }: LongRun): string[] {
       stalls
     ]
   })
-  return ['| family | nodes | Byzantine nodes | seeds | virtual time | violations | stalls |', '|---|---|---|---|---|---|---|', ...rows.map(tableRow)]
+  return [
+    '| family | nodes | Byzantine nodes | seeds | virtual time | violations | stalls |',
+    '|---|---|---|---|---|---|---|',
+    ...rows.map(tableRow)
+  ]
 }
 
 /**
@@ -342,14 +384,21 @@ function mixRows({ plan, minutes }: LongRun): string[] {
     byzantine === 0 ? 'open' : `invited, ${liars === undefined ? 'any standard Byzantine behaviour' : `\`${liars}\``}`
   const campaigns = plan.filter(({ campaign }) => campaign.mix === 'room')
   const rows = [...new Set(campaigns.map(kindOf))].map(kind => {
-    const sum = (value: (progress: Progress) => number): number => campaigns.reduce((all, each) => all + (kindOf(each) === kind ? value(each) : 0), 0)
+    const sum = (value: (progress: Progress) => number): number =>
+      campaigns.reduce((all, each) => all + (kindOf(each) === kind ? value(each) : 0), 0)
     const planned = sum(({ campaign }) => campaign.seeds)
     const virtualMinutes = sum(progress => minutesRun(progress, minutes))
     const outOfBound = sum(({ slices }) => slices.reduce((all, { mix }) => all + (mix?.outOfBound ?? 0), 0))
-    const failures = [sum(progress => countFailures(progress).violations), sum(progress => countFailures(progress).stalls)]
+    const failures = [
+      sum(progress => countFailures(progress).violations),
+      sum(progress => countFailures(progress).stalls)
+    ]
     return [kind, formatProgress(sum(seedsDone), planned), `${toHours(1, virtualMinutes)} h`, outOfBound, ...failures]
   })
-  const header = ['| room mix | seeds | virtual time | exceeded the Byzantine bound | violations | stalls |', '|---|---|---|---|---|---|']
+  const header = [
+    '| room mix | seeds | virtual time | exceeded the Byzantine bound | violations | stalls |',
+    '|---|---|---|---|---|---|'
+  ]
   return rows.length === 0 ? [] : [...header, ...rows.map(tableRow), '']
 }
 
@@ -358,11 +407,15 @@ function roomRows({ plan, minutes }: LongRun): string[] {
   const kinds = new Map<string, Progress[]>()
   for (const progress of plan.filter(({ rooms }) => rooms !== undefined)) {
     const { attack, visitors, byzantine } = progress.campaign
-    const kind = visitors === undefined ? `attack: \`${attack}\`` : `visitors: \`${visitors}\`${byzantine === 0 ? '' : ', one Byzantine node'}`
+    const kind =
+      visitors === undefined
+        ? `attack: \`${attack}\``
+        : `visitors: \`${visitors}\`${byzantine === 0 ? '' : ', one Byzantine node'}`
     kinds.set(kind, [...(kinds.get(kind) ?? []), progress])
   }
   const rows = [...kinds].map(([kind, parts]) => {
-    const sum = (value: (progress: Progress) => number): number => parts.reduce((all, progress) => all + value(progress), 0)
+    const sum = (value: (progress: Progress) => number): number =>
+      parts.reduce((all, progress) => all + value(progress), 0)
     const quiet =
       sum(({ rooms }) => rooms!.quietMs) /
       Math.max(

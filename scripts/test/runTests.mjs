@@ -22,7 +22,14 @@ import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './testPlan.mjs'
 
 const MINUTE_MS = 60_000
 /** These timeouts are generous, and exist only to end a stage that hangs. */
-const TIMEOUT_MS = { build: 3 * MINUTE_MS, unit: 30 * MINUTE_MS, sim: 10 * MINUTE_MS, e2e: 60 * MINUTE_MS, browsers: 20 * MINUTE_MS, model: 10 * MINUTE_MS }
+const TIMEOUT_MS = {
+  build: 3 * MINUTE_MS,
+  unit: 30 * MINUTE_MS,
+  sim: 10 * MINUTE_MS,
+  e2e: 60 * MINUTE_MS,
+  browsers: 20 * MINUTE_MS,
+  model: 10 * MINUTE_MS
+}
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
 const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 /** How many of the slowest files the summary names. */
@@ -35,7 +42,9 @@ function readPlan() {
     if (values.shard !== undefined) return shardPlan(parseShard(values.shard))
     return values.all ? FULL_PLAN : QUICK_PLAN
   } catch (error) {
-    console.error(`${error instanceof Error ? error.message : String(error)}\nUsage: npm test, npm run test:all, or npm run test:all -- --shard 3/8`)
+    console.error(
+      `${error instanceof Error ? error.message : String(error)}\nUsage: npm test, npm run test:all, or npm run test:all -- --shard 3/8`
+    )
     return process.exit(2)
   }
 }
@@ -56,8 +65,13 @@ const replayCommands = []
 function record(name, { seconds, timedOut }, count, commands) {
   counts.push(count)
   if (count.failed > 0) replayCommands.push(...commands)
-  const remarks = [count.passed + count.failed > 1 ? `${count.passed} of ${count.passed + count.failed} tests passed` : '', timedOut ? 'timed out' : '']
-  console.log(`${count.failed === 0 ? 'ok  ' : 'FAIL'}  ${name} (${[`${seconds.toFixed(0)} s`, ...remarks.filter(Boolean)].join(', ')})`)
+  const remarks = [
+    count.passed + count.failed > 1 ? `${count.passed} of ${count.passed + count.failed} tests passed` : '',
+    timedOut ? 'timed out' : ''
+  ]
+  console.log(
+    `${count.failed === 0 ? 'ok  ' : 'FAIL'}  ${name} (${[`${seconds.toFixed(0)} s`, ...remarks.filter(Boolean)].join(', ')})`
+  )
 }
 
 /**
@@ -84,9 +98,23 @@ function readReport(file) {
 async function runVitest(kind, config) {
   console.log(`Running the ${kind} tests …`)
   const file = join(REPORTS, `${kind}.json`)
-  const reporters = ['minimal', 'json', join(root, 'scripts/test/progressReporter.mjs')].map(name => `--reporter=${name}`)
-  const command = [...toolCommand('vitest'), 'run', '--config', config, ...plan[kind], ...reporters, `--outputFile.json=${file}`]
-  const result = await runCommand(command, { timeoutMs: scaledTimeout(TIMEOUT_MS[kind]), env: { QUORUMBLE_TESTS: plan.tier }, live: true })
+  const reporters = ['minimal', 'json', join(root, 'scripts/test/progressReporter.mjs')].map(
+    name => `--reporter=${name}`
+  )
+  const command = [
+    ...toolCommand('vitest'),
+    'run',
+    '--config',
+    config,
+    ...plan[kind],
+    ...reporters,
+    `--outputFile.json=${file}`
+  ]
+  const result = await runCommand(command, {
+    timeoutMs: scaledTimeout(TIMEOUT_MS[kind]),
+    env: { QUORUMBLE_TESTS: plan.tier },
+    live: true
+  })
   const report = readReport(file)
   const script = `npm run test:${kind} --`
   // The specs of one file share a room and build on each other, so the whole file is replayed.
@@ -94,24 +122,35 @@ async function runVitest(kind, config) {
   const wholeStage = `QUORUMBLE_TESTS=${plan.tier} ${script} ${plan[kind].map(option => `'${option}'`).join(' ')}`
   record(kind, result, countVitest(report, result.ok), commands.length > 0 ? commands : [wholeStage])
   const files = slowestFiles(report, root).filter(({ seconds }, index) => index < SLOWEST_FILE_COUNT && seconds >= 1)
-  if (files.length > 0) console.log(`      slowest: ${files.map(each => `${each.file} ${each.seconds.toFixed(0)} s`).join(', ')}`)
+  if (files.length > 0)
+    console.log(`      slowest: ${files.map(each => `${each.file} ${each.seconds.toFixed(0)} s`).join(', ')}`)
 }
 
 /** @param {import('./testPlan.mjs').Simulation} simulation */
 async function runSimulation({ name, script, options }) {
-  const program = script === 'sim' ? [...SIMULATOR_GC_FLAGS, await programFile('simulator'), '--trust-own'] : ['--import', 'tsx', 'scripts/test/longRun.ts']
-  const result = await runCommand([process.execPath, ...program, ...options.split(' ')], { timeoutMs: scaledTimeout(TIMEOUT_MS.sim) })
+  const program =
+    script === 'sim'
+      ? [...SIMULATOR_GC_FLAGS, await programFile('simulator'), '--trust-own']
+      : ['--import', 'tsx', 'scripts/test/longRun.ts']
+  const result = await runCommand([process.execPath, ...program, ...options.split(' ')], {
+    timeoutMs: scaledTimeout(TIMEOUT_MS.sim)
+  })
   recordSingle(`simulator: ${name}`, `npm run ${script} -- ${options}${script === 'sim' ? ' --trust-own' : ''}`, result)
 }
 
 async function runBrowsers() {
   console.log('Running the cross-browser tests …')
-  const result = await runCommand([process.execPath, 'scripts/test/testBrowsers.mjs'], { timeoutMs: scaledTimeout(TIMEOUT_MS.browsers), live: true })
+  const result = await runCommand([process.execPath, 'scripts/test/testBrowsers.mjs'], {
+    timeoutMs: scaledTimeout(TIMEOUT_MS.browsers),
+    live: true
+  })
   record('browsers', result, countSummary(result.output, result.ok), ['npm run test:browsers'])
 }
 
 async function runModel() {
-  const result = await runCommand([process.execPath, '--import', 'tsx', 'model/check.ts'], { timeoutMs: scaledTimeout(TIMEOUT_MS.model) })
+  const result = await runCommand([process.execPath, '--import', 'tsx', 'model/check.ts'], {
+    timeoutMs: scaledTimeout(TIMEOUT_MS.model)
+  })
   recordSingle('model', 'npm run model', result)
 }
 
@@ -135,7 +174,10 @@ try {
   console.error(error instanceof Error ? error.message : error)
 }
 
-const build = await runCommand([...toolCommand('vite'), 'build'], { timeoutMs: scaledTimeout(TIMEOUT_MS.build), env: { NODE_ENV: 'production' } })
+const build = await runCommand([...toolCommand('vite'), 'build'], {
+  timeoutMs: scaledTimeout(TIMEOUT_MS.build),
+  env: { NODE_ENV: 'production' }
+})
 recordSingle('build', 'npm run build', build)
 // The simulator, the specs and the size check all need the build.
 if (!build.ok) finish()
@@ -143,7 +185,9 @@ if (!build.ok) finish()
 await programFile('simulator')
 
 const jobs = [
-  ...(plan.checks ? CHECK_NAMES : []).map(name => async () => recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name))),
+  ...(plan.checks ? CHECK_NAMES : []).map(
+    name => async () => recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name))
+  ),
   ...plan.simulations.map(simulation => () => runSimulation(simulation)),
   ...(plan.model ? [runModel] : [])
 ]

@@ -25,13 +25,25 @@ const CHECKS = {
   components: () => {
     // svelte-check caches compiled components in this folder, and would keep checking deleted ones.
     rmSync(join(root, '.svelte-check'), { recursive: true, force: true })
-    return [[...toolCommand('svelte-check'), '--tsconfig', './tsconfig.app.json', '--fail-on-warnings', '--output', 'human', '--tsgo']]
+    return [
+      [
+        ...toolCommand('svelte-check'),
+        '--tsconfig',
+        './tsconfig.app.json',
+        '--fail-on-warnings',
+        '--output',
+        'human',
+        '--tsgo'
+      ]
+    ]
   },
   format: () => [
     [...toolCommand('oxfmt'), '--check', '.'],
     [...toolCommand('prettier'), '--check', '**/*.svelte', '--log-level', 'warn']
   ],
-  imports: () => [[...toolCommand('dependency-cruiser', 'depcruise'), ...FOLDERS.filter(folder => existsSync(join(root, folder)))]],
+  imports: () => [
+    [...toolCommand('dependency-cruiser', 'depcruise'), ...FOLDERS.filter(folder => existsSync(join(root, folder)))]
+  ],
   types: () => [[...toolCommand('@typescript/native', 'tsc'), '-b']],
   unused: () => [toolCommand('knip')],
   size: () => [toolCommand('size-limit')]

@@ -7,13 +7,18 @@
 /** @param {Context} context */
 function create(context) {
   const reportIfAsync = (/** @type {Node} */ node) => {
-    if (node.async) context.report({ node, message: 'Core must be synchronous. Return an effect and receive its result as an input.' })
+    if (node.async)
+      context.report({
+        node,
+        message: 'Core must be synchronous. Return an effect and receive its result as an input.'
+      })
   }
   return {
     FunctionDeclaration: reportIfAsync,
     FunctionExpression: reportIfAsync,
     ArrowFunctionExpression: reportIfAsync,
-    ImportExpression: (/** @type {Node} */ node) => context.report({ node, message: 'Core must be synchronous. Use a static import.' })
+    ImportExpression: (/** @type {Node} */ node) =>
+      context.report({ node, message: 'Core must be synchronous. Use a static import.' })
   }
 }
 

@@ -17,7 +17,12 @@ export function which(commands) {
 function aptGet(args) {
   const [file = '', ...commandArgs] = [...(process.getuid?.() === 0 ? [] : ['sudo', '-n']), 'apt-get', ...args]
   console.log(`  $ ${file} ${commandArgs.join(' ')}`)
-  return spawnSync(file, commandArgs, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }).status === 0
+  return (
+    spawnSync(file, commandArgs, {
+      stdio: ['ignore', 'inherit', 'inherit'],
+      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
+    }).status === 0
+  )
 }
 
 /**

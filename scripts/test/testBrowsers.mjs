@@ -23,7 +23,15 @@ async function runSuite() {
   await ensureChromium()
   ensureBrowsers()
   const args = process.argv.slice(2)
-  const vitest = [...toolCommand('vitest'), 'run', '--config', 'e2e/browsers/vitest.config.ts', '--reporter=verbose', '--reporter=json', `--outputFile.json=${REPORT}`]
+  const vitest = [
+    ...toolCommand('vitest'),
+    'run',
+    '--config',
+    'e2e/browsers/vitest.config.ts',
+    '--reporter=verbose',
+    '--reporter=json',
+    `--outputFile.json=${REPORT}`
+  ]
   rmSync(REPORT, { force: true })
   const { ok, timedOut } = await runCommand([...vitest, ...args.filter(arg => arg !== '--screenshots')], {
     timeoutMs: TIMEOUT_MS,

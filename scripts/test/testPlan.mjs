@@ -15,7 +15,12 @@
  */
 
 const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
-const OTHER_MODES = ['midnight --mode vrf', 'midnight --mode firstToQuorum', 'midnight --mode leader', 'vision --mode adaptive']
+const OTHER_MODES = [
+  'midnight --mode vrf',
+  'midnight --mode firstToQuorum',
+  'midnight --mode leader',
+  'vision --mode adaptive'
+]
 
 /**
  * Describes a run with a fixed validator set, one Byzantine node and ten virtual minutes per seed.
@@ -24,7 +29,11 @@ const OTHER_MODES = ['midnight --mode vrf', 'midnight --mode firstToQuorum', 'mi
  * @param {number} seeds
  * @returns {Simulation}
  */
-const fixedMixRun = (name, options, seeds) => ({ name, script: 'sim', options: `--mix fixed ${options} --byzantine 1 --seeds ${seeds} --seed-start 1` })
+const fixedMixRun = (name, options, seeds) => ({
+  name,
+  script: 'sim',
+  options: `--mix fixed ${options} --byzantine 1 --seeds ${seeds} --seed-start 1`
+})
 
 /** @param {number} seeds */
 const eachFamily = seeds => FAMILIES.map(family => fixedMixRun(family, `--family ${family} --nodes 4`, seeds))
@@ -49,7 +58,8 @@ const ALL_SIMULATIONS = [
  */
 export function parseShard(text) {
   const [index = 0, count = 0] = /^\d+\/\d+$/.test(text) ? text.split('/').map(Number) : []
-  if (index < 1 || index > count) throw new Error(`--shard must be INDEX/COUNT with an index from 1 to COUNT, such as 3/8 (got "${text}").`)
+  if (index < 1 || index > count)
+    throw new Error(`--shard must be INDEX/COUNT with an index from 1 to COUNT, such as 3/8 (got "${text}").`)
   return { index, count }
 }
 
@@ -65,7 +75,15 @@ export const QUICK_PLAN = {
 }
 
 /** @type {Plan} */
-export const FULL_PLAN = { tier: 'all', checks: true, unit: [], e2e: [], simulations: ALL_SIMULATIONS, browsers: true, model: true }
+export const FULL_PLAN = {
+  tier: 'all',
+  checks: true,
+  unit: [],
+  e2e: [],
+  simulations: ALL_SIMULATIONS,
+  browsers: true,
+  model: true
+}
 
 /**
  * A shard runs whole test files, including their quick tests. It leaves out the checks and the
@@ -77,5 +95,13 @@ export function shardPlan({ index, count }) {
   // With more shards than files, some shards have no file.
   const options = [`--shard=${index}/${count}`, '--passWithNoTests']
   const simulations = ALL_SIMULATIONS.filter((_, position) => position % count === index - 1)
-  return { tier: 'all', checks: false, unit: options, e2e: options, simulations, browsers: false, model: index === count }
+  return {
+    tier: 'all',
+    checks: false,
+    unit: options,
+    e2e: options,
+    simulations,
+    browsers: false,
+    model: index === count
+  }
 }

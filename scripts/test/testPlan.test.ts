@@ -10,7 +10,9 @@ const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shar
 
 const findFiles = (suffix: string) =>
   ['src', 'server', 'workers', 'scripts', 'bench', 'e2e']
-    .flatMap(folder => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(path => join(root, folder, path)))
+    .flatMap(folder =>
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(path => join(root, folder, path))
+    )
     .filter(path => path.endsWith(suffix))
 
 describe('the shards together', () => {
@@ -35,7 +37,12 @@ describe('the shards together', () => {
       const files: string[] = []
       for (const plan of shardsOf(8)) {
         const { filter, options } = parseCLI(['vitest', 'run', ...plan[kind]])
-        expect([plan.tier, filter, options.tagsFilter, options.testNamePattern]).toEqual(['all', [], undefined, undefined])
+        expect([plan.tier, filter, options.tagsFilter, options.testNamePattern]).toEqual([
+          'all',
+          [],
+          undefined,
+          undefined
+        ])
         vitest.config.shard = parseShard(options.shard!)
         const shard = await new vitest.config.sequence.sequencer(vitest).shard(specifications)
         files.push(...shard.map(({ moduleId }) => moduleId))

@@ -104,9 +104,16 @@ export const replayCommandsFor = (report, root, command, { wholeFiles = false } 
     const failed = assertionResults.filter(test => test.status === 'failed')
     const file = `${command} ${relative(root, name)}`
     if (failed.length === 0) return status === 'failed' ? [file + failureComment(message)] : []
-    if (wholeFiles) return [file + failed.map(({ fullName, failureMessages }) => failureComment(`${fullName}: ${failureMessages?.[0] ?? ''}`)).join('')]
+    if (wholeFiles)
+      return [
+        file +
+          failed
+            .map(({ fullName, failureMessages }) => failureComment(`${fullName}: ${failureMessages?.[0] ?? ''}`))
+            .join('')
+      ]
     // `-t` takes a regular expression, so the name must be escaped.
     return failed.map(
-      ({ fullName, failureMessages }) => `${file} -t ${shellQuote(fullName.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))}${failureComment(failureMessages?.[0])}`
+      ({ fullName, failureMessages }) =>
+        `${file} -t ${shellQuote(fullName.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))}${failureComment(failureMessages?.[0])}`
     )
   })

@@ -1,26 +1,43 @@
 import { describe, expect, it } from 'vitest'
 import { countSummary, countVitest, replayCommandsFor, slowestFiles, sumCounts } from './testResults.mjs'
 
-const file = (status: string, ...tests: string[]) => ({ status, assertionResults: tests.map(each => ({ status: each })) })
+const file = (status: string, ...tests: string[]) => ({
+  status,
+  assertionResults: tests.map(each => ({ status: each }))
+})
 
 describe('countVitest', () => {
   it('counts each test once', () => {
-    const report = { testResults: [file('passed', 'passed', 'passed', 'skipped'), file('failed', 'failed', 'passed', 'todo')] }
+    const report = {
+      testResults: [file('passed', 'passed', 'passed', 'skipped'), file('failed', 'failed', 'passed', 'todo')]
+    }
     expect(countVitest(report, false)).toEqual({ passed: 3, failed: 1, skipped: 2 })
   })
 
   it('counts a file that could not be loaded as a failure', () => {
-    expect(countVitest({ testResults: [file('failed'), file('passed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
+    expect(countVitest({ testResults: [file('failed'), file('passed', 'passed')] }, false)).toEqual({
+      passed: 1,
+      failed: 1,
+      skipped: 0
+    })
   })
 
   it('counts a failed hook after passed tests as a failure', () => {
-    expect(countVitest({ testResults: [file('failed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
+    expect(countVitest({ testResults: [file('failed', 'passed')] }, false)).toEqual({
+      passed: 1,
+      failed: 1,
+      skipped: 0
+    })
   })
 
   it('counts a failure if the report is missing, or if the run failed without a failed test', () => {
     expect(countVitest(null, true)).toEqual({ passed: 0, failed: 1, skipped: 0 })
     expect(countVitest({}, true)).toEqual({ passed: 0, failed: 1, skipped: 0 })
-    expect(countVitest({ testResults: [file('passed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
+    expect(countVitest({ testResults: [file('passed', 'passed')] }, false)).toEqual({
+      passed: 1,
+      failed: 1,
+      skipped: 0
+    })
   })
 })
 
@@ -51,10 +68,19 @@ describe('run summary', () => {
         status: 'failed',
         startTime: 1000,
         endTime: 3500,
-        assertionResults: [{ ...test("R5: it's (so) fast", 'failed'), failureMessages: ['Error: too slow\n    at a.test.ts:1'] }, test('b', 'passed')]
+        assertionResults: [
+          { ...test("R5: it's (so) fast", 'failed'), failureMessages: ['Error: too slow\n    at a.test.ts:1'] },
+          test('b', 'passed')
+        ]
       },
       { name: '/q/src/b.test.ts', status: 'failed', startTime: 1000, endTime: 9000, assertionResults: [] },
-      { name: '/q/src/c.test.ts', status: 'passed', startTime: 1000, endTime: 1000, assertionResults: [test('c', 'passed')] }
+      {
+        name: '/q/src/c.test.ts',
+        status: 'passed',
+        startTime: 1000,
+        endTime: 1000,
+        assertionResults: [test('c', 'passed')]
+      }
     ]
   }
 
@@ -74,7 +100,10 @@ describe('run summary', () => {
   })
 
   it('gives a replay command for the whole file if its tests cannot run alone', () => {
-    expect(replayCommandsFor(report, '/q', 'run', { wholeFiles: true })).toEqual(["run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow", 'run src/b.test.ts'])
+    expect(replayCommandsFor(report, '/q', 'run', { wholeFiles: true })).toEqual([
+      "run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow",
+      'run src/b.test.ts'
+    ])
   })
 
   it('is empty if the run wrote no report', () => {

@@ -5,7 +5,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { ClassFile } from './classFile'
 
-const savedClass = taughtAt => ({ taughtAt, class: { networkId: 'ab', members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]] } })
+const savedClass = taughtAt => ({
+  taughtAt,
+  class: { networkId: 'ab', members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]] }
+})
 
 describe('ClassFile', () => {
   let folder

@@ -18,7 +18,11 @@ let base = ''
 let now = 1_000_000
 /** Starts the class service. Calling it again simulates a server restart. */
 function start() {
-  const controls = { signer: server, setSuspended: on => suspendCalls.push(on), submit: async () => ({ ok: false, code: 'no', message: 'Not now.' }) }
+  const controls = {
+    signer: server,
+    setSuspended: on => suspendCalls.push(on),
+    submit: async () => ({ ok: false, code: 'no', message: 'Not now.' })
+  }
   service = new ClassService({
     node: () => node,
     controls: () => controls,
@@ -89,43 +93,86 @@ describe('/api/class', () => {
       signedGreeting(ada, now, 'b'.repeat(64)),
       { text: 7, publicKey: 'x', signature: null }
     ]
-    for (const wrong of invalidGreetings) expect(await post(wrong)).toMatchObject({ status: 403, code: 'bad-signature' })
+    for (const wrong of invalidGreetings)
+      expect(await post(wrong)).toMatchObject({ status: 403, code: 'bad-signature' })
     const { token, board } = await post(signedGreeting(ada, now, fakeStatus.networkId, 'Moth'))
-    expect(board.pupils, 'the student is not registered on the chain yet').toMatchObject([{ publicKey: toHex(ada.publicKey), name: 'Moth' }])
+    expect(board.pupils, 'the student is not registered on the chain yet').toMatchObject([
+      { publicKey: toHex(ada.publicKey), name: 'Moth' }
+    ])
     expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     expect((await post({ token, since: 0, name: 'Ada' })).board.pupils[0].name).toBe('Ada')
     expect(await post({ token, since: 0, name: '\u0000' })).toMatchObject({ status: 400, code: 'bad-name' })
     // A malformed report is ignored and does not fail the request.
-    for (const report of [7, null, { finalHeight: 'x', blocks: [] }, { finalHeight: 3, blocks: [null, 7, { height: 3, hash: 'zz', maker: 'zz', final: 1 }] }])
+    for (const report of [
+      7,
+      null,
+      { finalHeight: 'x', blocks: [] },
+      { finalHeight: 3, blocks: [null, 7, { height: 3, hash: 'zz', maker: 'zz', final: 1 }] }
+    ])
       expect(await post({ token, since: 0, report })).toMatchObject({ status: 200 })
   })
 
   it('signs class commands with the server key, for this room only', async () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     const { wish: command } = await get()
-    const [publicKey, signature] = [command.publicKey, command.signature].map(hex => Uint8Array.from(Buffer.from(hex, 'hex')))
-    const verifiesFor = network => verifyZip215({ publicKey, message: classMessageHash(network, command.text), signature })
-    expect([command.publicKey, verifiesFor(fakeStatus.networkId), verifiesFor('b'.repeat(64))]).toEqual([toHex(server.publicKey), true, false])
+    const [publicKey, signature] = [command.publicKey, command.signature].map(hex =>
+      Uint8Array.from(Buffer.from(hex, 'hex'))
+    )
+    const verifiesFor = network =>
+      verifyZip215({ publicKey, message: classMessageHash(network, command.text), signature })
+    expect([command.publicKey, verifiesFor(fakeStatus.networkId), verifiesFor('b'.repeat(64))]).toEqual([
+      toHex(server.publicKey),
+      true,
+      false
+    ])
     expect(JSON.parse(command.text)).toMatchObject({ pause: true, networkId: fakeStatus.networkId })
   })
 
   it('returns a reason for malformed JSON, an oversized body and a command that the room rejects', async () => {
     expect(await post('{')).toMatchObject({ status: 400, code: 'malformed' })
     expect(await post('[]')).toMatchObject({ status: 400, code: 'malformed' })
-    expect(await post(JSON.stringify({ token: 'x'.repeat(40_000) }))).toMatchObject({ status: 413, code: 'body-too-large' })
-    expect(await post({ teacher: SECRET, do: { kind: 'rules', blockIntervalMs: 1000 } })).toMatchObject({ status: 409, message: 'Not now.' })
-    expect(await post({ teacher: SECRET, do: { kind: 'begin', name: 'split' } })).toMatchObject({ status: 409, message: 'Two of the class have to be here.' })
+    expect(await post(JSON.stringify({ token: 'x'.repeat(40_000) }))).toMatchObject({
+      status: 413,
+      code: 'body-too-large'
+    })
+    expect(await post({ teacher: SECRET, do: { kind: 'rules', blockIntervalMs: 1000 } })).toMatchObject({
+      status: 409,
+      message: 'Not now.'
+    })
+    expect(await post({ teacher: SECRET, do: { kind: 'begin', name: 'split' } })).toMatchObject({
+      status: 409,
+      message: 'Two of the class have to be here.'
+    })
   })
 
   it('rejects malformed commands and ignores malformed student fields without disturbing the class', async () => {
     const greeted = await (await get('?wall'), post(signedGreeting(signerAt(5))))
-    const commands = [null, 7, [], {}, { kind: 'begin' }, { kind: 'begin', name: 'toString' }, { kind: 'ask', text: 'x', options: 3 }, { kind: 'rename', who: 3 }]
+    const commands = [
+      null,
+      7,
+      [],
+      {},
+      { kind: 'begin' },
+      { kind: 'begin', name: 'toString' },
+      { kind: 'ask', text: 'x', options: 3 },
+      { kind: 'rename', who: 3 }
+    ]
     for (const command of commands) {
       const { code, message, status } = await post({ teacher: SECRET, do: command })
       expect([400, 409], JSON.stringify(command)).toContain(status)
-      expect([code, message], JSON.stringify(command)).toEqual([expect.stringMatching(/^[a-z-]+$/), expect.stringMatching(/\.$/)])
+      expect([code, message], JSON.stringify(command)).toEqual([
+        expect.stringMatching(/^[a-z-]+$/),
+        expect.stringMatching(/\.$/)
+      ])
     }
-    const malformed = { token: greeted.token, since: null, answer: null, name: 3, follows: 'x', report: { finalHeight: 1, blocks: [null, 3, { height: 'x' }] } }
+    const malformed = {
+      token: greeted.token,
+      since: null,
+      answer: null,
+      name: 3,
+      follows: 'x',
+      report: { finalHeight: 1, blocks: [null, 3, { height: 'x' }] }
+    }
     expect(await post(malformed)).toMatchObject({ status: 200 })
     expect((await get()).board).toMatchObject({ experiment: null, question: null, pupils: [{ state: 'here' }] })
   })
@@ -155,12 +202,20 @@ describe('/api/class', () => {
     expect(await post({ token, since: before.serial })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     const after = (await post(signedGreeting(ada))).board
     expect(after.serial, 'clients must not mistake the new board for their cached one').toBeGreaterThan(before.serial)
-    expect(after).toMatchObject({ experiment: null, studioLocked: true, removed: [{ name: 'Eve' }], question: { id: board.question.id, answers: 1 } })
+    expect(after).toMatchObject({
+      experiment: null,
+      studioLocked: true,
+      removed: [{ name: 'Eve' }],
+      question: { id: board.question.id, answers: 1 }
+    })
     expect(after.pupils.map(({ name, state }) => [name, state])).toEqual([
       ['Ada', 'here'],
       ['Ben', 'asleep']
     ])
-    expect(JSON.parse((await get()).wish.text), 'the removed student stays removed, and the others are unrestricted').toMatchObject({
+    expect(
+      JSON.parse((await get()).wish.text),
+      'the removed student stays removed, and the others are unrestricted'
+    ).toMatchObject({
       groups: [],
       pause: false,
       out: [toHex(eve.publicKey)]
@@ -177,12 +232,21 @@ describe('/api/class', () => {
     const { token } = await post(signedGreeting(signerAt(5)))
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 200_000
-    expect((await post({ token, since: 0 })).board.experiment, 'the experiment continues without the teacher').toMatchObject({ name: 'pause' })
-    expect(await post({ teacher: SECRET, do: { kind: 'normal' } })).toMatchObject({ board: { experiment: null, outcome: { name: 'pause' } }, wish: null })
+    expect(
+      (await post({ token, since: 0 })).board.experiment,
+      'the experiment continues without the teacher'
+    ).toMatchObject({ name: 'pause' })
+    expect(await post({ teacher: SECRET, do: { kind: 'normal' } })).toMatchObject({
+      board: { experiment: null, outcome: { name: 'pause' } },
+      wish: null
+    })
     await post({ teacher: SECRET, do: { kind: 'clear' } })
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 300_001
-    await vi.waitFor(async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }), scaledTimeout(5000))
+    await vi.waitFor(
+      async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }),
+      scaledTimeout(5000)
+    )
     expect(suspendCalls).toEqual([true, false, true, false])
   })
 

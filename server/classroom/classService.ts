@@ -72,7 +72,8 @@ export class ClassService {
 async function readClassCall(request: IncomingMessage, path: string): Promise<ClassCall | null> {
   const query = new URLSearchParams(request.url!.split('?')[1])
   if (path !== CLASS_PATH) return { ask: 'past', after: Number(query.get('after') ?? 0) }
-  if (request.method !== 'POST') return { ask: 'board', since: Number(query.get('since') ?? 0), wall: query.has('wall') }
+  if (request.method !== 'POST')
+    return { ask: 'board', since: Number(query.get('since') ?? 0), wall: query.has('wall') }
   const text = await readRequestBody(request, MAX_MESSAGE_LENGTH)
   return text === null ? null : { ask: 'words', text }
 }

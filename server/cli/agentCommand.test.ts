@@ -26,7 +26,9 @@ describe('readAgentOptions', () => {
       dataDirectory: join('/home/ada', 'agents', 'poet'),
       program: { toml: expect.stringContaining('[meme_config]'), script: expect.stringContaining('decide') }
     })
-    expect(await read([pathOf('poet.js'), '--name', 'Bard', '--data', 'here'], { QUORUMBLE_JOIN: 'http://class:1' })).toMatchObject({
+    expect(
+      await read([pathOf('poet.js'), '--name', 'Bard', '--data', 'here'], { QUORUMBLE_JOIN: 'http://class:1' })
+    ).toMatchObject({
       join: 'http://class:1',
       name: 'Bard',
       dataDirectory: 'here',
@@ -45,7 +47,10 @@ describe('readAgentOptions', () => {
   })
 
   it('reads UTF-16 files saved by Windows, and rejects a legacy code page instead of guessing', async () => {
-    expect(await read([pathOf('BARD.TOML.txt')])).toMatchObject({ name: 'Zoë', dataDirectory: join('/home/ada', 'agents', 'BARD') })
+    expect(await read([pathOf('BARD.TOML.txt')])).toMatchObject({
+      name: 'Zoë',
+      dataDirectory: join('/home/ada', 'agents', 'BARD')
+    })
     await expect(read([pathOf('ansi.toml')])).rejects.toThrow(/ansi.toml is saved in an old encoding.*UTF-8/)
   })
 

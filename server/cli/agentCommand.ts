@@ -36,14 +36,23 @@ export interface AgentOptions {
  * @returns null if --help was given
  * @throws StartError if an option or a file is invalid
  */
-export async function readAgentOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>, home: string): Promise<AgentOptions | null> {
+export async function readAgentOptions(
+  args: readonly string[],
+  env: Readonly<Record<string, string | undefined>>,
+  home: string
+): Promise<AgentOptions | null> {
   const { values, positionals } = readArgs(args)
   const { QUORUMBLE_DATA, QUORUMBLE_JOIN } = trimmedEnv(env)
   if (values.help) return null
   const [tomlFile, ...moreToml] = positionals.filter(file => TOML_FILE.test(file))
   const [scriptFile, ...moreScripts] = positionals.filter(file => SCRIPT_FILE.test(file))
-  const unexpected = [...moreToml, ...moreScripts, ...positionals.filter(file => !TOML_FILE.test(file) && !SCRIPT_FILE.test(file))][0]
-  if (unexpected !== undefined) throw new StartError(`Unexpected file "${unexpected}". Give one .toml file, one .js file, or one of each.`)
+  const unexpected = [
+    ...moreToml,
+    ...moreScripts,
+    ...positionals.filter(file => !TOML_FILE.test(file) && !SCRIPT_FILE.test(file))
+  ][0]
+  if (unexpected !== undefined)
+    throw new StartError(`Unexpected file "${unexpected}". Give one .toml file, one .js file, or one of each.`)
   const toml = tomlFile === undefined ? '' : await readTextFile(tomlFile)
   const { config, problems } = parseConfig(toml)
   for (const { severity, line, message } of problems) {
@@ -61,7 +70,12 @@ export async function readAgentOptions(args: readonly string[], env: Readonly<Re
 }
 
 function readArgs(args: readonly string[]) {
-  const options = { join: { type: 'string' }, name: { type: 'string' }, data: { type: 'string' }, help: { type: 'boolean', short: 'h' } } as const
+  const options = {
+    join: { type: 'string' },
+    name: { type: 'string' },
+    data: { type: 'string' },
+    help: { type: 'boolean', short: 'h' }
+  } as const
   try {
     return parseArgs({ args: [...args], allowPositionals: true, options })
   } catch (error) {

@@ -22,7 +22,8 @@ const [command = '', ...commandArgs] = process.argv.slice(2)
 
 async function page(): Promise<void> {
   const [folder, ...more] = commandArgs
-  if (folder === undefined || folder.startsWith('-') || more.length > 0) throw new StartError('Give exactly one folder: quorumble page <folder>.')
+  if (folder === undefined || folder.startsWith('-') || more.length > 0)
+    throw new StartError('Give exactly one folder: quorumble page <folder>.')
   console.log(await (await import('./copyPage')).copyPage(DIST, folder))
 }
 
@@ -51,7 +52,8 @@ async function simulator(): Promise<void> {
 }
 
 async function server(): Promise<void> {
-  if (command !== '' && !command.startsWith('-')) throw new StartError(`Unknown command "${command}". Run "quorumble --help" for the list of commands.`)
+  if (command !== '' && !command.startsWith('-'))
+    throw new StartError(`Unknown command "${command}". Run "quorumble --help" for the list of commands.`)
   if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
   await run(async (store, options) => (await import('../node/openNode')).openNode(store, options), userFolder())
 }

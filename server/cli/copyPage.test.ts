@@ -7,7 +7,8 @@ import { copyPage } from './copyPage'
 let root = ''
 const page = (): string => join(root, '.hidden', 'dist')
 const site = (): string => join(root, 'site')
-const index = (version: number): string => `<!doctype html><title>Quorumble</title><script src="./assets/${version}.js"></script>`
+const index = (version: number): string =>
+  `<!doctype html><title>Quorumble</title><script src="./assets/${version}.js"></script>`
 
 async function build(version: number): Promise<void> {
   await rm(page(), { recursive: true, force: true })
@@ -27,7 +28,11 @@ afterEach(() => rm(root, { recursive: true, force: true }))
 describe('copyPage', () => {
   it('copies the page into a new folder without the build manifest', async () => {
     expect(await copyPage(page(), site())).toContain(site())
-    expect((await readdir(site(), { recursive: true })).sort()).toEqual(['assets', join('assets', '1.js'), 'index.html'])
+    expect((await readdir(site(), { recursive: true })).sort()).toEqual([
+      'assets',
+      join('assets', '1.js'),
+      'index.html'
+    ])
   })
 
   it('replaces an earlier copy and keeps its assets for tabs that are still open', async () => {

@@ -14,11 +14,15 @@ const QUORUMBLE_TITLE = /<title>Quorumble/
  *   writable
  */
 export async function copyPage(from: string, to: string): Promise<string> {
-  if (!(await stat(join(from, 'index.html')).catch(() => null))) throw new StartError('The page is not built. Run "npm run build".')
+  if (!(await stat(join(from, 'index.html')).catch(() => null)))
+    throw new StartError('The page is not built. Run "npm run build".')
   try {
-    const existingFiles = await readdir(to).catch((error: unknown) => ((error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : Promise.reject(error as Error)))
+    const existingFiles = await readdir(to).catch((error: unknown) =>
+      (error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : Promise.reject(error as Error)
+    )
     const index = await readFile(join(to, 'index.html'), 'utf8').catch(() => '')
-    if (existingFiles.length > 0 && !QUORUMBLE_TITLE.test(index)) throw new StartError(`${to} contains other files. Choose a new folder or an empty one.`)
+    if (existingFiles.length > 0 && !QUORUMBLE_TITLE.test(index))
+      throw new StartError(`${to} contains other files. Choose a new folder or an empty one.`)
     // Skip dotfiles, such as the build manifest, which should not be published.
     await cp(from, to, { recursive: true, filter: path => !/(^|[\\/])\./.test(relative(from, path)) })
   } catch (error) {

@@ -27,7 +27,13 @@ async function withRoom(name: string) {
   const store = await openStore(options(name))
   const { secretKey } = await store.identity(freshServerIdentity)
   await store.init(
-    encode(Genesis, firstGenesis({ publicKey: publicKeyOf(secretKey), name }, options(name), { time: Date.now(), salt: new Uint8Array(32).fill(name.length) }))
+    encode(
+      Genesis,
+      firstGenesis({ publicKey: publicKeyOf(secretKey), name }, options(name), {
+        time: Date.now(),
+        salt: new Uint8Array(32).fill(name.length)
+      })
+    )
   )
   await store.close()
   return secretKey
@@ -72,10 +78,16 @@ it('rejects an invalid or oversized file before setting any room aside', async (
   await withRoom('kept')
   const wrong = path('wrong')
   writeFileSync(wrong, 'no node')
-  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow('This is no exported node')
+  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(
+    'This is no exported node'
+  )
   truncateSync(wrong, 2 ** 40)
-  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(/larger than 256 MiB/)
-  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(/longer than 64 MiB, so this is another kind of file/)
+  await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(
+    /larger than 256 MiB/
+  )
+  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(
+    /longer than 64 MiB, so this is another kind of file/
+  )
   writeFileSync(wrong, 'no recording\n')
   await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(`${wrong}: Line 1 is none of a recording.`)
   await expect(replayRecording(options('kept'), path('nowhere'))).rejects.toThrow(/cannot be read \(ENOENT\)/)
@@ -86,5 +98,7 @@ it('creates the folder of a recording, and fails immediately if the file cannot 
   const recording = path('lives/today/server.jsonl')
   recordToFile(recording)
   expect(existsSync(recording)).toBe(true)
-  expect(() => recordToFile(join(file, 'life'))).toThrow(/The recording cannot be written to .*\. Give --record another file\./)
+  expect(() => recordToFile(join(file, 'life'))).toThrow(
+    /The recording cannot be written to .*\. Give --record another file\./
+  )
 })

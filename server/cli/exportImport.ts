@@ -30,7 +30,9 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
     const store = await openStore(options)
     try {
       const sealed = await unlockServerKey(store, options)
-      return command.kind === 'export' ? await exportTo(store, file, command.withKey, options.passphrase) : await importInto(store, contents!, options, sealed)
+      return command.kind === 'export'
+        ? await exportTo(store, file, command.withKey, options.passphrase)
+        : await importInto(store, contents!, options, sealed)
     } finally {
       await store.close()
     }
@@ -72,16 +74,30 @@ function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
   return passphrase === null ? { kind: 'plain' } : { kind: 'sealed', passphrase, random: sealRandom() }
 }
 
-async function readExportedNode(file: string, { legacyPassphrases = [], passphrase }: ServerOptions): Promise<NodeContents> {
+async function readExportedNode(
+  file: string,
+  { legacyPassphrases = [], passphrase }: ServerOptions
+): Promise<NodeContents> {
   if ((await stat(file)).size > MAX_NODE_FILE_BYTES)
-    throw new StartError(`${file} is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB, so it is not an exported node. Give the file that --export wrote.`)
+    throw new StartError(
+      `${file} is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB, so it is not an exported node. Give the file that --export wrote.`
+    )
   const fast = createNodeFastVerifier()
-  const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { verify: async check => fast.verify(check) } })
+  const verifier = createAsyncVerifier({
+    cache: new VerificationCache(),
+    fast: { verify: async check => fast.verify(check) }
+  })
   const bytes = new Uint8Array(await readFile(file))
   let contents = await readNodeFile(bytes, passphrase, verifier, Date.now())
-  for (const other of legacyPassphrases) if (!contents.ok && contents.code === 'wrong-passphrase') contents = await readNodeFile(bytes, other, verifier, Date.now())
+  for (const other of legacyPassphrases)
+    if (!contents.ok && contents.code === 'wrong-passphrase')
+      contents = await readNodeFile(bytes, other, verifier, Date.now())
   if (!contents.ok)
-    throw new StartError(contents.code === 'needs-passphrase' ? `The key in ${file} is encrypted. Set QUORUMBLE_PASSPHRASE to its passphrase.` : contents.detail)
+    throw new StartError(
+      contents.code === 'needs-passphrase'
+        ? `The key in ${file} is encrypted. Set QUORUMBLE_PASSPHRASE to its passphrase.`
+        : contents.detail
+    )
   return contents.value
 }
 
@@ -89,12 +105,21 @@ async function readExportedNode(file: string, { legacyPassphrases = [], passphra
  * @param sealed whether the key in the data folder is encrypted, in which case the imported key is
  *   encrypted too
  */
-async function importInto(store: NodeStore, contents: NodeContents, { dataDirectory, passphrase }: ServerOptions, sealed: boolean): Promise<string> {
+async function importInto(
+  store: NodeStore,
+  contents: NodeContents,
+  { dataDirectory, passphrase }: ServerOptions,
+  sealed: boolean
+): Promise<string> {
   await store.init(contents.genesis).catch((error: unknown) => {
     if ((error as StoreError).code !== 'damaged') throw error
-    throw new StartError(`${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`)
+    throw new StartError(
+      `${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`
+    )
   })
-  const identity = await storeNodeContents(store, contents, freshServerIdentity, key => (sealed ? sealKey(key, passphrase!, sealRandom()) : null))
+  const identity = await storeNodeContents(store, contents, freshServerIdentity, key =>
+    sealed ? sealKey(key, passphrase!, sealRandom()) : null
+  )
   return `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. Start the server to continue.${await closedHeightsNote(store)}`
 }
 

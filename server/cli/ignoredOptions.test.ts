@@ -3,12 +3,20 @@ import { readOptions } from './options'
 import { ignoredOptionsWarning } from './ignoredOptions'
 
 const KEY = 'ab'.repeat(32)
-const ROOM = { membership: 'invited', authority: { publicKey: KEY }, leakAfter: null, carriesOn: true, blockIntervalMs: 2000 } as const
+const ROOM = {
+  membership: 'invited',
+  authority: { publicKey: KEY },
+  leakAfter: null,
+  carriesOn: true,
+  blockIntervalMs: 2000
+} as const
 const warningFor = (...args: string[]) => ignoredOptionsWarning(ROOM, readOptions(args, {})!)
 
 it('warns about options that a stored room ignores, and shows the current values', () => {
   expect(warningFor('--membership', 'open')).toMatch(/--membership open \(current: invited\).*--new-network/)
-  expect(warningFor('--leak', '40', '--block-interval', '500')).toMatch(/--leak 40 \(current: none\) and --block-interval 500 \(current: 2000\).*To change only the block interval/)
+  expect(warningFor('--leak', '40', '--block-interval', '500')).toMatch(
+    /--leak 40 \(current: none\) and --block-interval 500 \(current: 2000\).*To change only the block interval/
+  )
   expect(warningFor('--authority', '01'.repeat(32))).toContain(`current: ${KEY}`)
   expect(warningFor('--no-carry-on')).toContain('ignores --no-carry-on. Add --new-network')
 })

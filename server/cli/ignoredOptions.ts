@@ -5,15 +5,23 @@
 import type { RoomRules } from '../../src/bridge/views'
 import type { ServerOptions } from './options'
 
-type RequestedOptions = Pick<ServerOptions, 'membership' | 'authority' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs' | 'family' | 'join'>
-type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & { authority: { publicKey: string } | null }
+type RequestedOptions = Pick<
+  ServerOptions,
+  'membership' | 'authority' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs' | 'family' | 'join'
+>
+type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & {
+  authority: { publicKey: string } | null
+}
 
 /**
  * Ignored options are not an error, because a server is often restarted with the options of its
  * first start.
  * @returns a warning about the options that differ from the room's rules, or null if there are none
  */
-export function ignoredOptionsWarning(room: CurrentRules, { membership, authority, leakAfter, carriesOn, blockIntervalMs, family, join }: RequestedOptions): string | null {
+export function ignoredOptionsWarning(
+  room: CurrentRules,
+  { membership, authority, leakAfter, carriesOn, blockIntervalMs, family, join }: RequestedOptions
+): string | null {
   const options: [name: string, asked: string | number | null, ruling: string | number | null][] = [
     ['membership', membership, room.membership],
     ['authority', authority, room.authority?.publicKey ?? 'none'],
@@ -27,6 +35,8 @@ export function ignoredOptionsWarning(room: CurrentRules, { membership, authorit
   if (!carriesOn && room.carriesOn) descriptions.push('--no-carry-on')
   if (descriptions.length === 0) return null
   if (join !== null) return `The room at ${join} keeps its rules, so the server ignores ${descriptions.join(' and ')}.`
-  const intervalHint = ignored.some(([name]) => name === 'block-interval') ? ' To change only the block interval, also give --family with the current family.' : ''
+  const intervalHint = ignored.some(([name]) => name === 'block-interval')
+    ? ' To change only the block interval, also give --family with the current family.'
+    : ''
   return `The room in the data folder keeps its rules, so the server ignores ${descriptions.join(' and ')}. Add --new-network to set it aside and create a room with these options.${intervalHint}`
 }

@@ -29,13 +29,16 @@ export function readMineOptions(args: readonly string[]): MineOptions | null {
   if (values.help) return null
   const [file, ...more] = positionals
   if (file === undefined || more.length > 0)
-    throw new StartError('Give exactly one settings file: quorumble mine <settings.json>. Run "quorumble mine --help" for its format.')
+    throw new StartError(
+      'Give exactly one settings file: quorumble mine <settings.json>. Run "quorumble mine --help" for its format.'
+    )
   return { file, plotBytes: readPlot(values.plot), scan: readScan(values.scan) }
 }
 
 function readScan(text: string): ScanName {
   const scan = SCAN_MODES.find(name => name === text)
-  if (scan === undefined) throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCAN_MODES.join(', ')}.`)
+  if (scan === undefined)
+    throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCAN_MODES.join(', ')}.`)
   return scan
 }
 
@@ -44,7 +47,11 @@ function readArgs(args: readonly string[]) {
     return parseArgs({
       args: [...args],
       allowPositionals: true,
-      options: { plot: { type: 'string' }, scan: { type: 'string', default: 'whole' }, help: { type: 'boolean', short: 'h' } }
+      options: {
+        plot: { type: 'string' },
+        scan: { type: 'string', default: 'whole' },
+        help: { type: 'boolean', short: 'h' }
+      }
     })
   } catch (error) {
     throw new StartError(`${(error as Error).message.split('. ')[0]}. Run "quorumble mine --help" for the options.`)

@@ -18,7 +18,8 @@ const cleanups: (() => Promise<unknown>)[] = []
 const output: string[] = []
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorumble-miner-'))
-  for (const level of ['log', 'error'] as const) vi.spyOn(console, level).mockImplementation(text => void output.push(String(text)))
+  for (const level of ['log', 'error'] as const)
+    vi.spyOn(console, level).mockImplementation(text => void output.push(String(text)))
 })
 afterAll(async () => {
   for (const end of cleanups.reverse()) await end()
@@ -55,13 +56,20 @@ it('warns about plots that are missing since the last start, and about having no
   expect(await missingPlotWarnings(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([
     'Plots missing since the last start: b.plot. Restore them, or create new ones with --plot.'
   ])
-  expect(await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, false)).toEqual([expect.stringMatching(/^No plot was found, .* --plot 64\.$/)])
-  expect(await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, true), 'a plot is about to be created').toEqual([])
+  expect(await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, false)).toEqual([
+    expect.stringMatching(/^No plot was found, .* --plot 64\.$/)
+  ])
+  expect(
+    await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, true),
+    'a plot is about to be created'
+  ).toEqual([])
 })
 
 it('formats statistics only when performance monitoring is enabled', () => {
   const view = { challenges: 9, answers: 8, late: 1, share: 0.25 }
-  expect(formatStats({ enablePerformanceMonitoring: true }, view, 2)).toBe('9 challenges, 8 answered, 1 too late, 2 blocks sent; 25.0 % of the space.')
+  expect(formatStats({ enablePerformanceMonitoring: true }, view, 2)).toBe(
+    '9 challenges, 8 answered, 1 too late, 2 blocks sent; 25.0 % of the space.'
+  )
   expect(formatStats({ enablePerformanceMonitoring: false }, view, 2)).toBeNull()
 })
 
@@ -85,7 +93,10 @@ it(
     const miner = await mine({ file, plotBytes: 1 << 20, scan: 'adaptive' })
     cleanups.push(() => miner.stop())
     const space = async () => (await miner.node.space(null)).value
-    await until(space, ({ plots, answers }) => plots[0]?.registeredAt !== null && plots[0]?.state === 'whole' && answers > 0)
+    await until(
+      space,
+      ({ plots, answers }) => plots[0]?.registeredAt !== null && plots[0]?.state === 'whole' && answers > 0
+    )
     await second.server.stop()
     const { answers } = await space()
     const { finalHeight } = miner.node.status()
@@ -106,7 +117,10 @@ it(
       () => miner.node.mining(),
       ({ recent_claims }) => recent_claims.some(([, { status }]) => status === 'accepted')
     )
-    await expect(mine({ file, plotBytes: null, scan: 'whole' }), 'a second miner cannot use the same folder').rejects.toThrow()
+    await expect(
+      mine({ file, plotBytes: null, scan: 'whole' }),
+      'a second miner cannot use the same folder'
+    ).rejects.toThrow()
     await writeFile(file, JSON.stringify({ ...settings, MaxConcurrentProofs: 2, EnablePerformanceMonitoring: false }))
     await until(space, ({ threads }) => threads === 2)
     await Promise.all([miner.stop(), miner.stop()])

@@ -46,7 +46,9 @@ export async function retryWithBackoff<T>(
       if (!(error instanceof StartError) || failures >= maxConnectionRetries) throw error
       const wait = Math.min(MAX_RETRY_DELAY_MS, connectionRetryIntervalSeconds * 1000 * 2 ** failures)
       const ms = Math.round(wait * (1 - randomInt(JITTER_PERCENT) / 100))
-      console.error(`${error.message} Trying again in ${Math.round(ms / 1000)} s (${failures + 1} of ${maxConnectionRetries}).`)
+      console.error(
+        `${error.message} Trying again in ${Math.round(ms / 1000)} s (${failures + 1} of ${maxConnectionRetries}).`
+      )
       await pause(ms)
     }
   }
@@ -63,7 +65,9 @@ async function loadOrCreateKey(path: string, networkId: string): Promise<string>
   const created = newKey({ name: defaultName(new Uint8Array(32).map(() => randomInt(256))), networkId })
   if (!created.ok) throw new StartError(created.message)
   await writeFile(path, created.value, { mode: 0o600, flag: 'wx' }).catch((error: unknown) => {
-    throw new StartError(`The key cannot be saved to ${path} (${codeOf(error)}). Set PrivateKeyPath to a writable location.`)
+    throw new StartError(
+      `The key cannot be saved to ${path} (${codeOf(error)}). Set PrivateKeyPath to a writable location.`
+    )
   })
   return created.value
 }
@@ -99,15 +103,25 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
     )
   const plots = resolvePath(settings.plotDirectory)
   const key = await loadOrCreateKey(resolvePath(settings.privateKeyPath), room.networkId)
-  const peer = await openPeer({ join: addresses, name: null, dataDirectory: join(plots, 'chain'), program: null, key, plots })
+  const peer = await openPeer({
+    join: addresses,
+    name: null,
+    dataDirectory: join(plots, 'chain'),
+    program: null,
+    key,
+    plots
+  })
   const { node } = peer
   const metadata = resolvePath(settings.plotMetadataPath)
-  for (const warning of await missingPlotWarnings(metadata, await readSpaceView(peer), plotBytes !== null)) console.error(warning)
+  for (const warning of await missingPlotWarnings(metadata, await readSpaceView(peer), plotBytes !== null))
+    console.error(warning)
   await applySettings(peer, settings)
   await node.space({ kind: 'scan', how: scan })
   if (plotBytes !== null) await ensurePlots(node, plotBytes)
   const { name, networkId } = node.status()
-  console.log(`${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${resolvePath(settings.plotDirectory)}. Press Ctrl-C to stop.`)
+  console.log(
+    `${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${resolvePath(settings.plotDirectory)}. Press Ctrl-C to stop.`
+  )
   node.subscribe(({ events }) => {
     for (const { text } of events) console.log(text)
   })
@@ -115,11 +129,23 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
   const metadataTimer = setInterval(() => {
     void readSpaceView(peer).then(async view => {
       const text = JSON.stringify(
-        { plots: view.plots.map(({ name, leaves, bytes, state, seed, registeredAt }) => ({ name, leaves, bytes, state, seed, registeredAt })) },
+        {
+          plots: view.plots.map(({ name, leaves, bytes, state, seed, registeredAt }) => ({
+            name,
+            leaves,
+            bytes,
+            state,
+            seed,
+            registeredAt
+          }))
+        },
         null,
         2
       )
-      if (text !== lastWritten) await writeFile(metadata, (lastWritten = text)).catch((error: unknown) => console.error(`${metadata} cannot be written (${codeOf(error)}).`))
+      if (text !== lastWritten)
+        await writeFile(metadata, (lastWritten = text)).catch((error: unknown) =>
+          console.error(`${metadata} cannot be written (${codeOf(error)}).`)
+        )
     })
   }, POLL_INTERVAL_MS)
   const statsTimer = setInterval(() => {
@@ -168,7 +194,10 @@ async function readSpaceView({ node }: Peer): Promise<SpaceView> {
   return found.value
 }
 
-async function applySettings({ node }: Peer, { maxConcurrentProofs, proofGenerationTimeoutSeconds }: MinerSettings): Promise<void> {
+async function applySettings(
+  { node }: Peer,
+  { maxConcurrentProofs, proofGenerationTimeoutSeconds }: MinerSettings
+): Promise<void> {
   for (const command of [
     { kind: 'threads', count: maxConcurrentProofs },
     { kind: 'patience', answerMs: 1000 * proofGenerationTimeoutSeconds }
@@ -182,13 +211,23 @@ async function applySettings({ node }: Peer, { maxConcurrentProofs, proofGenerat
  * Returns warnings about plots that the metadata file at `path` lists but that no longer exist, and
  * about a miner that has no plot at all.
  */
-export async function missingPlotWarnings(path: string, { plots }: Pick<SpaceView, 'plots'>, willCreatePlot: boolean): Promise<string[]> {
+export async function missingPlotWarnings(
+  path: string,
+  { plots }: Pick<SpaceView, 'plots'>,
+  willCreatePlot: boolean
+): Promise<string[]> {
   const known = await readFile(path, 'utf8')
     .then(text => (JSON.parse(text) as { plots?: { name?: unknown }[] }).plots ?? [])
     .catch(() => [])
-  const missing = known.flatMap(({ name }) => (typeof name === 'string' && !plots.some(plot => plot.name === name) ? [name] : []))
+  const missing = known.flatMap(({ name }) =>
+    typeof name === 'string' && !plots.some(plot => plot.name === name) ? [name] : []
+  )
   return [
-    ...(missing.length > 0 ? [`Plots missing since the last start: ${missing.join(', ')}. Restore them, or create new ones with --plot.`] : []),
-    ...(plots.length === 0 && !willCreatePlot ? ['No plot was found, so the miner uses the small default plot that every agent has. Create one with --plot 64.'] : [])
+    ...(missing.length > 0
+      ? [`Plots missing since the last start: ${missing.join(', ')}. Restore them, or create new ones with --plot.`]
+      : []),
+    ...(plots.length === 0 && !willCreatePlot
+      ? ['No plot was found, so the miner uses the small default plot that every agent has. Create one with --plot 64.']
+      : [])
   ]
 }

@@ -11,7 +11,8 @@ const REQUIRED = {
   PrivateKeyPath: './miner.key',
   NetworkId: '5c8b3115'
 }
-const read = settings => readMinerSettings(typeof settings === 'string' ? settings : JSON.stringify(settings), 'miner.json')
+const read = settings =>
+  readMinerSettings(typeof settings === 'string' ? settings : JSON.stringify(settings), 'miner.json')
 
 describe('readMinerSettings', () => {
   it('applies defaults to the five optional settings and ignores the case of names', () => {
@@ -35,19 +36,18 @@ describe('readMinerSettings', () => {
   })
 
   it('accepts a network id as it is copied from the screen', () => {
-    for (const NetworkId of ['5C8B3115', '5c8b3115…', ' 5c8b3115 ']) expect(read({ ...REQUIRED, NetworkId }).networkId).toBe('5c8b3115')
+    for (const NetworkId of ['5C8B3115', '5c8b3115…', ' 5c8b3115 '])
+      expect(read({ ...REQUIRED, NetworkId }).networkId).toBe('5c8b3115')
   })
 
-  it.each([
-    'PlotDirectory',
-    'PlotMetadataPath',
-    'NodeAddress',
-    'NodePort',
-    'PrivateKeyPath',
-    'NetworkId'
-  ])('requires %s and names it in the error', name => {
-    expect(() => read({ ...REQUIRED, [name]: undefined })).toThrow(new RegExp(`miner.json: ${name} is missing. Add it, for example "${name}": `))
-  })
+  it.each(['PlotDirectory', 'PlotMetadataPath', 'NodeAddress', 'NodePort', 'PrivateKeyPath', 'NetworkId'])(
+    'requires %s and names it in the error',
+    name => {
+      expect(() => read({ ...REQUIRED, [name]: undefined })).toThrow(
+        new RegExp(`miner.json: ${name} is missing. Add it, for example "${name}": `)
+      )
+    }
+  )
 
   it.each([
     [{ ...REQUIRED, NodePort: 0 }, /NodePort is 0. It must be an integer from 1 to 65535/],
@@ -57,7 +57,10 @@ describe('readMinerSettings', () => {
     [{ ...REQUIRED, ProofGenerationTimeoutSeconds: -1 }, /ProofGenerationTimeoutSeconds is -1/],
     [{ ...REQUIRED, ConnectionRetryIntervalSeconds: 0 }, /ConnectionRetryIntervalSeconds is 0/],
     [{ ...REQUIRED, MaxConnectionRetries: -1 }, /MaxConnectionRetries is -1/],
-    [{ ...REQUIRED, EnablePerformanceMonitoring: 'yes' }, /EnablePerformanceMonitoring is "yes". It must be true or false/],
+    [
+      { ...REQUIRED, EnablePerformanceMonitoring: 'yes' },
+      /EnablePerformanceMonitoring is "yes". It must be true or false/
+    ],
     [{ ...REQUIRED, PlotDirectory: '' }, /PlotDirectory is ""/],
     [{ ...REQUIRED, NetworkId: 'mainnet' }, /NetworkId is "mainnet". Give at least the first 8 hex digits/],
     [{ ...REQUIRED, PlotFolder: 'x' }, /unknown setting "PlotFolder"/],
@@ -66,7 +69,10 @@ describe('readMinerSettings', () => {
     ['{"PlotDirectory": "D:\\\\plots\\new\\old"}', /write a Windows path with \/ or with/],
     ['{“PlotDirectory”: “plots”}', /not valid JSON. It contains curly quotes/],
     ['{"PlotDirectory": "D:\\\\plots",\n}\n', /a comma after the last setting/],
-    [JSON.stringify(REQUIRED).replace('./plots"', 'D:\\temp"'), /PlotDirectory is "D:\\temp". In JSON, write a Windows path/],
+    [
+      JSON.stringify(REQUIRED).replace('./plots"', 'D:\\temp"'),
+      /PlotDirectory is "D:\\temp". In JSON, write a Windows path/
+    ],
     ['[]', /one JSON object/]
   ])('rejects %j with a helpful message', (settings, message) => {
     expect(() => read(settings)).toThrow(message)

@@ -81,8 +81,11 @@ const displayName = (name: SettingName): string => name[0]!.toUpperCase() + name
 export function readMinerSettings(text: string, file: string): MinerSettings {
   const given = parse(text, file)
   for (const key of Object.keys(given))
-    if (!NAMES.some(name => matchesName(name, key))) throw new StartError(`${file}: unknown setting "${key}". The settings are ${NAMES.map(displayName).join(', ')}.`)
-  const values = Object.fromEntries(NAMES.map(name => [name, readSetting(name, given, file)])) as unknown as MinerSettings
+    if (!NAMES.some(name => matchesName(name, key)))
+      throw new StartError(`${file}: unknown setting "${key}". The settings are ${NAMES.map(displayName).join(', ')}.`)
+  const values = Object.fromEntries(
+    NAMES.map(name => [name, readSetting(name, given, file)])
+  ) as unknown as MinerSettings
   const settings = { ...values, networkId: cleanPastedHex(values.networkId) }
   if (!new RegExp(`^[0-9a-f]{${MIN_ID_DIGITS},64}$`).test(settings.networkId))
     throw new StartError(
@@ -99,7 +102,9 @@ function parse(text: string, file: string): Record<string, unknown> {
     if (typeof given === 'object' && given !== null && !Array.isArray(given)) return given as Record<string, unknown>
   } catch (error) {
     const cause = JSON_ERROR_HINTS.find(([pattern]) => pattern.test(text))?.[1]
-    throw new StartError(`${file} is not valid JSON${cause === undefined ? `: ${(error as Error).message}` : `. ${cause}`}.`)
+    throw new StartError(
+      `${file} is not valid JSON${cause === undefined ? `: ${(error as Error).message}` : `. ${cause}`}.`
+    )
   }
   throw new StartError(`${file} must contain one JSON object with the miner's settings.`)
 }
@@ -108,14 +113,23 @@ function readSetting(name: SettingName, given: Record<string, unknown>, file: st
   const { default: defaultValue, range, example } = SETTINGS[name]
   const key = Object.keys(given).find(each => matchesName(name, each))
   const value = key === undefined ? defaultValue : given[key]
-  if (value === undefined) throw new StartError(`${file}: ${displayName(name)} is missing. Add it, for example "${displayName(name)}": ${example.split(',')[0]}.`)
+  if (value === undefined)
+    throw new StartError(
+      `${file}: ${displayName(name)} is missing. Add it, for example "${displayName(name)}": ${example.split(',')[0]}.`
+    )
   const kind = range === undefined ? typeof (defaultValue ?? '') : 'number'
   const isValid =
     typeof value === kind &&
     value !== '' &&
     (range === undefined || (Number.isInteger(value) && (value as number) >= range[0] && (value as number) <= range[1]))
-  if (isValid && typeof value === 'string' && CONTROL_CHARACTER.test(value)) throw new StartError(`${file}: ${displayName(name)} is ${JSON.stringify(value)}. ${BACKSLASH_HINT}.`)
+  if (isValid && typeof value === 'string' && CONTROL_CHARACTER.test(value))
+    throw new StartError(`${file}: ${displayName(name)} is ${JSON.stringify(value)}. ${BACKSLASH_HINT}.`)
   if (isValid) return value as SettingValue
-  const expected = range === undefined ? { string: 'a non-empty string', boolean: 'true or false' }[kind as 'string'] : `an integer from ${range[0]} to ${range[1]}`
-  throw new StartError(`${file}: ${displayName(name)} is ${JSON.stringify(value)}. It must be ${expected}, for example ${example}.`)
+  const expected =
+    range === undefined
+      ? { string: 'a non-empty string', boolean: 'true or false' }[kind as 'string']
+      : `an integer from ${range[0]} to ${range[1]}`
+  throw new StartError(
+    `${file}: ${displayName(name)} is ${JSON.stringify(value)}. It must be ${expected}, for example ${example}.`
+  )
 }

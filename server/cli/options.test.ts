@@ -47,18 +47,27 @@ describe('readOptions', () => {
     expect(readOptions([], { QUORUMBLE_PLOT: '1' })).toMatchObject({ plotBytes: 1 << 20 })
     expect(readOptions(['--plot', '512'], {})).toMatchObject({ plotBytes: 1 << 29 })
     expect(readOptions(['--plot', '7680'], {})).toMatchObject({ plotBytes: 15 * 2 ** 29 })
-    for (const wrong of ['0', '7681', '1.5', '64 MB', '-1']) expect(() => readOptions([`--plot=${wrong}`], {})).toThrow('whole number of MiB from 1 to 7680')
+    for (const wrong of ['0', '7681', '1.5', '64 MB', '-1'])
+      expect(() => readOptions([`--plot=${wrong}`], {})).toThrow('whole number of MiB from 1 to 7680')
   })
 
   it('accepts the common spellings of a boolean variable and rejects others', () => {
-    for (const yes of ['1', 'true', 'TRUE', ' yes ', 'on']) expect(readOptions([], { QUORUMBLE_NEW_NETWORK: yes })).toMatchObject({ newNetwork: true })
+    for (const yes of ['1', 'true', 'TRUE', ' yes ', 'on'])
+      expect(readOptions([], { QUORUMBLE_NEW_NETWORK: yes })).toMatchObject({ newNetwork: true })
     for (const no of ['0', 'false', 'no', 'Off', ''])
-      expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_CARRY_ON: no })).toMatchObject({ newNetwork: false, carriesOn: no === '' })
-    expect(() => readOptions([], { QUORUMBLE_NEW_NETWORK: 'please' })).toThrow('QUORUMBLE_NEW_NETWORK is "please". Set it to 1 for yes or 0 for no.')
+      expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_CARRY_ON: no })).toMatchObject({
+        newNetwork: false,
+        carriesOn: no === ''
+      })
+    expect(() => readOptions([], { QUORUMBLE_NEW_NETWORK: 'please' })).toThrow(
+      'QUORUMBLE_NEW_NETWORK is "please". Set it to 1 for yes or 0 for no.'
+    )
   })
 
   it('trims the trailing space that Windows adds to variables, except from the passphrase', () => {
-    expect(readOptions([], { PORT: '9000 ', HOST: '0.0.0.0 ', QUORUMBLE_FAMILY: 'vision ', QUORUMBLE_DATA: 'there ' })).toMatchObject({
+    expect(
+      readOptions([], { PORT: '9000 ', HOST: '0.0.0.0 ', QUORUMBLE_FAMILY: 'vision ', QUORUMBLE_DATA: 'there ' })
+    ).toMatchObject({
       port: 9000,
       host: '0.0.0.0',
       family: { name: 'vision' },
@@ -71,14 +80,22 @@ describe('readOptions', () => {
     const start = { npm_lifecycle_event: 'start' }
     expect(() => readOptions([], { ...start, npm_config_new_network: 'true' })).toThrow('npm start -- --new-network')
     expect(() => readOptions(['9000'], { ...start, npm_config_port: 'true' })).toThrow('npm start -- --port')
-    expect(() => readOptions([], { ...start, npm_config_re_anchor: 'true', PSModulePath: 'C:' })).toThrow('npm.cmd start -- --re-anchor')
+    expect(() => readOptions([], { ...start, npm_config_re_anchor: 'true', PSModulePath: 'C:' })).toThrow(
+      'npm.cmd start -- --re-anchor'
+    )
     expect(readOptions(['--new-network'], start)).toMatchObject({ newNetwork: true })
     // npm settings are ignored unless the server was run by `npm start`.
     expect(readOptions([], { npm_config_port: '1' })).toMatchObject({ port: 8080 })
   })
 
   it('reads environment variables, and gives flags precedence', () => {
-    const env = { PORT: '9000', HOST: '0.0.0.0', QUORUMBLE_DATA: '/tmp/x', QUORUMBLE_NEW_NETWORK: '1', QUORUMBLE_BLOCK_INTERVAL: '500' }
+    const env = {
+      PORT: '9000',
+      HOST: '0.0.0.0',
+      QUORUMBLE_DATA: '/tmp/x',
+      QUORUMBLE_NEW_NETWORK: '1',
+      QUORUMBLE_BLOCK_INTERVAL: '500'
+    }
     expect(readOptions([], env)).toEqual({
       reopen: null,
       autoNewRoom: true,
@@ -103,26 +120,28 @@ describe('readOptions', () => {
       passphrase: null,
       openKey: false
     })
-    expect(readOptions(['--port', '9001', '--host=::1', '--data', 'd', '--block-interval', '1000'], env)).toMatchObject({
-      port: 9001,
-      host: '::1',
-      dataDirectory: 'd',
-      blockIntervalMs: 1000,
-      family: null,
-      membership: null,
-      carriesOn: true,
-      join: null,
-      authority: null,
-      leakAfter: null,
-      role: 'archive',
-      reanchor: false,
-      invited: [],
-      record: null,
-      relive: null,
-      transfer: null,
-      passphrase: null,
-      openKey: false
-    })
+    expect(readOptions(['--port', '9001', '--host=::1', '--data', 'd', '--block-interval', '1000'], env)).toMatchObject(
+      {
+        port: 9001,
+        host: '::1',
+        dataDirectory: 'd',
+        blockIntervalMs: 1000,
+        family: null,
+        membership: null,
+        carriesOn: true,
+        join: null,
+        authority: null,
+        leakAfter: null,
+        role: 'archive',
+        reanchor: false,
+        invited: [],
+        record: null,
+        relive: null,
+        transfer: null,
+        passphrase: null,
+        openKey: false
+      }
+    )
   })
 
   it('R12: limits --leak to the range that the default genesis allows, and states the risk in the help', () => {
@@ -145,7 +164,9 @@ describe('readOptions', () => {
     const key = '0c'.repeat(32)
     for (const copied of [` ${key}`, `0x${key}`, `"${key.toUpperCase()}"`]) {
       expect(readOptions(['--authority', copied], {})).toMatchObject({ authority: key })
-      expect(readOptions(['--invite', `${copied}=Ada=Zoë`], {})).toMatchObject({ invited: [{ publicKey: key, name: 'Ada=Zoë' }] })
+      expect(readOptions(['--invite', `${copied}=Ada=Zoë`], {})).toMatchObject({
+        invited: [{ publicKey: key, name: 'Ada=Zoë' }]
+      })
     }
   })
 
@@ -196,7 +217,11 @@ describe('readOptions', () => {
       mode: 'adaptive',
       parameters: { backups: 3, jitterMaxMs: 200 }
     })
-    expect(readOptions([], { QUORUMBLE_FAMILY: 'chaos' })?.family).toEqual({ name: 'chaos', mode: null, parameters: {} })
+    expect(readOptions([], { QUORUMBLE_FAMILY: 'chaos' })?.family).toEqual({
+      name: 'chaos',
+      mode: null,
+      parameters: {}
+    })
     for (const text of ['vision,backups', 'vision,backups=x', 'vision:a:b', ',backups=3'])
       expect(() => readOptions(['--family', text], {})).toThrow('--family is')
   })

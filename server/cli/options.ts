@@ -245,16 +245,22 @@ export function readOptions(
 
 /** Rejects conflicting options before any room is set aside or created. */
 function rejectConflictingOptions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
-  if (reopen !== null && newNetwork) throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
+  if (reopen !== null && newNetwork)
+    throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
   if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')
-    throw new StartError(`--recovery crash-safe is weaker than --membership ${membership} allows. Use --recovery proven or none.`)
+    throw new StartError(
+      `--recovery crash-safe is weaker than --membership ${membership} allows. Use --recovery proven or none.`
+    )
   if ((recovery ?? 'none') !== 'none' && leakAfter !== null)
-    throw new StartError(`--recovery ${recovery} needs an authority, and a room with --leak has none. Leave out one of the two options.`)
+    throw new StartError(
+      `--recovery ${recovery} needs an authority, and a room with --leak has none. Leave out one of the two options.`
+    )
 }
 
 function readRecovery(text: string | undefined): RecoveryMode | undefined {
   const mode = RECOVERY_MODES.find(each => each === text)
-  if (text && mode === undefined) throw new StartError(`Unknown recovery mode "${text}". Choose one of: ${RECOVERY_MODES.join(', ')}.`)
+  if (text && mode === undefined)
+    throw new StartError(`Unknown recovery mode "${text}". Choose one of: ${RECOVERY_MODES.join(', ')}.`)
   return mode
 }
 
@@ -262,9 +268,13 @@ function readRecovery(text: string | undefined): RecoveryMode | undefined {
  * Returns the environment with trimmed values, because `set PORT=9000 && npm start` on Windows sets
  * "9000 ". The passphrase is not trimmed.
  */
-export function trimmedEnv(env: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string | undefined>> {
+export function trimmedEnv(
+  env: Readonly<Record<string, string | undefined>>
+): Readonly<Record<string, string | undefined>> {
   // Use a proxy instead of a copy to preserve the case-insensitive lookup of variables on Windows.
-  return new Proxy(env, { get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim()) })
+  return new Proxy(env, {
+    get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim())
+  })
 }
 
 /**
@@ -289,7 +299,9 @@ function rejectFlagsConsumedByNpm(env: Readonly<Record<string, string | undefine
   if (consumed === undefined) return
   // PowerShell strips `--` from the arguments of a script, and `npm` is a script there.
   const npm = env.PSModulePath === undefined ? 'npm' : 'npm.cmd'
-  throw new StartError(`npm consumed --${consumed} instead of passing it to the server. Put two dashes before the options: ${npm} start -- --${consumed}`)
+  throw new StartError(
+    `npm consumed --${consumed} instead of passing it to the server. Put two dashes before the options: ${npm} start -- --${consumed}`
+  )
 }
 
 function readAnchorAfter(text: string | undefined): number | null | undefined {
@@ -298,7 +310,9 @@ function readAnchorAfter(text: string | undefined): number | null | undefined {
   const { min, max } = ANCHOR_AFTER_S
   const seconds = Number(text)
   if (/^\d+$/.test(text) && seconds >= min && seconds <= max) return seconds * 1000
-  throw new StartError(`--anchor-after is "${text}". Give a whole number of seconds from ${min} to ${max}, or off, for example --anchor-after 120.`)
+  throw new StartError(
+    `--anchor-after is "${text}". Give a whole number of seconds from ${min} to ${max}, or off, for example --anchor-after 120.`
+  )
 }
 
 /**
@@ -333,15 +347,23 @@ function readFlags(args: readonly string[]) {
 function readPort(text: string | undefined): number {
   if (!text) return 8080
   const port = Number(text)
-  if (!/^\d+$/.test(text)) throw new StartError(`PORT is "${text}", which is not a number. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`)
-  if (port < 1 || port > MAX_PORT) throw new StartError(`PORT is ${text}, which is out of range. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`)
+  if (!/^\d+$/.test(text))
+    throw new StartError(
+      `PORT is "${text}", which is not a number. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`
+    )
+  if (port < 1 || port > MAX_PORT)
+    throw new StartError(
+      `PORT is ${text}, which is out of range. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`
+    )
   return port
 }
 
 function readHost(text: string | undefined): string {
   const host = text || '127.0.0.1'
   if (/[\s/]/.test(host))
-    throw new StartError(`HOST is "${host}", which is not an address. Give 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`)
+    throw new StartError(
+      `HOST is "${host}", which is not an address. Give 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`
+    )
   return host
 }
 
@@ -349,15 +371,22 @@ function readInterval(text: string): number {
   const { min, max } = BLOCK_INTERVAL_MS
   const interval = Number(text)
   if (/^\d+$/.test(text) && interval >= min && interval <= max) return interval
-  throw new StartError(`The block interval is "${text}". Give a whole number of milliseconds from ${min} to ${max}, for example --block-interval 2000.`)
+  throw new StartError(
+    `The block interval is "${text}". Give a whole number of milliseconds from ${min} to ${max}, for example --block-interval 2000.`
+  )
 }
 
 function readLeak(text: string | undefined, authority: string | undefined): number | null {
   if (!text) return null
   const heights = Number(text)
   if (!/^\d+$/.test(text) || heights < LEAK_HEIGHTS.min || heights > LEAK_HEIGHTS.max)
-    throw new StartError(`--leak is "${text}". Give a whole number of heights from ${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}, for example --leak 40.`)
-  if (authority) throw new StartError('A room recovers from a lost quorum through an authority or a leak, but not both. Leave out --authority or --leak.')
+    throw new StartError(
+      `--leak is "${text}". Give a whole number of heights from ${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}, for example --leak 40.`
+    )
+  if (authority)
+    throw new StartError(
+      'A room recovers from a lost quorum through an authority or a leak, but not both. Leave out --authority or --leak.'
+    )
   return heights
 }
 
@@ -368,8 +397,14 @@ function readFamily(text: string | undefined): ServerOptions['family'] {
   const [name, mode, ...extraParts] = kind.split(':')
   const parameters = changes.map(change => /^(\w+)=(\d+)$/.exec(change.trim()))
   if (name && extraParts.length === 0 && parameters.every(found => found !== null))
-    return { name, mode: mode ? mode : null, parameters: Object.fromEntries(parameters.map(([, parameter, value]) => [parameter!, Number(value)])) }
-  throw new StartError(`--family is "${text}". Give a name or name:mode, optionally followed by parameters, for example --family vision,backups=3.`)
+    return {
+      name,
+      mode: mode ? mode : null,
+      parameters: Object.fromEntries(parameters.map(([, parameter, value]) => [parameter!, Number(value)]))
+    }
+  throw new StartError(
+    `--family is "${text}". Give a name or name:mode, optionally followed by parameters, for example --family vision,backups=3.`
+  )
 }
 
 function readMembership(text: string | undefined): Membership | null {
@@ -379,25 +414,38 @@ function readMembership(text: string | undefined): Membership | null {
   throw new StartError(`Unknown membership "${text}". Choose one of: ${MEMBERSHIP_NAMES.join(', ')}.`)
 }
 
-function readTransfer(exported: string | undefined, imported: string | undefined, withKey: boolean): ServerOptions['transfer'] {
-  if (exported !== undefined && imported !== undefined) throw new StartError('--export and --import cannot be combined. Give only one of them.')
-  if (withKey && exported === undefined) throw new StartError('--with-key requires --export. Add --export <file>, or leave out --with-key.')
+function readTransfer(
+  exported: string | undefined,
+  imported: string | undefined,
+  withKey: boolean
+): ServerOptions['transfer'] {
+  if (exported !== undefined && imported !== undefined)
+    throw new StartError('--export and --import cannot be combined. Give only one of them.')
+  if (withKey && exported === undefined)
+    throw new StartError('--with-key requires --export. Add --export <file>, or leave out --with-key.')
   if (exported !== undefined) return { kind: 'export', file: exported, withKey }
   return imported === undefined ? null : { kind: 'import', file: imported }
 }
 
-function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick<ServerOptions, 'passphrase' | 'legacyPassphrases'> {
+function readPassphrase(
+  env: Readonly<Record<string, string | undefined>>
+): Pick<ServerOptions, 'passphrase' | 'legacyPassphrases'> {
   const file = env.QUORUMBLE_PASSPHRASE_FILE
   if (!file) return { passphrase: env.QUORUMBLE_PASSPHRASE || null }
-  if (env.QUORUMBLE_PASSPHRASE) throw new StartError('QUORUMBLE_PASSPHRASE and QUORUMBLE_PASSPHRASE_FILE are both set. Set one of them.')
+  if (env.QUORUMBLE_PASSPHRASE)
+    throw new StartError('QUORUMBLE_PASSPHRASE and QUORUMBLE_PASSPHRASE_FILE are both set. Set one of them.')
   let bytes: Buffer
   try {
     if (statSync(file).size > MAX_PASSPHRASE_FILE_BYTES)
-      throw new StartError(`${file} is too large to be a passphrase file. Set QUORUMBLE_PASSPHRASE_FILE to a file whose first line is the passphrase.`)
+      throw new StartError(
+        `${file} is too large to be a passphrase file. Set QUORUMBLE_PASSPHRASE_FILE to a file whose first line is the passphrase.`
+      )
     bytes = readFileSync(file)
   } catch (error) {
     if (error instanceof StartError) throw error
-    throw new StartError(`The passphrase cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Check QUORUMBLE_PASSPHRASE_FILE.`)
+    throw new StartError(
+      `The passphrase cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Check QUORUMBLE_PASSPHRASE_FILE.`
+    )
   }
   const text = decodeTextFile(bytes)
   if (text === null) throw new StartError(notUnicodeMessage(file))
@@ -405,7 +453,10 @@ function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick
   if (passphrase === '') throw new StartError(`The first line of ${file} is empty. Put the passphrase on that line.`)
   // The second candidate covers a file that was in a legacy encoding and has since been converted
   // to UTF-8, as this release requires.
-  const legacyPassphrases = [bytes.toString('utf8').split(/\r?\n/, 1)[0]!, passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')].filter(each => each !== passphrase)
+  const legacyPassphrases = [
+    bytes.toString('utf8').split(/\r?\n/, 1)[0]!,
+    passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')
+  ].filter(each => each !== passphrase)
   return legacyPassphrases.length === 0 ? { passphrase } : { passphrase, legacyPassphrases }
 }
 
@@ -417,7 +468,9 @@ function readInvited(text: string | undefined): ServerOptions['invited'] {
     const [keyText, ...name] = part.split('=')
     const publicKey = cleanPastedHex(keyText!)
     if (!PUBLIC_KEY.test(publicKey))
-      throw new StartError(`"${part}" is not a valid guest. Give the 64 hex digits of a public key and an optional name: --invite <key>=Ada,<key>=Ben.`)
+      throw new StartError(
+        `"${part}" is not a valid guest. Give the 64 hex digits of a public key and an optional name: --invite <key>=Ada,<key>=Ben.`
+      )
     return { publicKey, name: name.join('=').trim() || `Guest-${publicKey.slice(0, 4)}` }
   })
 }

@@ -36,13 +36,16 @@ export class PauseReporter {
 function missingText({ missing }: PauseView): string {
   if (missing.length === 0) return 'The validators are connected, but too few of them can vote.'
   // Names come from visitors, and must not carry escape sequences or reorder the line.
-  const names = missing.slice(0, MAX_NAMES).map(({ name }) => name.replaceAll(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ''))
+  const names = missing
+    .slice(0, MAX_NAMES)
+    .map(({ name }) => name.replaceAll(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ''))
   const more = missing.length > MAX_NAMES ? ` and ${missing.length - MAX_NAMES} more` : ''
   return `Missing validators: ${names.join(', ')}${more}. The room resumes when enough of them return.`
 }
 
 function choices({ room }: Status): string[] {
-  const newRoom = '  To start a new room, restart the server with --new-network. The old room is set aside, and --reopen brings it back.'
+  const newRoom =
+    '  To start a new room, restart the server with --new-network. The old room is set aside, and --reopen brings it back.'
   if (room.authority === null) return [newRoom]
   if (!room.authority.mine) return ["  Only the room's authority, which is not this server, can force a restart."]
   return [

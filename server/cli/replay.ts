@@ -14,8 +14,10 @@ import type { ServerOptions } from './options'
 import { openStore } from '../server'
 import { freshServerIdentity, unlockServerKey } from '../node/serverKey'
 
-const LEGACY_WAKE_UPS = 'Wake-up times were not compared, because the recording was made under earlier recovery rules with other timers.'
-const LEGACY_RECOVERY = 'The recording was made under earlier recovery rules: if it includes a stall or a goodbye, replay it with the release that wrote it.'
+const LEGACY_WAKE_UPS =
+  'Wake-up times were not compared, because the recording was made under earlier recovery rules with other timers.'
+const LEGACY_RECOVERY =
+  'The recording was made under earlier recovery rules: if it includes a stall or a goodbye, replay it with the release that wrote it.'
 
 /**
  * @returns a summary for the operator
@@ -28,7 +30,9 @@ export async function replayRecording(options: ServerOptions, file: string): Pro
     const { secretKey } = await store.identity(freshServerIdentity)
     const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
     // An incomplete last line, as a killed server leaves behind, is ignored.
-    const { core, steps, isLegacy, difference } = withReadErrors(file, () => playBack(readLines(file), { signer: createSigner(secretKey, nodeFastSign), verifier }))
+    const { core, steps, isLegacy, difference } = withReadErrors(file, () =>
+      playBack(readLines(file), { signer: createSigner(secretKey, nodeFastSign), verifier })
+    )
     if (difference !== null)
       throw new StartError(
         `Step ${difference.step} of ${steps} differs from the recording: the code has changed, the file was altered, or the key is different.${isLegacy ? ` ${LEGACY_RECOVERY}` : ''}`
@@ -45,6 +49,10 @@ function withReadErrors<T>(file: string, run: () => T): T {
     return run()
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    throw new StartError(code === undefined ? `${file}: ${message}` : `${file} cannot be read (${code}). Give the file that --record wrote.`)
+    throw new StartError(
+      code === undefined
+        ? `${file}: ${message}`
+        : `${file} cannot be read (${code}). Give the file that --record wrote.`
+    )
   }
 }

@@ -28,11 +28,14 @@ export async function run(openNode: OpenNode, dataDirectory: string = DEFAULT_DA
     if (args.includes('--version')) return console.log(version)
     const options = readOptions(args, process.env, dataDirectory)
     if (options === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory))
-    if (options.relive !== null) return console.log(await (await import('./replay')).replayRecording(options, options.relive))
+    if (options.relive !== null)
+      return console.log(await (await import('./replay')).replayRecording(options, options.relive))
     if (options.transfer !== null) return console.log(await (await import('./exportImport')).exportOrImport(options))
     server = await startServer(options, openNode)
     const terminal = { isTTY: process.stdout.isTTY, columns: process.stdout.columns, forceQr: process.env.QR === '1' }
-    console.log(banner({ ...server, urls: pageUrls(options.host, server.port), dataDirectory: options.dataDirectory }, terminal))
+    console.log(
+      banner({ ...server, urls: pageUrls(options.host, server.port), dataDirectory: options.dataDirectory }, terminal)
+    )
   })
 }
 

@@ -44,11 +44,17 @@ describe('QR code', () => {
 })
 
 describe('banner', () => {
-  const init = { urls: ['http://127.0.0.1:8080/'], dataDirectory: './data', networkId: 'ab'.repeat(32), pageIsBuilt: true }
+  const init = {
+    urls: ['http://127.0.0.1:8080/'],
+    dataDirectory: './data',
+    networkId: 'ab'.repeat(32),
+    pageIsBuilt: true
+  }
 
   it('shows the URL, the network, the data folder and how to stop', () => {
     const text = banner(init, piped)
-    for (const part of ['http://127.0.0.1:8080/', 'abababababababab', './data', 'Ctrl-C', '--host 0.0.0.0']) expect(text).toContain(part)
+    for (const part of ['http://127.0.0.1:8080/', 'abababababababab', './data', 'Ctrl-C', '--host 0.0.0.0'])
+      expect(text).toContain(part)
     expect(text).not.toContain('npm run build')
   })
   it('explains how to build the page when it is missing', () => {

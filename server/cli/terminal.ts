@@ -18,11 +18,17 @@ export interface Terminal {
 }
 
 /** Returns the URLs at which the page can be opened. The first is the best one to share. */
-export function pageUrls(host: string, port: number, interfaces: NodeJS.Dict<NetworkInterfaceInfo[]> = networkInterfaces()): string[] {
+export function pageUrls(
+  host: string,
+  port: number,
+  interfaces: NodeJS.Dict<NetworkInterfaceInfo[]> = networkInterfaces()
+): string[] {
   const url = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${port}/`
   if (!ANY_HOST.has(host)) return [url(host)]
   const local = Object.values(interfaces).flatMap(list => list ?? [])
-  const reachable = local.filter(address => !address.internal && address.family === 'IPv4').map(address => address.address)
+  const reachable = local
+    .filter(address => !address.internal && address.family === 'IPv4')
+    .map(address => address.address)
   return [...reachable, '127.0.0.1'].map(url)
 }
 
@@ -38,7 +44,9 @@ export function qrCode(url: string, terminal: Terminal): string | null {
   if (terminal.isTTY && terminal.columns < width) return null
   const lines: string[] = []
   for (let y = 0; y < rows.length; y += 2) {
-    const line = Array.from({ length: width }, (_, x) => halfBlock(rows[y]?.[x] ?? false, rows[y + 1]?.[x] ?? false)).join('')
+    const line = Array.from({ length: width }, (_, x) =>
+      halfBlock(rows[y]?.[x] ?? false, rows[y + 1]?.[x] ?? false)
+    ).join('')
     lines.push(terminal.isTTY ? `\u001b[30;107m${line}\u001b[0m` : line)
   }
   return lines.join('\n')

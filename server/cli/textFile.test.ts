@@ -17,8 +17,12 @@ async function saved(content: string | Uint8Array): Promise<string> {
 }
 
 it('reads a UTF-16 file saved by Windows, and rejects a legacy encoding', async () => {
-  expect(await readOptionalTextFile(await saved(Buffer.from('\uFEFF{ "name": "Zoë" }\r\n', 'utf16le')))).toBe('{ "name": "Zoë" }\n')
-  await expect(readOptionalTextFile(await saved(Buffer.from('{ "name": "Zoë" }', 'latin1')))).rejects.toThrow(/miner.key is saved in an old encoding/)
+  expect(await readOptionalTextFile(await saved(Buffer.from('\uFEFF{ "name": "Zoë" }\r\n', 'utf16le')))).toBe(
+    '{ "name": "Zoë" }\n'
+  )
+  await expect(readOptionalTextFile(await saved(Buffer.from('{ "name": "Zoë" }', 'latin1')))).rejects.toThrow(
+    /miner.key is saved in an old encoding/
+  )
 })
 
 it('rejects an oversized file before reading it, and distinguishes a missing file from an unreadable one', async () => {

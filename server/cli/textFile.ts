@@ -15,7 +15,10 @@ const MAX_FILE_BYTES = 1024 * 1024
  */
 export async function readOptionalTextFile(file: string): Promise<string | null> {
   try {
-    if ((await stat(file)).size > MAX_FILE_BYTES) throw new StartError(`${file} is larger than 1 MiB, which is too large for a configuration, script or key. Check the path.`)
+    if ((await stat(file)).size > MAX_FILE_BYTES)
+      throw new StartError(
+        `${file} is larger than 1 MiB, which is too large for a configuration, script or key. Check the path.`
+      )
     const text = decodeTextFile(await readFile(file))
     if (text === null) throw new StartError(notUnicodeMessage(file))
     return text

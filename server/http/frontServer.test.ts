@@ -47,13 +47,21 @@ interface RawResponse {
 }
 
 /** Sends the path unchanged, as an attacker would. `fetch` would normalise paths such as `/../`. */
-function rawRequest(path: string, options: { method?: string; headers?: Record<string, string>; body?: string } = {}): Promise<RawResponse> {
+function rawRequest(
+  path: string,
+  options: { method?: string; headers?: Record<string, string>; body?: string } = {}
+): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
-    const request = httpRequest({ host: '127.0.0.1', port, path, method: options.method ?? 'GET', headers: options.headers ?? {} }, response => {
-      const chunks: Buffer[] = []
-      response.on('data', (chunk: Buffer) => chunks.push(chunk))
-      response.on('end', () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) }))
-    })
+    const request = httpRequest(
+      { host: '127.0.0.1', port, path, method: options.method ?? 'GET', headers: options.headers ?? {} },
+      response => {
+        const chunks: Buffer[] = []
+        response.on('data', (chunk: Buffer) => chunks.push(chunk))
+        response.on('end', () =>
+          resolve({ status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) })
+        )
+      }
+    )
     request.on('error', reject)
     request.end(options.body)
   })
@@ -69,7 +77,12 @@ describe('FrontServer: static files', () => {
     expect(headers['x-content-type-options']).toBe('nosniff')
     expect(headers['referrer-policy']).toBe('no-referrer')
     const policy = String(headers['content-security-policy'])
-    for (const part of ["default-src 'self'", "script-src 'self' 'wasm-unsafe-eval'", "require-trusted-types-for 'script'", "worker-src 'self'"])
+    for (const part of [
+      "default-src 'self'",
+      "script-src 'self' 'wasm-unsafe-eval'",
+      "require-trusted-types-for 'script'",
+      "worker-src 'self'"
+    ])
       expect(policy).toContain(part)
     expect(policy).not.toContain('unsafe-inline')
     expect(headers['cross-origin-opener-policy']).toBeUndefined()
@@ -167,7 +180,11 @@ describe('FrontServer: limits and errors', () => {
   })
 
   it('explains how to build the page when it is missing', async () => {
-    const bare = new FrontServer({ files: await loadStaticFiles(join(root, 'nothing')), handler: async () => false, gate: new RelayGate(() => null) })
+    const bare = new FrontServer({
+      files: await loadStaticFiles(join(root, 'nothing')),
+      handler: async () => false,
+      gate: new RelayGate(() => null)
+    })
     const barePort = await bare.listen('127.0.0.1', 0)
     const answer = await fetch(`http://127.0.0.1:${barePort}/`)
     expect(answer.status).toBe(404)
@@ -184,11 +201,18 @@ describe('FrontServer: slow clients', () => {
       response.end(large)
       return true
     }
-    const shortTimeoutServer = new FrontServer({ files: new Map(), handler, gate: new RelayGate(() => null), idleTimeoutMs: 1000 })
+    const shortTimeoutServer = new FrontServer({
+      files: new Map(),
+      handler,
+      gate: new RelayGate(() => null),
+      idleTimeoutMs: 1000
+    })
     const at = await shortTimeoutServer.listen('127.0.0.1', 0)
     const received = (reads: boolean): Promise<number> =>
       new Promise(resolve => {
-        const socket = connect(at, '127.0.0.1', () => socket.write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n'))
+        const socket = connect(at, '127.0.0.1', () =>
+          socket.write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n')
+        )
         socket.on('error', () => undefined)
         socket.on('data', () => undefined)
         if (!reads) socket.pause()

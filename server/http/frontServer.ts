@@ -106,14 +106,21 @@ export class FrontServer {
       // An exception here is a server bug. Report it to the client as a 500 and keep the process
       // running.
       if (response.headersSent) response.destroy()
-      else sendError(request, response, 500, { code: 'internal', message: 'Internal server error. Try again, and report the problem if it persists.' })
+      else
+        sendError(request, response, 500, {
+          code: 'internal',
+          message: 'Internal server error. Try again, and report the problem if it persists.'
+        })
     }
   }
 
   private async route(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = request.url ?? '/'
     if (url.length > MAX_URL_LENGTH)
-      return sendError(request, response, 414, { code: 'url-too-long', message: `The URL is longer than ${MAX_URL_LENGTH} characters.` })
+      return sendError(request, response, 414, {
+        code: 'url-too-long',
+        message: `The URL is longer than ${MAX_URL_LENGTH} characters.`
+      })
     const path = url.split(/[?#]/)[0] ?? '/'
     const isAllowedPost = request.method === 'POST' && POST_PATHS.includes(path)
     if (request.method !== 'GET' && request.method !== 'HEAD' && !isAllowedPost) {
@@ -126,7 +133,13 @@ export class FrontServer {
       )
     }
     if (!isAllowedPost && hasBody(request))
-      return sendError(request, response, 413, { code: 'body-too-large', message: 'GET and HEAD requests must not have a body.' }, { connection: 'close' })
+      return sendError(
+        request,
+        response,
+        413,
+        { code: 'body-too-large', message: 'GET and HEAD requests must not have a body.' },
+        { connection: 'close' }
+      )
     if (await this.init.handler(request, response, path)) return
     const file = this.init.files.get(path)
     if (file) return sendFile(request, response, file)
@@ -144,12 +157,16 @@ function listenError(error: NodeJS.ErrnoException, host: string, port: number): 
         `Port ${port} is taken by another program. Stop that program, or choose another port, for example PORT=${port < 65_535 ? port + 1 : port - 1} npm start.`
       )
     case 'EACCES':
-      return new StartError(`This user is not permitted to listen on port ${port}. Choose a port above 1023, for example PORT=8080 npm start.`)
+      return new StartError(
+        `This user is not permitted to listen on port ${port}. Choose a port above 1023, for example PORT=8080 npm start.`
+      )
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
     case 'EAI_AGAIN':
     case 'EINVAL':
-      return new StartError(`HOST is "${host}", which is not an address of this machine. Use 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`)
+      return new StartError(
+        `HOST is "${host}", which is not an address of this machine. Use 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`
+      )
     default:
       return error
   }

@@ -18,7 +18,11 @@ let front: FrontServer
 beforeAll(async () => {
   const current = (): ServerNode | null => node
   const metrics = createMetrics(current, () => 3)
-  front = new FrontServer({ files: new Map(), gate: new RelayGate(() => null), handler: createHttpApi({ node: current, metrics, now: () => now }) })
+  front = new FrontServer({
+    files: new Map(),
+    gate: new RelayGate(() => null),
+    handler: createHttpApi({ node: current, metrics, now: () => now })
+  })
   base = `http://127.0.0.1:${await front.listen('127.0.0.1', 0)}`
 })
 afterAll(() => front.close())
@@ -58,14 +62,41 @@ describe('GET /api', () => {
 
   it('returns who may propose the next block and the outcomes of recent claims', async () => {
     const { body } = await get('/api/mining/status')
-    expect(body).toEqual({ ...fakeMining, reason: fakeStatus.reason, reasonCode: 'eligible', candidates: fakeSlices.round?.candidates })
-    const requiredFields = ['next_height', 'current_winner', 'backups', 'my_node_id', 'my_slot', 'eligible', 'sync_state', 'local_height', 'network_height']
+    expect(body).toEqual({
+      ...fakeMining,
+      reason: fakeStatus.reason,
+      reasonCode: 'eligible',
+      candidates: fakeSlices.round?.candidates
+    })
+    const requiredFields = [
+      'next_height',
+      'current_winner',
+      'backups',
+      'my_node_id',
+      'my_slot',
+      'eligible',
+      'sync_state',
+      'local_height',
+      'network_height'
+    ]
     expect(Object.keys(body)).toEqual(
-      expect.arrayContaining([...requiredFields, 'lag_blocks', 'eligible_pool_size', 'ready_peers', 'eligible_streak', 'recent_claims'])
+      expect.arrayContaining([
+        ...requiredFields,
+        'lag_blocks',
+        'eligible_pool_size',
+        'ready_peers',
+        'eligible_streak',
+        'recent_claims'
+      ])
     )
     fake.slicesNow = { ...fakeSlices, round: null }
     fake.miningNow = { ...fakeMining, my_slot: null, network_height: null, sync_state: 'Isolated' }
-    expect((await get('/api/mining/status')).body).toMatchObject({ my_slot: null, network_height: null, sync_state: 'Isolated', candidates: [] })
+    expect((await get('/api/mining/status')).body).toMatchObject({
+      my_slot: null,
+      network_height: null,
+      sync_state: 'Isolated',
+      candidates: []
+    })
   })
 
   it.each([
@@ -176,7 +207,10 @@ describe('GET /api/space', () => {
   it('returns the plot status, and streams changes as server-sent events', async () => {
     expect((await get('/api/space')).body).toMatchObject({ counts: true, share: 0.25, answers: 2 })
     const listening = new AbortController()
-    const answer = await fetch(`${base}/api/space`, { headers: { accept: 'text/event-stream' }, signal: listening.signal })
+    const answer = await fetch(`${base}/api/space`, {
+      headers: { accept: 'text/event-stream' },
+      signal: listening.signal
+    })
     expect(answer.headers.get('content-type')).toBe('text/event-stream')
     const reader = answer.body!.pipeThrough(new TextDecoderStream()).getReader()
     const event = async () => JSON.parse((await reader.read()).value!.replace(/^data: /, '')) as Record<string, unknown>
@@ -206,7 +240,10 @@ describe('GET /api/bootstrap', () => {
     [{ host: 'LOCALHOST' }, '/dns4/localhost/tcp/80/ws/p2p/12D3KooWFake'],
     [{ host: '[::1]:8080' }, '/ip6/::1/tcp/8080/ws/p2p/12D3KooWFake'],
     [{ host: 'room.example', 'x-forwarded-proto': 'https' }, '/dns4/room.example/tcp/443/tls/ws/p2p/12D3KooWFake'],
-    [{ host: 'room.example', 'x-forwarded-proto': 'HTTPS, http' }, '/dns4/room.example/tcp/443/tls/ws/p2p/12D3KooWFake'],
+    [
+      { host: 'room.example', 'x-forwarded-proto': 'HTTPS, http' },
+      '/dns4/room.example/tcp/443/tls/ws/p2p/12D3KooWFake'
+    ],
     [{ host: 'room.example', 'x-forwarded-proto': 'http,https' }, '/dns4/room.example/tcp/80/ws/p2p/12D3KooWFake']
   ])('builds the relay address from the host that the client used (%j)', async (headers, relay) => {
     expect(await bootstrap(headers)).toEqual({
@@ -215,12 +252,22 @@ describe('GET /api/bootstrap', () => {
     })
   })
 
-  it.each(['a/b', 'a b', '<script>', 'x:0', 'x:99999', '1.2.3', '::1', '[zz]', 'a..b', '-a', `${'a'.repeat(64)}.test`, 'a@b'])(
-    'rejects the Host header "%s"',
-    async host => {
-      expect(await bootstrap({ host })).toMatchObject({ status: 400, body: { code: 'bad-host' } })
-    }
-  )
+  it.each([
+    'a/b',
+    'a b',
+    '<script>',
+    'x:0',
+    'x:99999',
+    '1.2.3',
+    '::1',
+    '[zz]',
+    'a..b',
+    '-a',
+    `${'a'.repeat(64)}.test`,
+    'a@b'
+  ])('rejects the Host header "%s"', async host => {
+    expect(await bootstrap({ host })).toMatchObject({ status: 400, body: { code: 'bad-host' } })
+  })
 })
 
 describe('GET /healthz', () => {

@@ -71,7 +71,13 @@ export interface HttpApiInit {
   classroom?: ClassService
 }
 
-type Route = (context: { request: IncomingMessage; response: ServerResponse; node: ServerNode; parameter: string; limiter: WitnessRateLimiter }) => void | Promise<void>
+type Route = (context: {
+  request: IncomingMessage
+  response: ServerResponse
+  node: ServerNode
+  parameter: string
+  limiter: WitnessRateLimiter
+}) => void | Promise<void>
 
 /** Prevents a stream of witness requests from stalling the room. */
 interface WitnessRateLimiter {
@@ -88,7 +94,13 @@ export function createHttpApi(init: HttpApiInit): Handler {
   return async (request, response, path) => {
     if (path === '/healthz') return health(init, request, response)
     if (path === '/metrics') {
-      send(request, response, 200, { 'content-type': init.metrics.contentType, 'cache-control': 'no-store' }, await init.metrics.metrics())
+      send(
+        request,
+        response,
+        200,
+        { 'content-type': init.metrics.contentType, 'cache-control': 'no-store' },
+        await init.metrics.metrics()
+      )
       return true
     }
     if (path !== '/api' && !path.startsWith('/api/')) return false
@@ -110,7 +122,13 @@ export function createHttpApi(init: HttpApiInit): Handler {
         CORS_HEADERS
       )
     } else if (node === null) {
-      sendError(request, response, 503, { code: 'starting', message: 'The node is still starting. Try again in a second.' }, { ...CORS_HEADERS, 'retry-after': '1' })
+      sendError(
+        request,
+        response,
+        503,
+        { code: 'starting', message: 'The node is still starting. Try again in a second.' },
+        { ...CORS_HEADERS, 'retry-after': '1' }
+      )
     } else if (isClass) await init.classroom!.answer(request, response, path, node)
     else {
       await (route ?? (proof ? proofFile : witness ? blockWitness : blockDetail))({
@@ -152,10 +170,22 @@ const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 2
 const submitTransaction: Route = async ({ request, response, node }) => {
   const text = await readRequestBody(request, MAX_TRANSACTION_DIGITS)
   if (text === null)
-    return sendError(request, response, 413, { code: 'body-too-large', message: 'The request body is larger than any valid transaction.' }, { ...CORS_HEADERS, connection: 'close' })
+    return sendError(
+      request,
+      response,
+      413,
+      { code: 'body-too-large', message: 'The request body is larger than any valid transaction.' },
+      { ...CORS_HEADERS, connection: 'close' }
+    )
   const bytes = fromHex(text.trim())
   if (bytes === null || bytes.length === 0)
-    return sendError(request, response, 400, { code: 'bad-hex', message: 'The body must contain only a signed transaction, encoded as hex digits.' }, CORS_HEADERS)
+    return sendError(
+      request,
+      response,
+      400,
+      { code: 'bad-hex', message: 'The body must contain only a signed transaction, encoded as hex digits.' },
+      CORS_HEADERS
+    )
   const result = await node.handIn(bytes)
   if (!result.ok) return sendError(request, response, 400, result, CORS_HEADERS)
   sendJson(request, response, 202, result.value, CORS_HEADERS)
@@ -164,7 +194,8 @@ const submitTransaction: Route = async ({ request, response, node }) => {
 const ROUTES: Readonly<Record<string, Route>> = {
   ...Object.fromEntries(LIST_NAMES.map(name => [`/api/${name}`, listRoute(name)])),
   '/api/status': ({ request, response, node }) => sendJson(request, response, 200, node.status(), CORS_HEADERS),
-  '/api/mining/status': ({ request, response, node }) => sendJson(request, response, 200, miningStatus(node), CORS_HEADERS),
+  '/api/mining/status': ({ request, response, node }) =>
+    sendJson(request, response, 200, miningStatus(node), CORS_HEADERS),
   '/api/space': async ({ request, response, node }) => {
     if (wantsEvents(request)) {
       if (streamSpace(response, node)) return
@@ -172,7 +203,10 @@ const ROUTES: Readonly<Record<string, Route>> = {
         request,
         response,
         503,
-        { code: 'too-many-listeners', message: 'Too many event streams are open. Send the request without text/event-stream.' },
+        {
+          code: 'too-many-listeners',
+          message: 'Too many event streams are open. Send the request without text/event-stream.'
+        },
         CORS_HEADERS
       )
     }
@@ -195,13 +229,22 @@ function bootstrap(request: IncomingMessage, response: ServerResponse, node: Ser
       request,
       response,
       400,
-      { code: 'bad-host', message: 'The Host header is not a valid host and port, so the relay address cannot be derived from it.' },
+      {
+        code: 'bad-host',
+        message: 'The Host header is not a valid host and port, so the relay address cannot be derived from it.'
+      },
       CORS_HEADERS
     )
   }
   const { peerId, room, version } = node.status()
   const genesis = Buffer.from(node.genesisBytes).toString('hex')
-  const answer: Bootstrap = { networkId: node.networkId, genesis, relays: [relayMultiaddr(address, peerId)], version, rules: room.rules }
+  const answer: Bootstrap = {
+    networkId: node.networkId,
+    genesis,
+    relays: [relayMultiaddr(address, peerId)],
+    version,
+    rules: room.rules
+  }
   sendJson(request, response, 200, answer, CORS_HEADERS)
 }
 
@@ -224,7 +267,13 @@ const proofFile: Route = async ({ request, response, node, parameter }) => {
   // may be phones.
   const found = await node.prove(parameter, false)
   if (!found.ok) return sendError(request, response, found.code === 'bad-subject' ? 400 : 404, found, CORS_HEADERS)
-  send(request, response, 200, { ...CORS_HEADERS, 'content-type': 'application/json; charset=utf-8', 'cache-control': 'no-store' }, found.value)
+  send(
+    request,
+    response,
+    200,
+    { ...CORS_HEADERS, 'content-type': 'application/json; charset=utf-8', 'cache-control': 'no-store' },
+    found.value
+  )
 }
 
 /**
@@ -244,7 +293,10 @@ const blockWitness: Route = async ({ request, response, node, parameter, limiter
       request,
       response,
       429,
-      { code: 'busy', message: `The server verifies one block at a time, so that the room is not slowed down. Try again in ${seconds} s.` },
+      {
+        code: 'busy',
+        message: `The server verifies one block at a time, so that the room is not slowed down. Try again in ${seconds} s.`
+      },
       { ...CORS_HEADERS, 'retry-after': String(seconds) }
     )
   }
@@ -278,9 +330,13 @@ function blockId(text: string, newest: number): number | string | null {
 function health({ classroom, node, now }: HttpApiInit, request: IncomingMessage, response: ServerResponse): true {
   const currentNode = node()
   const age = currentNode ? now() - currentNode.lastTickAt : 0
-  if (currentNode === null) sendError(request, response, 503, { code: 'starting', message: 'The node is still starting.' })
+  if (currentNode === null)
+    sendError(request, response, 503, { code: 'starting', message: 'The node is still starting.' })
   else if (age > MAX_TICK_AGE_MS && classroom?.isSuspended !== true)
-    sendError(request, response, 503, { code: 'stalled', message: `The node has not ticked for ${Math.round(age / 1000)} s. Restart the server.` })
+    sendError(request, response, 503, {
+      code: 'stalled',
+      message: `The node has not ticked for ${Math.round(age / 1000)} s. Restart the server.`
+    })
   else {
     const { height, finalHeight, paused } = currentNode.status()
     sendJson(request, response, 200, { ok: true, height, finalHeight, paused: paused !== null })

@@ -27,13 +27,24 @@ it.each([
   expect(isLocalClient({ socket: { remoteAddress }, headers: { 'x-forwarded-for': forwarded } })).toBe(isLocal)
 })
 
-it('reports a peer that connects over loopback to the node as local', { tags: 'slow', timeout: scaledTimeout(60_000) }, async () => {
-  const folder = scratchFolder()
-  const record = join(folder, 'inputs')
-  const options = { ...readOptions(['--data', join(folder, 'data')], {}), port: 0, record }
-  const server = await startServer(options, openNode, join(folder, 'no page'))
-  onTestFinished(() => server.stop())
-  const peer = await openPeer({ join: `http://127.0.0.1:${server.port}`, name: null, dataDirectory: null, program: null })
-  onTestFinished(peer.stop)
-  await expect.poll(() => readFileSync(record, 'utf8'), { timeout: scaledTimeout(30_000) }).toMatch(/"peers":\["(\w+)"\],"local":\["\1"\]/)
-})
+it(
+  'reports a peer that connects over loopback to the node as local',
+  { tags: 'slow', timeout: scaledTimeout(60_000) },
+  async () => {
+    const folder = scratchFolder()
+    const record = join(folder, 'inputs')
+    const options = { ...readOptions(['--data', join(folder, 'data')], {}), port: 0, record }
+    const server = await startServer(options, openNode, join(folder, 'no page'))
+    onTestFinished(() => server.stop())
+    const peer = await openPeer({
+      join: `http://127.0.0.1:${server.port}`,
+      name: null,
+      dataDirectory: null,
+      program: null
+    })
+    onTestFinished(peer.stop)
+    await expect
+      .poll(() => readFileSync(record, 'utf8'), { timeout: scaledTimeout(30_000) })
+      .toMatch(/"peers":\["(\w+)"\],"local":\["\1"\]/)
+  }
+)

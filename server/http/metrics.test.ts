@@ -7,7 +7,14 @@ it('derives each node view once per scrape, and again for the next scrape', asyn
   const calls = { status: 0, slices: 0, mining: 0 }
   const node = {
     counters: { plotChallenges: 7 },
-    status: () => ({ height: ++calls.status, paused: null, finalHeight: 1, mempool: 0, quorum: { validators: 1, weight: 1, present: 1 }, peers: [] }),
+    status: () => ({
+      height: ++calls.status,
+      paused: null,
+      finalHeight: 1,
+      mempool: 0,
+      quorum: { validators: 1, weight: 1, present: 1 },
+      peers: []
+    }),
     slices: () => ({
       round: null,
       storage: { blocks: ++calls.slices, usedBytes: 1, troubles: [], cache: { states: 0, hits: 0, misses: 0 } },
@@ -19,7 +26,13 @@ it('derives each node view once per scrape, and again for the next scrape', asyn
         deliveries: {}
       }
     }),
-    mining: () => ({ eligible_pool_size: ++calls.mining, my_slot: 0, claims_total: 0, blocks_produced: 0, winning_slots: [] })
+    mining: () => ({
+      eligible_pool_size: ++calls.mining,
+      my_slot: 0,
+      claims_total: 0,
+      blocks_produced: 0,
+      winning_slots: []
+    })
   }
   const metrics = createMetrics(
     () => node as unknown as ServerNode,

@@ -63,7 +63,12 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
       }
     })
   }
-  const labelledGauge = (name: string, help: string, label: string, read: (node: MetricsSource) => Record<string, number>): void => {
+  const labelledGauge = (
+    name: string,
+    help: string,
+    label: string,
+    read: (node: MetricsSource) => Record<string, number>
+  ): void => {
     new Gauge({
       name: `quorumble_${name}`,
       help,
@@ -72,20 +77,39 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
       collect() {
         this.reset()
         const currentNode = node()
-        for (const [key, value] of Object.entries(currentNode ? read(currentNode) : {}).slice(0, MAX_SERIES)) this.set({ [label]: key }, value)
+        for (const [key, value] of Object.entries(currentNode ? read(currentNode) : {}).slice(0, MAX_SERIES))
+          this.set({ [label]: key }, value)
       }
     })
   }
 
   gauge('height', 'Height of the head.', n => n.status().height)
   gauge('final_height', 'Height of the latest final block.', n => n.status().finalHeight)
-  gauge('finality_lag_blocks', 'Number of blocks between the latest final block and the head.', n => n.status().height - n.status().finalHeight)
-  gauge('paused', '1 while the room is paused: it has no quorum and cannot recover automatically.', n => (n.status().paused === null ? 0 : 1))
-  gauge('paused_missing_validators', 'Validators that a paused room is missing.', n => n.status().paused?.missing.length ?? 0)
-  gauge('paused_newcomers', 'Unregistered peers that are waiting in a paused room.', n => n.status().paused?.newcomers ?? 0)
+  gauge(
+    'finality_lag_blocks',
+    'Number of blocks between the latest final block and the head.',
+    n => n.status().height - n.status().finalHeight
+  )
+  gauge('paused', '1 while the room is paused: it has no quorum and cannot recover automatically.', n =>
+    n.status().paused === null ? 0 : 1
+  )
+  gauge(
+    'paused_missing_validators',
+    'Validators that a paused room is missing.',
+    n => n.status().paused?.missing.length ?? 0
+  )
+  gauge(
+    'paused_newcomers',
+    'Unregistered peers that are waiting in a paused room.',
+    n => n.status().paused?.newcomers ?? 0
+  )
   gauge('store_blocks', 'Blocks in the store.', n => n.slices().storage.blocks)
   gauge('store_used_bytes', 'Disk space used by the store, or -1 if unknown.', n => n.slices().storage.usedBytes ?? -1)
-  gauge('store_troubles', 'Current storage problems, including those found at start-up.', n => n.slices().storage.troubles.length)
+  gauge(
+    'store_troubles',
+    'Current storage problems, including those found at start-up.',
+    n => n.slices().storage.troubles.length
+  )
   gauge('state_cache_states', 'States in the in-memory state cache.', n => n.slices().storage.cache.states)
   gauge('state_cache_hits', 'State cache hits since the start.', n => n.slices().storage.cache.hits)
   gauge('state_cache_misses', 'State cache misses since the start.', n => n.slices().storage.cache.misses)
@@ -94,16 +118,31 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
     'Height of the last state whose root was recomputed as a self-check, or -1 if none.',
     n => n.slices().info.validation.checkedHeight ?? -1
   )
-  gauge('state_mismatch', '1 if the recomputed state root differs from the root in the header.', n => (n.slices().info.validation.mismatch === null ? 0 : 1))
+  gauge('state_mismatch', '1 if the recomputed state root differs from the root in the header.', n =>
+    n.slices().info.validation.mismatch === null ? 0 : 1
+  )
   gauge('mempool_transactions', 'Pending transactions in the mempool.', n => n.status().mempool)
   gauge('validators', 'Validators at the next height.', n => n.status().quorum.validators)
   gauge('validator_weight', 'Total validator weight at the next height.', n => n.status().quorum.weight)
-  gauge('validator_weight_present', 'Weight of the validators that were seen in recent rounds.', n => n.status().quorum.present)
+  gauge(
+    'validator_weight_present',
+    'Weight of the validators that were seen in recent rounds.',
+    n => n.status().quorum.present
+  )
   gauge('stored_blocks', 'Blocks in the store.', n => n.slices().storage.blocks)
-  gauge('worst_tick_gap_ms', 'Longest gap between two ticks in the last minute, in milliseconds.', n => n.slices().info.worstGapMs)
-  labelledGauge('signatures', 'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).', 'verdict', n => ({
-    ...n.slices().info.signatures
-  }))
+  gauge(
+    'worst_tick_gap_ms',
+    'Longest gap between two ticks in the last minute, in milliseconds.',
+    n => n.slices().info.worstGapMs
+  )
+  labelledGauge(
+    'signatures',
+    'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).',
+    'verdict',
+    n => ({
+      ...n.slices().info.signatures
+    })
+  )
   labelledGauge('peers', 'Peers by transport.', 'transport', n => countBy(n.status().peers.map(peer => peer.transport)))
   labelledGauge('round_votes', 'Notarisation votes seen in the current round, by candidate rank.', 'rank', n =>
     Object.fromEntries((n.slices().round?.candidates ?? []).map(candidate => [candidate.rank, candidate.votes]))
@@ -112,16 +151,33 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
     const { accept, ignore, reject } = n.slices().info.verdicts
     return { accept, ignore, reject }
   })
-  labelledGauge('messages_refused_by_reason', 'Messages not accepted since the start, by reason.', 'reason', n => n.slices().info.verdicts.reasons)
+  labelledGauge(
+    'messages_refused_by_reason',
+    'Messages not accepted since the start, by reason.',
+    'reason',
+    n => n.slices().info.verdicts.reasons
+  )
   for (const count of ['messages', 'sent', 'failed', 'unheard'] as const)
     labelledGauge(`deliveries_${count}`, DELIVERY_HELP[count], 'topic', n =>
       Object.fromEntries(Object.entries(n.slices().info.deliveries).map(([topic, of]) => [topic, of[count]]))
     )
   labelledGauge('events', 'Node events since the start, by name.', 'event', n => ({ ...n.counters }))
-  gauge('mining_eligible_nodes', 'Agents that are eligible to propose at the next height.', n => n.mining().eligible_pool_size)
-  gauge('mining_my_slot', 'Rank of this node at the next height: 0 for the winner, k for backup k, -1 if unranked.', n => n.mining().my_slot ?? -1)
+  gauge(
+    'mining_eligible_nodes',
+    'Agents that are eligible to propose at the next height.',
+    n => n.mining().eligible_pool_size
+  )
+  gauge(
+    'mining_my_slot',
+    'Rank of this node at the next height: 0 for the winner, k for backup k, -1 if unranked.',
+    n => n.mining().my_slot ?? -1
+  )
   gauge('mining_claims_total', 'Turns that this node has claimed since the start.', n => n.mining().claims_total)
-  gauge('mining_blocks_produced', 'Claimed blocks that this node has published since the start.', n => n.mining().blocks_produced)
+  gauge(
+    'mining_blocks_produced',
+    'Claimed blocks that this node has published since the start.',
+    n => n.mining().blocks_produced
+  )
   slotHistogram(registry, node)
   new Gauge({
     name: 'quorumble_relay_sockets',

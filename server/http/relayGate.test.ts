@@ -36,7 +36,10 @@ async function echoListener(): Promise<{ port: number; heads: string[]; sockets:
   return { port: await listen(server), heads, sockets }
 }
 
-async function startGate(relayPort: number | null, limits: Partial<RelayLimits> = {}): Promise<{ gate: RelayGate; port: number }> {
+async function startGate(
+  relayPort: number | null,
+  limits: Partial<RelayLimits> = {}
+): Promise<{ gate: RelayGate; port: number }> {
   const gate = new RelayGate(() => relayPort, { ...RELAY_LIMITS, ...limits })
   const front = createHttp()
   front.on('upgrade', (request, socket, head) => gate.upgrade(request, socket, head))
@@ -71,20 +74,23 @@ class Client {
 }
 
 describe('RelayGate', () => {
-  it.each(['/', '/relay', '/relay?x=1'])('forwards an upgrade at %s to the listener, including the handshake', async path => {
-    const listener = await echoListener()
-    const { gate, port } = await startGate(listener.port)
-    const client = new Client(port, upgrade(path, 'early'))
-    await client.receives('101 Switching')
-    await client.receives('early')
-    client.socket.write('later')
-    await client.receives('later')
-    expect(listener.heads[0]).toMatch(/^GET \/ HTTP\/1\.1\r\n/)
-    expect(listener.heads[0]).toContain('Sec-WebSocket-Key: k3y')
-    expect(gate.size).toBe(1)
-    client.socket.end()
-    await vi.waitFor(() => expect([gate.size, listener.sockets.size]).toEqual([0, 0]), scaledTimeout(5000))
-  })
+  it.each(['/', '/relay', '/relay?x=1'])(
+    'forwards an upgrade at %s to the listener, including the handshake',
+    async path => {
+      const listener = await echoListener()
+      const { gate, port } = await startGate(listener.port)
+      const client = new Client(port, upgrade(path, 'early'))
+      await client.receives('101 Switching')
+      await client.receives('early')
+      client.socket.write('later')
+      await client.receives('later')
+      expect(listener.heads[0]).toMatch(/^GET \/ HTTP\/1\.1\r\n/)
+      expect(listener.heads[0]).toContain('Sec-WebSocket-Key: k3y')
+      expect(gate.size).toBe(1)
+      client.socket.end()
+      await vi.waitFor(() => expect([gate.size, listener.sockets.size]).toEqual([0, 0]), scaledTimeout(5000))
+    }
+  )
 
   it.each([
     ['another path', upgrade('/elsewhere'), '404'],

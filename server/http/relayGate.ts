@@ -96,7 +96,8 @@ export class RelayGate {
 
   private rejectionStatus(request: IncomingMessage, address: string, port: number | null): string | null {
     if (!PATHS.has((request.url ?? '').split('?')[0] ?? '')) return '404 Not Found'
-    if (request.method !== 'GET' || String(request.headers.upgrade).toLowerCase() !== 'websocket') return '400 Bad Request'
+    if (request.method !== 'GET' || String(request.headers.upgrade).toLowerCase() !== 'websocket')
+      return '400 Bad Request'
     if (this.closed || port === null || this.sockets.size >= this.limits.maxSockets) return '503 Service Unavailable'
     if ((this.perAddress.get(address) ?? 0) >= this.limits.maxSocketsPerAddress) return '429 Too Many Requests'
     return null
@@ -173,7 +174,8 @@ function forward(client: Socket, relay: Socket, limits: RelayLimits): void {
  */
 function requestHead(request: IncomingMessage): string {
   const lines = ['GET / HTTP/1.1']
-  for (let i = 0; i + 1 < request.rawHeaders.length; i += 2) lines.push(`${request.rawHeaders[i]}: ${request.rawHeaders[i + 1]}`)
+  for (let i = 0; i + 1 < request.rawHeaders.length; i += 2)
+    lines.push(`${request.rawHeaders[i]}: ${request.rawHeaders[i + 1]}`)
   return `${lines.join('\r\n')}\r\n\r\n`
 }
 

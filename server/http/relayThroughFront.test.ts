@@ -21,7 +21,11 @@ afterEach(async () => {
 })
 
 const randomSecretKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(32))
-const handlers: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_, bytes) => bytes, onLinks: () => undefined }
+const handlers: NetworkHandlers = {
+  onGossip: async () => 'accept',
+  onRequest: async (_, bytes) => bytes,
+  onLinks: () => undefined
+}
 
 async function started(network: Network): Promise<Network> {
   await network.start(handlers)
@@ -30,7 +34,12 @@ async function started(network: Network): Promise<Network> {
 }
 
 it('lets two tabs connect to the relay and reach each other through it', async () => {
-  const relay = await createRelayNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, listenPort: 0, announce: [] })
+  const relay = await createRelayNetwork({
+    secretKey: randomSecretKey(),
+    networkId: NETWORK_ID,
+    listenPort: 0,
+    announce: []
+  })
   const gate = new RelayGate(() => relay.listenPort)
   const front = new FrontServer({ files: new Map(), gate, handler: async () => false })
   const port = await front.listen('127.0.0.1', 0)
@@ -38,9 +47,18 @@ it('lets two tabs connect to the relay and reach each other through it', async (
   await started(relay.network)
   const address = relayMultiaddr({ host: '127.0.0.1', port, secure: false }, relay.network.peerId)
   const tab = (): Promise<Network> =>
-    createTabNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, relays: [address], webrtc: null, rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 }) })
+    createTabNetwork({
+      secretKey: randomSecretKey(),
+      networkId: NETWORK_ID,
+      relays: [address],
+      webrtc: null,
+      rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
+    })
   const [a, b] = [await started(await tab()), await started(await tab())]
-  await vi.waitFor(() => expect(a.links().map(link => link.peerId)).toContain(b.peerId), { timeout: CONNECT_TIMEOUT_MS, interval: 100 })
+  await vi.waitFor(() => expect(a.links().map(link => link.peerId)).toContain(b.peerId), {
+    timeout: CONNECT_TIMEOUT_MS,
+    interval: 100
+  })
   expect(gate.size).toBe(2)
   const answer = await a.request(b.peerId, Uint8Array.of(1, 2, 3), 5_000)
   expect(answer).toEqual(Uint8Array.of(1, 2, 3))

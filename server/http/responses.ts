@@ -40,17 +40,41 @@ export interface ApiError {
   message: string
 }
 
-export function send(request: IncomingMessage, response: ServerResponse, status: number, headers: OutgoingHttpHeaders, body: Buffer | string): void {
+export function send(
+  request: IncomingMessage,
+  response: ServerResponse,
+  status: number,
+  headers: OutgoingHttpHeaders,
+  body: Buffer | string
+): void {
   const bytes = typeof body === 'string' ? Buffer.from(body) : body
   response.writeHead(status, { ...SECURITY_HEADERS, ...headers, 'content-length': bytes.length })
   response.end(request.method === 'HEAD' ? undefined : bytes)
 }
 
-export function sendJson(request: IncomingMessage, response: ServerResponse, status: number, value: unknown, headers: OutgoingHttpHeaders = {}): void {
-  send(request, response, status, { 'content-type': 'application/json', 'cache-control': 'no-store', ...headers }, JSON.stringify(value))
+export function sendJson(
+  request: IncomingMessage,
+  response: ServerResponse,
+  status: number,
+  value: unknown,
+  headers: OutgoingHttpHeaders = {}
+): void {
+  send(
+    request,
+    response,
+    status,
+    { 'content-type': 'application/json', 'cache-control': 'no-store', ...headers },
+    JSON.stringify(value)
+  )
 }
 
-export function sendError(request: IncomingMessage, response: ServerResponse, status: number, error: ApiError, headers: OutgoingHttpHeaders = {}): void {
+export function sendError(
+  request: IncomingMessage,
+  response: ServerResponse,
+  status: number,
+  error: ApiError,
+  headers: OutgoingHttpHeaders = {}
+): void {
   sendJson(request, response, status, { code: error.code, message: error.message }, headers)
 }
 

@@ -17,13 +17,18 @@ const MAX_LISTENERS = 32
 
 let listeners = 0
 
-export const wantsEvents = ({ headers }: IncomingMessage): boolean => headers.accept?.includes('text/event-stream') === true
+export const wantsEvents = ({ headers }: IncomingMessage): boolean =>
+  headers.accept?.includes('text/event-stream') === true
 
 /** @returns false, without responding, if too many streams are open */
 export function streamSpace(response: ServerResponse, node: ServerNode): boolean {
   if (listeners >= MAX_LISTENERS) return false
   listeners++
-  response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store', 'access-control-allow-origin': '*' })
+  response.writeHead(200, {
+    'content-type': 'text/event-stream',
+    'cache-control': 'no-store',
+    'access-control-allow-origin': '*'
+  })
   let lastSent = ''
   let lastSentAt = 0
   const poll = async (): Promise<void> => {

@@ -62,7 +62,10 @@ export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<strin
     const url = `/${relative(folder, path).split(sep).join('/')}`
     const content = await readFile(path)
     bytes += content.length
-    if (files.size >= MAX_FILES || bytes > MAX_BYTES) throw new Error(`${folder} is too large to be the built page: it has over ${MAX_FILES} files or ${MAX_BYTES} bytes.`)
+    if (files.size >= MAX_FILES || bytes > MAX_BYTES)
+      throw new Error(
+        `${folder} is too large to be the built page: it has over ${MAX_FILES} files or ${MAX_BYTES} bytes.`
+      )
     files.set(url, staticFile(url, content))
   }
   const index = files.get('/index.html')
@@ -79,7 +82,9 @@ async function listFiles(folder: string): Promise<string[]> {
   if (!stats?.isDirectory()) return []
   const entries = await readdir(folder, { withFileTypes: true })
   const visible = entries.filter(entry => !entry.name.startsWith('.'))
-  const nested = await Promise.all(visible.filter(entry => entry.isDirectory()).map(entry => listFiles(join(folder, entry.name))))
+  const nested = await Promise.all(
+    visible.filter(entry => entry.isDirectory()).map(entry => listFiles(join(folder, entry.name)))
+  )
   return [...visible.filter(entry => entry.isFile()).map(entry => join(folder, entry.name)), ...nested.flat()]
 }
 

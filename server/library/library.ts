@@ -7,7 +7,18 @@ import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../../src/bridge/views'
 import type { Newcomer, Unsigned } from './signTransaction'
 
-export type { BlockDetail, Newcomer, Result, SpaceView, SpaceCommand, SpaceCommand as SpaceWish, Status, TransactionIntent, Unsigned, Update }
+export type {
+  BlockDetail,
+  Newcomer,
+  Result,
+  SpaceView,
+  SpaceCommand,
+  SpaceCommand as SpaceWish,
+  Status,
+  TransactionIntent,
+  Unsigned,
+  Update
+}
 
 export interface NodeOptions {
   /**

@@ -12,7 +12,12 @@ const key = writeKeyFile({ secretKey, name: 'Ada' }, networkId, { height: 0, pro
 
 describe('signing without a node', () => {
   it('encodes a transaction with the given key and nonce', () => {
-    const signed = signTransaction({ key, networkId, nonce: 4, intent: { kind: 'transfer', to: 'cd'.repeat(32), amount: '1500', fee: '10' } })
+    const signed = signTransaction({
+      key,
+      networkId,
+      nonce: 4,
+      intent: { kind: 'transfer', to: 'cd'.repeat(32), amount: '1500', fee: '10' }
+    })
     expect(signed.ok).toBe(true)
     const read = decode(Transaction, fromHex(signed.ok ? signed.value : '')!)
     expect(read).toMatchObject({ ok: true, value: { sender: publicKeyOf(secretKey), nonce: 4, fee: 10n } })
@@ -21,7 +26,12 @@ describe('signing without a node', () => {
   it('generates a different key each time, and rejects an invalid name or network id', () => {
     const keys = [1, 2].map(() => newKey({ name: 'Ben', networkId }))
     const senders = keys.map(each => {
-      const signed = signTransaction({ key: each.ok ? each.value : '', networkId, nonce: 0, intent: { kind: 'register', name: 'Ben' } })
+      const signed = signTransaction({
+        key: each.ok ? each.value : '',
+        networkId,
+        nonce: 0,
+        intent: { kind: 'register', name: 'Ben' }
+      })
       const read = decode(Transaction, fromHex(signed.ok ? signed.value : '')!)
       return read.ok ? read.value.sender.join() : read.detail
     })
@@ -36,7 +46,9 @@ describe('signing without a node', () => {
     [{ intent: { kind: 'heartbeat' } }, 'needs-node'],
     [{ intent: { kind: 'transfer', to: 'x', amount: '1' } }, 'bad-recipient']
   ] as const)('rejects %j', (wrong, code) => {
-    const signed = signTransaction({ key, networkId, nonce: 0, intent: { kind: 'leave' }, ...wrong } as Parameters<typeof signTransaction>[0])
+    const signed = signTransaction({ key, networkId, nonce: 0, intent: { kind: 'leave' }, ...wrong } as Parameters<
+      typeof signTransaction
+    >[0])
     expect(signed).toMatchObject({ ok: false, code })
   })
 })

@@ -19,9 +19,17 @@ import { parseIntent } from '../../src/node/transactions/intents'
  * The error for transactions that refer to blocks or depend on the state, which only a node can
  * build.
  */
-const NEEDS_NODE: ApiResult<never> = { ok: false, code: 'needs-node', message: 'This transaction depends on the chain, so only a node can sign it. Submit it through a running node.' }
+const NEEDS_NODE: ApiResult<never> = {
+  ok: false,
+  code: 'needs-node',
+  message: 'This transaction depends on the chain, so only a node can sign it. Submit it through a running node.'
+}
 
-const BAD_NETWORK: ApiResult<never> = { ok: false, code: 'bad-network', message: 'The network id must have 64 hex digits. You can get it from /api/status.' }
+const BAD_NETWORK: ApiResult<never> = {
+  ok: false,
+  code: 'bad-network',
+  message: 'The network id must have 64 hex digits. You can get it from /api/status.'
+}
 
 export interface Newcomer {
   name: string
@@ -65,5 +73,10 @@ export function signTransaction({ key, networkId, nonce, intent }: Unsigned): Ap
   const composed = payloadOf(parsed.value, null as unknown as BlockEntry, 0)
   if (!composed.ok) return { ok: false, code: composed.code, message: composed.detail }
   const { transaction, fee = 0n, payload } = composed.value
-  return { ok: true, value: toHex(encode(Transaction, sign(network, { kind: transaction, sender, nonce, fee, payload }, createSigner(secretKey)))) }
+  return {
+    ok: true,
+    value: toHex(
+      encode(Transaction, sign(network, { kind: transaction, sender, nonce, fee, payload }, createSigner(secretKey)))
+    )
+  }
 }

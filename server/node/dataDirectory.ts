@@ -25,7 +25,11 @@ export const storeDirectory = (dataDirectory: string): string => join(dataDirect
  * @returns the new folder name, or null if there is no store
  * @throws StartError
  */
-export async function setRoomAside(dataDirectory: string, now: Date, by: 'operator' | 'server' = 'operator'): Promise<string | null> {
+export async function setRoomAside(
+  dataDirectory: string,
+  now: Date,
+  by: 'operator' | 'server' = 'operator'
+): Promise<string | null> {
   const directory = storeDirectory(dataDirectory)
   if (!(await stat(directory).catch(() => null))) return null
   const name = `${ASIDE_PREFIX}${now.toISOString().replace(/[:.]/g, '-')}${by === 'server' ? AUTOMATIC_SUFFIX : ''}`
@@ -37,7 +41,8 @@ export async function setRoomAside(dataDirectory: string, now: Date, by: 'operat
 export async function reopenRoom(dataDirectory: string, name: string, now: Date): Promise<void> {
   const rooms = await roomsSetAside(dataDirectory)
   if (!rooms.includes(name)) {
-    const remedy = rooms.length === 0 ? 'No room has been set aside there.' : `Give --reopen one of: ${rooms.join(', ')}.`
+    const remedy =
+      rooms.length === 0 ? 'No room has been set aside there.' : `Give --reopen one of: ${rooms.join(', ')}.`
     throw new StartError(`${dataDirectory} has no room named "${name}". ${remedy}`)
   }
   await setRoomAside(dataDirectory, now)
@@ -52,7 +57,9 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
 export async function pruneAutomaticRooms(dataDirectory: string): Promise<string[]> {
   const names = (await roomsSetAside(dataDirectory)).filter(name => name.endsWith(AUTOMATIC_SUFFIX))
   if (names.length <= MAX_AUTOMATIC_ROOMS) return []
-  const older = await Promise.all(names.slice(0, -1).map(async name => ({ name, bytes: await folderBytes(join(dataDirectory, name)) })))
+  const older = await Promise.all(
+    names.slice(0, -1).map(async name => ({ name, bytes: await folderBytes(join(dataDirectory, name)) }))
+  )
   const surplus = older.sort((a, b) => a.bytes - b.bytes).slice(0, names.length - MAX_AUTOMATIC_ROOMS)
   for (const { name } of surplus) await rm(join(dataDirectory, name), { recursive: true })
   return surplus.map(({ name }) => name)
@@ -74,6 +81,8 @@ async function move(from: string, to: string): Promise<void> {
   try {
     await rename(from, to)
   } catch (error) {
-    throw new StartError(`The room in ${from} cannot be moved (${(error as NodeJS.ErrnoException).code}). Choose another folder with --data.`)
+    throw new StartError(
+      `The room in ${from} cannot be moved (${(error as NodeJS.ErrnoException).code}). Choose another folder with --data.`
+    )
   }
 }

@@ -18,22 +18,31 @@ describe('firstGenesis', () => {
     authorities.map(authority => ({ membership, authority, who: authority === null ? 'the server' : 'another key' }))
   )
 
-  it.each(cases)('makes the server the only validator with $membership membership and $who as the authority', ({ membership, authority }) => {
-    for (const server of keys.filter(key => key !== authority)) {
-      const genesis = firstGenesis({ publicKey: server, name: 'Server' }, { ...defaults, membership, authority: authority && toHex(authority) }, unique)
-      expect(decodeGenesis(encode(Genesis, genesis)).ok).toBe(true)
-      const { weights, total } = genesisState(genesis, new StateIndex()).currentSet
-      expect([...weights.keys()]).toEqual([toHex(server)])
-      expect(total).toBeGreaterThan(0)
-      expect(toHex(genesis.authority)).toBe(toHex(authority ?? server))
+  it.each(cases)(
+    'makes the server the only validator with $membership membership and $who as the authority',
+    ({ membership, authority }) => {
+      for (const server of keys.filter(key => key !== authority)) {
+        const genesis = firstGenesis(
+          { publicKey: server, name: 'Server' },
+          { ...defaults, membership, authority: authority && toHex(authority) },
+          unique
+        )
+        expect(decodeGenesis(encode(Genesis, genesis)).ok).toBe(true)
+        const { weights, total } = genesisState(genesis, new StateIndex()).currentSet
+        expect([...weights.keys()]).toEqual([toHex(server)])
+        expect(total).toBeGreaterThan(0)
+        expect(toHex(genesis.authority)).toBe(toHex(authority ?? server))
+      }
     }
-  })
+  )
 
   it('dates a daily room to the previous midnight, so that its first block is due at the next one', () => {
     const family = { name: 'midnight', mode: null, parameters: { daily: 1 } }
     const at = (time: number) => {
       const options = { ...defaults, family, blockIntervalMs: 86_400_000, membership: 'open' as const, carriesOn: true }
-      return new Date(firstGenesis({ publicKey: keys[0]!, name: 'Server' }, options, { ...unique, time }).time).toISOString()
+      return new Date(
+        firstGenesis({ publicKey: keys[0]!, name: 'Server' }, options, { ...unique, time }).time
+      ).toISOString()
     }
     expect(at(Date.UTC(2026, 4, 7, 15, 30))).toBe('2026-05-07T00:00:00.000Z')
     expect(at(Date.UTC(2026, 4, 8))).toBe('2026-05-08T00:00:00.000Z')
@@ -41,7 +50,11 @@ describe('firstGenesis', () => {
 
   it('rejects an authority key that cannot produce valid signatures', () => {
     const open = (): Genesis =>
-      firstGenesis({ publicKey: keys[0]!, name: 'Server' }, { ...defaults, membership: 'open', authority: '01'.padEnd(64, '0') }, unique)
+      firstGenesis(
+        { publicKey: keys[0]!, name: 'Server' },
+        { ...defaults, membership: 'open', authority: '01'.padEnd(64, '0') },
+        unique
+      )
     expect(open).toThrow(StartError)
     expect(open).toThrow(/cannot be created with these options: the authority key/)
   })

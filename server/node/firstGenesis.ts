@@ -3,10 +3,21 @@
  * the only validator.
  */
 import { fromHex } from '../../src/core/encoding/bytes'
-import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../src/core/consensus/validatorSet'
+import {
+  MEMBERSHIP_INVITED,
+  MEMBERSHIP_OPEN,
+  MEMBERSHIP_SPACE,
+  MEMBERSHIP_STAKE
+} from '../../src/core/consensus/validatorSet'
 import { DAY_MS } from '../../src/core/families/midnight/parameters'
 import { checkConfig, configWith, familyModule, FAMILIES } from '../../src/core/families/registry'
-import { RECOVERABLE_PARAMETERS, checkGenesis, createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '../../src/core/chain/genesis'
+import {
+  RECOVERABLE_PARAMETERS,
+  checkGenesis,
+  createGenesis,
+  LEGACY_PARAMETERS,
+  playgroundConfig
+} from '../../src/core/chain/genesis'
 import type { Founder, NetworkOptions } from '../../src/core/chain/genesis'
 import type { ChainConfig, Genesis } from '../../src/core/schema'
 import { TIERS } from '../../src/core/state/stake'
@@ -26,7 +37,10 @@ const FOUNDER_DEPOSIT = TIERS.find(({ votingPower }) => votingPower > 0)!.deposi
 const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 
 /** The server options that determine the genesis. */
-type GenesisOptions = Pick<ServerOptions, 'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'carriesOn'>
+type GenesisOptions = Pick<
+  ServerOptions,
+  'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'carriesOn'
+>
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
 /**
@@ -36,8 +50,16 @@ type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blo
 const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admission> = {
   open: founder => ({ membership: MEMBERSHIP_OPEN, founders: [founder] }),
   invited: founder => ({ membership: MEMBERSHIP_INVITED, founders: [founder] }),
-  stake: founder => ({ membership: MEMBERSHIP_STAKE, founders: [{ ...founder, deposit: FOUNDER_DEPOSIT }], blockReward: STAKE_REWARD }),
-  space: (founder, rules) => ({ membership: MEMBERSHIP_SPACE, founders: [founder], plots: [foundersPlot(founder.publicKey, rules)] })
+  stake: founder => ({
+    membership: MEMBERSHIP_STAKE,
+    founders: [{ ...founder, deposit: FOUNDER_DEPOSIT }],
+    blockReward: STAKE_REWARD
+  }),
+  space: (founder, rules) => ({
+    membership: MEMBERSHIP_SPACE,
+    founders: [founder],
+    plots: [foundersPlot(founder.publicKey, rules)]
+  })
 }
 
 /**
@@ -49,10 +71,17 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
  * @throws StartError if the options are invalid, such as an unknown family or an invalid authority
  *   key
  */
-export function firstGenesis(founder: Founder, options: GenesisOptions, unique: Pick<NetworkOptions, 'time' | 'salt'>): Genesis {
+export function firstGenesis(
+  founder: Founder,
+  options: GenesisOptions,
+  unique: Pick<NetworkOptions, 'time' | 'salt'>
+): Genesis {
   const { authority, carriesOn, leakAfter, membership } = options
   const ruleParameters = carriesOn ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS
-  const recoveryRules = leakAfter === null ? { authority: authority === null ? founder.publicKey : fromHex(authority)! } : { leakAfter, minCommittee: 1 }
+  const recoveryRules =
+    leakAfter === null
+      ? { authority: authority === null ? founder.publicKey : fromHex(authority)! }
+      : { leakAfter, minCommittee: 1 }
   const checked = checkGenesis(
     createGenesis({
       name: NETWORK_NAME,
@@ -71,14 +100,19 @@ export function firstGenesis(founder: Founder, options: GenesisOptions, unique: 
 }
 
 /** @throws StartError if the family or mode is unknown, or its parameters are invalid */
-export function firstConfig({ family, blockIntervalMs }: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
+export function firstConfig({
+  family,
+  blockIntervalMs
+}: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
   const intervalOverride = blockIntervalMs === null ? {} : { blockIntervalMs }
   if (family === null) return { ...playgroundConfig(), ...intervalOverride }
   const module = familyModule(family.name)
   const mode = family.mode === null ? 0 : (module?.modes.indexOf(family.mode) ?? -1)
   if (module === null || mode < 0) {
     const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
-    throw new StartError(`Unknown family or mode "${[family.name, family.mode].filter(Boolean).join(':')}". Choose one of: ${known}.`)
+    throw new StartError(
+      `Unknown family or mode "${[family.name, family.mode].filter(Boolean).join(':')}". Choose one of: ${known}.`
+    )
   }
   const familyConfig = configWith(module, mode, family.parameters)
   const config = familyConfig.ok ? { ...playgroundConfig(familyConfig.value), ...intervalOverride } : null

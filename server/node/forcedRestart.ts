@@ -36,7 +36,11 @@ export async function reopenClosedHeights(store: NodeStore): Promise<void> {
  * Waits for the room to pause, then submits one recovery checkpoint. Rejects if `signal` aborts.
  * @returns a description of the outcome for the operator
  */
-export async function forceRestart(node: Pick<ServerNode, 'status'>, submit: HostControls['submit'], signal: AbortSignal): Promise<string> {
+export async function forceRestart(
+  node: Pick<ServerNode, 'status'>,
+  submit: HostControls['submit'],
+  signal: AbortSignal
+): Promise<string> {
   const poll = async (): Promise<Status> => {
     await sleep(POLL_MS, null, { signal })
     return node.status()
@@ -48,7 +52,8 @@ export async function forceRestart(node: Pick<ServerNode, 'status'>, submit: Hos
     const before = status.finalHeight
     status = await poll()
     if (status.finalHeight > before) steps++
-    const isIdle = status.at >= start.at + SETTLE_MS && status.stalledSince === null && status.quorum.present >= status.quorum.needed
+    const isIdle =
+      status.at >= start.at + SETTLE_MS && status.stalledSince === null && status.quorum.present >= status.quorum.needed
     // The flag must not stay armed, or it would force a restart during some later partition.
     if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
       return `The chain continues (final block ${status.finalHeight}), so no checkpoint was needed.`

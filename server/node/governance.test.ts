@@ -34,14 +34,25 @@ async function submittedWith(...options: string[]) {
 }
 
 it('keeps the block interval on a family change unless --block-interval is given', async () => {
-  expect(await submittedWith('--family', 'vision')).toMatchObject([{ kind: 'configure', family: 'vision', blockIntervalMs: 10_000 }])
-  expect(await submittedWith('--family', 'vision', '--block-interval', '3000')).toMatchObject([{ family: 'vision', blockIntervalMs: 3000 }])
+  expect(await submittedWith('--family', 'vision')).toMatchObject([
+    { kind: 'configure', family: 'vision', blockIntervalMs: 10_000 }
+  ])
+  expect(await submittedWith('--family', 'vision', '--block-interval', '3000')).toMatchObject([
+    { family: 'vision', blockIntervalMs: 3000 }
+  ])
 })
 
 it('changes only the block interval when --family names the current family, and logs the change', async () => {
   const [submitted] = await submittedWith('--family', 'midnight', '--block-interval', '3000')
-  expect(submitted).toMatchObject({ family: 'midnight', mode: 'lowestHash', blockIntervalMs: 3000, parameters: { daily: 0 } })
-  expect(log).toHaveBeenCalledWith('The rules of midnight will change. The node status shows the height at which this takes effect.')
+  expect(submitted).toMatchObject({
+    family: 'midnight',
+    mode: 'lowestHash',
+    blockIntervalMs: 3000,
+    parameters: { daily: 0 }
+  })
+  expect(log).toHaveBeenCalledWith(
+    'The rules of midnight will change. The node status shows the height at which this takes effect.'
+  )
 })
 
 it('submits nothing when the room already has the requested settings', async () => {

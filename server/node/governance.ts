@@ -21,7 +21,11 @@ export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): v
   const change = familyChange(node, options)
   if (change !== null) submitWhenEligible(node, [change])
   const guests = options.invited.map(({ publicKey, name }): OperatorRequest => {
-    return { intent: { kind: 'invite', publicKey, name }, acceptedMessage: `${name} is invited.`, rejectedMessage: `${name} is not invited` }
+    return {
+      intent: { kind: 'invite', publicKey, name },
+      acceptedMessage: `${name} is invited.`,
+      rejectedMessage: `${name} is not invited`
+    }
   })
   if (guests.length > 0) submitWhenEligible(node, guests)
 }
@@ -34,10 +38,15 @@ function familyChange(node: NodeRuntime, options: ServerOptions): OperatorReques
   if (family === null) return null
   const { family: currentFamily, mode, room } = node.status()
   const isSameFamily = family.name === currentFamily
-  const currentParameters = isSameFamily ? (room.families.find(({ name }) => name === currentFamily)?.parameters ?? {}) : {}
+  const currentParameters = isSameFamily
+    ? (room.families.find(({ name }) => name === currentFamily)?.parameters ?? {})
+    : {}
   const isSameInterval = options.blockIntervalMs === null || options.blockIntervalMs === room.blockIntervalMs
   const isUnchanged =
-    isSameFamily && isSameInterval && (family.mode === null || family.mode === mode) && Object.entries(family.parameters).every(([name, value]) => currentParameters[name] === value)
+    isSameFamily &&
+    isSameInterval &&
+    (family.mode === null || family.mode === mode) &&
+    Object.entries(family.parameters).every(([name, value]) => currentParameters[name] === value)
   if (isUnchanged) return null
   const { slotMs } = firstConfig(options)
   // Keep the current mode unless the operator named a mode or another family.

@@ -47,7 +47,11 @@ describe('a room with several servers and scripts', () => {
 
   beforeAll(async () => {
     first = (await serve('first')).url
-    script = await startNode({ join: first, name: 'Robo', agent: { script: 'function decide() { return { produce: true, note: "mine" } }' } })
+    script = await startNode({
+      join: first,
+      name: 'Robo',
+      agent: { script: 'function decide() { return { produce: true, note: "mine" } }' }
+    })
     cleanups.push(() => script.stop())
   })
 
@@ -78,11 +82,14 @@ describe('a room with several servers and scripts', () => {
     )
     expect(there.networkId).toBe(here.networkId)
     expect(there.publicKey).not.toBe(here.publicKey)
-    const hashes = await Promise.all([first, url].map(each => get<{ hash: string }>(`${each}/api/blocks/${here.finalHeight}`)))
+    const hashes = await Promise.all(
+      [first, url].map(each => get<{ hash: string }>(`${each}/api/blocks/${here.finalHeight}`))
+    )
     expect(hashes[0]!.hash).toBe(hashes[1]!.hash)
     // An invitation link to the second server leads to the same room, even with trailing
     // punctuation.
-    for (const end of ['', '.', '> ']) expect(await findRoom(`${url}/#/room/${here.networkId}${end}`)).toMatchObject({ networkId: here.networkId })
+    for (const end of ['', '.', '> '])
+      expect(await findRoom(`${url}/#/room/${here.networkId}${end}`)).toMatchObject({ networkId: here.networkId })
     expect(await findRoom(`<${url}>.`)).toMatchObject({ networkId: here.networkId })
   })
 
@@ -90,7 +97,8 @@ describe('a room with several servers and scripts', () => {
     const { relays } = await get<{ relays: string[] }>(`${first}/api/bootstrap`)
     const { peerId } = await get<Status>(`${first}/api/status`)
     const { url } = await serve('elsewhere', '--join', first)
-    const agentWith = (...peers: string[]) => startNode({ join: url, name: 'Both', agent: { toml: `peers = ${JSON.stringify(peers)}` } })
+    const agentWith = (...peers: string[]) =>
+      startNode({ join: url, name: 'Both', agent: { toml: `peers = ${JSON.stringify(peers)}` } })
     const agent = await agentWith(...relays)
     cleanups.push(() => agent.stop())
     await agent.until(({ peers }) => peers.some(peer => peer.peerId === peerId && peer.transport === 'websocket'))
@@ -98,7 +106,9 @@ describe('a room with several servers and scripts', () => {
   })
 
   it('rejects a bad address, an outdated invitation, an invalid name and a data folder that is in use', async () => {
-    await expect(findRoom('http://127.0.0.1:1')).rejects.toThrow(/No server responds at http:\/\/127.0.0.1:1.*Start the server/)
+    await expect(findRoom('http://127.0.0.1:1')).rejects.toThrow(
+      /No server responds at http:\/\/127.0.0.1:1.*Start the server/
+    )
     await expect(findRoom('http://')).rejects.toThrow(/is not a valid address/)
     await expect(findRoom(`${first}/#/room/${'ab'.repeat(32)}`)).rejects.toThrow(/no longer hosts the room/)
     await expect(startNode({ join: first, name: ' ' })).rejects.toThrow(/is not a valid name/)

@@ -11,7 +11,10 @@ import type { ServerOptions } from '../cli/options'
  * Whether this server may replace the room without its operator. An invited room is never replaced:
  * the newcomer would not be admitted to the new one, and its members would lose their invitations.
  */
-export function mayReplaceRoom({ room }: Status, { autoNewRoom, join }: Pick<ServerOptions, 'autoNewRoom' | 'join'>): boolean {
+export function mayReplaceRoom(
+  { room }: Status,
+  { autoNewRoom, join }: Pick<ServerOptions, 'autoNewRoom' | 'join'>
+): boolean {
   return autoNewRoom && join === null && room.authority?.mine === true && room.membership !== 'invited'
 }
 
@@ -27,7 +30,14 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
   const parameters = room.families.find(({ name }) => name === family)?.parameters ?? {}
   const { membership, blockIntervalMs } = room
   // The new room has a new server key, which becomes its authority.
-  return { ...nextRoomOptions(options), family: { name: family, mode, parameters }, membership, blockIntervalMs, authority: null, leakAfter: null }
+  return {
+    ...nextRoomOptions(options),
+    family: { name: family, mode, parameters },
+    membership,
+    blockIntervalMs,
+    authority: null,
+    leakAfter: null
+  }
 }
 
 /**
@@ -35,13 +45,20 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
  */
 export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { publicKey }: Status): Promise<void> {
   const name = await setRoomAside(dataDirectory, new Date(), 'server')
-  console.log(`The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`)
+  console.log(
+    `The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`
+  )
   try {
     // Each room has its own key and so its own plots. --plot recomputes them after --reopen.
-    if (plotBytes !== null) await rm(join(dataDirectory, plotFolderName(fromHex(publicKey)!)), { recursive: true, force: true })
+    if (plotBytes !== null)
+      await rm(join(dataDirectory, plotFolderName(fromHex(publicKey)!)), { recursive: true, force: true })
     for (const deleted of await pruneAutomaticRooms(dataDirectory))
-      console.log(`Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`)
+      console.log(
+        `Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`
+      )
   } catch (error) {
-    console.error(`Old rooms in ${dataDirectory} could not be cleaned up: ${(error as Error).message}. Delete those that you do not need.`)
+    console.error(
+      `Old rooms in ${dataDirectory} could not be cleaned up: ${(error as Error).message}. Delete those that you do not need.`
+    )
   }
 }

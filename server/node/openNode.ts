@@ -43,7 +43,11 @@ const SALT_BYTES = 32
  * @throws StartError if the stored room is unreadable or differs from the one to join, or if the
  *   recording file cannot be created
  */
-export async function openNode(store: NodeStore, options: OpenOptions, wrapNetwork: (network: Network) => Network = network => network): Promise<OpenedNode> {
+export async function openNode(
+  store: NodeStore,
+  options: OpenOptions,
+  wrapNetwork: (network: Network) => Network = network => network
+): Promise<OpenedNode> {
   const onInput = options.record === null ? undefined : recordToFile(options.record)
   await openServerKey(store, options)
   const identity = await store.identity(freshServerIdentity)
@@ -51,7 +55,10 @@ export async function openNode(store: NodeStore, options: OpenOptions, wrapNetwo
   const room = options.join === null ? null : await findRoom(options.join)
   const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
   const genesis = decodeGenesis(genesisBytes)
-  if (!genesis.ok) throw new StartError(`The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`)
+  if (!genesis.ok)
+    throw new StartError(
+      `The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`
+    )
   const networkId = toHex(networkIdOf(genesis.value))
   if (room !== null && room.networkId !== networkId)
     throw new StartError(
@@ -80,12 +87,14 @@ export async function openNode(store: NodeStore, options: OpenOptions, wrapNetwo
     clock: systemClock,
     ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
     fastSign: nodeFastSign,
-    openPlots: onlyIfExisting => openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting),
+    openPlots: onlyIfExisting =>
+      openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting),
     version,
     ...(onInput && { onInput })
   }
   const node = await NodeRuntime.open(runtime, chain)
-  const ignoredWarning = chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
+  const ignoredWarning =
+    chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
   if (ignoredWarning !== null) console.error(ignoredWarning)
   for (const warning of recoveryWarnings(node.status().room, options)) console.error(warning)
   scheduleGovernance(node, options)
@@ -98,9 +107,16 @@ export async function openNode(store: NodeStore, options: OpenOptions, wrapNetwo
   return { node, relayPort: listenPort, controls }
 }
 
-async function createAndStoreGenesis(store: NodeStore, identity: Identity, options: ServerOptions): Promise<Uint8Array> {
+async function createAndStoreGenesis(
+  store: NodeStore,
+  identity: Identity,
+  options: ServerOptions
+): Promise<Uint8Array> {
   const founder = { publicKey: publicKeyOf(identity.secretKey), name: identity.name }
-  const bytes = encode(Genesis, firstGenesis(founder, options, { time: Date.now(), salt: getRandomValues(new Uint8Array(SALT_BYTES)) }))
+  const bytes = encode(
+    Genesis,
+    firstGenesis(founder, options, { time: Date.now(), salt: getRandomValues(new Uint8Array(SALT_BYTES)) })
+  )
   await store.init(bytes)
   return bytes
 }

@@ -67,10 +67,20 @@ export interface Peer {
  * Joins the room and starts the node.
  * @throws StartError if the room is unreachable, or the options or the store are unusable
  */
-export async function openPeer({ join: address, name, dataDirectory, program, key, plots = dataDirectory ?? undefined }: PeerOptions): Promise<Peer> {
+export async function openPeer({
+  join: address,
+  name,
+  dataDirectory,
+  program,
+  key,
+  plots = dataDirectory ?? undefined
+}: PeerOptions): Promise<Peer> {
   const fresh = freshIdentity(name)
   const room = await findSharedRoom([address].flat())
-  const store = key === undefined ? await openStore(dataDirectory, room.networkId) : await openStoreWithKey(key, dataDirectory, room.networkId)
+  const store =
+    key === undefined
+      ? await openStore(dataDirectory, room.networkId)
+      : await openStoreWithKey(key, dataDirectory, room.networkId)
   const computeThread = createServerComputeThread()
   let node: NodeRuntime | null = null
   try {
@@ -91,7 +101,9 @@ export async function openPeer({ join: address, name, dataDirectory, program, ke
         fastSign: nodeFastSign,
         version,
         openScripts: async () => (await import('../threads/scriptThread')).openScripts(),
-        ...(plots === undefined ? {} : { openPlots: onlyIfExisting => openServerPlots(plots, publicKeyOf(identity.secretKey), onlyIfExisting) })
+        ...(plots === undefined
+          ? {}
+          : { openPlots: onlyIfExisting => openServerPlots(plots, publicKeyOf(identity.secretKey), onlyIfExisting) })
       },
       chain
     )
@@ -106,7 +118,11 @@ export async function openPeer({ join: address, name, dataDirectory, program, ke
 }
 
 /** Connects through the room's relays and those listed in the agent's TOML file, as a tab does. */
-async function joinNetwork({ secretKey }: Identity, { networkId, relays }: Room, program: AgentProgram | null): Promise<Network> {
+async function joinNetwork(
+  { secretKey }: Identity,
+  { networkId, relays }: Room,
+  program: AgentProgram | null
+): Promise<Network> {
   const configuredRelays = parseConfig(program?.toml ?? '').config?.peers ?? []
   try {
     return await createTabNetwork({
@@ -118,7 +134,9 @@ async function joinNetwork({ secretKey }: Identity, { networkId, relays }: Room,
     })
   } catch (error) {
     if (configuredRelays.length === 0) throw error
-    throw new StartError(`A relay address under "peers" is invalid (${(error as Error).message}). Correct or remove it.`)
+    throw new StartError(
+      `A relay address under "peers" is invalid (${(error as Error).message}). Correct or remove it.`
+    )
   }
 }
 
@@ -161,7 +179,10 @@ function freshIdentity(name: string | null): Identity {
 async function openStore(dataDirectory: string | null, networkId: string): Promise<NodeStore> {
   if (dataDirectory === null) return new MemoryStore(new MemoryDatabase())
   try {
-    return await openLevelStore(join(dataDirectory, networkId.slice(0, 16)), watermarksInFolder(join(dataDirectory, WATERMARKS_FOLDER), watermarkFileName))
+    return await openLevelStore(
+      join(dataDirectory, networkId.slice(0, 16)),
+      watermarksInFolder(join(dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
+    )
   } catch (error) {
     if (error instanceof StoreError) throw new StartError(error.message)
     throw error

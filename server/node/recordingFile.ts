@@ -21,6 +21,8 @@ function createRecordingFile(file: string): number {
     if (existsSync(file)) renameSync(file, `${file}.${Math.floor(statSync(file).mtimeMs)}`)
     return openSync(file, 'wx')
   } catch (error) {
-    throw new StartError(`The recording cannot be written to ${file} (${(error as NodeJS.ErrnoException).code}). Give --record another file.`)
+    throw new StartError(
+      `The recording cannot be written to ${file} (${(error as NodeJS.ErrnoException).code}). Give --record another file.`
+    )
   }
 }

@@ -11,10 +11,15 @@ export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions
   const allowed = recoveryModeOf(genesis, LEAVING_RULES, recovery)
   if (recovery === undefined || recovery === allowed) return
   const cause = allowed === 'none' ? 'it has no authority' : 'only open rooms may use crash-safe recovery'
-  throw new StartError(`--recovery ${recovery} is weaker than this room allows: ${cause}. Use --recovery ${allowed}, or leave the option out.`)
+  throw new StartError(
+    `--recovery ${recovery} is weaker than this room allows: ${cause}. Use --recovery ${allowed}, or leave the option out.`
+  )
 }
 
-export function recoveryWarnings(room: RoomRules, { anchorAfterMs, recovery }: Pick<ServerOptions, 'anchorAfterMs' | 'recovery'>): string[] {
+export function recoveryWarnings(
+  room: RoomRules,
+  { anchorAfterMs, recovery }: Pick<ServerOptions, 'anchorAfterMs' | 'recovery'>
+): string[] {
   const warnings: string[] = []
   if (anchorAfterMs != null)
     warnings.push(

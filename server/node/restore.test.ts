@@ -23,7 +23,10 @@ beforeEach(() => {
 })
 afterEach(() => vi.restoreAllMocks())
 
-const options = (name, ...args) => ({ ...readOptions(['--data', join(folder, name), '--block-interval', '200', ...args], {}), port: 0 })
+const options = (name, ...args) => ({
+  ...readOptions(['--data', join(folder, name), '--block-interval', '200', ...args], {}),
+  port: 0
+})
 const backUp = name => exportOrImport(options(name, '--export', join(folder, 'backup'), '--with-key'))
 const restore = (name, ...args) => exportOrImport(options(name, '--import', join(folder, 'backup'), ...args))
 
@@ -39,7 +42,8 @@ async function serve(serverOptions, prepare = () => undefined) {
   let stopped
   const stop = () => (stopped ??= server.stop())
   onTestFinished(stop)
-  const finalises = (blocks: number) => expect.poll(() => node.status().finalHeight, POLL).toBeGreaterThanOrEqual(node.status().finalHeight + blocks)
+  const finalises = (blocks: number) =>
+    expect.poll(() => node.status().finalHeight, POLL).toBeGreaterThanOrEqual(node.status().finalHeight + blocks)
   return { node, stop, finalises, get: path => fetch(`http://127.0.0.1:${server.port}${path}`) }
 }
 
@@ -64,15 +68,19 @@ async function stopAfter(isLast, act = async () => undefined) {
   await server.stop()
 }
 
-it.each(['propose', 'notarise', 'finalise'])('continues with the same block from a backup taken just after a %s record was stored', SLOW, async kind => {
-  let signed
-  await stopAfter(row => (signed = row).kind === kind && row.height === 3)
-  expect(await backUp('first')).not.toContain('--re-anchor')
-  expect(await restore('second')).not.toContain('--re-anchor')
-  const server = await serve(options('second'))
-  await server.finalises(3)
-  expect((await server.node.block(3)).value.hash).toBe(signed.hash)
-})
+it.each(['propose', 'notarise', 'finalise'])(
+  'continues with the same block from a backup taken just after a %s record was stored',
+  SLOW,
+  async kind => {
+    let signed
+    await stopAfter(row => (signed = row).kind === kind && row.height === 3)
+    expect(await backUp('first')).not.toContain('--re-anchor')
+    expect(await restore('second')).not.toContain('--re-anchor')
+    const server = await serve(options('second'))
+    await server.finalises(3)
+    expect((await server.node.block(3)).value.hash).toBe(signed.hash)
+  }
+)
 
 it('continues from a backup taken before a block carries the newest checkpoint', SLOW, async () => {
   await stopAfter(
@@ -112,16 +120,20 @@ it('reports a pause while the restored key may not vote, and continues after --r
   expect(await (await forced.get('/healthz')).json()).toMatchObject({ paused: false })
 })
 
-it('rolls back to an old backup in the same folder only with --re-anchor, and then restarts normally', SLOW, async () => {
-  await stopAfter(batch => batch.final?.height === 2)
-  await backUp('first')
-  const later = await serve(options('first'))
-  await later.finalises(12)
-  await later.stop()
-  expect(await restore('first', '--new-network')).toContain('--re-anchor')
-  for (const args of [['--re-anchor'], []]) {
-    const server = await serve(options('first', ...args))
-    await server.finalises(2)
-    await server.stop()
+it(
+  'rolls back to an old backup in the same folder only with --re-anchor, and then restarts normally',
+  SLOW,
+  async () => {
+    await stopAfter(batch => batch.final?.height === 2)
+    await backUp('first')
+    const later = await serve(options('first'))
+    await later.finalises(12)
+    await later.stop()
+    expect(await restore('first', '--new-network')).toContain('--re-anchor')
+    for (const args of [['--re-anchor'], []]) {
+      const server = await serve(options('first', ...args))
+      await server.finalises(2)
+      await server.stop()
+    }
   }
-})
+)

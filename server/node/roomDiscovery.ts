@@ -33,10 +33,15 @@ export async function findRoom(address: string): Promise<Room> {
   const url = parseServerAddress(address)
   const answer = await fetchBootstrap(new URL('api/bootstrap', url))
   const room = readRoom(answer)
-  if (room === null) throw new StartError(`${url.origin} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`)
+  if (room === null)
+    throw new StartError(
+      `${url.origin} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`
+    )
   const invitedRoomId = /^#\/room\/([0-9a-f]{64})/.exec(url.hash)?.[1]
   if (invitedRoomId !== undefined && invitedRoomId !== room.networkId)
-    throw new StartError(`The server at ${url.origin} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`)
+    throw new StartError(
+      `The server at ${url.origin} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`
+    )
   return room
 }
 
@@ -51,7 +56,9 @@ export async function findSharedRoom(addresses: readonly string[]): Promise<Room
   const [room] = rooms
   if (room === undefined) throw (answers[0] as PromiseRejectedResult).reason
   if (rooms.some(({ networkId }) => networkId !== room.networkId))
-    throw new StartError(`The servers at ${addresses.join(' and ')} host different rooms. List only servers of the same room.`)
+    throw new StartError(
+      `The servers at ${addresses.join(' and ')} host different rooms. List only servers of the same room.`
+    )
   return { ...room, relays: [...new Set(rooms.flatMap(({ relays }) => relays))] }
 }
 
@@ -59,7 +66,10 @@ function parseServerAddress(given: string): URL {
   // Strip the punctuation around an address that was copied from a sentence or an email.
   const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
   const withScheme = /^https?:\/\//i.test(text) ? text : `http://${text}`
-  if (!URL.canParse(withScheme)) throw new StartError(`"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`)
+  if (!URL.canParse(withScheme))
+    throw new StartError(
+      `"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`
+    )
   return new URL(withScheme)
 }
 
@@ -87,5 +97,7 @@ function readRoom(text: string): Room | null {
   const bytes = typeof answer?.genesis === 'string' ? fromHex(answer.genesis) : null
   const genesis = bytes === null ? null : decodeGenesis(bytes)
   const relays = Array.isArray(answer?.relays) ? answer.relays.filter(relay => typeof relay === 'string') : []
-  return genesis?.ok === true && relays.length > 0 ? { networkId: toHex(networkIdOf(genesis.value)), genesis: bytes!, relays } : null
+  return genesis?.ok === true && relays.length > 0
+    ? { networkId: toHex(networkIdOf(genesis.value)), genesis: bytes!, relays }
+    : null
 }

@@ -31,15 +31,19 @@ async function start(passphrase: string | null, openKey = false, legacyPassphras
 }
 
 describe('server key', () => {
-  it('is encrypted on the first start with a passphrase, stays the same, and is decrypted by --open-key', { tags: 'slow' }, async () => {
-    const key = await start(null)
-    expect(await start('correct horse')).toBe(key)
-    await expect(start(null)).rejects.toThrow(/Lighthouse is under a passphrase.*QUORUMBLE_PASSPHRASE/)
-    await expect(start('wrong horse')).rejects.toBeInstanceOf(StartError)
-    expect(await start('correct horse')).toBe(key)
-    expect(await start('correct horse', true)).toBe(key)
-    expect(await start(null)).toBe(key)
-  })
+  it(
+    'is encrypted on the first start with a passphrase, stays the same, and is decrypted by --open-key',
+    { tags: 'slow' },
+    async () => {
+      const key = await start(null)
+      expect(await start('correct horse')).toBe(key)
+      await expect(start(null)).rejects.toThrow(/Lighthouse is under a passphrase.*QUORUMBLE_PASSPHRASE/)
+      await expect(start('wrong horse')).rejects.toBeInstanceOf(StartError)
+      expect(await start('correct horse')).toBe(key)
+      expect(await start('correct horse', true)).toBe(key)
+      expect(await start(null)).toBe(key)
+    }
+  )
 
   it('is never written in plain text if the first start has a passphrase', async () => {
     const key = await start('correct horse')
@@ -49,34 +53,46 @@ describe('server key', () => {
     }
   })
 
-  it('unlocks with a passphrase file in any Unicode encoding, even if an earlier release misread that file', { tags: 'slow' }, async () => {
-    const file = join(root, 'secret')
-    const read = () => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })!
-    for (const saved of ['\ufeffGrüße an alle\n', Buffer.from('\ufeffGrüße an alle\r\n', 'utf16le')]) {
-      await writeFile(file, saved)
-      const { legacyPassphrases = [], passphrase } = read()
-      expect(passphrase).toBe('Grüße an alle')
-      // This is how release 9e61ab7 read the passphrase.
-      const earlier = (await readFile(file, 'utf8')).split(/\r?\n/, 1)[0]!
-      const key = await start(earlier)
-      expect(await start(passphrase, false, [...legacyPassphrases])).toBe(key)
-      expect(await start('Grüße an alle'), 'the key is now encrypted with the correct passphrase').toBe(key)
-      expect(await start('Grüße an alle', true)).toBe(key)
+  it(
+    'unlocks with a passphrase file in any Unicode encoding, even if an earlier release misread that file',
+    { tags: 'slow' },
+    async () => {
+      const file = join(root, 'secret')
+      const read = () => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })!
+      for (const saved of ['\ufeffGrüße an alle\n', Buffer.from('\ufeffGrüße an alle\r\n', 'utf16le')]) {
+        await writeFile(file, saved)
+        const { legacyPassphrases = [], passphrase } = read()
+        expect(passphrase).toBe('Grüße an alle')
+        // This is how release 9e61ab7 read the passphrase.
+        const earlier = (await readFile(file, 'utf8')).split(/\r?\n/, 1)[0]!
+        const key = await start(earlier)
+        expect(await start(passphrase, false, [...legacyPassphrases])).toBe(key)
+        expect(await start('Grüße an alle'), 'the key is now encrypted with the correct passphrase').toBe(key)
+        expect(await start('Grüße an alle', true)).toBe(key)
+      }
+      await writeFile(file, 'Grüße an alle\n', 'latin1')
+      expect(read).toThrow(/old encoding.*save it as UTF-8/)
+      const key = await start((await readFile(file, 'utf8')).split('\n', 1)[0]!)
+      await writeFile(file, 'Grüße an alle\n')
+      expect(await start('Grüße an alle', false, [...read().legacyPassphrases!])).toBe(key)
     }
-    await writeFile(file, 'Grüße an alle\n', 'latin1')
-    expect(read).toThrow(/old encoding.*save it as UTF-8/)
-    const key = await start((await readFile(file, 'utf8')).split('\n', 1)[0]!)
-    await writeFile(file, 'Grüße an alle\n')
-    expect(await start('Grüße an alle', false, [...read().legacyPassphrases!])).toBe(key)
-  })
+  )
 
   it('takes the passphrase from the environment or a file but not both, and rejects an unusable one', async () => {
     const file = join(root, 'secret')
     await writeFile(file, 'correct horse\nnot this\n')
-    expect(readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })).toMatchObject({ passphrase: 'correct horse', openKey: false })
-    expect(readOptions(['--open-key'], { QUORUMBLE_PASSPHRASE: 'correct horse' })).toMatchObject({ passphrase: 'correct horse', openKey: true })
+    expect(readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })).toMatchObject({
+      passphrase: 'correct horse',
+      openKey: false
+    })
+    expect(readOptions(['--open-key'], { QUORUMBLE_PASSPHRASE: 'correct horse' })).toMatchObject({
+      passphrase: 'correct horse',
+      openKey: true
+    })
     expect(() => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file, QUORUMBLE_PASSPHRASE: 'x' })).toThrow(/both set/)
-    expect(() => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: join(root, 'nowhere') })).toThrow(/ENOENT.*QUORUMBLE_PASSPHRASE_FILE/)
+    expect(() => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: join(root, 'nowhere') })).toThrow(
+      /ENOENT.*QUORUMBLE_PASSPHRASE_FILE/
+    )
     await writeFile(file, '\n')
     expect(() => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })).toThrow(/empty/)
     await expect(start('short')).rejects.toThrow(/at least 8/)

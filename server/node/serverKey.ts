@@ -15,7 +15,10 @@ const SERVER_NAME = 'Lighthouse'
 const SECRET_KEY_BYTES = 32
 
 /** Creates the identity of a server on its first start. */
-export const freshServerIdentity = (): Identity => ({ secretKey: getRandomValues(new Uint8Array(SECRET_KEY_BYTES)), name: SERVER_NAME })
+export const freshServerIdentity = (): Identity => ({
+  secretKey: getRandomValues(new Uint8Array(SECRET_KEY_BYTES)),
+  name: SERVER_NAME
+})
 
 type KeyOptions = Pick<ServerOptions, 'dataDirectory' | 'legacyPassphrases' | 'passphrase'>
 
@@ -32,7 +35,10 @@ export async function unlockServerKey(store: NodeStore, options: KeyOptions): Pr
  * Tries the passphrase and then its legacy variants.
  * @returns the passphrase that unlocked the key, or null if the key is not encrypted
  */
-async function unlockWithAnyPassphrase(store: NodeStore, { dataDirectory, legacyPassphrases = [], passphrase }: KeyOptions): Promise<string | null> {
+async function unlockWithAnyPassphrase(
+  store: NodeStore,
+  { dataDirectory, legacyPassphrases = [], passphrase }: KeyOptions
+): Promise<string | null> {
   const opened = await unlockStore(store, passphrase)
   if (opened.ok) return opened.value === null ? null : passphrase
   for (const other of legacyPassphrases) if ((await unlockStore(store, other)).ok) return other
@@ -47,7 +53,10 @@ async function unlockWithAnyPassphrase(store: NodeStore, { dataDirectory, legacy
  * Unlocks the key, then encrypts or decrypts the stored copy as the options require.
  * @throws StartError if the passphrase is missing, wrong or too weak
  */
-export async function openServerKey(store: NodeStore, options: KeyOptions & Pick<ServerOptions, 'openKey'>): Promise<void> {
+export async function openServerKey(
+  store: NodeStore,
+  options: KeyOptions & Pick<ServerOptions, 'openKey'>
+): Promise<void> {
   const currentPassphrase = await unlockWithAnyPassphrase(store, options)
   const { passphrase, openKey } = options
   if (openKey ? currentPassphrase === null : currentPassphrase === passphrase) return
@@ -59,7 +68,9 @@ export async function openServerKey(store: NodeStore, options: KeyOptions & Pick
   const changed = await changePassphrase(store, currentPassphrase, openKey ? null : passphrase, sealRandom())
   if (!changed.ok) throw new StartError(changed.detail)
   console.log(
-    openKey ? 'The key is now stored unencrypted. Anyone who can read the data folder can act as this agent.' : 'The key is now encrypted. The passphrase is required at every start.'
+    openKey
+      ? 'The key is now stored unencrypted. Anyone who can read the data folder can act as this agent.'
+      : 'The key is now encrypted. The passphrase is required at every start.'
   )
 }
 

@@ -21,7 +21,10 @@ import { scratchFolder } from '../testing/released'
 
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 const paused = { since: 0, missing: [{ publicKey: 'aa', name: 'Ada' }], newcomers: 1 }
-const own = { ...fakeStatus, room: { ...fakeStatus.room, authority: { publicKey: 'bb', name: 'Lighthouse', mine: true } } }
+const own = {
+  ...fakeStatus,
+  room: { ...fakeStatus.room, authority: { publicKey: 'bb', name: 'Lighthouse', mine: true } }
+}
 
 let output = ''
 beforeEach(() => {
@@ -40,7 +43,11 @@ async function serve(data, ...args) {
     nodes.push(opened.node)
     return opened
   }
-  const server = await startServer({ ...readOptions(['--data', data, ...args], {}), port: 0 }, open, join(data, 'no page'))
+  const server = await startServer(
+    { ...readOptions(['--data', data, ...args], {}), port: 0 },
+    open,
+    join(data, 'no page')
+  )
   let stopped
   const stop = () => (stopped ??= server.stop())
   onTestFinished(stop)
@@ -72,7 +79,11 @@ describe('an unattended server', () => {
   it('waits for the class to end before replacing the room', () => {
     vi.useFakeTimers()
     const host = { isClassRunning: vi.fn(() => true), replaceRoom: vi.fn() }
-    const end = supervise({ node: { status: () => ({ ...own, paused, at: NEW_ROOM_AFTER_MS }) } }, readOptions([], {}), host)
+    const end = supervise(
+      { node: { status: () => ({ ...own, paused, at: NEW_ROOM_AFTER_MS }) } },
+      readOptions([], {}),
+      host
+    )
     vi.advanceTimersByTime(5000)
     expect(host.replaceRoom).not.toHaveBeenCalled()
     host.isClassRunning.mockReturnValue(false)
@@ -86,23 +97,34 @@ describe('an unattended server', () => {
     ['vision,backups=3', 'open'],
     ['spacetime', 'space'],
     ['chaos', 'open']
-  ])('keeps the rules of a %s room (%s) that its flags no longer name, and can reopen the old room', { tags: 'slow' }, async (family, membership) => {
-    const data = scratchFolder()
-    await (await serve(data, '--family', family, '--membership', membership, '--block-interval', '700')).stop()
-    const server = await serve(data)
-    const status = async () => (await server.get('/api/status')).json()
-    const rules = ({ family, mode, room }) => [family, mode, room.membership, room.blockIntervalMs, room.families, room.authority.mine]
-    const before = await status()
-    server.pause()
-    await expect.poll(async () => (await status()).networkId ?? before.networkId, POLL).not.toBe(before.networkId)
-    expect(rules(await status())).toEqual(rules(before))
-    await server.stop()
+  ])(
+    'keeps the rules of a %s room (%s) that its flags no longer name, and can reopen the old room',
+    { tags: 'slow' },
+    async (family, membership) => {
+      const data = scratchFolder()
+      await (await serve(data, '--family', family, '--membership', membership, '--block-interval', '700')).stop()
+      const server = await serve(data)
+      const status = async () => (await server.get('/api/status')).json()
+      const rules = ({ family, mode, room }) => [
+        family,
+        mode,
+        room.membership,
+        room.blockIntervalMs,
+        room.families,
+        room.authority.mine
+      ]
+      const before = await status()
+      server.pause()
+      await expect.poll(async () => (await status()).networkId ?? before.networkId, POLL).not.toBe(before.networkId)
+      expect(rules(await status())).toEqual(rules(before))
+      await server.stop()
 
-    const [, name] = /--reopen (node-until-\S+-auto)\./.exec(output)
-    await expect(serve(data, '--reopen', '../elsewhere')).rejects.toThrow(`Give --reopen one of: ${name}.`)
-    expect((await serve(data, '--reopen', name)).networkId).toBe(before.networkId)
-    expect(readdirSync(data).filter(each => each.startsWith('node-until-'))).toHaveLength(1)
-  })
+      const [, name] = /--reopen (node-until-\S+-auto)\./.exec(output)
+      await expect(serve(data, '--reopen', '../elsewhere')).rejects.toThrow(`Give --reopen one of: ${name}.`)
+      expect((await serve(data, '--reopen', name)).networkId).toBe(before.networkId)
+      expect(readdirSync(data).filter(each => each.startsWith('node-until-'))).toHaveLength(1)
+    }
+  )
 
   it("deletes the smallest rooms that it set aside beyond the limit, never the newest or the operator's", async () => {
     const data = scratchFolder()
@@ -123,7 +145,9 @@ describe('operator messages', () => {
     const reporter = new PauseReporter(() => true)
     const status = { ...own, paused: { ...paused, missing: [{ name: 'A\u001b[2J\u202e\u009b\nda' }, { name: 'Zoë' }] } }
     expect(reporter.update(own)).toBeNull()
-    expect(reporter.update(status)).toMatch(/paused at final block 10\. Missing validators: A\[2Jda, Zoë\..*--re-anchor.*would be lost.*--new-network/s)
+    expect(reporter.update(status)).toMatch(
+      /paused at final block 10\. Missing validators: A\[2Jda, Zoë\..*--re-anchor.*would be lost.*--new-network/s
+    )
     expect(reporter.update(status)).toBeNull()
     expect(reporter.update(own)).toBeNull()
     expect(reporter.update({ ...own, finalHeight: 11 })).toBe('The room has resumed: block 11 is final.')
@@ -133,13 +157,21 @@ describe('operator messages', () => {
   it('does not report a forced restart as a success while no further block is final', async () => {
     let at = 0
     const node = { status: () => ({ ...own, paused, at: (at += 40_000) }) }
-    expect(await forceRestart(node, async () => ({ ok: true }), new AbortController().signal)).toContain('The forced restart failed')
+    expect(await forceRestart(node, async () => ({ ok: true }), new AbortController().signal)).toContain(
+      'The forced restart failed'
+    )
   })
 
   it('disarms --re-anchor in a room that is running', async () => {
     let finalHeight = 0
     const submit = vi.fn()
-    expect(await forceRestart({ status: () => ({ ...own, finalHeight: finalHeight++ }) }, submit, new AbortController().signal)).toContain('no checkpoint')
+    expect(
+      await forceRestart(
+        { status: () => ({ ...own, finalHeight: finalHeight++ }) },
+        submit,
+        new AbortController().signal
+      )
+    ).toContain('no checkpoint')
     expect(submit).not.toHaveBeenCalled()
   })
 })
@@ -151,7 +183,9 @@ describe('recovery options', () => {
     expect((await (await server.get('/api/status')).json()).room.recovery).toBe('none')
     expect(output).not.toContain('Warning')
     await server.stop()
-    await expect(serve(data, '--recovery', 'crash-safe')).rejects.toThrow(/weaker than this room allows.*--recovery proven/)
+    await expect(serve(data, '--recovery', 'crash-safe')).rejects.toThrow(
+      /weaker than this room allows.*--recovery proven/
+    )
   })
 
   it.each([

@@ -19,7 +19,11 @@ interface Host {
 }
 
 /** @returns a function that ends the supervision */
-export function supervise({ node, controls }: { node: ServerNode; controls?: HostControls }, options: ServerOptions, host: Host): () => void {
+export function supervise(
+  { node, controls }: { node: ServerNode; controls?: HostControls },
+  options: ServerOptions,
+  host: Host
+): () => void {
   const ended = new AbortController()
   if (options.reanchor && controls !== undefined)
     forceRestart(node, intent => controls.submit(intent), ended.signal).then(console.log, (error: unknown) => {
@@ -30,7 +34,8 @@ export function supervise({ node, controls }: { node: ServerNode; controls?: Hos
     const status = node.status()
     const report = reporter.update(status)
     if (report !== null) console.log(report)
-    if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning()) host.replaceRoom(status)
+    if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning())
+      host.replaceRoom(status)
   }, WATCH_MS)
   return () => {
     clearInterval(timer)

@@ -23,7 +23,14 @@ export const fakeStatus: Status = {
     blockIntervalMs: 2000,
     producersAsk: false,
     families: [{ name: 'midnight', modes: ['lowestHash'], parameters: {} }],
-    terms: { registrationGrant: '100000', missedSlotPenalty: '100', epochLength: 4, lookahead: 3, heartbeatTtl: 16, minCommittee: 4 },
+    terms: {
+      registrationGrant: '100000',
+      missedSlotPenalty: '100',
+      epochLength: 4,
+      lookahead: 3,
+      heartbeatTtl: 16,
+      minCommittee: 4
+    },
     payout: { amount: '1000', recipients: 1, feesToMakerMilli: 1000 }
   },
   publicKey: hex('1'),
@@ -83,7 +90,19 @@ export const fakeMining: MiningStatus = {
   eligible_pool_size: 8,
   ready_peers: 7,
   eligible_streak: 5,
-  recent_claims: [[12, { winner_id: hex('3'), tip_hash: hex('c'), claimed_at: 1_702_668_960_000, slot_idx: 2, status: 'lost', reason: null }]],
+  recent_claims: [
+    [
+      12,
+      {
+        winner_id: hex('3'),
+        tip_hash: hex('c'),
+        claimed_at: 1_702_668_960_000,
+        slot_idx: 2,
+        status: 'lost',
+        reason: null
+      }
+    ]
+  ],
   in_pool: true,
   my_turn_at: null,
   gate: null,
@@ -136,7 +155,17 @@ export const fakeSlices: NodeSlices = {
     light: null
   },
   mining: fakeMining,
-  social: { poll: null, memes: { total: 0, version: '' }, influence: [], suggestions: [], alliances: [], trust: [], drama: [], conflicts: [], disputable: [] },
+  social: {
+    poll: null,
+    memes: { total: 0, version: '' },
+    influence: [],
+    suggestions: [],
+    alliances: [],
+    trust: [],
+    drama: [],
+    conflicts: [],
+    disputable: []
+  },
   agent: {
     program: 'default',
     fromHeight: 0,
@@ -212,19 +241,30 @@ export class FakeNode implements ServerNode {
   })
   block: ServerNode['block'] = async id => {
     this.asked.push(id)
-    return id === 10 || id === hex('d') ? { ok: true, value: fakeBlock } : { ok: false, code: 'unknown-block', message: 'No such block here.' }
+    return id === 10 || id === hex('d')
+      ? { ok: true, value: fakeBlock }
+      : { ok: false, code: 'unknown-block', message: 'No such block here.' }
   }
   prove: ServerNode['prove'] = async subject =>
     subject === 'head'
       ? { ok: true, value: '{"format":"quorumble-proof"}\n' }
-      : { ok: false, code: subject === 'nonsense' ? 'bad-subject' : 'unknown-agent', message: 'There is no such proof here.' }
+      : {
+          ok: false,
+          code: subject === 'nonsense' ? 'bad-subject' : 'unknown-agent',
+          message: 'There is no such proof here.'
+        }
   witness: ServerNode['witness'] = async id =>
     id === 10
       ? { ok: true, value: { check: fakeCheck, bytes: Uint8Array.of(7, 255) } }
       : { ok: false, code: 'state-gone', message: 'No state before this block.' }
-  list: ServerNode['list'] = async (name, after) => ({ ok: true, value: { items: [{ name, after }], total: 2, next: after === null ? 'b' : null } })
+  list: ServerNode['list'] = async (name, after) => ({
+    ok: true,
+    value: { items: [{ name, after }], total: 2, next: after === null ? 'b' : null }
+  })
   handIn: ServerNode['handIn'] = async bytes =>
-    bytes.length === 3 ? { ok: true, value: { id: hex('e') } } : { ok: false, code: 'insufficient-balance', message: 'The balance is too small.' }
+    bytes.length === 3
+      ? { ok: true, value: { id: hex('e') } }
+      : { ok: false, code: 'insufficient-balance', message: 'The balance is too small.' }
   stop = async (): Promise<void> => {
     this.stopped++
   }

@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { onTestFinished } from 'vitest'
 
-export const samplePath = (name: string): string => fileURLToPath(new URL(`../../vectors/released/9675733/${name}`, import.meta.url))
+export const samplePath = (name: string): string =>
+  fileURLToPath(new URL(`../../vectors/released/9675733/${name}`, import.meta.url))
 
 /** Reads a sample as text, and decompresses it if its name ends in `.gz`. */
 export function sampleText(name: string): string {

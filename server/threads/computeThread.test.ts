@@ -19,7 +19,10 @@ function checks(count: number): { checks: SignatureCheck[]; verdicts: boolean[] 
     const { publicKey, sign } = signers[i % signers.length]!
     const message = new Uint8Array(i).fill(i)
     const forged = i % 3 === 2
-    return { check: { publicKey, message, signature: sign(forged ? Uint8Array.of(1, ...message) : message) }, verdict: !forged }
+    return {
+      check: { publicKey, message, signature: sign(forged ? Uint8Array.of(1, ...message) : message) },
+      verdict: !forged
+    }
   })
   return { checks: cases.map(({ check }) => check), verdicts: cases.map(({ verdict }) => verdict) }
 }
@@ -53,15 +56,23 @@ describe('server compute thread', () => {
   afterEach(() => thread?.end())
 
   it('returns the correct verdicts for each batch in order, and caches them', async () => {
-    thread = availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), true)
-    const elsewhere = thread ?? { verifyBatch: () => Promise.reject(new Error('no compute thread on a single-core machine')) }
+    thread =
+      availableParallelism() < 2
+        ? null
+        : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), true)
+    const elsewhere = thread ?? {
+      verifyBatch: () => Promise.reject(new Error('no compute thread on a single-core machine'))
+    }
     const cache = new VerificationCache()
     const { verifier: here, asked } = countingVerifier(cache)
     const verifier = createOffloadingVerifier({ cache, here, elsewhere })
     const first = checks(30)
     const second = { checks: [...first.checks].reverse(), verdicts: [...first.verdicts].reverse() }
     const malformed = { publicKey: new Uint8Array(3), message: new Uint8Array(0), signature: new Uint8Array(64) }
-    const answers = await Promise.all([verifier.verifyAll([malformed, ...first.checks]), verifier.verifyAll(second.checks)])
+    const answers = await Promise.all([
+      verifier.verifyAll([malformed, ...first.checks]),
+      verifier.verifyAll(second.checks)
+    ])
     expect(answers).toEqual([[false, ...first.verdicts], second.verdicts])
     if (thread !== null) expect(asked()).toBe(0)
     expect(await verifier.verifyAll(first.checks)).toEqual(first.verdicts)
@@ -74,7 +85,9 @@ describe('offloading verifier', () => {
 
   it('verifies a small batch on the calling thread', async () => {
     const cache = new VerificationCache()
-    const elsewhere: BatchVerifier = { verifyBatch: () => Promise.reject(new Error('a small batch must not be offloaded')) }
+    const elsewhere: BatchVerifier = {
+      verifyBatch: () => Promise.reject(new Error('a small batch must not be offloaded'))
+    }
     const { verifier: here, asked } = countingVerifier(cache)
     const few = checks(5)
     expect(await createOffloadingVerifier({ cache, here, elsewhere }).verifyAll(few.checks)).toEqual(few.verdicts)
@@ -100,7 +113,10 @@ describe('offloading verifier', () => {
 
   it.each([
     ['exits before it replies', (events: ThreadEvents) => ({ ...idleThread, post: () => events.failed() })],
-    ['sends an unexpected reply', (events: ThreadEvents) => ({ ...idleThread, post: () => events.answered(new Uint8Array(1)) })],
+    [
+      'sends an unexpected reply',
+      (events: ThreadEvents) => ({ ...idleThread, post: () => events.answered(new Uint8Array(1)) })
+    ],
     [
       'fails to start',
       () => {

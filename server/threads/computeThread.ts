@@ -9,5 +9,7 @@ import { workerThreadStarter } from '../../src/platform/server/workerThread'
  *   one
  */
 export function createServerComputeThread(): ComputeThread | null {
-  return availableParallelism() < 2 ? null : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), false)
+  return availableParallelism() < 2
+    ? null
+    : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), false)
 }

@@ -12,4 +12,14 @@ import type { PlotThreadData } from './plotThread'
 const { folder, port } = workerData as PlotThreadData
 const folderOf = (owner: Uint8Array) => openPlotFolder(join(folder, plotFolderName(owner)))
 const none = async () => null
-expose(new PlotService({ folderOf, yieldToEventLoop, now: () => performance.now(), spawnHelper: () => startPlotThread(folder), gpuGenerator: none, gpuScanner: none }), port)
+expose(
+  new PlotService({
+    folderOf,
+    yieldToEventLoop,
+    now: () => performance.now(),
+    spawnHelper: () => startPlotThread(folder),
+    gpuGenerator: none,
+    gpuScanner: none
+  }),
+  port
+)

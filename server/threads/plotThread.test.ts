@@ -36,7 +36,9 @@ it('serves a plot from a worker thread, and recovers it after a restart with a t
   await truncate(join(folder, plotFolderName(owner), name), bytes - 1000)
   const second = await openServerPlots(folder, owner, true)
   await second.thread.open(owner)
-  expect(await second.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])).toEqual([answer])
+  expect(await second.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])).toEqual(
+    [answer]
+  )
   await second.thread.check(name)
   expect(await second.thread.plots()).toMatchObject([{ name, root, mended: expect.any(Number), trouble: null }])
   second.end()
@@ -47,7 +49,10 @@ it('creates only the requested plots that do not exist yet', async () => {
   const errorLog = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const commandsFor = async (bytes, plots, countedBytes = null) => {
     const commands = []
-    const space = async command => (command !== null && commands.push(command), { ok: true, value: { plots, sizes: [MIB, 2 * MIB], countedBytes } })
+    const space = async command => (
+      command !== null && commands.push(command),
+      { ok: true, value: { plots, sizes: [MIB, 2 * MIB], countedBytes } }
+    )
     await ensurePlots({ space }, bytes)
     return commands
   }
@@ -57,9 +62,13 @@ it('creates only the requested plots that do not exist yet', async () => {
   expect(await commandsFor(MIB, [plot(1, 'waiting')])).toEqual([{ kind: 'resume', plot: 'a' }])
   // A size above the largest plot is split into several plots, and only the missing ones are
   // created.
-  expect(await commandsFor(6 * MIB, [plot(2, 'whole'), plot(1, 'whole')], 6 * MIB)).toEqual([{ kind: 'make', bytes: 4 * MIB }])
+  expect(await commandsFor(6 * MIB, [plot(2, 'whole'), plot(1, 'whole')], 6 * MIB)).toEqual([
+    { kind: 'make', bytes: 4 * MIB }
+  ])
   expect(errorLog).not.toHaveBeenCalled()
   await commandsFor(6 * MIB, [], 2 * MIB)
-  expect(errorLog.mock.calls).toEqual([[expect.stringMatching(/^This room counts only 2 MiB per agent .*leavesPerOwner=24576$/)]])
+  expect(errorLog.mock.calls).toEqual([
+    [expect.stringMatching(/^This room counts only 2 MiB per agent .*leavesPerOwner=24576$/)]
+  ])
   errorLog.mockRestore()
 })

@@ -25,7 +25,11 @@ export interface PlotThreadData {
  * @param folder the server's data folder
  * @param onlyIfExisting return null unless this agent already has a plot folder there
  */
-export async function openServerPlots(folder: string, owner: Uint8Array, onlyIfExisting: boolean): Promise<OpenedPlots | null> {
+export async function openServerPlots(
+  folder: string,
+  owner: Uint8Array,
+  onlyIfExisting: boolean
+): Promise<OpenedPlots | null> {
   if (onlyIfExisting && !(await stat(join(folder, plotFolderName(owner))).catch(() => null))) return null
   return { cores: availableParallelism(), maxPlotBytes: LARGEST_PLOT_BYTES, ...startPlotThread(folder) }
 }
@@ -40,7 +44,8 @@ export function startPlotThread(folder: string): { thread: PlotThread; end: () =
   // Adapt Node's MessagePort to the browser-style interface that Comlink expects.
   const endpoint: Endpoint = {
     postMessage: message => port1.postMessage(message),
-    addEventListener: (_type, listener) => port1.on('message', (data: unknown) => (listener as unknown as (event: { data: unknown }) => void)({ data })),
+    addEventListener: (_type, listener) =>
+      port1.on('message', (data: unknown) => (listener as unknown as (event: { data: unknown }) => void)({ data })),
     removeEventListener: () => undefined
   }
   return { thread: wrap<PlotThread>(endpoint), end: () => void worker.terminate() }
@@ -59,7 +64,9 @@ export async function ensurePlots(node: Pick<NodeRuntime, 'space'>, bytes: numbe
   const size = Math.min(bytes, sizes.at(-1) ?? bytes)
   const sameSize = plots.filter(({ leaves }) => leaves === leavesFor(size))
   const missingCount = Math.floor(bytes / size) - sameSize.length
-  const commands: SpaceCommand[] = sameSize.flatMap(({ state, name }) => (state === 'waiting' ? [{ kind: 'resume', plot: name }] : []))
+  const commands: SpaceCommand[] = sameSize.flatMap(({ state, name }) =>
+    state === 'waiting' ? [{ kind: 'resume', plot: name }] : []
+  )
   if (missingCount > 0) commands.push({ kind: 'make', bytes: missingCount * size })
   for (const command of commands) {
     const result = await node.space(command)

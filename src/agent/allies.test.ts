@@ -20,7 +20,8 @@ describe('compatibility', () => {
     expect(compatibility(personalityOf('memetic'), personalityOf('emotional'))).toBe(820)
     for (const one of PERSONALITIES.filter(({ type }) => type !== 'chaotic')) {
       expect(compatibility(one, one)).toBe(1000)
-      for (const other of PERSONALITIES.filter(({ type }) => type !== 'chaotic')) expect(compatibility(one, other)).toBe(compatibility(other, one))
+      for (const other of PERSONALITIES.filter(({ type }) => type !== 'chaotic'))
+        expect(compatibility(one, other)).toBe(compatibility(other, one))
     }
   })
 
@@ -51,25 +52,31 @@ describe('suggestAllies', () => {
   })
 
   it('sorts by compatibility times influence, breaks ties by key and limits the list', () => {
-    const many = Array.from({ length: 20 }, (_, i) => candidate(20 - i, 'neutral', { influence: 300 + 10 * Math.floor(i / 2) }))
+    const many = Array.from({ length: 20 }, (_, i) =>
+      candidate(20 - i, 'neutral', { influence: 300 + 10 * Math.floor(i / 2) })
+    )
     const found = suggestAllies(personalityOf('neutral'), many, 1000)
     expect(found).toHaveLength(MAX_SUGGESTIONS)
     expect(found.map(each => each.score)).toEqual([390, 390, 380, 380, 370, 370])
     expect(found[0]!.candidate.publicKey < found[1]!.candidate.publicKey).toBe(true)
-    const best = suggestAllies(personalityOf('lawful'), [candidate(1, 'chaotic', { influence: 900 }), candidate(2, 'rational', { influence: 500 })], 1000)
+    const best = suggestAllies(
+      personalityOf('lawful'),
+      [candidate(1, 'chaotic', { influence: 900 }), candidate(2, 'rational', { influence: 500 })],
+      1000
+    )
     expect(best[0]!.candidate.publicKey).toBe(key(2))
   })
 })
 
 describe('termsFor', () => {
-  it('converts one hour to blocks and caps the duration at the chain\'s limit', () => {
+  it("converts one hour to blocks and caps the duration at the chain's limit", () => {
     expect(termsFor(personalityOf('lawful'), 10_000).durationBlocks).toBe(360)
     expect(termsFor(personalityOf('lawful'), 1000).durationBlocks).toBe(3600)
     expect(termsFor(personalityOf('lawful'), 100).durationBlocks).toBe(10_000)
     expect(termsFor(personalityOf('lawful'), 86_400_000).durationBlocks).toBe(1)
   })
 
-  it('tailors the terms to the candidate\'s personality', () => {
+  it("tailors the terms to the candidate's personality", () => {
     const all = PERSONALITIES.map(personality => JSON.stringify(termsFor(personality, 1000)))
     expect(new Set(all).size).toBeGreaterThanOrEqual(7)
     expect(termsFor(personalityOf('greedy'), 1000).rewardShare).toBeGreaterThan(0)

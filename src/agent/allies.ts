@@ -8,7 +8,12 @@ import type { Personality } from '../core/social/personalities'
  * A chaotic agent ignores traits and rates other agents by personality type, in permille. Types
  * that are not listed get the default.
  */
-const CHAOTIC_COMPATIBILITY: Partial<Record<Personality['type'], number>> = { chaotic: 800, lawful: 300, memetic: 700, dramatic: 900 }
+const CHAOTIC_COMPATIBILITY: Partial<Record<Personality['type'], number>> = {
+  chaotic: 800,
+  lawful: 300,
+  memetic: 700,
+  dramatic: 900
+}
 const CHAOTIC_DEFAULT_COMPATIBILITY = 500
 /** The compatibility, in permille, above which an agent proposes or accepts an alliance. */
 export const PROPOSE_ABOVE = 700
@@ -75,13 +80,22 @@ export interface Suggestion {
 }
 
 /** Returns the best candidates by descending score. Ties go to the lower public key. */
-export function suggestAllies(self: Personality, candidates: readonly Candidate[], blockIntervalMs: number): Suggestion[] {
+export function suggestAllies(
+  self: Personality,
+  candidates: readonly Candidate[],
+  blockIntervalMs: number
+): Suggestion[] {
   return candidates
     .filter(({ influence, taken }) => !taken && influence >= MIN_ALLY_INFLUENCE)
     .map(candidate => {
       const candidateCompatibility = compatibility(self, candidate.personality)
       const score = Math.floor((candidateCompatibility * candidate.influence) / 1000)
-      return { candidate, compatibility: candidateCompatibility, score, terms: termsFor(candidate.personality, blockIntervalMs) }
+      return {
+        candidate,
+        compatibility: candidateCompatibility,
+        score,
+        terms: termsFor(candidate.personality, blockIntervalMs)
+      }
     })
     .sort((a, b) => b.score - a.score || (a.candidate.publicKey < b.candidate.publicKey ? -1 : 1))
     .slice(0, MAX_SUGGESTIONS)

@@ -5,7 +5,14 @@ import type { MembershipView } from './membership'
 import { agentRecord } from '../core/testing/agents'
 
 const record = agentRecord(new Uint8Array(32), { nonce: 1, registeredAt: 1, lastHeartbeat: 10 })
-const view: MembershipView = { record, height: 11, heartbeatTtl: 15, producersAsk: false, pending: () => false, leaving: false }
+const view: MembershipView = {
+  record,
+  height: 11,
+  heartbeatTtl: 15,
+  producersAsk: false,
+  pending: () => false,
+  leaving: false
+}
 
 describe('membershipIntent', () => {
   it.each<[string, Partial<MembershipView>, string | null]>([
@@ -15,13 +22,33 @@ describe('membershipIntent', () => {
     ['sends a heartbeat after a third of the TTL', { height: 15 }, 'heartbeat'],
     ['sends nothing one block before the heartbeat is due', { height: 14 }, null],
     ['sends no heartbeat while another is pending', { height: 30, pending: kind => kind === 'heartbeat' }, null],
-    ['sends a heartbeat immediately when an agent that left returns', { record: { ...record, status: AGENT_LEFT } }, 'heartbeat'],
+    [
+      'sends a heartbeat immediately when an agent that left returns',
+      { record: { ...record, status: AGENT_LEFT } },
+      'heartbeat'
+    ],
     ['sends no early heartbeat for an inactive agent', { record: { ...record, status: AGENT_INACTIVE } }, null],
-    ['keeps sending heartbeats during maintenance', { height: 15, record: { ...record, status: AGENT_MAINTENANCE } }, 'heartbeat'],
-    ['sends a heartbeat immediately when an invited agent arrives', { record: { ...record, status: AGENT_INVITED }, height: 11 }, 'heartbeat'],
+    [
+      'keeps sending heartbeats during maintenance',
+      { height: 15, record: { ...record, status: AGENT_MAINTENANCE } },
+      'heartbeat'
+    ],
+    [
+      'sends a heartbeat immediately when an invited agent arrives',
+      { record: { ...record, status: AGENT_INVITED }, height: 11 },
+      'heartbeat'
+    ],
     ['asks to be a proposer when the family requires it', { producersAsk: true }, 'produce'],
-    ['does not ask to be a proposer when the agent already is one', { producersAsk: true, record: { ...record, producer: 1 } }, null],
-    ['does not ask to be a proposer while a request is pending', { producersAsk: true, pending: kind => kind === 'produce' }, null],
+    [
+      'does not ask to be a proposer when the agent already is one',
+      { producersAsk: true, record: { ...record, producer: 1 } },
+      null
+    ],
+    [
+      'does not ask to be a proposer while a request is pending',
+      { producersAsk: true, pending: kind => kind === 'produce' },
+      null
+    ],
     ['sends a due heartbeat before asking to be a proposer', { producersAsk: true, height: 15 }, 'heartbeat'],
     ['sends nothing when the user has asked to leave', { record: null, leaving: true }, null],
     ['sends nothing for a penalised agent', { height: 99, record: { ...record, status: AGENT_PENALISED } }, null]

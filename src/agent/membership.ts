@@ -27,14 +27,24 @@ export function heartbeatIntervalBlocks(heartbeatTtl: number): number {
   return Math.max(1, Math.floor(heartbeatTtl / 3))
 }
 
-export function membershipIntent({ record, height, heartbeatTtl, producersAsk, pending, leaving }: MembershipView): MembershipIntent {
+export function membershipIntent({
+  record,
+  height,
+  heartbeatTtl,
+  producersAsk,
+  pending,
+  leaving
+}: MembershipView): MembershipIntent {
   if (leaving) return null
   if (record === null) return pending('register') ? null : 'register'
   if (record.status === AGENT_PENALISED) return null
   // A heartbeat activates an agent that was invited or has left, so it is due immediately. An agent
   // that is inactive or in maintenance keeps that status and sends heartbeats at the normal
   // interval.
-  const due = record.status === AGENT_INVITED || record.status === AGENT_LEFT || record.lastHeartbeat + heartbeatIntervalBlocks(heartbeatTtl) <= height
+  const due =
+    record.status === AGENT_INVITED ||
+    record.status === AGENT_LEFT ||
+    record.lastHeartbeat + heartbeatIntervalBlocks(heartbeatTtl) <= height
   if (due && !pending('heartbeat')) return 'heartbeat'
   return producersAsk && record.producer === 0 && !pending('produce') ? 'produce' : null
 }

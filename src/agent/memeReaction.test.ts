@@ -13,7 +13,12 @@ describe('meme reactions', () => {
   it.each([
     ['a high-quality, topical meme', { quality: 850, relevance: 1000, trust: 0 }, 'love', 'like'],
     ['an average, off-topic meme', { quality: 450, relevance: 0, trust: 0 }, 'dislike', 'neutral'],
-    ['an average, partly topical meme from a trusted creator', { quality: 480, relevance: 500, trust: 300 }, 'like', 'like']
+    [
+      'an average, partly topical meme from a trusted creator',
+      { quality: 480, relevance: 500, trust: 300 },
+      'like',
+      'like'
+    ]
   ] as const)('picks the reactions of a memetic and a lawful agent to %s', (_, meme, memetic, lawful) => {
     expect(reactionTo(personalityOf('memetic'), meme)).toBe(memetic)
     expect(reactionTo(personalityOf('lawful'), meme)).toBe(lawful)

@@ -6,8 +6,22 @@ import type { PlottingView } from './plotting'
 import { agentRecord } from '../core/testing/agents'
 
 const record = agentRecord(new Uint8Array(32).fill(1), { nonce: 1, registeredAt: 1, lastHeartbeat: 10 })
-const plot = { owner: record.publicKey, seed: plotSeedAt(0), leaves: 256, leafFunction: 1, root: new Uint8Array(32), registeredAt: 5 }
-const view: PlottingView = { spaceCounts: true, record, own: () => [], counts: () => true, pending: () => false, leaving: false }
+const plot = {
+  owner: record.publicKey,
+  seed: plotSeedAt(0),
+  leaves: 256,
+  leafFunction: 1,
+  root: new Uint8Array(32),
+  registeredAt: 5
+}
+const view: PlottingView = {
+  spaceCounts: true,
+  record,
+  own: () => [],
+  counts: () => true,
+  pending: () => false,
+  leaving: false
+}
 
 describe('plotIntent', () => {
   it('requests the same small plot on every call', () => {
@@ -36,6 +50,8 @@ describe('plotIntent', () => {
 
   it('derives distinct seeds from distinct numbers, and distinct plots for distinct owners', () => {
     expect(new Set([0, 1, 256, 65_536].map(number => plotSeedAt(number).join())).size).toBe(4)
-    expect(plotRoot(record.publicKey, plotSeedAt(0), 4)).not.toEqual(plotRoot(new Uint8Array(32).fill(2), plotSeedAt(0), 4))
+    expect(plotRoot(record.publicKey, plotSeedAt(0), 4)).not.toEqual(
+      plotRoot(new Uint8Array(32).fill(2), plotSeedAt(0), 4)
+    )
   })
 })

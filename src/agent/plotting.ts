@@ -44,7 +44,14 @@ export function plotSeedAt(number: number): Uint8Array {
  * Returns the plot to register, or null if the room does not use space, the agent is not active, or
  * the agent already has a usable or pending plot.
  */
-export function plotIntent({ spaceCounts, record, own, counts, pending, leaving }: PlottingView): { seed: Uint8Array; leaves: number } | null {
+export function plotIntent({
+  spaceCounts,
+  record,
+  own,
+  counts,
+  pending,
+  leaving
+}: PlottingView): { seed: Uint8Array; leaves: number } | null {
   if (!spaceCounts || leaving || record?.status !== AGENT_ACTIVE || own().some(counts) || pending()) return null
   // An agent can register each seed only once per room.
   let number = 0

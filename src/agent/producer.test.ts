@@ -6,7 +6,16 @@ import { NEVER, orderTransactions, earliestProductionTime, selectionFor, effecti
 import { ORDERINGS } from './script/decision'
 import type { Decision } from './script/decision'
 
-const DECISION: Decision = { produce: true, maxTransactions: null, ordering: null, weights: null, transfers: [], social: null, memory: null, note: '' }
+const DECISION: Decision = {
+  produce: true,
+  maxTransactions: null,
+  ordering: null,
+  weights: null,
+  transfers: [],
+  social: null,
+  memory: null,
+  note: ''
+}
 
 describe('earliestProductionTime', () => {
   const config = { ...DEFAULT_CONFIG, blockIntervalMs: 10_000 }
@@ -25,7 +34,11 @@ describe('selectionFor', () => {
   it('lets a script lower the transaction limit but not raise it', () => {
     const config = { ...DEFAULT_CONFIG, maxTransactions: 60, maxBlockSize: 5000 }
     expect(selectionFor(config, null)).toEqual({ maxBytes: 5000, maxTransactions: 60, ordering: 'fee' })
-    expect(selectionFor(config, { ...DECISION, maxTransactions: 7, ordering: 'own' })).toEqual({ maxBytes: 5000, maxTransactions: 7, ordering: 'own' })
+    expect(selectionFor(config, { ...DECISION, maxTransactions: 7, ordering: 'own' })).toEqual({
+      maxBytes: 5000,
+      maxTransactions: 7,
+      ordering: 'own'
+    })
     expect(selectionFor(config, { ...DECISION, maxTransactions: 1000 }).maxTransactions).toBe(60)
   })
 })
@@ -63,10 +76,12 @@ describe('orderTransactions', () => {
 
 describe('effectivePersonality', () => {
   const own = personalityOf('lawful')
-  it('prefers the configured personality to the agent\'s own and applies the script\'s weights', () => {
+  it("prefers the configured personality to the agent's own and applies the script's weights", () => {
     const weights = { technical: 500, social: 300, meme: 200, extra: 0 }
     expect(effectivePersonality(DEFAULT_CONFIG, own, null)).toBe(own)
-    expect(effectivePersonality({ ...DEFAULT_CONFIG, personality: personalityOf('greedy') }, own, null)?.type).toBe('greedy')
+    expect(effectivePersonality({ ...DEFAULT_CONFIG, personality: personalityOf('greedy') }, own, null)?.type).toBe(
+      'greedy'
+    )
     expect(effectivePersonality(DEFAULT_CONFIG, own, { ...DECISION, weights })).toEqual({ ...own, weights })
     expect(effectivePersonality(DEFAULT_CONFIG, null, { ...DECISION, weights })).toBeNull()
   })

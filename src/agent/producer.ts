@@ -63,7 +63,11 @@ export interface PendingTransaction {
  * @param byFee the transactions by descending fee per byte, with ties already broken
  * @param byAge the same transactions, oldest first
  */
-export function orderTransactions<T extends PendingTransaction>(ordering: Ordering, byFee: readonly T[], byAge: readonly T[]): readonly T[] {
+export function orderTransactions<T extends PendingTransaction>(
+  ordering: Ordering,
+  byFee: readonly T[],
+  byAge: readonly T[]
+): readonly T[] {
   switch (ordering) {
     case 'fee':
       return byFee
@@ -80,7 +84,11 @@ export function orderTransactions<T extends PendingTransaction>(ordering: Orderi
  * Returns the personality used to score blocks: the configured one, or else the agent's own, with
  * any weights from the script applied.
  */
-export function effectivePersonality({ personality }: ProducerConfig, own: Personality | null, decision: Decision | null): Personality | null {
+export function effectivePersonality(
+  { personality }: ProducerConfig,
+  own: Personality | null,
+  decision: Decision | null
+): Personality | null {
   const base = personality ?? own
   return base === null || decision?.weights == null ? base : { ...base, weights: decision.weights }
 }

@@ -69,7 +69,11 @@
    * every tab in the class is also opening its peer connections.
    */
   async function prefetchLazyModules(): Promise<void> {
-    for (const load of [...Object.values(LAZY_COMPONENTS), ...Object.values(DIALOGS), ...Object.values(SCREEN_LOADERS)]) {
+    for (const load of [
+      ...Object.values(LAZY_COMPONENTS),
+      ...Object.values(DIALOGS),
+      ...Object.values(SCREEN_LOADERS)
+    ]) {
       await new Promise(resolve => setTimeout(resolve, PREFETCH_DELAY_MS))
       // The user has not requested this module, so do not count the failure.
       await load().catch(() => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1)))
@@ -107,7 +111,9 @@
   $effect(() => {
     if (session.live && document.hidden) void session.setVisible(false)
   })
-  const divergence = $derived(session.tab.divergence ?? (session.live && session.settings.earlier !== null ? 'earlier' : null))
+  const divergence = $derived(
+    session.tab.divergence ?? (session.live && session.settings.earlier !== null ? 'earlier' : null)
+  )
   const hasFinalBlock = $derived(session.live && (session.node.status?.finalHeight ?? 0) > 0)
   $effect(() => {
     if (hasFinalBlock) void prefetchLazyModules()
@@ -119,10 +125,19 @@
     if (session.settings.theme === 'auto') delete document.documentElement.dataset.theme
     else document.documentElement.dataset.theme = session.settings.theme
   })
-  $effect(() => updateTitleAndFavicon(document, session.live ? session.view.status : null, session.view.avatarOf(session.view.me?.publicKey ?? '')))
+  $effect(() =>
+    updateTitleAndFavicon(
+      document,
+      session.live ? session.view.status : null,
+      session.view.avatarOf(session.view.me?.publicKey ?? '')
+    )
+  )
 </script>
 
-<svelte:document onkeydown={event => onShortcut(event, app)} onvisibilitychange={() => session.setVisible(!document.hidden)} />
+<svelte:document
+  onkeydown={event => onShortcut(event, app)}
+  onvisibilitychange={() => session.setVisible(!document.hidden)}
+/>
 <svelte:window
   onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.leave())}
   onpageshow={event => {
@@ -135,12 +150,25 @@
   <header>
     <a class="brand" href="#/" translate="no">
       <svg viewBox="0 0 32 32" aria-hidden="true"
-        ><circle cx="16" cy="17" r="12" /><path d="M16 17V9M16 17l5 3" /><rect x="11.5" y="0.8" width="9" height="7.4" rx="2" /></svg
+        ><circle cx="16" cy="17" r="12" /><path d="M16 17V9M16 17l5 3" /><rect
+          x="11.5"
+          y="0.8"
+          width="9"
+          height="7.4"
+          rx="2"
+        /></svg
       >
       {t.title}
     </a>
     <Nav />
-    <button class="button plain icon" type="button" onclick={() => (overlay.open = 'help')} aria-haspopup="dialog" aria-label={t.nav.help} title={t.nav.help}>
+    <button
+      class="button plain icon"
+      type="button"
+      onclick={() => (overlay.open = 'help')}
+      aria-haspopup="dialog"
+      aria-label={t.nav.help}
+      title={t.nav.help}
+    >
       <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true"
         ><path d={HELP_ICON} fill="none" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" /></svg
       >
@@ -170,7 +198,9 @@
   {/if}
   <SectionTabs />
   {#if wasmProblem !== null && route.screen !== 'learn'}
-    {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly problem={wasmProblem} />{/await}
+    {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
+        problem={wasmProblem}
+      />{/await}
   {:else if route.screen === 'now'}
     <LiveScreen />
   {:else if route.screen === 'unknown'}

@@ -42,7 +42,8 @@ const session = new Session({
     hasWebRtc: typeof RTCPeerConnection === 'function',
     debug: new URLSearchParams(location.search).get('debug')
   },
-  requestPersistence: 'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
+  requestPersistence:
+    'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
   settings,
   programs: async () => new (await import('./session/node/agentPrograms')).AgentPrograms(storage),
   isSmallDevice: isSmallDevice(),
@@ -56,7 +57,10 @@ const isClassRoute = () => location.hash.startsWith('#/class')
 const isClassPage = isClassRoute()
 const target = document.body
 onhashchange = () => isClassRoute() !== isClassPage && location.reload()
-if (isClassPage) void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) => mount(ClassPage, { target, props: { hash: location.hash } }))
+if (isClassPage)
+  void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) =>
+    mount(ClassPage, { target, props: { hash: location.hash } })
+  )
 else mount(App, { target, props: { session } })
 
 /**
@@ -75,7 +79,9 @@ function start(): void {
     void (settings.wasNode && !isRoomLink ? session.tab.join() : session.simulation.open())
   }
   void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
-    supportBrowserTranslation(document.body, () => [...session.node.agents, ...session.sim.agents].map(({ name }) => name))
+    supportBrowserTranslation(document.body, () =>
+      [...session.node.agents, ...session.sim.agents].map(({ name }) => name)
+    )
   )
 }
 // Load the workers only after the first paint, which is done two frames from now. Hidden tabs get

@@ -19,7 +19,9 @@ async function addStylesheet(href: string): Promise<void> {
 }
 
 async function loadFile(url: string): Promise<void> {
-  const isInDocument = [...document.querySelectorAll('link'), ...document.scripts].some(tag => ('href' in tag ? tag.href : tag.src) === url)
+  const isInDocument = [...document.querySelectorAll('link'), ...document.scripts].some(
+    tag => ('href' in tag ? tag.href : tag.src) === url
+  )
   if (isInDocument) return
   await fetchWithRetry(url)
   if (url.endsWith('.css')) await addStylesheet(url)

@@ -106,7 +106,17 @@ export interface StartOptions {
 }
 
 /** The built-in personalities that an agent can choose. */
-export type PersonalityName = 'lawful' | 'neutral' | 'chaotic' | 'memetic' | 'greedy' | 'dramatic' | 'rational' | 'emotional' | 'strategic' | 'unset'
+export type PersonalityName =
+  | 'lawful'
+  | 'neutral'
+  | 'chaotic'
+  | 'memetic'
+  | 'greedy'
+  | 'dramatic'
+  | 'rational'
+  | 'emotional'
+  | 'strategic'
+  | 'unset'
 
 /** A request for a transaction. The node adds the nonce, the default fee and the signature. */
 export type TransactionIntent =
@@ -123,7 +133,14 @@ export type TransactionIntent =
    * Authority only. Changes the family or mode from the earliest possible epoch. Omitted settings
    * take the family's defaults.
    */
-  | { kind: 'configure'; family: string; mode?: string; blockIntervalMs?: number; slotMs?: number; parameters?: Record<string, number> }
+  | {
+      kind: 'configure'
+      family: string
+      mode?: string
+      blockIntervalMs?: number
+      slotMs?: number
+      parameters?: Record<string, number>
+    }
   /**
    * Authority only, after the quorum is lost. Signs a recovery checkpoint on this node's chain and
    * makes the nodes that are present the new validators.
@@ -200,7 +217,11 @@ export interface SharedCheckpoint extends Checkpoint {
  *   founder directs the class.
  * - `host`: hosts the class in this tab, which founded the room.
  */
-export type ClassroomRequest = { say: string } | { tell: 'blocks' } | { follow: SignedPayload | null; servers: readonly string[] | null } | { host: true }
+export type ClassroomRequest =
+  | { say: string }
+  | { tell: 'blocks' }
+  | { follow: SignedPayload | null; servers: readonly string[] | null }
+  | { host: true }
 export type ClassroomResponse = SignedPayload | StudentReport | null
 
 export interface NodeApi {
@@ -362,7 +383,11 @@ export interface ProofApi {
  * Faults that the user can inject into the simulation on the first screen. Node indexes start at 0.
  */
 export type SimFault =
-  { kind: 'offline'; node: number } | { kind: 'online'; node: number } | { kind: 'split'; left: number[] } | { kind: 'heal' } | { kind: 'drop'; milli: number }
+  | { kind: 'offline'; node: number }
+  | { kind: 'online'; node: number }
+  | { kind: 'split'; left: number[] }
+  | { kind: 'heal' }
+  | { kind: 'drop'; milli: number }
 
 export interface SimStart {
   seed: number

@@ -4,7 +4,16 @@
  * Only the `what` and `who` texts are written by hand.
  */
 
-export const CATALOGUE_GROUPS = ['gossip', 'requests', 'replies', 'transactions', 'blocks', 'proofs', 'evidence', 'state'] as const
+export const CATALOGUE_GROUPS = [
+  'gossip',
+  'requests',
+  'replies',
+  'transactions',
+  'blocks',
+  'proofs',
+  'evidence',
+  'state'
+] as const
 export type CatalogueGroup = (typeof CATALOGUE_GROUPS)[number]
 
 /** A field of an entry. Fields are listed in encoding order. */

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { decodeChainDeltas, encodeChainDeltas } from './changedBlocks'
 import type { BlockView, Update } from './views'
 
-const block = (hash: string, more: Partial<BlockView> = {}) => ({ hash, status: 'tentative', notarisedWeight: 0, ...more }) as BlockView
+const block = (hash: string, more: Partial<BlockView> = {}) =>
+  ({ hash, status: 'tentative', notarisedWeight: 0, ...more }) as BlockView
 
 describe('chain delta encoding', () => {
   const transferred: Update[] = []

@@ -33,7 +33,9 @@ export function encodeChainDeltas(listener: Listener): Listener {
 }
 
 /** Wraps a listener in the page so that it receives the full chain again. */
-export function decodeChainDeltas<TUpdate extends Update>(listener: (update: TUpdate) => void | Promise<void>): typeof listener {
+export function decodeChainDeltas<TUpdate extends Update>(
+  listener: (update: TUpdate) => void | Promise<void>
+): typeof listener {
   let blocks: BlockView[] = []
   return update => {
     const { previousIndexes, ...rest } = update as TUpdate & DeltaUpdate

@@ -250,7 +250,10 @@ export const CLASS_CHANNEL = 'quorumble.class'
 export const LOCAL_TEACHER_SECRET = 'here'
 
 /** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
-export type ClassChannelMessage = { say: 'ask'; id: string; call: ClassCall } | { say: 'answer'; id: string; reply: ClassReply } | { say: 'open' | 'next' }
+export type ClassChannelMessage =
+  | { say: 'ask'; id: string; call: ClassCall }
+  | { say: 'answer'; id: string; reply: ClassReply }
+  | { say: 'open' | 'next' }
 
 /**
  * A reply with an HTTP status. Below 300, the body is a `ClassUpdate` or a list of `ClassFrame`.

@@ -41,11 +41,20 @@ export interface Backend {
 const workers: Backend = {
   openSim() {
     return connect<SimApi, SimUpdate>(
-      new RetryingWorker(() => new Worker(new URL('../../workers/sim.worker.ts', import.meta.url), { type: 'module', name: 'quorumble simulation' }))
+      new RetryingWorker(
+        () =>
+          new Worker(new URL('../../workers/sim.worker.ts', import.meta.url), {
+            type: 'module',
+            name: 'quorumble simulation'
+          })
+      )
     )
   },
   openNode(rtcPort) {
-    const worker = new RetryingWorker(() => new Worker(new URL('../../workers/node.worker.ts', import.meta.url), { type: 'module', name: 'quorumble node' }))
+    const worker = new RetryingWorker(
+      () =>
+        new Worker(new URL('../../workers/node.worker.ts', import.meta.url), { type: 'module', name: 'quorumble node' })
+    )
     // This must precede any Comlink message. libp2p reads the global RTCPeerConnection as it loads,
     // so the worker has to install the facade first.
     worker.postMessage({ type: RTC_PORT_MESSAGE, port: rtcPort }, rtcPort ? [rtcPort] : [])
@@ -53,7 +62,13 @@ const workers: Backend = {
   },
   openProof() {
     return connection<ProofApi>(
-      new RetryingWorker(() => new Worker(new URL('../../workers/proof.worker.ts', import.meta.url), { type: 'module', name: 'quorumble proof' }))
+      new RetryingWorker(
+        () =>
+          new Worker(new URL('../../workers/proof.worker.ts', import.meta.url), {
+            type: 'module',
+            name: 'quorumble proof'
+          })
+      )
     )
   }
 }
@@ -81,8 +96,13 @@ const problem = webAssemblyProblem()
 export const workerBackend: Backend = problem === null ? workers : unavailable(WEB_ASSEMBLY_MESSAGES[problem])
 
 /** Makes a single call to a dedicated worker and then terminates the worker. */
-export async function callOnce<Api, T>(connection: Connection<Api>, call: (api: Api) => Promise<Result<T>>): Promise<Result<T>> {
-  const failed = new Promise<Failure>(resolve => connection.onFailure(message => resolve({ ok: false, code: 'worker-failed', message })))
+export async function callOnce<Api, T>(
+  connection: Connection<Api>,
+  call: (api: Api) => Promise<Result<T>>
+): Promise<Result<T>> {
+  const failed = new Promise<Failure>(resolve =>
+    connection.onFailure(message => resolve({ ok: false, code: 'worker-failed', message }))
+  )
   try {
     return await Promise.race([call(connection.api), failed])
   } finally {
@@ -100,8 +120,12 @@ interface Subscribable<TUpdate> {
 
 function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(worker: RetryingWorker): Connection<Api> {
   const base = connection<Api>(worker)
-  const subscribe: Subscribable<TUpdate>['subscribe'] = listener => base.api.subscribe(proxy(decodeChainDeltas(listener)))
-  return { ...base, api: new Proxy(base.api, { get: (target, name) => (name === 'subscribe' ? subscribe : Reflect.get(target, name)) }) }
+  const subscribe: Subscribable<TUpdate>['subscribe'] = listener =>
+    base.api.subscribe(proxy(decodeChainDeltas(listener)))
+  return {
+    ...base,
+    api: new Proxy(base.api, { get: (target, name) => (name === 'subscribe' ? subscribe : Reflect.get(target, name)) })
+  }
 }
 
 function connection<Api>(worker: RetryingWorker): Connection<Api> {

@@ -78,5 +78,9 @@ export interface ConflictView {
 /** A contradiction that this node has found and that no agent has disputed yet. */
 export type DisputableView = { subject: NamedAgent; first: DisputedView; second: DisputedView } & (
   | { kind: 'clash' }
-  | { kind: 'divergent'; /** Both transactions, hex-encoded. */ evidence: [Hex, Hex]; /** The height of the final block that contains one of them. */ height: number }
+  | {
+      kind: 'divergent'
+      /** Both transactions, hex-encoded. */ evidence: [Hex, Hex]
+      /** The height of the final block that contains one of them. */ height: number
+    }
 )

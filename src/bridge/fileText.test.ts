@@ -2,7 +2,9 @@ import { expect, it } from 'vitest'
 import { decodeTextFile } from './fileText'
 
 const TEXT = 'name = "Zoë 🦊"\n# fine\n'
-const utf16Bytes = (text: string, littleEndian: boolean): number[] => [...(littleEndian ? Buffer.from(text, 'utf16le') : Buffer.from(text, 'utf16le').swap16())]
+const utf16Bytes = (text: string, littleEndian: boolean): number[] => [
+  ...(littleEndian ? Buffer.from(text, 'utf16le') : Buffer.from(text, 'utf16le').swap16())
+]
 
 it.each([
   ['UTF-8', [...new TextEncoder().encode(TEXT)]],
@@ -12,7 +14,10 @@ it.each([
   ['big-endian UTF-16 with a byte order mark', [0xfe, 0xff, ...utf16Bytes(TEXT, false)]]
 ])('decodes %s', (_, bytes) => expect(decodeTextFile(Uint8Array.from(bytes))).toBe(TEXT))
 
-it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', littleEndian => expect(decodeTextFile(Uint8Array.from(utf16Bytes('a = 1\n', littleEndian)))).toBe('a = 1\n'))
+it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', littleEndian =>
+  expect(decodeTextFile(Uint8Array.from(utf16Bytes('a = 1\n', littleEndian)))).toBe('a = 1\n')
+)
 
-it('returns null for a legacy code page instead of guessing', () => expect(decodeTextFile(Uint8Array.from([0x5a, 0x6f, 0xeb]))).toBeNull())
+it('returns null for a legacy code page instead of guessing', () =>
+  expect(decodeTextFile(Uint8Array.from([0x5a, 0x6f, 0xeb]))).toBeNull())
 it('decodes an empty file as an empty string', () => expect(decodeTextFile(new Uint8Array(0))).toBe(''))

@@ -177,7 +177,13 @@ const MIN_DIGEST_BLOCKS = 5
  * so all users see the same digest whichever moment they are viewing.
  */
 export function digestHorizonMs({ acts, pace }: LabScript): number {
-  const ends = acts.map(action => ('message' in action ? action.message.height * (pace ?? DEFAULT_PACE_MS) : 'until' in action ? (action.until ?? action.at) : action.at))
+  const ends = acts.map(action =>
+    'message' in action
+      ? action.message.height * (pace ?? DEFAULT_PACE_MS)
+      : 'until' in action
+        ? (action.until ?? action.at)
+        : action.at
+  )
   return Math.ceil(Math.max(PIECE_MS, MIN_DIGEST_BLOCKS * (pace ?? 0), ...ends) / PIECE_MS + 1) * PIECE_MS
 }
 

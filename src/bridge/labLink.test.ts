@@ -20,7 +20,11 @@ const SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 0x5c1,
 
 describe('lab links', () => {
   it('round-trips a run with and without a mode and actions', () => {
-    for (const script of [SCRIPT, { ...SCRIPT, mode: null, acts: [] }, ...ACTIONS.map(action => ({ ...SCRIPT, acts: [action] }))]) {
+    for (const script of [
+      SCRIPT,
+      { ...SCRIPT, mode: null, acts: [] },
+      ...ACTIONS.map(action => ({ ...SCRIPT, acts: [action] }))
+    ]) {
       const query = formatLabLink({ script, at: 5121 })!
       expect(parseLabLink(query)).toEqual({ script, at: 5121 })
       expect(query).toMatch(/^[\w.=&-]+$/)
@@ -49,7 +53,16 @@ describe('lab links', () => {
   })
 
   it('rejects a query with any malformed part', () => {
-    const wrong = ['', 'r=', 'r=a.b.c&s=1', 'r=midnight&s=xyz', 'r=midnight&s=123456789', 'r=midnight&s=1&t=-1', 'r=midnight&s=1&n=5e1', 'r=midnight&s=1&p=x']
+    const wrong = [
+      '',
+      'r=',
+      'r=a.b.c&s=1',
+      'r=midnight&s=xyz',
+      'r=midnight&s=123456789',
+      'r=midnight&s=1&t=-1',
+      'r=midnight&s=1&n=5e1',
+      'r=midnight&s=1&p=x'
+    ]
     const acts = [
       'jump.1',
       'off',
@@ -64,6 +77,7 @@ describe('lab links', () => {
       'slow.1.2',
       'split..4'
     ]
-    for (const query of [...wrong, ...acts.map(action => `r=midnight&s=1&a=${action}`)]) expect(parseLabLink(query), query).toBeNull()
+    for (const query of [...wrong, ...acts.map(action => `r=midnight&s=1&a=${action}`)])
+      expect(parseLabLink(query), query).toBeNull()
   })
 })

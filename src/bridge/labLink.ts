@@ -19,8 +19,10 @@ export interface LabLink {
 const MESSAGE_ACTIONS = ['lose', 'late', 'twice', 'change'] as const
 const NODE_ACTIONS = ['off', 'forget', 'slow', 'split', 'lie'] as const
 
-const formatMessageId = ({ kind, height, from, to, nth }: LabMessageId): string => [kind, height, from, to, nth].join('.')
-const formatTimeSpan = ({ at, until }: { at: number; until: number | null }): string => (until === null ? String(at) : `${at}.${until}`)
+const formatMessageId = ({ kind, height, from, to, nth }: LabMessageId): string =>
+  [kind, height, from, to, nth].join('.')
+const formatTimeSpan = ({ at, until }: { at: number; until: number | null }): string =>
+  until === null ? String(at) : `${at}.${until}`
 
 function formatAction(action: LabAction): string {
   switch (action.do) {
@@ -57,12 +59,18 @@ export function formatLabLink({ script, at, cast }: LabLink): string | null {
   if (pace !== undefined) parts.push(`p=${pace}`)
   if (own !== undefined) parts.push(`j=${Number(own.isRule)}${escapeText(own.text)}`)
   if (acts.length > 0) parts.push(`a=${acts.map(formatAction).join('_')}`)
-  const named = cast === undefined ? [] : [`w=${cast.places.map((place, node) => `${place}-${escapeText(cast.names[node] ?? '')}`).join('.')}`]
-  const query = [[...parts, ...named], ...(own === undefined ? [parts] : [])].map(each => each.join('&')).find(({ length }) => length <= MAX_LINK_LENGTH)
+  const named =
+    cast === undefined
+      ? []
+      : [`w=${cast.places.map((place, node) => `${place}-${escapeText(cast.names[node] ?? '')}`).join('.')}`]
+  const query = [[...parts, ...named], ...(own === undefined ? [parts] : [])]
+    .map(each => each.join('&'))
+    .find(({ length }) => length <= MAX_LINK_LENGTH)
   return query !== undefined && acts.length <= MAX_LAB_ACTIONS ? query : null
 }
 
-const isOneOf = <T extends string>(known: readonly T[], text: string | undefined): text is T => known.some(each => each === text)
+const isOneOf = <T extends string>(known: readonly T[], text: string | undefined): text is T =>
+  known.some(each => each === text)
 const parseInteger = (text: string | undefined): number => (/^\d{1,9}$/.test(text ?? '') ? Number(text) : Number.NaN)
 
 function parseMessageId([kind, ...rest]: readonly string[]): LabMessageId | null {
@@ -88,7 +96,9 @@ function parseMessageAction(actionKind: (typeof MESSAGE_ACTIONS)[number], parts:
 function parseNodeAction(actionKind: (typeof NODE_ACTIONS)[number], parts: readonly string[]): LabAction | null {
   if (actionKind === 'lie') {
     const [how, node, at] = [parts[0], parseInteger(parts[1]), parseInteger(parts[2])]
-    return isOneOf(BYZANTINE_BEHAVIOURS, how) && parts.length === 3 && !Number.isNaN(node) && !Number.isNaN(at) ? { do: actionKind, how, node, at } : null
+    return isOneOf(BYZANTINE_BEHAVIOURS, how) && parts.length === 3 && !Number.isNaN(node) && !Number.isNaN(at)
+      ? { do: actionKind, how, node, at }
+      : null
   }
   const ms = actionKind === 'slow' ? parseInteger(parts[0]) : 0
   const [who, ...times] = actionKind === 'slow' ? parts.slice(1) : parts
@@ -97,7 +107,9 @@ function parseNodeAction(actionKind: (typeof NODE_ACTIONS)[number], parts: reado
   if (span === null || Number.isNaN(ms) || nodes.some(Number.isNaN)) return null
   if (actionKind === 'split') return { do: actionKind, left: nodes, ...span }
   if (nodes.length !== 1) return null
-  return actionKind === 'slow' ? { do: actionKind, ms, node: nodes[0]!, ...span } : { do: actionKind, node: nodes[0]!, ...span }
+  return actionKind === 'slow'
+    ? { do: actionKind, ms, node: nodes[0]!, ...span }
+    : { do: actionKind, node: nodes[0]!, ...span }
 }
 
 function parseAction(text: string): LabAction | null {
@@ -124,7 +136,10 @@ function parseCast(text: string | undefined, nodes: number): Cast | null {
   const players = (text ?? '').split('.').map(player => /^(\d{1,6})-([\w-]*)$/.exec(player))
   if (players.length !== nodes || players.includes(null)) return null
   try {
-    return { places: players.map(player => Number(player![1])), names: players.map(player => unescapeText(player![2]!)) }
+    return {
+      places: players.map(player => Number(player![1])),
+      names: players.map(player => unescapeText(player![2]!))
+    }
   } catch {
     return null
   }
@@ -144,7 +159,8 @@ export function parseLabLink(query: string): LabLink | null {
   const seed = values.get('s') ?? ''
   const own = values.has('j') ? parseCustomRules(values.get('j')!) : undefined
   if (Number.isNaN(pace) || own === null) return null
-  if (!family || more.length > 0 || Number.isNaN(nodes) || Number.isNaN(at) || !/^[0-9a-f]{1,8}$/i.test(seed)) return null
+  if (!family || more.length > 0 || Number.isNaN(nodes) || Number.isNaN(at) || !/^[0-9a-f]{1,8}$/i.test(seed))
+    return null
   const acts = (values.get('a') ?? '')
     .split('_')
     .filter(text => text !== '')
@@ -168,5 +184,7 @@ export function parseLabLink(query: string): LabLink | null {
  * names are added to it.
  */
 export function scriptWithCastNames({ script, cast }: Omit<LabLink, 'at'>): LabScript {
-  return script.own === undefined || cast === undefined ? script : { ...script, own: { ...script.own, names: cast.names } }
+  return script.own === undefined || cast === undefined
+    ? script
+    : { ...script, own: { ...script.own, names: cast.names } }
 }

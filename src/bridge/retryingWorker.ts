@@ -33,7 +33,11 @@ export class RetryingWorker {
     else this.#queued.push([message, transfer])
   }
 
-  addEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: AddEventListenerOptions): void {
+  addEventListener(
+    type: string,
+    listener: EventListenerOrEventListenerObject,
+    options?: AddEventListenerOptions
+  ): void {
     const eventType = type as WorkerEventType
     const call: EventListener = typeof listener === 'function' ? listener : event => listener.handleEvent(event)
     this.#listeners.push([eventType, call, options])

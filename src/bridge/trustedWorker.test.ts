@@ -4,10 +4,11 @@ import { checkWorkerUrl } from './trustedWorker'
 beforeEach(() => void vi.stubGlobal('location', { origin: 'http://host' }))
 afterEach(() => void vi.unstubAllGlobals())
 
-it.each(['http://host/assets/node.worker-B3x.js', 'http://host/class/assets/sim.worker-1.js', 'http://host/workers/node.worker.ts?worker_file&type=module'])(
-  'allows %s',
-  url => expect(checkWorkerUrl(url)).toBe(url)
-)
+it.each([
+  'http://host/assets/node.worker-B3x.js',
+  'http://host/class/assets/sim.worker-1.js',
+  'http://host/workers/node.worker.ts?worker_file&type=module'
+])('allows %s', url => expect(checkWorkerUrl(url)).toBe(url))
 it.each([
   'http://evil/assets/node.worker.js',
   'http://host/assets/other.js',

@@ -21,6 +21,8 @@ export function webAssemblyProblem(): WebAssemblyProblem | null {
 
 /** Cause and remedy, for callers that have no screen of their own, such as the console. */
 export const WEB_ASSEMBLY_MESSAGES: Record<WebAssemblyProblem, string> = {
-  disabled: 'WebAssembly is switched off in this browser. Exclude this site from Lockdown Mode or a similar security setting, then reload.',
-  blocked: "This site's content security policy blocks WebAssembly. Its operator must add 'wasm-unsafe-eval' to script-src."
+  disabled:
+    'WebAssembly is switched off in this browser. Exclude this site from Lockdown Mode or a similar security setting, then reload.',
+  blocked:
+    "This site's content security policy blocks WebAssembly. Its operator must add 'wasm-unsafe-eval' to script-src."
 }

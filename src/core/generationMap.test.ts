@@ -10,7 +10,8 @@ describe('GenerationMap', () => {
         const map = new GenerationMap<number, string>(limit)
         const written = new Map<number, string>()
         let recent: number[] = []
-        const use = (key: number) => (recent = [key, ...recent.filter(other => other !== key)].slice(0, Math.floor(limit / 2)))
+        const use = (key: number) =>
+          (recent = [key, ...recent.filter(other => other !== key)].slice(0, Math.floor(limit / 2)))
         list.forEach(([write, key], i) => {
           if (write) {
             map.set(key, `${key}/${i}`)

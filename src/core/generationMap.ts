@@ -14,7 +14,8 @@ export class GenerationMap<K, V extends NonNullable<unknown>> {
 
   /** @param limit the maximum number of entries, at least 2 */
   constructor(limit: number) {
-    if (!Number.isInteger(limit) || limit < 2) throw new RangeError(`The limit of a GenerationMap must be an integer of at least 2 (got ${limit}).`)
+    if (!Number.isInteger(limit) || limit < 2)
+      throw new RangeError(`The limit of a GenerationMap must be an integer of at least 2 (got ${limit}).`)
     this.generationLimit = Math.floor(limit / 2)
   }
 

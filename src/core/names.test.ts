@@ -22,12 +22,24 @@ function expectRejectedOrRoundTrips(text: string): void {
 }
 
 describe('name validation and encoding', () => {
-  it.each(['', ' ', '\t\n', '\u200b', 'a\u202eb', 'a\u0000b', 'a\nb', 'a\ufeffb', '\ud800', 'a\u2028b', '\ue000', 'x'.repeat(33), 'ä'.repeat(17), '👩‍👩‍👧'])(
-    'rejects %j',
-    text => {
-      expect(checkName(text)).toMatchObject({ ok: false, code: 'bad-name' })
-    }
-  )
+  it.each([
+    '',
+    ' ',
+    '\t\n',
+    '\u200b',
+    'a\u202eb',
+    'a\u0000b',
+    'a\nb',
+    'a\ufeffb',
+    '\ud800',
+    'a\u2028b',
+    '\ue000',
+    'x'.repeat(33),
+    'ä'.repeat(17),
+    '👩‍👩‍👧'
+  ])('rejects %j', text => {
+    expect(checkName(text)).toMatchObject({ ok: false, code: 'bad-name' })
+  })
 
   it.each([
     ['  Ada  ', 'Ada'],
@@ -41,7 +53,13 @@ describe('name validation and encoding', () => {
   })
 
   it('either rejects a text or round-trips it through bytes', () => {
-    fc.assert(fc.property(fc.oneof(fc.string({ unit: 'grapheme', maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 })), expectRejectedOrRoundTrips), { numRuns: 1000 })
+    fc.assert(
+      fc.property(
+        fc.oneof(fc.string({ unit: 'grapheme', maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 })),
+        expectRejectedOrRoundTrips
+      ),
+      { numRuns: 1000 }
+    )
   })
 
   it('decodes 32 bytes to a name only if they are its canonical encoding', () => {
@@ -73,7 +91,8 @@ describe('name validation and encoding', () => {
         const text = make(below => g(fc.nat, { max: below - 1 }))
         expectRejectedOrRoundTrips(text)
         const isAccepted = verdict === 'plain' && utf8(text).length <= MAX_NAME_BYTES
-        if (verdict !== 'open') expect(checkName(text)).toMatchObject(isAccepted ? { ok: true, value: text } : { ok: false })
+        if (verdict !== 'open')
+          expect(checkName(text)).toMatchObject(isAccepted ? { ok: true, value: text } : { ok: false })
       })
     )
   })

@@ -16,7 +16,10 @@ export function checkName(name: string): Result<string> {
   if (trimmed.length === 0) return fail('bad-name', 'a name needs at least one visible character')
   if (FORBIDDEN.test(trimmed)) return fail('bad-name', 'a name must not contain control or invisible characters')
   if (utf8(trimmed).length > MAX_NAME_BYTES)
-    return fail('bad-name', `a name can have at most ${MAX_NAME_BYTES} English letters, and fewer in most other scripts`)
+    return fail(
+      'bad-name',
+      `a name can have at most ${MAX_NAME_BYTES} English letters, and fewer in most other scripts`
+    )
   return ok(trimmed)
 }
 

@@ -126,7 +126,14 @@ const GenesisAgent = new ContainerType({ publicKey: Bytes32, name: Bytes32, bala
  * other agent can use the plot. `root` is the Merkle root of the leaves. The plot counts from
  * height `registeredAt` plus the family's maturity period.
  */
-export const Plot = new RecordType({ owner: Bytes32, seed: Bytes32, leaves: U32, leafFunction: U8, root: Bytes32, registeredAt: U32 })
+export const Plot = new RecordType({
+  owner: Bytes32,
+  seed: Bytes32,
+  leaves: U32,
+  leafFunction: U8,
+  root: Bytes32,
+  registeredAt: U32
+})
 export type Plot = ValueOf<typeof Plot>
 
 /**
@@ -174,7 +181,13 @@ export type Genesis = ValueOf<typeof Genesis>
 // ------------------------------------------------------------------------------------ transactions
 
 /** The fields that the sender signs. `kind` selects the schema that decodes `payload`. */
-export const UnsignedTransaction = new ContainerType({ kind: U8, sender: Bytes32, nonce: U32, fee: Amount, payload: new ByteListType(MAX_PAYLOAD_BYTES) })
+export const UnsignedTransaction = new ContainerType({
+  kind: U8,
+  sender: Bytes32,
+  nonce: U32,
+  fee: Amount,
+  payload: new ByteListType(MAX_PAYLOAD_BYTES)
+})
 export type UnsignedTransaction = ValueOf<typeof UnsignedTransaction>
 
 export const Transaction = new ContainerType({ ...UnsignedTransaction.fields, signature: Bytes64 })
@@ -245,7 +258,15 @@ export const ABSTENTION_CALL = 4
  * makes repeated messages distinct so that gossip does not drop them, and a reply carries the
  * number of its request. The signature covers the domain tag, the network id and all other fields.
  */
-export const AbstentionMessage = new ContainerType({ what: U8, height: U32, until: U32, number: U32, about: Bytes32, signer: Bytes32, signature: Bytes64 })
+export const AbstentionMessage = new ContainerType({
+  what: U8,
+  height: U32,
+  until: U32,
+  number: U32,
+  about: Bytes32,
+  signer: Bytes32,
+  signature: Bytes64
+})
 export type AbstentionMessage = ValueOf<typeof AbstentionMessage>
 
 const VoteSignature = new ContainerType({ voter: Bytes32, signature: Bytes64 })
@@ -254,7 +275,12 @@ const VoteSignature = new ContainerType({ voter: Bytes32, signature: Bytes64 })
  * A quorum of votes of one kind for one block hash (R4). Signatures are sorted by voter, and each
  * voter appears once.
  */
-export const Certificate = new ContainerType({ kind: U8, height: U32, hash: Bytes32, signatures: new ListCompositeType(VoteSignature, MAX_VALIDATORS) })
+export const Certificate = new ContainerType({
+  kind: U8,
+  height: U32,
+  hash: Bytes32,
+  signatures: new ListCompositeType(VoteSignature, MAX_VALIDATORS)
+})
 export type Certificate = ValueOf<typeof Certificate>
 
 export const ValidatorEntry = new RecordType({ publicKey: Bytes32, weight: U32 })
@@ -278,7 +304,14 @@ export type Announce = ValueOf<typeof Announce>
  * Reports that a node is online and at which height, so that peers can see who is present and who
  * is behind. It is informational and never affects consensus.
  */
-export const Presence = new ContainerType({ sender: Bytes32, time: TimeMs, height: U32, finalHeight: U32, finalHash: Bytes32, signature: Bytes64 })
+export const Presence = new ContainerType({
+  sender: Bytes32,
+  time: TimeMs,
+  height: U32,
+  finalHeight: U32,
+  finalHash: Bytes32,
+  signature: Bytes64
+})
 export type Presence = ValueOf<typeof Presence>
 
 /** The verdict of an opinion on a block (R8). */
@@ -336,7 +369,10 @@ export const RangeRequest = new ContainerType({ from: U32, count: U16 })
  * Final blocks starting at `from`, with the finalisation certificate of the last one. A reply
  * exceeds `MAX_RANGE_BLOCKS` only across a leak (R12), where two certificates can be further apart.
  */
-export const RangeReply = new ContainerType({ blocks: new ListCompositeType(Block, HEIGHT_WINDOW), certificate: new ListCompositeType(Certificate, 1) })
+export const RangeReply = new ContainerType({
+  blocks: new ListCompositeType(Block, HEIGHT_WINDOW),
+  certificate: new ListCompositeType(Certificate, 1)
+})
 export type RangeReply = ValueOf<typeof RangeReply>
 export const RoundsRequest = new ContainerType({ from: U32 })
 /**
@@ -352,7 +388,9 @@ export type RoundsReply = ValueOf<typeof RoundsReply>
 /**
  * Sends a node's own transactions directly to a peer when they have waited too long for inclusion.
  */
-export const SubmitRequest = new ContainerType({ transactions: new ListCompositeType(Transaction, MAX_SUBMIT_TRANSACTIONS) })
+export const SubmitRequest = new ContainerType({
+  transactions: new ListCompositeType(Transaction, MAX_SUBMIT_TRANSACTIONS)
+})
 export const SubmitReply = new ContainerType({ accepted: U16 })
 export const GenesisRequest = new ContainerType({ networkId: Bytes32 })
 export const GenesisReply = new ContainerType({ genesis: new ListCompositeType(Genesis, 1) })
@@ -468,7 +506,11 @@ export const ScheduledConfigs = new ListCompositeType(new ContainerType({ epoch:
  * `memory` is the state that the active family carries from block to block, encoded with its own
  * schema.
  */
-const ConfigRecord = new ContainerType({ active: ChainConfig, scheduled: ScheduledConfigs, memory: new ByteListType(MAX_MEMORY_BYTES) })
+const ConfigRecord = new ContainerType({
+  active: ChainConfig,
+  scheduled: ScheduledConfigs,
+  memory: new ByteListType(MAX_MEMORY_BYTES)
+})
 
 /**
  * Records of the most recent blocks below the state's height. The record of height h is at index h
@@ -601,7 +643,11 @@ export type DramaEvent = ValueOf<typeof DramaEvent>
  * A ring buffer of drama events, with event n at index n mod `MAX_DRAMA_EVENTS`. Each evicted event
  * updates `folded` to H(folded, root of the event).
  */
-const DramaState = new ContainerType({ count: U32, folded: Bytes32, events: new ListCompositeType(DramaEvent, MAX_DRAMA_EVENTS) })
+const DramaState = new ContainerType({
+  count: U32,
+  folded: Bytes32,
+  events: new ListCompositeType(DramaEvent, MAX_DRAMA_EVENTS)
+})
 
 /** Strategies for weighting the opinions on a conflict. */
 export const STRATEGY_MAJORITY = 1
@@ -722,7 +768,12 @@ const MemeState = new ContainerType({
 })
 
 /** The whole state as four subtrees. The state root is H(H(agents, blocks), H(social, memes)). */
-export const State = new ContainerType({ agents: AgentState, blocks: BlockState, social: SocialState, memes: MemeState })
+export const State = new ContainerType({
+  agents: AgentState,
+  blocks: BlockState,
+  social: SocialState,
+  memes: MemeState
+})
 export type State = ValueOf<typeof State>
 
 /** The payload schemas of the transaction kinds start here. A leave transaction has no payload. */
@@ -758,7 +809,11 @@ const Share = new ContainerType({ plot: U32, page: U32 })
  * The shares that the sender's plots found for the challenge of `height`. `seed` holds the first
  * bytes of the beacon value behind that challenge, which differs between branches.
  */
-export const SharesPayload = new ContainerType({ height: U32, seed: new ByteVectorType(8), shares: new ListCompositeType(Share, MAX_SHARES) })
+export const SharesPayload = new ContainerType({
+  height: U32,
+  seed: new ByteVectorType(8),
+  shares: new ListCompositeType(Share, MAX_SHARES)
+})
 export type SharesPayload = ValueOf<typeof SharesPayload>
 /** Adds a member to an invitation-only network. Only the authority may send it. */
 export const InvitePayload = new ContainerType({ publicKey: Bytes32, name: Bytes32 })
@@ -766,7 +821,11 @@ export const InvitePayload = new ContainerType({ publicKey: Bytes32, name: Bytes
  * Schedules a configuration change. The authority may send it alone; any other sender needs the
  * approvals of a quorum of the current validator set.
  */
-export const ConfigurePayload = new ContainerType({ epoch: U32, config: ChainConfig, approvals: new ListCompositeType(VoteSignature, MAX_APPROVALS) })
+export const ConfigurePayload = new ContainerType({
+  epoch: U32,
+  config: ChainConfig,
+  approvals: new ListCompositeType(VoteSignature, MAX_APPROVALS)
+})
 export type ConfigurePayload = ValueOf<typeof ConfigurePayload>
 /**
  * A recovery checkpoint from the authority. It declares the block with this hash final and names
@@ -854,5 +913,10 @@ export type PollMemory = ValueOf<typeof PollMemory>
 /**
  * Asks a question (`question`, `options`) or answers one (`option`). Unused fields are empty or 0.
  */
-export const PollAction = new ContainerType({ step: U8, question: new ByteListType(MAX_POLL_QUESTION_BYTES), options: PollOptions, option: U8 })
+export const PollAction = new ContainerType({
+  step: U8,
+  question: new ByteListType(MAX_POLL_QUESTION_BYTES),
+  options: PollOptions,
+  option: U8
+})
 export type PollAction = ValueOf<typeof PollAction>

@@ -40,7 +40,11 @@ describe('peer id conversion', () => {
 
   it('matches a peer id only to its own key, and an id without a key to any key', () => {
     const key = new Uint8Array(32).fill(7)
-    expect([isKeyOf(peerIdOfPublicKey(key), key), isKeyOf(peerIdOfPublicKey(key), new Uint8Array(32)), isKeyOf('a', key)]).toEqual([true, false, true])
+    expect([
+      isKeyOf(peerIdOfPublicKey(key), key),
+      isKeyOf(peerIdOfPublicKey(key), new Uint8Array(32)),
+      isKeyOf('a', key)
+    ]).toEqual([true, false, true])
   })
 
   it('rejects a public key of the wrong length', () => {

@@ -25,7 +25,8 @@ const MAX_TEXT_LENGTH = 52
  * @throws RangeError if the key is not 32 bytes long
  */
 export function peerIdOfPublicKey(publicKey: Uint8Array): string {
-  if (publicKey.length !== KEY_BYTES) throw new RangeError(`an Ed25519 public key must be ${KEY_BYTES} bytes long (got ${publicKey.length})`)
+  if (publicKey.length !== KEY_BYTES)
+    throw new RangeError(`an Ed25519 public key must be ${KEY_BYTES} bytes long (got ${publicKey.length})`)
   const bytes = new Uint8Array(PREFIX.length + KEY_BYTES)
   bytes.set(PREFIX)
   bytes.set(publicKey, PREFIX.length)

@@ -20,9 +20,14 @@ storeContract('memory', {
 })
 
 describe('MemoryStore', () => {
-  it('rejects a write beyond its size limit with \'full\' and keeps its contents (S10)', async () => {
+  it("rejects a write beyond its size limit with 'full' and keeps its contents (S10)", async () => {
     const store = new MemoryStore(new MemoryDatabase(100))
-    const block = (height: number, length: number) => ({ hash: `0${height}`, height, bytes: new Uint8Array(length), subjects: [] })
+    const block = (height: number, length: number) => ({
+      hash: `0${height}`,
+      height,
+      bytes: new Uint8Array(length),
+      subjects: []
+    })
     const batch = EMPTY_BATCH
     await store.commit({ ...batch, blocks: [block(1, 60)] })
     await expect(store.commit({ ...batch, blocks: [block(2, 50)] })).rejects.toMatchObject({ code: 'full' })

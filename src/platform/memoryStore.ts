@@ -61,7 +61,10 @@ class MemoryBackend implements StorageBackend {
     updated.apply({ removals: changes.removals, additions: deepCopy(changes.additions) })
     // A write that does not increase the size is always accepted.
     if (updated.usedBytes > Math.max(database.limitBytes, database.tables.usedBytes))
-      throw new StoreError('full', 'The in-memory block store is full. Allow this site to store data, or close the tab and open it again.')
+      throw new StoreError(
+        'full',
+        'The in-memory block store is full. Allow this site to store data, or close the tab and open it again.'
+      )
     database.tables = updated
     return structuredClone(result)
   }
@@ -69,7 +72,14 @@ class MemoryBackend implements StorageBackend {
   async usage(): Promise<StoreUsage> {
     const { tables, limitBytes } = this.#requireOpen()
     const blocks = tables.run(tx => tx.range('blocks')).result
-    return { kind: 'memory', usedBytes: tables.usedBytes, quotaBytes: limitBytes, persisted: false, blocks: blocks.length, lowestBlock: blocks[0]?.height ?? 0 }
+    return {
+      kind: 'memory',
+      usedBytes: tables.usedBytes,
+      quotaBytes: limitBytes,
+      persisted: false,
+      blocks: blocks.length,
+      lowestBlock: blocks[0]?.height ?? 0
+    }
   }
 
   async forgetChain(): Promise<void> {

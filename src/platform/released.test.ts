@@ -60,8 +60,10 @@ interface Tip {
 }
 
 describe.each(['9e61ab7'])('data written by release %s', commit => {
-  const file = (name: string): Buffer => readFileSync(fileURLToPath(new URL(`../../vectors/released/${commit}/${name}`, import.meta.url)))
-  const json = (name: string): unknown => JSON.parse((name.endsWith('.gz') ? gunzipSync(file(name)) : file(name)).toString())
+  const file = (name: string): Buffer =>
+    readFileSync(fileURLToPath(new URL(`../../vectors/released/${commit}/${name}`, import.meta.url)))
+  const json = (name: string): unknown =>
+    JSON.parse((name.endsWith('.gz') ? gunzipSync(file(name)) : file(name)).toString())
   const index = json('index.json') as Index
 
   async function openServer(folder: string): Promise<NodeStore> {
@@ -101,7 +103,8 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
       expect(await unlockStore(store, PASSPHRASE)).toMatchObject({ ok: true })
       const loaded = await loadChain(store, failIfCalled)
       expect(loaded.stored).toMatchObject({ final: { height, hash }, votes })
-      for (const vote of votes) expect(await store.castVote({ ...vote, hash: 'aa' }, [])).toMatchObject({ ok: false, existing: vote })
+      for (const vote of votes)
+        expect(await store.castVote({ ...vote, hash: 'aa' }, [])).toMatchObject({ ok: false, existing: vote })
       expect(store.findings()).toEqual([])
       const identity = await store.identity(failIfCalled)
       const network = hub.member(`peer ${i}`)
@@ -126,7 +129,10 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     expect(await nodes[0]!.block(index.server.height)).toMatchObject({ ok: true, value: { hash: index.server.hash } })
     for (const node of nodes) await node.stop()
     // A run that started from a snapshot can be replayed as well.
-    const replayed = playBack(lines, { signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign), verifier: syncVerifier })
+    const replayed = playBack(lines, {
+      signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign),
+      verifier: syncVerifier
+    })
     expect(replayed.difference).toBeNull()
     expect(replayed.core.tree.final.height).toBe(finalHeights[0])
     await rm(folder, { recursive: true })
@@ -140,7 +146,10 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     const contents = await readNodeFile(file(name), passphrase, verifier, index.at)
     if (!contents.ok) throw new Error(contents.detail)
     const store = new MemoryStore()
-    const identity = await storeNodeContents(store, contents.value, () => ({ secretKey: new Uint8Array(32).fill(1), name: 'Newcomer' }))
+    const identity = await storeNodeContents(store, contents.value, () => ({
+      secretKey: new Uint8Array(32).fill(1),
+      name: 'Newcomer'
+    }))
     expect(identity.name).toBe(name === 'node.file' ? 'Newcomer' : 'Lighthouse')
     expect((await store.load())?.final).toEqual({ height: index.server.height, hash: index.server.hash })
   })
@@ -149,7 +158,10 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     const key = readKeyFile(file('key.json').toString())
     expect(key).toMatchObject({
       ok: true,
-      value: { identity: { name: 'Moth' }, promised: { networkId: index.networkId, height: index.browser.votes[0]!.height } }
+      value: {
+        identity: { name: 'Moth' },
+        promised: { networkId: index.networkId, height: index.browser.votes[0]!.height }
+      }
     })
   })
 
@@ -165,7 +177,10 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
 
   it('replays the recording to the same final block', () => {
     const lines = gunzipSync(file('recording.jsonl.gz')).toString().split('\n')
-    const { core } = playBack(lines, { signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign), verifier: syncVerifier })
+    const { core } = playBack(lines, {
+      signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign),
+      verifier: syncVerifier
+    })
     expect([core.tree.final.height, core.tree.final.hash]).toEqual([index.recorded.height, index.recorded.hash])
   })
 })
@@ -175,7 +190,12 @@ interface DumpedDatabase {
   version: number
   stores: Record<
     string,
-    { keyPath: string | string[] | null; autoIncrement: boolean; indexes: Record<string, string | string[]>; rows: [IDBValidKey, unknown][] }
+    {
+      keyPath: string | string[] | null
+      autoIncrement: boolean
+      indexes: Record<string, string | string[]>
+      rows: [IDBValidKey, unknown][]
+    }
   >
 }
 
@@ -207,6 +227,7 @@ class PendingStoreCalls {
   }
 
   async waitUntilIdle(): Promise<void> {
-    for (let idleTicks = 0; idleTicks < 6; idleTicks = this.#pending === 0 ? idleTicks + 1 : 0) await new Promise(resolve => setImmediate(resolve))
+    for (let idleTicks = 0; idleTicks < 6; idleTicks = this.#pending === 0 ? idleTicks + 1 : 0)
+      await new Promise(resolve => setImmediate(resolve))
   }
 }

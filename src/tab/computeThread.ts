@@ -10,7 +10,10 @@ import type { ComputeThread } from '../core/crypto/computeThread'
 export function createTabComputeThread(waitForStart: boolean): ComputeThread | null {
   if (typeof globalThis.Worker === 'undefined' || navigator.hardwareConcurrency < 2) return null
   return createComputeThread(events => {
-    const worker = new Worker(new URL('../../workers/compute.worker.ts', import.meta.url), { type: 'module', name: 'compute' })
+    const worker = new Worker(new URL('../../workers/compute.worker.ts', import.meta.url), {
+      type: 'module',
+      name: 'compute'
+    })
     worker.onmessage = ({ data }: MessageEvent<Uint8Array>) => events.answered(data)
     worker.onerror = () => events.failed()
     worker.onmessageerror = () => events.failed()

@@ -17,6 +17,7 @@ export function createIdentity(name: string | null): Identity {
 /** @throws StartFailure `bad-name` */
 export function validateName(name: string): string {
   const checked = checkName(name)
-  if (!checked.ok) throw new StartFailure(checked.code, `“${name.slice(0, 64)}” is not a valid name: ${checked.detail}.`)
+  if (!checked.ok)
+    throw new StartFailure(checked.code, `“${name.slice(0, 64)}” is not a valid name: ${checked.detail}.`)
   return checked.value
 }

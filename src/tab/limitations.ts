@@ -11,18 +11,24 @@ export function detectLimitations(options: StartOptions): Limitation[] {
   if (!options.page.secureContext) {
     limitations.push({
       what: 'Secure origin',
-      effect: 'WebCrypto, Web Locks, private files and persistent storage are not available here. The node checks signatures itself, so everything still works.',
+      effect:
+        'WebCrypto, Web Locks, private files and persistent storage are not available here. The node checks signatures itself, so everything still works.',
       remedy: 'Open the page over https:// or at http://localhost.'
     })
   }
   if (options.page.hasWebRtc === false)
     limitations.push({
       what: 'WebRTC',
-      effect: 'This browser has no WebRTC, or it is switched off. Other devices are reached through the relay, and only while its server runs.',
+      effect:
+        'This browser has no WebRTC, or it is switched off. Other devices are reached through the relay, and only while its server runs.',
       remedy: 'For direct links, allow WebRTC in the browser’s settings and extensions, or use another browser.'
     })
   else if (!options.transports.webrtc)
-    limitations.push({ what: 'WebRTC', effect: 'WebRTC is switched off, so all traffic goes through the relay.', remedy: 'Switch WebRTC on below and restart the node.' })
+    limitations.push({
+      what: 'WebRTC',
+      effect: 'WebRTC is switched off, so all traffic goes through the relay.',
+      remedy: 'Switch WebRTC on below and restart the node.'
+    })
   if (options.relays.length === 0)
     limitations.push({
       what: 'Server',

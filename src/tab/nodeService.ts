@@ -36,7 +36,16 @@ import { forgetOriginGenesis } from '../platform/browser/originDb'
 import { enableLibp2pLogging } from '../platform/libp2p/logging'
 import { handleClassRequest, signForClass } from './classroom/classCommands'
 import { changeKeyProtection } from './storage/keyProtection'
-import { storedAgentId, exportEarlierNetwork, exportStore, importIntoStore, importIntoFreeSlot, exportKeyFile, verifyNodeFile, replaceKey } from './storage/nodeFiles'
+import {
+  storedAgentId,
+  exportEarlierNetwork,
+  exportStore,
+  importIntoStore,
+  importIntoFreeSlot,
+  exportKeyFile,
+  verifyNodeFile,
+  replaceKey
+} from './storage/nodeFiles'
 import { openNode } from './openNode'
 import type { KeyedStore, OpenedNode } from './openNode'
 import { removePlots } from './plots/openPlots'
@@ -45,18 +54,29 @@ import { failureOf, LockedKeyError, startFailureOf } from './startFailure'
 
 type Listener = (update: Update) => void | Promise<void>
 
-const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'This tab is not running a node yet. Press “Take part” first.' }
+const NOT_STARTED: Failure = {
+  ok: false,
+  code: 'not-started',
+  message: 'This tab is not running a node yet. Press “Take part” first.'
+}
 const MEMORY_ONLY: Failure = {
   ok: false,
   code: 'denied',
-  message: 'This node runs in memory only, so the change would be lost. Allow site data for this address and reload first.'
+  message:
+    'This node runs in memory only, so the change would be lost. Allow site data for this address and reload first.'
 }
-const LIGHT_NODE_NO_AGENT: Failure = { ok: false, code: 'light', message: 'A light node does not propose blocks, so it cannot run an agent. Switch to a full node on the Node screen first.' }
+const LIGHT_NODE_NO_AGENT: Failure = {
+  ok: false,
+  code: 'light',
+  message:
+    'A light node does not propose blocks, so it cannot run an agent. Switch to a full node on the Node screen first.'
+}
 
 const LIGHT_NODE_NO_PLOTS: Failure = {
   ok: false,
   code: 'light',
-  message: 'A light node does not propose blocks, so it cannot use plots. Switch to a full node on the Node screen first.'
+  message:
+    'A light node does not propose blocks, so it cannot use plots. Switch to a full node on the Node screen first.'
 }
 
 const isInMemory = ({ slotName }: OpenedNode): boolean => slotName === null
@@ -100,7 +120,11 @@ export class NodeService implements NodeApi {
         this.#keyedStore = keyedStore
         this.#emitEvent(message)
       }
-      this.#node = await openNode(options, await this.rtcPort, { onProgress, warn: message => this.#emitEvent(message, 'warning'), onLost: () => this.#onSlotLost() })
+      this.#node = await openNode(options, await this.rtcPort, {
+        onProgress,
+        warn: message => this.#emitEvent(message, 'warning'),
+        onLost: () => this.#onSlotLost()
+      })
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
       for (const entry of this.#listeners.values()) entry.runtimeId = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
@@ -116,7 +140,8 @@ export class NodeService implements NodeApi {
 
   #emitEvent(text: string, kind: EventView['kind'] = 'sync'): void {
     const event: EventView = { seq: --this.#eventSeq, at: Date.now(), kind, text, height: null, hash: null, agents: [] }
-    for (const { listener } of this.#listeners.values()) void listener({ version: 0, slices: {}, events: [event], pulses: [], droppedPulses: 0 })
+    for (const { listener } of this.#listeners.values())
+      void listener({ version: 0, slices: {}, events: [event], pulses: [], droppedPulses: 0 })
   }
 
   /**
@@ -125,7 +150,11 @@ export class NodeService implements NodeApi {
    */
   #onSlotLost(): void {
     void this.stop()
-    reportError(new Error('This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'))
+    reportError(
+      new Error(
+        'This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'
+      )
+    )
   }
 
   async stop(): Promise<void> {
@@ -261,7 +290,9 @@ export class NodeService implements NodeApi {
   }
 
   #withAgent<T>(operation: (agent: OwnAgent) => Promise<Result<T>>): Promise<Result<T>> {
-    return this.#withNode(async () => (this.#fullRuntime === null ? LIGHT_NODE_NO_AGENT : operation(this.#fullRuntime.agent)))
+    return this.#withNode(async () =>
+      this.#fullRuntime === null ? LIGHT_NODE_NO_AGENT : operation(this.#fullRuntime.agent)
+    )
   }
 
   runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
@@ -272,7 +303,9 @@ export class NodeService implements NodeApi {
     return this.#withAgent(agent => agent.dryRun(program))
   }
 
-  #withGallery<T>(operation: (gallery: Pick<Gallery, 'inspect' | 'meme' | 'page'> | LightSocial) => Result<T> | Promise<Result<T>>): Promise<Result<T>> {
+  #withGallery<T>(
+    operation: (gallery: Pick<Gallery, 'inspect' | 'meme' | 'page'> | LightSocial) => Result<T> | Promise<Result<T>>
+  ): Promise<Result<T>> {
     return this.#withNode(async ({ runtime }) => operation((await runtime.social()).gallery))
   }
 
@@ -320,7 +353,9 @@ export class NodeService implements NodeApi {
   }
 
   exportNode(withKey: boolean, passphrase: string | null): Promise<Result<Uint8Array>> {
-    return this.#withNode(async ({ runtime, store }) => exportStore(store, withKey, passphrase, () => runtime.status().stalledSince === null))
+    return this.#withNode(async ({ runtime, store }) =>
+      exportStore(store, withKey, passphrase, () => runtime.status().stalledSince === null)
+    )
   }
 
   exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
@@ -333,7 +368,8 @@ export class NodeService implements NodeApi {
       if (!contents.ok) return contents
       const node = this.#node
       if (node !== null && isInMemory(node)) return MEMORY_ONLY
-      if (node === null || node.runtime.networkId !== contents.value.networkId) return importIntoFreeSlot(contents.value)
+      if (node === null || node.runtime.networkId !== contents.value.networkId)
+        return importIntoFreeSlot(contents.value)
       return this.#replaceRunningNode(node, contents.value)
     })
   }
@@ -351,7 +387,11 @@ export class NodeService implements NodeApi {
       // the old key and must be returned.
       const currentAgentId = await storedAgentId(node.store).catch(() => agentId)
       const { networkId, final } = contents
-      if (currentAgentId !== agentId) return { ok: true, value: { networkId, finalHeight: final.height, agentId: currentAgentId, replaced: oldKeyFile } }
+      if (currentAgentId !== agentId)
+        return {
+          ok: true,
+          value: { networkId, finalHeight: final.height, agentId: currentAgentId, replaced: oldKeyFile }
+        }
       return { ...failureOf(error), code: IMPORT_ROLLED_BACK }
     }
   }

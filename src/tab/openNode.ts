@@ -82,7 +82,11 @@ export interface StartListener {
   onLost: () => void
 }
 
-export async function openNode(options: StartOptions, rtcPort: MessagePort | null, { onProgress, warn, onLost }: StartListener): Promise<OpenedNode> {
+export async function openNode(
+  options: StartOptions,
+  rtcPort: MessagePort | null,
+  { onProgress, warn, onLost }: StartListener
+): Promise<OpenedNode> {
   if (options.rules !== null && options.rules > RULES_VERSION) throw outdatedFailure()
   const missing = detectLimitations(options)
   if (options.name !== null) validateName(options.name)
@@ -92,14 +96,20 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   const { networkId, genesis, founder } = await chooseNetwork(options, missing, wait)
   onProgress('Opening this tab’s identity and chain…')
   const { store, slot } = await wait.for(
-    openStore(networkId, missing, { own: options.place, temporary: options.temporary, onLost, onWaiting: () => wait.warnBlockedByTab() })
+    openStore(networkId, missing, {
+      own: options.place,
+      temporary: options.temporary,
+      onLost,
+      onWaiting: () => wait.warnBlockedByTab()
+    })
   )
   const isFirstSlot = slot === null || slot.slot === 0
   const read = async (): Promise<StartState> => {
     await unlockKey(store, options)
     if (options.afresh) await store.forgetChain()
     // Errors are ignored, because the node can still start from its own chain.
-    else if (options.networkId === null && slot?.slot === 0) await adoptNewestChain(networkId, store, founder, onProgress).catch(() => undefined)
+    else if (options.networkId === null && slot?.slot === 0)
+      await adoptNewestChain(networkId, store, founder, onProgress).catch(() => undefined)
     // This must use the same store handle that will vote. Opening the store again would compare it
     // with the watermark file and close the heights again.
     if (options.reopenHeights) await store.reopenHeights()
@@ -115,13 +125,21 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   onProgress(`This tab is ${identity.name}. Connecting to peers…`, { store, networkId })
   // The host that served the page can be reached without the local network permission.
   const hasCrossHostRelay = options.relays.some(relay => relay.split('/')[2] !== new URL(options.page.origin).hostname)
-  const permission = hasCrossHostRelay ? await checkLocalNetworkPermission(options.page.origin, options.relays, navigator.permissions) : null
+  const permission = hasCrossHostRelay
+    ? await checkLocalNetworkPermission(options.page.origin, options.relays, navigator.permissions)
+    : null
   if (permission !== null) {
     missing.push(permission)
     onProgress(`${permission.effect} ${permission.remedy}`)
   }
   const network = new DeferredNetwork(
-    await createNetwork(identity, networkId, { ...options, transports: usable }, rtcPort, reason => void missing.push(remoteNetworkLimitation(reason)))
+    await createNetwork(
+      identity,
+      networkId,
+      { ...options, transports: usable },
+      rtcPort,
+      reason => void missing.push(remoteNetworkLimitation(reason))
+    )
   )
   // Start connecting while the chain loads. If this fails, the error surfaces again when the node
   // starts the network.
@@ -132,7 +150,16 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   if (authority !== null) network.restrictTo(authority)
   const computeThread = createTabComputeThread(options.role === 'light')
   const verification = createNodeVerifier(await createWebCryptoFastVerifier(globalThis.crypto.subtle), computeThread)
-  const shared = { store, network, identity, genesis: genesisBytes, clock: systemClock, ...verification, version: __APP_VERSION__, missing }
+  const shared = {
+    store,
+    network,
+    identity,
+    genesis: genesisBytes,
+    clock: systemClock,
+    ...verification,
+    version: __APP_VERSION__,
+    missing
+  }
   const arrivals: OpenedNode['arrivals'] = { log: null }
   const runtime =
     options.role === 'light'
@@ -166,10 +193,20 @@ interface StartState {
  * Loads the stored chain and the trusted checkpoint, if one was given.
  * @throws StartFailure if the stored chain has a different block at the checkpoint's height
  */
-async function loadStartState(store: NodeStore, networkId: string, options: StartOptions, missing: Limitation[], onProgress: ProgressListener): Promise<StartState> {
+async function loadStartState(
+  store: NodeStore,
+  networkId: string,
+  options: StartOptions,
+  missing: Limitation[],
+  onProgress: ProgressListener
+): Promise<StartState> {
   const chain = await loadChain(store, text => {
     onProgress(text)
-    missing.push({ what: 'Chain', effect: text, remedy: 'Keep another member’s tab open until this tab has caught up.' })
+    missing.push({
+      what: 'Chain',
+      effect: text,
+      remedy: 'Keep another member’s tab open until this tab has caught up.'
+    })
   })
   if (options.checkpoint === null) return { chain, checkpoint: undefined }
   const found = await startingCheckpoint(store, networkId, options.checkpoint, onProgress)
@@ -204,8 +241,13 @@ function createNetwork(
 }
 
 /** Fetches the genesis from a peer, because a room link contains only its hash. */
-async function waitForGenesis(network: DeferredNetwork, networkId: string, onProgress: ProgressListener): Promise<Uint8Array> {
-  const notice = 'No member of this room is online yet. Waiting for one to connect. If you expected others to be here, check the link.'
+async function waitForGenesis(
+  network: DeferredNetwork,
+  networkId: string,
+  onProgress: ProgressListener
+): Promise<Uint8Array> {
+  const notice =
+    'No member of this room is online yet. Waiting for one to connect. If you expected others to be here, check the link.'
   const noticeTimer = setTimeout(() => onProgress(notice), GENESIS_NOTICE_DELAY_MS)
   const genesis = await network.fetchGenesis(fromHex(networkId)!)
   clearTimeout(noticeTimer)

@@ -10,14 +10,22 @@ import type { SandboxMessage } from '../platform/sandbox/serve'
 import { systemClock } from '../platform/systemClock'
 
 function spawn(): SandboxWorker {
-  const worker = new Worker(new URL('../../workers/agent.worker.ts', import.meta.url), { type: 'module', name: 'quorumble agent' })
+  const worker = new Worker(new URL('../../workers/agent.worker.ts', import.meta.url), {
+    type: 'module',
+    name: 'quorumble agent'
+  })
   return {
     post: job => worker.postMessage(job),
     onNote: handler => worker.addEventListener('message', (event: MessageEvent<SandboxMessage>) => handler(event.data)),
     onError: handler =>
-      worker.addEventListener('error', event => handler(event.message || 'its code could not be downloaded. Reload the page once the server is reachable'), {
-        once: true
-      }),
+      worker.addEventListener(
+        'error',
+        event =>
+          handler(event.message || 'its code could not be downloaded. Reload the page once the server is reachable'),
+        {
+          once: true
+        }
+      ),
     terminate: () => worker.terminate()
   }
 }

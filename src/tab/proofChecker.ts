@@ -25,7 +25,12 @@ export class ProofChecker implements ProofApi {
 
   async check(text: string): Promise<Result<ProofReport>> {
     const file = parseProofFile(text)
-    if (!file.ok) return { ok: false, code: file.code, message: PARSE_ERROR_MESSAGES[file.code] ?? `The proof file has an invalid field. ${file.detail}.` }
+    if (!file.ok)
+      return {
+        ok: false,
+        code: file.code,
+        message: PARSE_ERROR_MESSAGES[file.code] ?? `The proof file has an invalid field. ${file.detail}.`
+      }
     const options = { cache: this.#cache, fast: await this.fast }
     await createPrefetch(options)(signatureChecks(file.value))
     return { ok: true, value: checkProof(file.value, createSyncVerifier({ cache: this.#cache, fast: null })) }

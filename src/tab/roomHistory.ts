@@ -11,7 +11,8 @@ import type { OpenedNode } from './openNode'
 const LIGHT_NODE_NO_HISTORY: Failure = {
   ok: false,
   code: 'light',
-  message: 'A light node does not receive votes, so it cannot show what happened when. Switch to a full node on the Node screen first.'
+  message:
+    'A light node does not receive votes, so it cannot show what happened when. Switch to a full node on the Node screen first.'
 }
 
 export function roomHistoryOf({ arrivals, runtime }: OpenedNode, since: number): Result<ArrivalHistory> {

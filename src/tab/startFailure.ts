@@ -16,7 +16,10 @@ export class StartFailure extends Error {
  * The room uses rules that this version does not support, so the user must load a newer version.
  */
 export const outdatedFailure = (): StartFailure =>
-  new StartFailure('outdated', 'This room needs a newer version of this page. Reload to update. Your key, your chain and your drafts are kept.')
+  new StartFailure(
+    'outdated',
+    'This room needs a newer version of this page. Reload to update. Your key, your chain and your drafts are kept.'
+  )
 
 /**
  * The start failed because the stored key is protected by a passphrase and could not be unlocked.

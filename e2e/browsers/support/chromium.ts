@@ -8,7 +8,9 @@ export async function launchChromium(proxyPort: number): Promise<Driver> {
   const options = await launchOptions([`--proxy-server=socks5://127.0.0.1:${proxyPort}`])
   // Hiding WebRTC addresses behind mDNS names would send multicast to the local network. Chromium
   // reads only one --disable-features flag, so the existing one is extended.
-  const args = options.args.map(flag => (flag.startsWith('--disable-features=') ? `${flag},WebRtcHideLocalIpsWithMdns` : flag))
+  const args = options.args.map(flag =>
+    flag.startsWith('--disable-features=') ? `${flag},WebRtcHideLocalIpsWithMdns` : flag
+  )
   const browser = await chromium.launch({ ...options, args, timeout: scaleTimeout(COMMAND_MS) })
   const page = await browser.newPage({ viewport: LAPTOP })
   page.setDefaultTimeout(scaleTimeout(COMMAND_MS))

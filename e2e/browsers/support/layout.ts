@@ -23,7 +23,8 @@ export function layoutFaults(): string[] {
   if (!isLoaded) faults.push('The bundled font has not loaded.')
   for (const element of document.querySelectorAll('main, dialog, button, input, select, textarea, svg text')) {
     const { fontFamily } = getComputedStyle(element)
-    if (!/^"?(Roboto Variable|ui-monospace)/.test(fontFamily)) faults.push(`${describe(element)} uses the font ${fontFamily}.`)
+    if (!/^"?(Roboto Variable|ui-monospace)/.test(fontFamily))
+      faults.push(`${describe(element)} uses the font ${fontFamily}.`)
   }
 
   // Engines disagree about the height of a control that contains an SVG without a size.
@@ -32,6 +33,7 @@ export function layoutFaults(): string[] {
     if (height > innerHeight / 3) faults.push(`${describe(icon.parentElement!)} is ${Math.round(height)} px high.`)
   }
   const picture = document.querySelector('.picture.live')?.getBoundingClientRect()
-  if (picture && innerWidth > innerHeight && picture.height > innerHeight) faults.push(`The live diagram is ${Math.round(picture.height)} px high, taller than the viewport.`)
+  if (picture && innerWidth > innerHeight && picture.height > innerHeight)
+    faults.push(`The live diagram is ${Math.round(picture.height)} px high, taller than the viewport.`)
   return faults
 }

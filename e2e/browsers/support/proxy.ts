@@ -37,7 +37,8 @@ async function readTarget(client: Socket): Promise<string | null> {
   client.write(Uint8Array.of(VERSION, NO_AUTHENTICATION))
   const [, , , kind] = await read(client, 4)
   if (kind !== ADDRESS.ipv4 && kind !== ADDRESS.name) return null
-  const host = kind === ADDRESS.ipv4 ? (await read(client, 4)).join('.') : String(await read(client, (await read(client, 1))[0]!))
+  const host =
+    kind === ADDRESS.ipv4 ? (await read(client, 4)).join('.') : String(await read(client, (await read(client, 1))[0]!))
   return `${host}:${(await read(client, 2)).readUInt16BE()}`
 }
 

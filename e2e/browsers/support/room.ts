@@ -33,7 +33,9 @@ export function useRoom(engines: readonly Engine[], host: string): Room {
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port)
     for (const engine of engines) room.tabs.push(await Tab.launch(engine, proxy.port))
-    console.log(`${room.tabs.map(({ engine, driver }) => `${engine} ${driver.version}`).join(', ')}; a block every ${intervalMs} ms`)
+    console.log(
+      `${room.tabs.map(({ engine, driver }) => `${engine} ${driver.version}`).join(', ')}; a block every ${intervalMs} ms`
+    )
   })
 
   afterEach(async ({ task }) => {

@@ -34,10 +34,14 @@ export async function takeScreenshots(tab: Tab, folder: string, screen: string, 
       page * size.height * 0.8
     )
     await waitForStableLayout(tab)
-    await tab.driver.screenshot(join(folder, `${size === PHONE ? 'phone' : 'laptop'}-${theme}-${screen}.${page + 1}.${tab.engine}.png`))
+    await tab.driver.screenshot(
+      join(folder, `${size === PHONE ? 'phone' : 'laptop'}-${theme}-${screen}.${page + 1}.${tab.engine}.png`)
+    )
   }
   await take('dark', 0)
-  const height = await tab.run(() => (document.querySelector('dialog[open]') ? innerHeight : document.documentElement.scrollHeight))
+  const height = await tab.run(() =>
+    document.querySelector('dialog[open]') ? innerHeight : document.documentElement.scrollHeight
+  )
   const pages = Math.min(MAX_PAGES, Math.round(height / size.height + 0.3))
   for (let page = pages - 1; page >= 0; page--) await take('light', page)
 }
@@ -50,13 +54,19 @@ export async function makeContactSheets(folder: string): Promise<void> {
     for (const prefix of [`${device}-light`, `${device}-dark`]) {
       const views = new Set(files.filter(file => file.startsWith(prefix)).map(file => file.replace(/\.\w+\.png$/, '')))
       // "null:" leaves a cell empty.
-      const cells = [...views].sort().flatMap(view => ENGINES.map(engine => `${view}.${engine}.png`).map(file => (files.includes(file) ? file : 'null:')))
+      const cells = [...views]
+        .sort()
+        .flatMap(view =>
+          ENGINES.map(engine => `${view}.${engine}.png`).map(file => (files.includes(file) ? file : 'null:'))
+        )
       const options = ['-background', '#999', '-tile', tile, '-geometry', geometry, '-quality', '85']
       // One call per sheet: ImageMagick holds all of its inputs in memory.
       for (let sheet = 0; sheet * CELLS < cells.length; sheet++) {
         const inputs = cells.slice(sheet * CELLS, (sheet + 1) * CELLS)
         const output = `sheets/${prefix}-${String(sheet + 1).padStart(2, '0')}.jpg`
-        await promisify(execFile)(browserProgram('montage'), ['-label', '%t', ...inputs, ...options, output], { cwd: folder })
+        await promisify(execFile)(browserProgram('montage'), ['-label', '%t', ...inputs, ...options, output], {
+          cwd: folder
+        })
       }
     }
   }

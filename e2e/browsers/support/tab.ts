@@ -31,7 +31,9 @@ function collectErrors(): void {
     if (!message.startsWith('ResizeObserver loop')) window.uncaught.push(message)
   })
   addEventListener('unhandledrejection', ({ reason }) => window.uncaught.push(String(reason)))
-  addEventListener('securitypolicyviolation', event => window.uncaught.push(`${event.violatedDirective} blocked ${event.blockedURI}`))
+  addEventListener('securitypolicyviolation', event =>
+    window.uncaught.push(`${event.violatedDirective} blocked ${event.blockedURI}`)
+  )
 }
 
 /** Runs in the page. Returns the centre of the first matching control, once nothing covers it. */
@@ -62,14 +64,20 @@ export class Tab {
    */
   async run<A extends unknown[], R>(task: (...args: A) => R, ...args: A): Promise<Awaited<R>> {
     const call = `Promise.resolve().then(() => (${String(task)})(...${JSON.stringify(args)}))`
-    const answer = await this.driver.evaluate(`${call}.then(value => ({ value }), error => ({ error: String(error) })).then(JSON.stringify)`)
+    const answer = await this.driver.evaluate(
+      `${call}.then(value => ({ value }), error => ({ error: String(error) })).then(JSON.stringify)`
+    )
     const { value, error } = JSON.parse(answer) as { value: Awaited<R>; error?: string }
     if (error !== undefined) throw new Error(`${this.engine}: ${error}`)
     return value
   }
 
   /** Repeats `task` in the page until it returns something truthy. */
-  async until<A extends unknown[], R>(what: string, task: (...args: A) => R, ...args: A): Promise<NonNullable<Awaited<R>>> {
+  async until<A extends unknown[], R>(
+    what: string,
+    task: (...args: A) => R,
+    ...args: A
+  ): Promise<NonNullable<Awaited<R>>> {
     return (await waitFor(`${what} in ${this.engine}`, () => this.run(task, ...args), Boolean, APPEAR_MS))!
   }
 
@@ -104,7 +112,12 @@ export class Tab {
       previous = String(centre)
       return isSame
     }
-    const centre = await waitFor(`the control ${label} in ${this.engine}`, () => this.run(findControl, label.source), isSettled, APPEAR_MS)
+    const centre = await waitFor(
+      `the control ${label} in ${this.engine}`,
+      () => this.run(findControl, label.source),
+      isSettled,
+      APPEAR_MS
+    )
     await this.driver.click(...centre!)
   }
 

@@ -34,11 +34,21 @@ async function resize(session: WebDriver, wanted: Size): Promise<void> {
     const [outer, inner] = [await window.getRect(), await viewportOf(session)]
     if (inner.width !== wanted.width || inner.height !== wanted.height) {
       const toolbar = outer.height - Math.ceil(inner.height * ZOOM)
-      await window.setRect({ x: 0, y: 0, width: Math.ceil(wanted.width * ZOOM), height: Math.ceil(wanted.height * ZOOM) + toolbar })
+      await window.setRect({
+        x: 0,
+        y: 0,
+        width: Math.ceil(wanted.width * ZOOM),
+        height: Math.ceil(wanted.height * ZOOM) + toolbar
+      })
     }
     return inner
   }
-  await waitFor(`a viewport of ${wanted.width} × ${wanted.height}`, adjust, size => size.width === wanted.width && size.height === wanted.height, COMMAND_MS)
+  await waitFor(
+    `a viewport of ${wanted.width} × ${wanted.height}`,
+    adjust,
+    size => size.width === wanted.width && size.height === wanted.height,
+    COMMAND_MS
+  )
 }
 
 /**
@@ -46,13 +56,20 @@ async function resize(session: WebDriver, wanted: Size): Promise<void> {
  * repainting.
  */
 async function screenshot(session: WebDriver, display: string, file: string): Promise<void> {
-  const [outer, inner] = [await command<Size & { x: number; y: number }>(session.manage().window().getRect()), await viewportOf(session)]
+  const [outer, inner] = [
+    await command<Size & { x: number; y: number }>(session.manage().window().getRect()),
+    await viewportOf(session)
+  ]
   const height = Math.ceil(inner.height * ZOOM)
   const area = `${outer.width}x${height}+${outer.x}+${outer.y + outer.height - height}`
   const size = `${inner.width}x${inner.height}!`
-  await promisify(execFile)(browserProgram('import'), ['-silent', '-window', 'root', '-crop', area, '+repage', '-resize', size, file], {
-    env: { ...process.env, DISPLAY: display }
-  })
+  await promisify(execFile)(
+    browserProgram('import'),
+    ['-silent', '-window', 'root', '-crop', area, '+repage', '-resize', size, file],
+    {
+      env: { ...process.env, DISPLAY: display }
+    }
+  )
 }
 
 export async function launchWebKit(proxyPort: number): Promise<Driver> {
@@ -65,15 +82,21 @@ export async function launchWebKit(proxyPort: number): Promise<Driver> {
     await rm(home, { recursive: true, force: true, maxRetries: 10 })
   }
   try {
-    const xvfb = spawn(browserProgram('xvfb'), ['-displayfd', '1', '-screen', '0', SCREEN, '-dpi', String(DEFAULT_DPI), '-nolisten', 'tcp'], {
-      stdio: ['ignore', 'pipe', 'ignore']
-    })
+    const xvfb = spawn(
+      browserProgram('xvfb'),
+      ['-displayfd', '1', '-screen', '0', SCREEN, '-dpi', String(DEFAULT_DPI), '-nolisten', 'tcp'],
+      {
+        stdio: ['ignore', 'pipe', 'ignore']
+      }
+    )
     children.push(xvfb)
     const display = `:${String(await command(once(xvfb.stdout!, 'data'))).trim()}`
     const port = await probePort(0)
     const env = {
       ...process.env,
-      ...Object.fromEntries(['HOME', 'XDG_CACHE_HOME', 'XDG_CONFIG_HOME', 'XDG_DATA_HOME', 'XDG_RUNTIME_DIR'].map(name => [name, home])),
+      ...Object.fromEntries(
+        ['HOME', 'XDG_CACHE_HOME', 'XDG_CONFIG_HOME', 'XDG_DATA_HOME', 'XDG_RUNTIME_DIR'].map(name => [name, home])
+      ),
       DISPLAY: display,
       GDK_BACKEND: 'x11',
       GDK_DPI_SCALE: String(ZOOM),
@@ -91,7 +114,9 @@ export async function launchWebKit(proxyPort: number): Promise<Driver> {
       'webkitgtk:browserOptions': { args: ['--automation', `--proxy=socks5://127.0.0.1:${proxyPort}`] },
       timeouts: { script: Math.ceil(scaleTimeout(COMMAND_MS)) }
     }
-    const session = await command<WebDriver>(new Builder().disableEnvironmentOverrides().usingServer(url).withCapabilities(capabilities).build())
+    const session = await command<WebDriver>(
+      new Builder().disableEnvironmentOverrides().usingServer(url).withCapabilities(capabilities).build()
+    )
     await resize(session, LAPTOP)
     return {
       version: String((await session.getCapabilities()).getBrowserVersion()),

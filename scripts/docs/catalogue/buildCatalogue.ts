@@ -41,7 +41,11 @@ export const RECORD_NAMES = keysOf(RECORD_MEANINGS)
 /** The named types, each with its display name and the entry that describes it. */
 const namedTypes: [schema: unknown, title: string, entry: string][] = [
   ...RECORD_NAMES.map((name): [unknown, string, string] => [RECORD_MEANINGS[name].schema, name, name]),
-  ...MESSAGE_NAMES.filter(isGossip).map((name): [unknown, string, string] => [MESSAGES[name].schema, titleOf(name), name])
+  ...MESSAGE_NAMES.filter(isGossip).map((name): [unknown, string, string] => [
+    MESSAGES[name].schema,
+    titleOf(name),
+    name
+  ])
 ]
 const TITLES: TypeTitles = new Map(namedTypes.map(([schema, title]) => [schema, title]))
 const NAMES: EntryNames = new Map(namedTypes.map(([schema, , entry]) => [schema, entry]))
@@ -51,7 +55,14 @@ function exampleOf(schema: Schema<unknown>, value: unknown): CatalogueEntry['exa
   const spans = spansOf(schema, bytes, TITLES)
   return {
     size: bytes.length,
-    spans: spans.slice(0, MAX_EXAMPLE_SPANS).map(({ path, type, bytes: spanBytes }) => ({ path, type, size: spanBytes.length, hex: toHex(spanBytes.subarray(0, MAX_SPAN_BYTES)) })),
+    spans: spans
+      .slice(0, MAX_EXAMPLE_SPANS)
+      .map(({ path, type, bytes: spanBytes }) => ({
+        path,
+        type,
+        size: spanBytes.length,
+        hex: toHex(spanBytes.subarray(0, MAX_SPAN_BYTES))
+      })),
     left: Math.max(0, spans.length - MAX_EXAMPLE_SPANS)
   }
 }
@@ -61,7 +72,12 @@ function exampleOf(schema: Schema<unknown>, value: unknown): CatalogueEntry['exa
  */
 const shapeOf = (schema: unknown, value: unknown) => {
   const { minSize, maxSize } = schema as Sized
-  return { min: minSize, max: maxSize, fields: fieldsOf(schema, NAMES, TITLES), example: exampleOf(schema as Sized, value) }
+  return {
+    min: minSize,
+    max: maxSize,
+    fields: fieldsOf(schema, NAMES, TITLES),
+    example: exampleOf(schema as Sized, value)
+  }
 }
 
 function groupOf(name: MessageName): CatalogueGroup {
@@ -71,8 +87,17 @@ function groupOf(name: MessageName): CatalogueGroup {
 
 function messageEntry(name: MessageName, examples: Examples): CatalogueEntry {
   const { id, schema, maxBytes } = MESSAGES[name]
-  const topic = Object.entries(TOPIC_KINDS).find(([, kinds]) => (kinds as readonly string[]).includes(name))?.[0] ?? null
-  return { name, group: groupOf(name), number: id, topic, ...MESSAGE_MEANINGS[name], cap: maxBytes, ...shapeOf(schema, examples.messages[name]) }
+  const topic =
+    Object.entries(TOPIC_KINDS).find(([, kinds]) => (kinds as readonly string[]).includes(name))?.[0] ?? null
+  return {
+    name,
+    group: groupOf(name),
+    number: id,
+    topic,
+    ...MESSAGE_MEANINGS[name],
+    cap: maxBytes,
+    ...shapeOf(schema, examples.messages[name])
+  }
 }
 
 /** The payload schema of each transaction kind. */
@@ -82,14 +107,33 @@ function transactionEntry(name: TransactionName, examples: Examples): CatalogueE
   const { kind, what, who, rules } = TRANSACTION_MEANINGS[name]
   const payload = PAYLOADS.get(kind)
   assert(payload !== undefined, 'every described transaction kind has a rule')
-  const head = { name, group: 'transactions' as const, number: kind, topic: null, what, who, rules, cap: MAX_PAYLOAD_BYTES }
+  const head = {
+    name,
+    group: 'transactions' as const,
+    number: kind,
+    topic: null,
+    what,
+    who,
+    rules,
+    cap: MAX_PAYLOAD_BYTES
+  }
   if (payload === null) return { ...head, min: 0, max: 0, fields: [], example: null }
   return { ...head, ...shapeOf(payload, payload.deserialize(examples.transactions[name].payload)) }
 }
 
 function recordEntry(name: RecordName, examples: Examples): CatalogueEntry {
   const { schema, group, what, who, rules } = RECORD_MEANINGS[name]
-  return { name, group, number: null, topic: null, what, who, rules, cap: null, ...shapeOf(schema, examples.records[name]) }
+  return {
+    name,
+    group,
+    number: null,
+    topic: null,
+    what,
+    who,
+    rules,
+    cap: null,
+    ...shapeOf(schema, examples.records[name])
+  }
 }
 
 /**
@@ -102,5 +146,8 @@ export function buildCatalogue(examples: Examples): Catalogue {
     ...TRANSACTION_NAMES.map(name => transactionEntry(name, examples)),
     ...RECORD_NAMES.map(name => recordEntry(name, examples))
   ]
-  return { protocol: PROTOCOL_MAJOR, entries: CATALOGUE_GROUPS.flatMap(group => entries.filter(entry => entry.group === group)) }
+  return {
+    protocol: PROTOCOL_MAJOR,
+    entries: CATALOGUE_GROUPS.flatMap(group => entries.filter(entry => entry.group === group))
+  }
 }

@@ -45,7 +45,15 @@ import {
   VoteEvidencePayload
 } from '../../../src/core/schema'
 import type { Announce, Block, ClashEvidence, Transaction } from '../../../src/core/schema'
-import { blockHash, claimBytes, presenceBytes, proposalBytes, signOpinion, signAbstention, transactionId } from '../../../src/core/crypto/signing'
+import {
+  blockHash,
+  claimBytes,
+  presenceBytes,
+  proposalBytes,
+  signOpinion,
+  signAbstention,
+  transactionId
+} from '../../../src/core/crypto/signing'
 import { PAGE_FUNCTION } from '../../../src/core/plots/leafFunctions'
 import { ALLIANCE_PURPOSES } from '../../../src/core/state/alliances'
 import { chunkOf, manifestOf, readManifest } from '../../../src/core/state/chunks'
@@ -107,9 +115,14 @@ function accept(room: Room, transaction: Transaction): Transaction {
   return transaction
 }
 
-const toBlock = ({ header, signature, transactions }: BlockEntry): Block => ({ header, signature, transactions: transactions! })
+const toBlock = ({ header, signature, transactions }: BlockEntry): Block => ({
+  header,
+  signature,
+  transactions: transactions!
+})
 const signedHeader = ({ header, signature }: BlockEntry) => ({ header, signature })
-const newestAlliance = (room: Room): Uint8Array => room.state.view.social.alliances.getReadonly(room.state.view.social.allianceCount - 1).toValue().id
+const newestAlliance = (room: Room): Uint8Array =>
+  room.state.view.social.alliances.getReadonly(room.state.view.social.allianceCount - 1).toValue().id
 
 type GovernanceName = 'invite' | 'configure' | 'reanchor' | 'upgrade' | 'shares'
 
@@ -120,14 +133,34 @@ function agentTransactions(room: Room): Omit<Record<TransactionName, Transaction
   const register = accept(room, compose.register(networkId, newcomer, 'Newcomer'))
   const transfer = accept(room, compose.transfer(networkId, room.signers[0]!, 0, room.key(1), 5_000n, 20n))
   const parent = room.tip
-  const heartbeat = accept(room, room.sign(0, TX_HEARTBEAT, HeartbeatPayload, { height: parent.height, hash: parent.hashBytes }))
+  const heartbeat = accept(
+    room,
+    room.sign(0, TX_HEARTBEAT, HeartbeatPayload, { height: parent.height, hash: parent.hashBytes })
+  )
   const deposit = accept(room, room.sign(0, TX_DEPOSIT, DepositPayload, { amount: 16_000n }))
   const producer = accept(room, room.sign(1, TX_PRODUCER, ProducerPayload, { on: 0 }))
-  const plot = accept(room, room.sign(1, TX_PLOT, PlotPayload, { seed: ZERO_BYTES.slice().fill(3), leaves: 1024, leafFunction: 1, root: ZERO_BYTES.slice().fill(4) }))
-  const profile = accept(room, room.sign(2, TX_PROFILE, ProfilePayload, { status: 1, personality: 4, traitsHash: ZERO_BYTES }))
-  const meme = accept(room, room.meme(1, RECIPE, { caption: utf8('after Hemingway'), tags: [utf8('sea')], targets: [room.key(2)] }))
+  const plot = accept(
+    room,
+    room.sign(1, TX_PLOT, PlotPayload, {
+      seed: ZERO_BYTES.slice().fill(3),
+      leaves: 1024,
+      leafFunction: 1,
+      root: ZERO_BYTES.slice().fill(4)
+    })
+  )
+  const profile = accept(
+    room,
+    room.sign(2, TX_PROFILE, ProfilePayload, { status: 1, personality: 4, traitsHash: ZERO_BYTES })
+  )
+  const meme = accept(
+    room,
+    room.meme(1, RECIPE, { caption: utf8('after Hemingway'), tags: [utf8('sea')], targets: [room.key(2)] })
+  )
   const react = accept(room, room.react(2, memeId(1, utf8(RECIPE)), 1))
-  const alliance = accept(room, room.alliance(2, [2, 3], { purpose: ALLIANCE_PURPOSES.length, label: nameToBytes('Night watch') }))
+  const alliance = accept(
+    room,
+    room.alliance(2, [2, 3], { purpose: ALLIANCE_PURPOSES.length, label: nameToBytes('Night watch') })
+  )
   const allianceSign = accept(room, room.join(3, newestAlliance(room)))
   const allianceBreak = accept(room, room.leaveAlliance(3, newestAlliance(room)))
   const social = accept(room, room.social(0, 3, 3, 9_000n))
@@ -140,7 +173,13 @@ function agentTransactions(room: Room): Omit<Record<TransactionName, Transaction
   const afterLeaving = room.state.edit()
   afterLeaving.update(room.key(0), { status: AGENT_LEFT })
   afterLeaving.decideSets(0, [[{ publicKey: room.key(1), weight: 1 }]])
-  assert(checkTransaction({ state: afterLeaving, height: WITHDRAWAL_HEIGHT, genesis: room.network.genesis, networkId }, withdraw) === null, 'an agent that left long ago may withdraw')
+  assert(
+    checkTransaction(
+      { state: afterLeaving, height: WITHDRAWAL_HEIGHT, genesis: room.network.genesis, networkId },
+      withdraw
+    ) === null,
+    'an agent that left long ago may withdraw'
+  )
   const { evidence, voteEvidence } = evidenceTransactions(room)
   return {
     ...{ register, transfer, heartbeat, leave, evidence, voteEvidence, deposit, withdraw, producer, plot, profile },
@@ -150,7 +189,9 @@ function agentTransactions(room: Room): Omit<Record<TransactionName, Transaction
 
 /** Makes agent 5 sign two different transactions with the same nonce. */
 function divergentEvidence(room: Room): DivergentEvidence {
-  const pair = [1n, 2n].map(amount => compose.transfer(room.network.networkId, room.signers[5]!, 0, room.key(0), amount))
+  const pair = [1n, 2n].map(amount =>
+    compose.transfer(room.network.networkId, room.signers[5]!, 0, room.key(0), amount)
+  )
   const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
   return { first: first!, second: second! }
 }
@@ -161,11 +202,14 @@ function evidenceTransactions(room: Room): Pick<Record<TransactionName, Transact
   const adversary = room.signers.find(({ publicKey }) => compareBytes(publicKey, honest.header.proposer) === 0)!
   const header = { ...honest.header, timestamp: honest.header.timestamp + genesis.config.blockIntervalMs }
   const equivocation = { header, signature: adversary.sign(proposalBytes(networkId, blockHash(networkId, header))) }
-  const [first, second] = [signedHeader(honest), equivocation].sort((a, b) => compareBytes(blockHash(networkId, a.header), blockHash(networkId, b.header)))
+  const [first, second] = [signedHeader(honest), equivocation].sort((a, b) =>
+    compareBytes(blockHash(networkId, a.header), blockHash(networkId, b.header))
+  )
   const reporter = room.signers.findIndex(signer => signer !== adversary)
   const evidence = room.sign(reporter, TX_EVIDENCE, EvidencePayload, { first: first!, second: second! })
   assert(room.rejectionCode(evidence) === null, 'two headers for the same height and parent are valid evidence')
-  const finalise = (hash: Uint8Array) => voteFor(room.network, adversary, { height: honest.height, hashBytes: hash }, VOTE_FINALISE)
+  const finalise = (hash: Uint8Array) =>
+    voteFor(room.network, adversary, { height: honest.height, hashBytes: hash }, VOTE_FINALISE)
   const [one, other] = [honest.hashBytes, blockHash(networkId, header)].sort(compareBytes).map(finalise)
   const voteEvidence = room.sign(reporter, TX_VOTE_EVIDENCE, VoteEvidencePayload, { first: one!, second: other! })
   assert(room.rejectionCode(voteEvidence) === null, 'two finalisation votes at the same height are valid evidence')
@@ -175,10 +219,24 @@ function evidenceTransactions(room: Room): Pick<Record<TransactionName, Transact
 /**
  * Creates the transactions that only the authority may send, and those that need upgraded rules.
  */
-function governanceTransactions(): { room: Room; transactions: Pick<Record<TransactionName, Transaction>, GovernanceName> } {
+function governanceTransactions(): {
+  room: Room
+  transactions: Pick<Record<TransactionName, Transaction>, GovernanceName>
+} {
   const plots = [plotOf(signerAt(1).publicKey, 1, 256, 0, PAGE_FUNCTION)]
-  const room = new Room(4, { authority: signerAt(0).publicKey, membership: MEMBERSHIP_INVITED, schemaVersion: RULES_VERSION - 1, plots })
-  const invite = accept(room, room.sign(0, TX_INVITE, InvitePayload, { publicKey: signerAt(NEWCOMER_INDEX).publicKey, name: nameToBytes('Guest') }))
+  const room = new Room(4, {
+    authority: signerAt(0).publicKey,
+    membership: MEMBERSHIP_INVITED,
+    schemaVersion: RULES_VERSION - 1,
+    plots
+  })
+  const invite = accept(
+    room,
+    room.sign(0, TX_INVITE, InvitePayload, {
+      publicKey: signerAt(NEWCOMER_INDEX).publicKey,
+      name: nameToBytes('Guest')
+    })
+  )
   const config = { ...room.network.genesis.config, blockIntervalMs: 3000 }
   const configure = accept(room, room.sign(0, TX_CONFIGURE, ConfigurePayload, { epoch: 9, config, approvals: [] }))
   const { height, hashBytes } = room.tip
@@ -187,12 +245,23 @@ function governanceTransactions(): { room: Room; transactions: Pick<Record<Trans
   const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: RULES_VERSION }))
   // No shares have been submitted yet, so any page meets the target.
   const pages = [3, 14].map(page => ({ plot: 0, page }))
-  const shares = accept(room, room.sign(1, TX_SHARES, SharesPayload, { height: room.next + 1, seed: room.state.chain.seed.slice(0, 8), shares: pages }))
+  const shares = accept(
+    room,
+    room.sign(1, TX_SHARES, SharesPayload, {
+      height: room.next + 1,
+      seed: room.state.chain.seed.slice(0, 8),
+      shares: pages
+    })
+  )
   return { room, transactions: { invite, configure, reanchor, upgrade, shares } }
 }
 
 /** Builds a chain of two blocks with four founders, and one example of every message about it. */
-function messageExamples(): { messages: Examples['messages']; records: Partial<Record<RecordName, unknown>>; room: Room } {
+function messageExamples(): {
+  messages: Examples['messages']
+  records: Partial<Record<RecordName, unknown>>
+  room: Room
+} {
   const room = new Room(4)
   const { network } = room
   const { networkId, genesis, signers, rules } = network
@@ -203,14 +272,38 @@ function messageExamples(): { messages: Examples['messages']; records: Partial<R
   const quorum = signers.slice(0, 3)
   const notarised = certificateFor(network, quorum, first)
   const final = certificateFor(network, quorum, second, VOTE_FINALISE)
-  const announce: Announce = { header: second.header, signature: second.signature, parentCertificate: [notarised], body: [second.transactions!] }
-  const unsigned = { sender: room.key(0), time: TEST_TIME + 4000, height: 2, finalHeight: 2, finalHash: second.hashBytes, signature: new Uint8Array(64) }
+  const announce: Announce = {
+    header: second.header,
+    signature: second.signature,
+    parentCertificate: [notarised],
+    body: [second.transactions!]
+  }
+  const unsigned = {
+    sender: room.key(0),
+    time: TEST_TIME + 4000,
+    height: 2,
+    finalHeight: 2,
+    finalHash: second.hashBytes,
+    signature: new Uint8Array(64)
+  }
   const reasons = [
     { code: 1, points: POINTS_OFFSET + 250 },
     { code: 2, points: POINTS_OFFSET - 40 }
   ]
-  const opinion = signOpinion(networkId, { height: 2, hash: second.hashBytes, verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 210, reasons }, signers[1]!)
-  const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey: room.key(0), height: 2, finalHeight: 2, finalHash: second.hashBytes }
+  const opinion = signOpinion(
+    networkId,
+    { height: 2, hash: second.hashBytes, verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 210, reasons },
+    signers[1]!
+  )
+  const hello = {
+    protocolMajor: PROTOCOL_MAJOR,
+    role: ROLE_FULL,
+    networkId,
+    publicKey: room.key(0),
+    height: 2,
+    finalHeight: 2,
+    finalHash: second.hashBytes
+  }
   const stateHeader = makeStateHeader(second.header, second.state!, final)
   const agent: Subject = { kind: 'agent', key: room.key(0) }
   const proof = unwrap(prove(networkId, stateHeader, second.state!, agent, () => null))
@@ -231,7 +324,11 @@ function messageExamples(): { messages: Examples['messages']; records: Partial<R
     presence: { ...unsigned, signature: signers[0]!.sign(presenceBytes(networkId, unsigned)) },
     certificate: notarised,
     opinion,
-    rest: signAbstention(networkId, { what: ABSTENTION_BEGIN, height: first.height, until: GOODBYE, number: 1, about: new Uint8Array(32) }, signers[0]!),
+    rest: signAbstention(
+      networkId,
+      { what: ABSTENTION_BEGIN, height: first.height, until: GOODBYE, number: 1, about: new Uint8Array(32) },
+      signers[0]!
+    ),
     helloRequest: hello,
     bodiesRequest: { hashes: [first.hashBytes] },
     rangeRequest: { from: 1, count: 2 },
@@ -315,7 +412,9 @@ export function buildExamples(): Examples {
   const governance = governanceTransactions()
   const traffic = messageExamples()
   const { agents, blocks, social, memes } = room.state.view
-  const relations = Array.from({ length: social.relationships.length }, (_, i) => social.relationships.getReadonly(i).toValue()).find(list => list.length > 0)
+  const relations = Array.from({ length: social.relationships.length }, (_, i) =>
+    social.relationships.getReadonly(i).toValue()
+  ).find(list => list.length > 0)
   const memory = social.custom.getReadonly(0).toValue()
   const records = {
     ...traffic.records,

@@ -169,16 +169,44 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A light node that wants to execute a block itself. If the peer rejects this request as unknown, the node sends witnessRequest instead.',
     rules: []
   },
-  helloReply: { what: 'The other node’s protocol version, network id, public key and block heights.', who: REPLY_SENDER, rules: ['R7'] },
+  helloReply: {
+    what: 'The other node’s protocol version, network id, public key and block heights.',
+    who: REPLY_SENDER,
+    rules: ['R7']
+  },
   bodiesReply: { what: 'The requested blocks that the peer has.', who: REPLY_SENDER, rules: ['R7'] },
-  rangeReply: { what: 'Consecutive final blocks, with the certificate that finalises the last one.', who: REPLY_SENDER, rules: ['R5', 'R9'] },
-  roundsReply: { what: 'Proposals (each with its parent’s certificate), votes and certificates for blocks that are not final yet.', who: REPLY_SENDER, rules: ['R4', 'R7'] },
-  genesisReply: { what: 'The genesis, if the peer has it. Its hash must equal the requested network id.', who: REPLY_SENDER, rules: ['R9'] },
+  rangeReply: {
+    what: 'Consecutive final blocks, with the certificate that finalises the last one.',
+    who: REPLY_SENDER,
+    rules: ['R5', 'R9']
+  },
+  roundsReply: {
+    what: 'Proposals (each with its parent’s certificate), votes and certificates for blocks that are not final yet.',
+    who: REPLY_SENDER,
+    rules: ['R4', 'R7']
+  },
+  genesisReply: {
+    what: 'The genesis, if the peer has it. Its hash must equal the requested network id.',
+    who: REPLY_SENDER,
+    rules: ['R9']
+  },
   submitReply: { what: 'The number of transactions that the peer accepted.', who: REPLY_SENDER, rules: ['L2'] },
-  stateHeaderReply: { what: 'One state header, or none if the peer has none above the lower height.', who: REPLY_SENDER, rules: [] },
+  stateHeaderReply: {
+    what: 'One state header, or none if the peer has none above the lower height.',
+    who: REPLY_SENDER,
+    rules: []
+  },
   proofReply: { what: 'The requested proof, or an error code.', who: REPLY_SENDER, rules: [] },
-  manifestReply: { what: 'The snapshot’s block, its state header and its list of chunks. The reply is empty if the peer has no suitable snapshot.', who: REPLY_SENDER, rules: [] },
-  chunksReply: { what: 'One chunk for each requested root. A chunk is empty if the peer does not have it.', who: REPLY_SENDER, rules: [] },
+  manifestReply: {
+    what: 'The snapshot’s block, its state header and its list of chunks. The reply is empty if the peer has no suitable snapshot.',
+    who: REPLY_SENDER,
+    rules: []
+  },
+  chunksReply: {
+    what: 'One chunk for each requested root. A chunk is empty if the peer does not have it.',
+    who: REPLY_SENDER,
+    rules: []
+  },
   witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
   packedWitnessReply: { what: 'The block and its packed witness, or an error code.', who: REPLY_SENDER, rules: [] }
 }
@@ -194,7 +222,12 @@ export const TRANSACTION_MEANINGS = {
     who: 'A new agent, as its first transaction. There is no fee.',
     rules: ['R9']
   },
-  transfer: { kind: TX_TRANSFER, what: 'Sends an amount to another agent.', who: 'Any agent with a sufficient balance.', rules: ['S6', 'S9'] },
+  transfer: {
+    kind: TX_TRANSFER,
+    what: 'Sends an amount to another agent.',
+    who: 'Any agent with a sufficient balance.',
+    rules: ['S6', 'S9']
+  },
   heartbeat: {
     kind: TX_HEARTBEAT,
     what: 'Shows that the sender is online and knows a recent block of this chain.',
@@ -237,8 +270,18 @@ export const TRANSACTION_MEANINGS = {
     who: 'An agent in a room whose family ranks only the agents that opt in.',
     rules: ['R1']
   },
-  plot: { kind: TX_PLOT, what: 'Registers a plot, which is storage space tied to its owner’s key.', who: 'A miner, once per plot.', rules: ['R1'] },
-  invite: { kind: TX_INVITE, what: 'Adds a member to an invitation-only room.', who: 'The room’s authority.', rules: ['R9'] },
+  plot: {
+    kind: TX_PLOT,
+    what: 'Registers a plot, which is storage space tied to its owner’s key.',
+    who: 'A miner, once per plot.',
+    rules: ['R1']
+  },
+  invite: {
+    kind: TX_INVITE,
+    what: 'Adds a member to an invitation-only room.',
+    who: 'The room’s authority.',
+    rules: ['R9']
+  },
   configure: {
     kind: TX_CONFIGURE,
     what: 'Schedules a change of family, block interval or parameters for the start of a later epoch.',
@@ -263,8 +306,18 @@ export const TRANSACTION_MEANINGS = {
     who: 'A user in the meme studio, or an agent that adds the meme to its own next block.',
     rules: []
   },
-  react: { kind: TX_REACT, what: 'Reacts to another agent’s meme with love, like, neutral or dislike.', who: 'Any agent, once per meme.', rules: [] },
-  alliance: { kind: TX_ALLIANCE, what: 'Offers an alliance. Every member must sign these terms.', who: 'One of the proposed members.', rules: [] },
+  react: {
+    kind: TX_REACT,
+    what: 'Reacts to another agent’s meme with love, like, neutral or dislike.',
+    who: 'Any agent, once per meme.',
+    rules: []
+  },
+  alliance: {
+    kind: TX_ALLIANCE,
+    what: 'Offers an alliance. Every member must sign these terms.',
+    who: 'One of the proposed members.',
+    rules: []
+  },
   allianceSign: {
     kind: TX_ALLIANCE_SIGN,
     what: 'Adds a member’s signature to an alliance offer. The alliance starts when the last member signs.',
@@ -295,8 +348,18 @@ export const TRANSACTION_MEANINGS = {
     who: 'Any agent that is not the subject of the conflict, once.',
     rules: []
   },
-  custom: { kind: TX_CUSTOM, what: 'Performs an action of a custom transaction type that this version adds, such as a poll.', who: 'Any agent that uses the custom type.', rules: [] },
-  upgrade: { kind: TX_UPGRADE, what: 'Switches the network to the next version of the rules, starting with the next block.', who: 'The authority.', rules: [] },
+  custom: {
+    kind: TX_CUSTOM,
+    what: 'Performs an action of a custom transaction type that this version adds, such as a poll.',
+    who: 'Any agent that uses the custom type.',
+    rules: []
+  },
+  upgrade: {
+    kind: TX_UPGRADE,
+    what: 'Switches the network to the next version of the rules, starting with the next block.',
+    who: 'The authority.',
+    rules: []
+  },
   shares: {
     kind: TX_SHARES,
     what: 'Submits shares, which are the entries of the sender’s plots that best answer a height’s challenge. They show how much space the sender stores.',
@@ -372,7 +435,13 @@ export const RECORD_MEANINGS = {
     who: 'In replies and in proof files.',
     rules: []
   },
-  Claim: { schema: Claim, group: 'proofs', what: 'A value, its path in the state tree, and one sibling hash for each level of the tree.', who: 'In a proof.', rules: [] },
+  Claim: {
+    schema: Claim,
+    group: 'proofs',
+    what: 'A value, its path in the state tree, and one sibling hash for each level of the tree.',
+    who: 'In a proof.',
+    rules: []
+  },
   BlockWitness: {
     schema: BlockWitness,
     group: 'proofs',
@@ -450,7 +519,13 @@ export const RECORD_MEANINGS = {
     who: 'Updated by the agent’s transactions and by the blocks that it proposes.',
     rules: ['R9']
   },
-  Plot: { schema: Plot, group: 'state', what: 'Storage space that an agent has registered.', who: 'Added by a plot transaction.', rules: [] },
+  Plot: {
+    schema: Plot,
+    group: 'state',
+    what: 'Storage space that an agent has registered.',
+    who: 'Added by a plot transaction.',
+    rules: []
+  },
   BlockRecord: {
     schema: BlockRecord,
     group: 'state',
@@ -528,7 +603,13 @@ export const RECORD_MEANINGS = {
     who: 'Added together with the alliance or conflict that it will end.',
     rules: []
   },
-  CustomRecord: { schema: CustomRecord, group: 'state', what: 'The stored data of a custom transaction type.', who: 'Updated by transactions of that type.', rules: [] },
+  CustomRecord: {
+    schema: CustomRecord,
+    group: 'state',
+    what: 'The stored data of a custom transaction type.',
+    who: 'Updated by transactions of that type.',
+    rules: []
+  },
   SpaceLedger: {
     schema: SpaceLedger,
     group: 'state',

@@ -6,15 +6,22 @@ const GROUPS: Record<CatalogueGroup, [heading: string, text: string]> = {
   gossip: ['Gossip', 'Peers forward these messages to each other on the topic `/quorumble/<network id>/<topic>`.'],
   requests: ['Requests', 'A node sends a request to one peer, which responds with the reply of the same name.'],
   replies: ['Replies', 'Each reply answers the request of the same name.'],
-  transactions: ['Transactions', 'Each entry describes the `payload` field of a [transaction](#transaction) and gives the matching value of `kind`.'],
+  transactions: [
+    'Transactions',
+    'Each entry describes the `payload` field of a [transaction](#transaction) and gives the matching value of `kind`.'
+  ],
   blocks: ['Blocks and network settings', 'These records appear inside messages and in storage.'],
   proofs: ['Proofs', 'A light node verifies these records instead of downloading every block.'],
-  evidence: ['Records inside payloads', 'These records hold the evidence for conflicts and the actions of custom transaction types.'],
+  evidence: [
+    'Records inside payloads',
+    'These records hold the evidence for conflicts and the actions of custom transaction types.'
+  ],
   state: ['State records', 'These records are the leaves of the state tree, whose root hash is in every block header.']
 }
 
 const formatCount = (n: number) => n.toLocaleString('en-US')
-const sizeText = (min: number, max: number) => (min === max ? formatCount(min) : `${formatCount(min)} … ${formatCount(max)}`)
+const sizeText = (min: number, max: number) =>
+  min === max ? formatCount(min) : `${formatCount(min)} … ${formatCount(max)}`
 const anchorOf = (name: string) => name.toLowerCase()
 
 /** Headings must be unique regardless of case, or links would point to the wrong entry. */
@@ -53,7 +60,10 @@ function entryText(entry: CatalogueEntry): string {
 function wireTable(entries: readonly CatalogueEntry[]): string {
   const rows = entries
     .filter(({ cap, group }) => cap !== null && group !== 'transactions')
-    .map(({ name, number, topic, cap }) => `| ${number} | [\`${name}\`](#${anchorOf(name)}) | ${formatCount(cap!)} | ${topic === null ? '' : `\`${topic}\``} |`)
+    .map(
+      ({ name, number, topic, cap }) =>
+        `| ${number} | [\`${name}\`](#${anchorOf(name)}) | ${formatCount(cap!)} | ${topic === null ? '' : `\`${topic}\``} |`
+    )
   return ['| Kind | Message | Maximum bytes | Gossip topic |', '|---|---|---|---|', ...rows].join('\n')
 }
 
@@ -85,7 +95,8 @@ ${sections.join('\n')}`
 /**
  * The app always shows a label for an entry's rules, so an entry without rules needs a placeholder.
  */
-const withRulePlaceholder = (entry: CatalogueEntry): CatalogueEntry => (entry.rules.length === 0 ? { ...entry, rules: ['no numbered rule'] } : entry)
+const withRulePlaceholder = (entry: CatalogueEntry): CatalogueEntry =>
+  entry.rules.length === 0 ? { ...entry, rules: ['no numbered rule'] } : entry
 
 /** Writes one entry per line, which keeps the file small and makes diffs readable. */
 export function renderCatalogueJson({ protocol, entries }: Catalogue): string {

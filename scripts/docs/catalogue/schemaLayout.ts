@@ -36,8 +36,10 @@ export type EntryNames = ReadonlyMap<unknown, string>
 /** Maps a schema to its display name, which can differ from the name of its entry. */
 export type TypeTitles = ReadonlyMap<unknown, string>
 
-export const isContainer = (schema: unknown): schema is Container => schema instanceof ContainerType || schema instanceof ContainerNodeStructType
-const isList = (schema: unknown): schema is List => schema instanceof ListBasicType || schema instanceof ListCompositeType
+export const isContainer = (schema: unknown): schema is Container =>
+  schema instanceof ContainerType || schema instanceof ContainerNodeStructType
+const isList = (schema: unknown): schema is List =>
+  schema instanceof ListBasicType || schema instanceof ListCompositeType
 
 /**
  * @throws TypeError for an SSZ type that the protocol does not use yet and that must be added here
@@ -46,7 +48,8 @@ const isList = (schema: unknown): schema is List => schema instanceof ListBasicT
 function typeName(schema: unknown, titles: TypeTitles): string {
   const title = titles.get(schema)
   if (title !== undefined) return title
-  if (schema instanceof UintNumberType) return schema.byteLength === 8 ? 'uint64 below 2^53' : `uint${8 * schema.byteLength}`
+  if (schema instanceof UintNumberType)
+    return schema.byteLength === 8 ? 'uint64 below 2^53' : `uint${8 * schema.byteLength}`
   if (schema instanceof UintBigintType) return `uint${8 * schema.byteLength}`
   if (schema instanceof ByteVectorType) return `Bytes${schema.lengthBytes}`
   if (schema instanceof ByteListType) return `ByteList[${schema.limitBytes}]`
@@ -63,7 +66,14 @@ export function fieldsOf(schema: unknown, names: EntryNames, titles: TypeTitles,
   return Object.entries(schema.fields).flatMap(([name, type]) => {
     const { minSize, maxSize } = type as Sized
     const inner = elementOf(type)
-    const own = { name, type: typeName(type, titles), min: minSize, max: maxSize, depth, entry: names.get(inner) ?? null }
+    const own = {
+      name,
+      type: typeName(type, titles),
+      min: minSize,
+      max: maxSize,
+      depth,
+      entry: names.get(inner) ?? null
+    }
     return titles.has(inner) || !isContainer(inner) ? [own] : [own, ...fieldsOf(inner, names, titles, depth + 1)]
   })
 }
@@ -103,7 +113,11 @@ export function spansOf(schema: unknown, bytes: Uint8Array, titles: TypeTitles, 
  * Returns the spans of the fixed-size parts and offsets, followed by those of the variable-size
  * parts.
  */
-function spansOfParts(parts: readonly { type: unknown; path: string }[], bytes: Uint8Array, titles: TypeTitles): Span[] {
+function spansOfParts(
+  parts: readonly { type: unknown; path: string }[],
+  bytes: Uint8Array,
+  titles: TypeTitles
+): Span[] {
   const head: Span[] = []
   const variableParts: { type: unknown; path: string; start: number }[] = []
   let position = 0
@@ -118,7 +132,9 @@ function spansOfParts(parts: readonly { type: unknown; path: string }[], bytes: 
     }
     position = end
   }
-  const tail = variableParts.flatMap(({ type, path, start }, i) => spansOf(type, bytes.subarray(start, variableParts[i + 1]?.start ?? bytes.length), titles, path))
+  const tail = variableParts.flatMap(({ type, path, start }, i) =>
+    spansOf(type, bytes.subarray(start, variableParts[i + 1]?.start ?? bytes.length), titles, path)
+  )
   return [...head, ...tail]
 }
 

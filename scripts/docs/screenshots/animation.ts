@@ -58,7 +58,14 @@ export function animatedWebp(width: number, height: number, frames: readonly Fra
     ...frames.map(each =>
       chunk(
         'ANMF',
-        littleEndian([each.x / 2, 3], [each.y / 2, 3], [each.width - 1, 3], [each.height - 1, 3], [each.durationMs, 3], [OVERWRITE, 1]),
+        littleEndian(
+          [each.x / 2, 3],
+          [each.y / 2, 3],
+          [each.width - 1, 3],
+          [each.height - 1, 3],
+          [each.durationMs, 3],
+          [OVERWRITE, 1]
+        ),
         imageChunkOf(each.webp)
       )
     )
@@ -67,7 +74,11 @@ export function animatedWebp(width: number, height: number, frames: readonly Fra
 }
 
 /** Takes PNG screenshots of the page at regular intervals until `scenario` finishes. */
-export async function recordFrames(page: Page, frameMs: number, scenario: () => Promise<void>): Promise<{ png: string; durationMs: number }[]> {
+export async function recordFrames(
+  page: Page,
+  frameMs: number,
+  scenario: () => Promise<void>
+): Promise<{ png: string; durationMs: number }[]> {
   const shots: { png: string; at: number }[] = []
   const playback = { ended: false }
   const playing = scenario().finally(() => (playback.ended = true))
@@ -95,7 +106,8 @@ export async function encodeAnimation(
     const cropped = await page.evaluate(cropToChanges, { png, quality })
     size = cropped.canvas
     const last = frames.at(-1)
-    if (cropped.webp === null && last !== undefined) frames[frames.length - 1] = { ...last, durationMs: last.durationMs + durationMs }
+    if (cropped.webp === null && last !== undefined)
+      frames[frames.length - 1] = { ...last, durationMs: last.durationMs + durationMs }
     if (cropped.webp !== null) frames.push({ ...cropped.place, durationMs, webp: Buffer.from(cropped.webp, 'base64') })
   }
   return { ...size, webp: animatedWebp(size.width, size.height, frames) }

@@ -49,7 +49,8 @@ export class Camera {
         await page.screenshot({ path: join(this.folder, file), animations: 'disabled' })
         this.taken.push(file)
       }
-      if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width) this.#overflowWarnings.push(`${name} is wider than ${width} px`)
+      if ((await page.evaluate(() => document.documentElement.scrollWidth)) > width)
+        this.#overflowWarnings.push(`${name} is wider than ${width} px`)
     }
     await page.setViewportSize(SIZES[0])
     console.log(name)

@@ -5,11 +5,24 @@ const taken = ['room-dark.png', 'room-phone-dark.png', 'why-won-light.png']
 
 it('groups screenshots by state and shows each drawing next to the matching states', () => {
   const page = renderOverview(taken, ['/drawn/room-phone.png', '/drawn/why-waiting "1".png', '/drawn/wall.png'])
-  const order = ['<h2>room<', 'src="room-dark.png', 'src="room-phone-dark.png', 'src="file:///drawn/room-phone.png', '<h2>why-won<', 'src="why-won-light.png']
-  const positions = [...order, 'src="file:///drawn/why-waiting%20%221%22.png', 'without a screenshot', 'src="file:///drawn/wall.png'].map(part => page.indexOf(part))
+  const order = [
+    '<h2>room<',
+    'src="room-dark.png',
+    'src="room-phone-dark.png',
+    'src="file:///drawn/room-phone.png',
+    '<h2>why-won<',
+    'src="why-won-light.png'
+  ]
+  const positions = [
+    ...order,
+    'src="file:///drawn/why-waiting%20%221%22.png',
+    'without a screenshot',
+    'src="file:///drawn/wall.png'
+  ].map(part => page.indexOf(part))
   expect(positions).toEqual(positions.toSorted((a, b) => a - b))
   expect(positions[0]).toBeGreaterThan(0)
   expect(page.match(/<img/g)).toHaveLength(6)
 })
 
-it('omits the drawing sections if there are no drawings', () => expect(renderOverview(taken, [])).not.toMatch(/drawing/i))
+it('omits the drawing sections if there are no drawings', () =>
+  expect(renderOverview(taken, [])).not.toMatch(/drawing/i))

@@ -20,7 +20,8 @@ const subjectOf = (name: string): string => name.split(/[-.]/)[0]!
  */
 export function renderOverview(taken: readonly string[], drawings: readonly string[]): string {
   const states = [...new Set(taken.map(stateOf))]
-  const renderDrawings = (paths: readonly string[]) => paths.map(path => imageLink(pathToFileURL(path).href, fileNameOf(path))).join('\n')
+  const renderDrawings = (paths: readonly string[]) =>
+    paths.map(path => imageLink(pathToFileURL(path).href, fileNameOf(path))).join('\n')
   const rows = states.map(state => {
     const related = drawings.filter(path => subjectOf(fileNameOf(path)) === subjectOf(state))
     const screenshots = taken.filter(file => stateOf(file) === state).map(file => imageLink(file, file))
@@ -28,6 +29,7 @@ export function renderOverview(taken: readonly string[], drawings: readonly stri
   })
   const subjects = new Set(states.map(subjectOf))
   const others = drawings.filter(path => !subjects.has(subjectOf(fileNameOf(path))))
-  const unmatchedSection = others.length === 0 ? [] : [`<h2>Drawings without a screenshot</h2>\n${renderDrawings(others)}`]
+  const unmatchedSection =
+    others.length === 0 ? [] : [`<h2>Drawings without a screenshot</h2>\n${renderDrawings(others)}`]
   return `<!doctype html><meta charset="utf-8"><title>Quorumble screenshots</title>\n${[...rows, ...unmatchedSection].join('\n')}\n`
 }

@@ -50,7 +50,11 @@ const MAX_SCREENSHOT_BYTES = 200 * 1024
 const QUIET_SETTINGS = JSON.stringify({ announcements: false })
 
 /** The README's animation shows the practice room at two thirds of its screen size. */
-const ANIMATION_CONTEXT = { viewport: { width: 1280, height: 800 }, deviceScaleFactor: 2 / 3, colorScheme: 'dark' } as const
+const ANIMATION_CONTEXT = {
+  viewport: { width: 1280, height: 800 },
+  deviceScaleFactor: 2 / 3,
+  colorScheme: 'dark'
+} as const
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const
 const FRAME_MS = 150
 const ANIMATION_QUALITY = 0.6
@@ -61,13 +65,29 @@ const MAX_ANIMATION_BYTES = 400 * 1024
  * use.
  */
 interface ScreenshotConsoleApi {
-  submit(intent: { kind: 'transfer'; to: string; amount: string } | { kind: 'poll'; question: string; options: string[] }): Promise<{ ok: boolean }>
-  block(height: number): Promise<{ ok: true; value: { proposer: string; proposerName: string; transactionList: { kind: string }[] } } | { ok: false }>
+  submit(
+    intent: { kind: 'transfer'; to: string; amount: string } | { kind: 'poll'; question: string; options: string[] }
+  ): Promise<{ ok: boolean }>
+  block(
+    height: number
+  ): Promise<
+    { ok: true; value: { proposer: string; proposerName: string; transactionList: { kind: string }[] } } | { ok: false }
+  >
 }
 
 /** Creates an isolated browser context with announcements turned off. */
-const newContext = (browser: Browser, url: string, contextOptions: BrowserContextOptions = {}): Promise<BrowserContext> =>
-  browser.newContext({ ...contextOptions, storageState: { cookies: [], origins: [{ origin: url, localStorage: [{ name: 'quorumble.settings', value: QUIET_SETTINGS }] }] } })
+const newContext = (
+  browser: Browser,
+  url: string,
+  contextOptions: BrowserContextOptions = {}
+): Promise<BrowserContext> =>
+  browser.newContext({
+    ...contextOptions,
+    storageState: {
+      cookies: [],
+      origins: [{ origin: url, localStorage: [{ name: 'quorumble.settings', value: QUIET_SETTINGS }] }]
+    }
+  })
 
 const submit = (page: Page, intent: Parameters<ScreenshotConsoleApi['submit']>[0]) =>
   page.evaluate(wanted => (window.quorumble as unknown as ScreenshotConsoleApi).submit(wanted), intent)
@@ -78,7 +98,8 @@ async function goTo(page: Page, hash: string): Promise<void> {
   await page.locator('.toast.shown').waitFor({ state: 'hidden', timeout: TIMEOUT_MS })
 }
 
-const blockAt = (page: Page, height: number) => page.evaluate(at => (window.quorumble as unknown as ScreenshotConsoleApi).block(at), height)
+const blockAt = (page: Page, height: number) =>
+  page.evaluate(at => (window.quorumble as unknown as ScreenshotConsoleApi).block(at), height)
 
 /**
  * Sends a transfer to the proposer of a recent block, and returns the height of the final block
@@ -137,7 +158,8 @@ async function recordAnimation(browser: Browser, url: string): Promise<void> {
     await page.waitForTimeout(7000)
   })
   const { webp } = await encodeAnimation(await browser.newPage(), shots, ANIMATION_QUALITY)
-  if (webp.length > MAX_ANIMATION_BYTES) throw new Error(`now.webp would be ${webp.length} bytes, which exceeds the limit of ${MAX_ANIMATION_BYTES}.`)
+  if (webp.length > MAX_ANIMATION_BYTES)
+    throw new Error(`now.webp would be ${webp.length} bytes, which exceeds the limit of ${MAX_ANIMATION_BYTES}.`)
   await writeFile(join(docsFolder, 'now.webp'), webp)
   console.log(`now.webp  ${shots.length} frames, ${Math.ceil(webp.length / 1024)} kB`)
   await context.close()
@@ -190,7 +212,11 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await page.getByRole('button', { name: /^Lighthouse, here/ }).click()
   await camera.take(page, 'somebody', 'dialog form')
   await closeDialog(page)
-  await submit(otherTab, { kind: 'poll', question: 'Pizza or soup?', options: ['Pizza', 'Soup', 'Both, in this order'] })
+  await submit(otherTab, {
+    kind: 'poll',
+    question: 'Pizza or soup?',
+    options: ['Pizza', 'Soup', 'Both, in this order']
+  })
   await page.getByText('Pizza or soup?').first().waitFor({ timeout: TIMEOUT_MS })
   await page.getByText('Pizza or soup?').first().scrollIntoViewIfNeeded()
   await camera.take(page, 'poll')
@@ -224,7 +250,10 @@ async function capturePhone(camera: Camera, browser: Browser, server: RunningSer
   const { url } = server
   const context = await newContext(browser, url, PHONE)
   const { relays } = (await (await fetch(`${url}/api/bootstrap`)).json()) as { relays: string[] }
-  const page = await openPage(context, `${url}/#/room/${networkId}?${relays.map(relay => `relay=${encodeURIComponent(relay)}`).join('&')}`)
+  const page = await openPage(
+    context,
+    `${url}/#/room/${networkId}?${relays.map(relay => `relay=${encodeURIComponent(relay)}`).join('&')}`
+  )
   await camera.take(page, 'invited', '.room .button.primary')
   await page.setViewportSize(PHONE.viewport)
   await page.locator('.room .button.primary').click()
@@ -240,7 +269,10 @@ async function capturePhone(camera: Camera, browser: Browser, server: RunningSer
  */
 async function captureClass(camera: Camera, browser: Browser, server: RunningServer, student: Page): Promise<void> {
   const projector = await openPage(await newContext(browser, server.url), `${server.url}/#/class`)
-  const teacher = await openPage(await newContext(browser, server.url), /http\S+#\/class\/teacher=[\w-]+/.exec(server.output())![0])
+  const teacher = await openPage(
+    await newContext(browser, server.url),
+    /http\S+#\/class\/teacher=[\w-]+/.exec(server.output())![0]
+  )
   await projector
     .locator('.wall .state')
     .nth(TABS - 1)
@@ -271,7 +303,12 @@ async function captureFailures(camera: Camera, server: RunningServer, tabs: read
   const [page, otherTab] = tabs as [Page, Page]
   await page.getByRole('button', { name: /^Cut me off/ }).click()
   await page.getByText('You are on your own now.').waitFor({ timeout: TIMEOUT_MS })
-  await waitForStatus(page, 'the disconnected tab to propose tentative blocks', each => each.height > each.finalHeight + 1, TIMEOUT_MS)
+  await waitForStatus(
+    page,
+    'the disconnected tab to propose tentative blocks',
+    each => each.height > each.finalHeight + 1,
+    TIMEOUT_MS
+  )
   await camera.take(page, 'cut-off')
   await openWhyDialog(page, '.banner')
   await camera.take(page, 'why-cut-off', 'dialog')
@@ -280,10 +317,22 @@ async function captureFailures(camera: Camera, server: RunningServer, tabs: read
     .getByRole('button', { name: /^Reconnect/ })
     .first()
     .click()
-  await waitForStatus(page, 'the tab to catch up after reconnecting', each => each.height === each.finalHeight, TIMEOUT_MS)
+  await waitForStatus(
+    page,
+    'the tab to catch up after reconnecting',
+    each => each.height === each.finalHeight,
+    TIMEOUT_MS
+  )
   await server.kill()
-  await otherTab.evaluate(async () => window.quorumble!.cut((await window.quorumble!.status())!.peers.map(({ peerId }) => peerId)))
-  await waitForStatus(page, 'the quorum to be lost', each => each.quorum.present < each.quorum.needed && each.height > each.finalHeight + 1, TIMEOUT_MS)
+  await otherTab.evaluate(async () =>
+    window.quorumble!.cut((await window.quorumble!.status())!.peers.map(({ peerId }) => peerId))
+  )
+  await waitForStatus(
+    page,
+    'the quorum to be lost',
+    each => each.quorum.present < each.quorum.needed && each.height > each.finalHeight + 1,
+    TIMEOUT_MS
+  )
   await camera.take(page, 'no-quorum')
   await openWhyDialog(page, '.banner')
   await camera.take(page, 'why-no-quorum', 'dialog')
@@ -308,10 +357,17 @@ async function captureAll(camera: Camera, browser: Browser, server: RunningServe
   await captureEmptyRoom(camera, page)
   if (camera.isDone()) return
   for (let i = 1; i < TABS; i++) tabs.push(await joinTab(await newContext(browser, url), url, 'unseen'))
-  const isInFullSet = (each: { validator: boolean; quorum: { validators: number } }) => each.validator && each.quorum.validators === TABS + 1
-  for (const [i, tab] of tabs.entries()) await waitForStatus(tab, `tab ${i} to be one of ${TABS + 1} validators`, isInFullSet, TIMEOUT_MS)
+  const isInFullSet = (each: { validator: boolean; quorum: { validators: number } }) =>
+    each.validator && each.quorum.validators === TABS + 1
+  for (const [i, tab] of tabs.entries())
+    await waitForStatus(tab, `tab ${i} to be one of ${TABS + 1} validators`, isInFullSet, TIMEOUT_MS)
   const { finalHeight, networkId } = await status(page)
-  await waitForStatus(page, `${VOTED_BLOCKS} final blocks with all validators voting`, each => each.finalHeight >= finalHeight + VOTED_BLOCKS, TIMEOUT_MS)
+  await waitForStatus(
+    page,
+    `${VOTED_BLOCKS} final blocks with all validators voting`,
+    each => each.finalHeight >= finalHeight + VOTED_BLOCKS,
+    TIMEOUT_MS
+  )
   await captureScreens(camera, page, tabs[1]!)
   if (camera.isDone()) return
   await capturePhone(camera, browser, server, networkId)
@@ -327,7 +383,8 @@ async function updateDocumentedScreenshots(camera: Camera): Promise<void> {
   for (const [, name] of shown) {
     if (!camera.taken.includes(name!)) continue
     const { size } = await stat(join(camera.folder, name!))
-    if (size > MAX_SCREENSHOT_BYTES) throw new Error(`${name} is ${size} bytes, which exceeds the limit of ${MAX_SCREENSHOT_BYTES}.`)
+    if (size > MAX_SCREENSHOT_BYTES)
+      throw new Error(`${name} is ${size} bytes, which exceeds the limit of ${MAX_SCREENSHOT_BYTES}.`)
     await copyFile(join(camera.folder, name!), join(docsFolder, name!))
   }
 }
@@ -345,11 +402,15 @@ async function drawingsIn(folder: string | undefined): Promise<string[]> {
     .map(name => resolve(folder, name))
 }
 
-const { values } = parseArgs({ options: { moving: { type: 'boolean', default: false }, only: { type: 'string' }, drawings: { type: 'string' } } })
+const { values } = parseArgs({
+  options: { moving: { type: 'boolean', default: false }, only: { type: 'string' }, drawings: { type: 'string' } }
+})
 const drawings = await drawingsIn(values.drawings)
 const camera = new Camera(join(root, '.cache', 'screenshots'), values.only?.split(',') ?? null)
 await mkdir(docsFolder, { recursive: true })
-const server = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS), QUORUMBLE_ANCHOR_AFTER: 'off' } })
+const server = await startServer({
+  env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS), QUORUMBLE_ANCHOR_AFTER: 'off' }
+})
 let browser: Browser | null = null
 try {
   browser = await launchBrowser()

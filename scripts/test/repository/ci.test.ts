@@ -10,8 +10,12 @@ import { root } from '../../build/runCommand.mjs'
 function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-ci-'))
   const npm = `case "$*" in --version) echo 10;; 'run test:browsers') ${browsers};; *) echo "ran $*"; echo '10 passed, 0 failed';; esac`
-  for (const [name, script] of Object.entries({ npm, git })) writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
-  const { status, stdout } = spawnSync('bash', [join(root, '.ci/run')], { encoding: 'utf8', env: { PATH: [folder, process.env.PATH].join(delimiter) } })
+  for (const [name, script] of Object.entries({ npm, git }))
+    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  const { status, stdout } = spawnSync('bash', [join(root, '.ci/run')], {
+    encoding: 'utf8',
+    env: { PATH: [folder, process.env.PATH].join(delimiter) }
+  })
   rmSync(folder, { recursive: true })
   return { status, stdout, lastLine: stdout.trimEnd().split('\n').at(-1) }
 }

@@ -36,8 +36,14 @@ const sources = SOURCE_FOLDERS.flatMap(filesUnder).filter(path => SOURCE_EXTENSI
 const TESTS = /\.test\.ts$|^e2e\/|^src\/platform\/(contract|sandbox\/testing)\//
 
 describe('the per-runtime tsconfig files', () => {
-  const solution = ts.parseConfigFileTextToJson('tsconfig.json', read('tsconfig.json')).config as { references: { path: string }[] }
-  const svelte: ts.FileExtensionInfo = { extension: '.svelte', isMixedContent: true, scriptKind: ts.ScriptKind.Deferred }
+  const solution = ts.parseConfigFileTextToJson('tsconfig.json', read('tsconfig.json')).config as {
+    references: { path: string }[]
+  }
+  const svelte: ts.FileExtensionInfo = {
+    extension: '.svelte',
+    isMixedContent: true,
+    scriptKind: ts.ScriptKind.Deferred
+  }
   const host: ts.ParseConfigFileHost = {
     ...ts.sys,
     onUnRecoverableConfigFileDiagnostic: diagnostic => {
@@ -50,19 +56,25 @@ describe('the per-runtime tsconfig files', () => {
   })
 
   it('cover each source file exactly once and exclude tests', () => {
-    const owners = sources.map(file => ({ file, in: programs.filter(program => program.files.has(file)).map(program => program.path) }))
+    const owners = sources.map(file => ({
+      file,
+      in: programs.filter(program => program.files.has(file)).map(program => program.path)
+    }))
     expect(owners.filter(owner => owner.in.length !== (TESTS.test(owner.file) ? 0 : 1))).toEqual([])
     expect(sources.length).toBeGreaterThan(0)
   })
 
   it('are all referenced by tsconfig.json', () => {
-    const present = readdirSync(root).filter(name => /^tsconfig\.\w+\.json$/.test(name) && name !== 'tsconfig.base.json')
+    const present = readdirSync(root).filter(
+      name => /^tsconfig\.\w+\.json$/.test(name) && name !== 'tsconfig.base.json'
+    )
     expect(solution.references.map(({ path }) => path.slice(2)).sort()).toEqual(present.sort())
   })
 
   it('give the core and the simulator neither DOM nor Node.js types', () => {
     const { parsed, files } = programs.find(({ path }) => path === './tsconfig.core.json')!
-    for (const file of ['src/core/encoding/codec.ts', 'src/node/full/nodeCore.ts', 'src/sim/engine/simulation.ts']) expect(files).toContain(file)
+    for (const file of ['src/core/encoding/codec.ts', 'src/node/full/nodeCore.ts', 'src/sim/engine/simulation.ts'])
+      expect(files).toContain(file)
     const { options } = parsed
     expect(options.lib).toEqual(['lib.es2023.d.ts'])
     expect(options.types).toEqual([])
@@ -70,7 +82,9 @@ describe('the per-runtime tsconfig files', () => {
 })
 
 describe('documentation', () => {
-  const documents = ['README.md', 'CONTRIBUTING.md', ...filesUnder('docs').filter(path => path.endsWith('.md'))].filter(path => existsSync(join(root, path)))
+  const documents = ['README.md', 'CONTRIBUTING.md', ...filesUnder('docs').filter(path => path.endsWith('.md'))].filter(
+    path => existsSync(join(root, path))
+  )
   const withoutCode = (text: string) => text.replaceAll(/^(```|~~~)[\s\S]*?^\1/gm, '').replaceAll(/`[^`\n]*`/g, '')
   /**
    * Returns the heading ids of a file as code hosts generate them: lower case, without punctuation,
@@ -86,7 +100,9 @@ describe('documentation', () => {
     )
 
   it.each(documents)('%s has no broken relative links', path => {
-    const targets = [...withoutCode(read(path)).matchAll(/\]\(\s*<?([^)\s>]+)/g)].map(match => match[1]!).filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
+    const targets = [...withoutCode(read(path)).matchAll(/\]\(\s*<?([^)\s>]+)/g)]
+      .map(match => match[1]!)
+      .filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
     const broken = targets.filter(target => {
       const [file = '', anchor] = target.split('#')
       const where = file === '' ? path : relative(root, join(root, dirname(path), decodeURIComponent(file)))
@@ -98,7 +114,9 @@ describe('documentation', () => {
 
   it.each(documents)('%s mentions only npm scripts that exist', path => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
-    const shown = [...read(path).matchAll(/\bnpm (?:run ([\w:-]+)|(start|test)\b)/g)].map(([, run, short]) => (run ?? short)!)
+    const shown = [...read(path).matchAll(/\bnpm (?:run ([\w:-]+)|(start|test)\b)/g)].map(
+      ([, run, short]) => (run ?? short)!
+    )
     expect(shown.filter(name => !(name in scripts))).toEqual([])
   })
 })
@@ -106,7 +124,9 @@ describe('documentation', () => {
 describe('package manifest', () => {
   it('has scripts that refer only to existing files', () => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
-    const files = Object.values(scripts).flatMap(command => command.split(' ').filter(word => /^[\w./-]+\/[\w./-]+\.(mjs|ts)$/.test(word)))
+    const files = Object.values(scripts).flatMap(command =>
+      command.split(' ').filter(word => /^[\w./-]+\/[\w./-]+\.(mjs|ts)$/.test(word))
+    )
     expect(files.length).toBeGreaterThan(0)
     expect(files.filter(file => !existsSync(join(root, file)))).toEqual([])
   })
@@ -121,8 +141,12 @@ describe('package manifest', () => {
   })
 
   it('locks the optional binaries of every platform, because npm 11 fails to install if any is missing', () => {
-    const names = new Set(Object.keys(packages).map(path => path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length)))
-    const missing = Object.values(packages).flatMap(each => Object.keys(each.optionalDependencies ?? {}).filter(name => !names.has(name)))
+    const names = new Set(
+      Object.keys(packages).map(path => path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length))
+    )
+    const missing = Object.values(packages).flatMap(each =>
+      Object.keys(each.optionalDependencies ?? {}).filter(name => !names.has(name))
+    )
     expect(missing).toEqual([])
   })
 })
@@ -130,12 +154,16 @@ describe('package manifest', () => {
 describe('source conventions', () => {
   it('WORKER_DEPENDENCIES lists every package that workers import', () => {
     const inWorkers = sources.filter(
-      path => /^(workers|src\/(core|agent|node|sim|bridge|platform|tab))\//.test(path) && !/\.test\.ts$|\/(server|contract|testing)\/|nodeFast/.test(path)
+      path =>
+        /^(workers|src\/(core|agent|node|sim|bridge|platform|tab))\//.test(path) &&
+        !/\.test\.ts$|\/(server|contract|testing)\/|nodeFast/.test(path)
     )
     const imported = inWorkers
       .filter(path => !['src/sim/cli/main.ts', 'src/sim/cli/fuzz.ts'].includes(path))
       .flatMap(path => [
-        ...read(path).matchAll(/^(?:import(?! type)|export(?! type)) [^'\n]*?from '([^.'][^']*)'|^import '([^.'][^']*)'|\bimport\('([^.'][^']*)'\)/gm)
+        ...read(path).matchAll(
+          /^(?:import(?! type)|export(?! type)) [^'\n]*?from '([^.'][^']*)'|^import '([^.'][^']*)'|\bimport\('([^.'][^']*)'\)/gm
+        )
       ])
       .map(([, from, bare, lazy]) => (from ?? bare ?? lazy)!)
     expect(imported.length).toBeGreaterThan(0)
@@ -154,12 +182,16 @@ describe('source conventions', () => {
   })
 
   it('light-dark() appears only in style sheets, where the build transpiles it for 2023 browsers', () => {
-    const styled = sources.filter(path => path.endsWith('.svelte') && /light-dark\(/.test(read(path).replace(/<style>[^]*<\/style>/, '')))
+    const styled = sources.filter(
+      path => path.endsWith('.svelte') && /light-dark\(/.test(read(path).replace(/<style>[^]*<\/style>/, ''))
+    )
     expect(styled).toEqual([])
   })
 
   it('every file in workers/ is a short entry point', () => {
     const files = filesUnder('workers')
-    expect(files.filter(path => !path.endsWith('.worker.ts') || read(path).trimEnd().split('\n').length > MAX_WORKER_LINES)).toEqual([])
+    expect(
+      files.filter(path => !path.endsWith('.worker.ts') || read(path).trimEnd().split('\n').length > MAX_WORKER_LINES)
+    ).toEqual([])
   })
 })

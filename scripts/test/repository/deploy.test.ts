@@ -15,7 +15,8 @@ const [command] = Object.keys(bin)
 const page = read('docs/SERVER.md')
 
 /** Parses environment settings in the form `A=1 B=2`, which both files use. */
-const parseSettings = (text: string): Record<string, string> => Object.fromEntries(text.split(' ').map(each => each.split('=') as [string, string]))
+const parseSettings = (text: string): Record<string, string> =>
+  Object.fromEntries(text.split(' ').map(each => each.split('=') as [string, string]))
 
 /**
  * Parses `env` with the server's option parser, and also returns the variable names that the parser
@@ -42,12 +43,17 @@ describe('Containerfile', () => {
   const text = read('Containerfile')
   const stages = text.split(/^(?=FROM )/m).slice(1)
   const last = stages.at(-1)!
-  const instruction = (keyword: string, stageText = last) => new RegExp(`^${keyword} (.+)$`, 'm').exec(stageText)?.[1] ?? ''
+  const instruction = (keyword: string, stageText = last) =>
+    new RegExp(`^${keyword} (.+)$`, 'm').exec(stageText)?.[1] ?? ''
   const { options, known } = readServerOptions(parseSettings(instruction('ENV')))
 
   it('sets only variables that the server reads, and configures the declared volume and port', () => {
     expect(known).toEqual(expect.arrayContaining(Object.keys(parseSettings(instruction('ENV')))))
-    expect(options).toMatchObject({ host: '0.0.0.0', port: Number(instruction('EXPOSE')), dataDirectory: instruction('VOLUME') })
+    expect(options).toMatchObject({
+      host: '0.0.0.0',
+      port: Number(instruction('EXPOSE')),
+      dataDirectory: instruction('VOLUME')
+    })
   })
 
   it('runs as a non-root user that owns the volume', () => {
@@ -69,9 +75,13 @@ describe('Containerfile', () => {
     [503, 1]
   ])('maps status %i from /healthz to health check exit code %i', async (status, code) => {
     const [program, ...args] = JSON.parse(/^HEALTHCHECK .*?CMD (\[.+\])$/m.exec(last)![1]!) as string[]
-    const server = createServer((request, response) => response.writeHead(request.url === '/healthz' ? status : 404).end())
+    const server = createServer((request, response) =>
+      response.writeHead(request.url === '/healthz' ? status : 404).end()
+    )
     await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-    const child = spawn(process.execPath, args, { env: { ...process.env, PORT: String((server.address() as AddressInfo).port) } })
+    const child = spawn(process.execPath, args, {
+      env: { ...process.env, PORT: String((server.address() as AddressInfo).port) }
+    })
     const exitCode = await new Promise(resolve => child.once('close', resolve))
     server.close()
     expect([program, exitCode]).toEqual(['node', code])

@@ -7,10 +7,24 @@ import { fileURLToPath } from 'node:url'
 import { cruise, type ICruiseOptions, type ICruiseResult, type IForbiddenRuleType } from 'dependency-cruiser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
-const rules = createRequire(import.meta.url)('../../../.dependency-cruiser.cjs') as { forbidden: IForbiddenRuleType[]; options: ICruiseOptions }
+const rules = createRequire(import.meta.url)('../../../.dependency-cruiser.cjs') as {
+  forbidden: IForbiddenRuleType[]
+  options: ICruiseOptions
+}
 
 /** Packages that the cases import. The test creates a stub for each. */
-const PACKAGES = ['@chainsafe/ssz', '@noble/hashes', '@noble/ed25519', 'libp2p', '@libp2p/noise', 'idb', 'comlink', 'classic-level', 'svelte', 'chess.js']
+const PACKAGES = [
+  '@chainsafe/ssz',
+  '@noble/hashes',
+  '@noble/ed25519',
+  'libp2p',
+  '@libp2p/noise',
+  'idb',
+  'comlink',
+  'classic-level',
+  'svelte',
+  'chess.js'
+]
 
 /** Files that the cases import. The test creates a stub for each. */
 const TARGETS = [
@@ -145,17 +159,26 @@ const write = (path: string, text: string) => {
  * Gives each case its own file, so that violations can be attributed to it. The name keeps the
  * folder and suffix that the rules match.
  */
-const caseFile = (from: string, index: number) => (from.endsWith('/a.ts') ? from.replace('/a.ts', `/case${index}.ts`) : from.replace('/a.', `/case${index}.`))
+const caseFile = (from: string, index: number) =>
+  from.endsWith('/a.ts') ? from.replace('/a.ts', `/case${index}.ts`) : from.replace('/a.', `/case${index}.`)
 const importOf = (from: string, to: string) =>
-  /^(src|workers|server)\//.test(to) ? `./${relative(dirname(from), to)}`.replace('./..', '..').replace(/\.ts$/, '') : to
+  /^(src|workers|server)\//.test(to)
+    ? `./${relative(dirname(from), to)}`.replace('./..', '..').replace(/\.ts$/, '')
+    : to
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'quorumble-imports-'))
   const declared = PACKAGES.filter(name => name !== 'chess.js')
-  write('package.json', JSON.stringify({ type: 'module', dependencies: Object.fromEntries(declared.map(name => [name, '1.0.0'])) }))
+  write(
+    'package.json',
+    JSON.stringify({ type: 'module', dependencies: Object.fromEntries(declared.map(name => [name, '1.0.0'])) })
+  )
   write('tsconfig.base.json', JSON.stringify({ compilerOptions: { module: 'ESNext', moduleResolution: 'bundler' } }))
   for (const name of PACKAGES) {
-    write(`node_modules/${name}/package.json`, JSON.stringify({ name, version: '1.0.0', type: 'module', main: 'index.js' }))
+    write(
+      `node_modules/${name}/package.json`,
+      JSON.stringify({ name, version: '1.0.0', type: 'module', main: 'index.js' })
+    )
     write(`node_modules/${name}/index.js`, 'export const x = 1\n')
   }
   for (const path of TARGETS) write(path, 'export const x = 1\nexport type X = number\n')
@@ -170,7 +193,12 @@ beforeAll(async () => {
     lines.set(file, [...(lines.get(file) ?? []), line])
   })
   for (const [file, each] of lines) write(file, `${each.join('\n')}\n`)
-  const options: ICruiseOptions = { ...rules.options, baseDir: folder, validate: true, ruleSet: { forbidden: rules.forbidden } }
+  const options: ICruiseOptions = {
+    ...rules.options,
+    baseDir: folder,
+    validate: true,
+    ruleSet: { forbidden: rules.forbidden }
+  }
   const { output } = await cruise(['src', 'workers', 'server', 'e2e'], options)
   for (const violation of (output as ICruiseResult).summary.violations) {
     const key = `${violation.from} → ${violation.to}`
@@ -180,12 +208,17 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('import rules', () => {
-  it.each(CASES.map((each, index) => [...each, index] as const))('%s importing %s as a %s violates: %s', (from, to, _kind, rule, index) => {
-    const file = caseFile(from, index)
-    const violated = [...violatedRules].filter(([key]) => key.startsWith(`${file} → `) && sameTarget(key.split(' → ')[1]!, to)).flatMap(([, names]) => names)
-    if (rule === null) expect(violated).toEqual([])
-    else expect(violated).toContain(rule)
-  })
+  it.each(CASES.map((each, index) => [...each, index] as const))(
+    '%s importing %s as a %s violates: %s',
+    (from, to, _kind, rule, index) => {
+      const file = caseFile(from, index)
+      const violated = [...violatedRules]
+        .filter(([key]) => key.startsWith(`${file} → `) && sameTarget(key.split(' → ')[1]!, to))
+        .flatMap(([, names]) => names)
+      if (rule === null) expect(violated).toEqual([])
+      else expect(violated).toContain(rule)
+    }
+  )
 })
 
 /**
@@ -204,7 +237,9 @@ function sameTarget(reported: string, to: string): boolean {
 const ALLOWED_IN_PAGE = [
   ...['config', 'lines', 'noToml', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
   'src/agent/script/view.ts',
-  ...['bytes', 'limits', 'classLetters', 'names', 'pasted', 'result', 'taste/personalities'].map(name => `src/core/${name}.ts`)
+  ...['bytes', 'limits', 'classLetters', 'names', 'pasted', 'result', 'taste/personalities'].map(
+    name => `src/core/${name}.ts`
+  )
 ]
 
 type Modules = Map<string, ICruiseResult['modules'][number]>
@@ -233,7 +268,10 @@ function reachableFrom(modules: Modules, starts: readonly string[], includeDynam
 
 it('the page bundles no core, node, agent or simulator code except the lazily loaded agent schema and its helpers', async () => {
   const modules = await loadModules('src/app')
-  const protocolFiles = (includeDynamic: boolean): string[] => reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source => /^src\/(core|node|agent|sim)\//.test(source))
+  const protocolFiles = (includeDynamic: boolean): string[] =>
+    reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
+      /^src\/(core|node|agent|sim)\//.test(source)
+    )
   expect(protocolFiles(false)).toEqual([])
   expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
 })
@@ -244,7 +282,11 @@ it('the page bundles no core, node, agent or simulator code except the lazily lo
  */
 const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   ['blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],
-  ['networking', ['src/platform/libp2p/libp2pNetwork.ts'], /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//],
+  [
+    'networking',
+    ['src/platform/libp2p/libp2pNetwork.ts'],
+    /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//
+  ],
   ['plots and proofs', ['src/node/runtime/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state))\//],
   ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]

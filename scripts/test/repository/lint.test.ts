@@ -157,12 +157,19 @@ const VIOLATIONS = {
 }
 
 /** Every rule that is enabled for at least one file. */
-const ENABLED_RULES = [config, ...config.overrides].flatMap(({ rules }) => Object.entries(rules).flatMap(([name, setting]) => (setting === 'off' ? [] : [name])))
+const ENABLED_RULES = [config, ...config.overrides].flatMap(({ rules }) =>
+  Object.entries(rules).flatMap(([name, setting]) => (setting === 'off' ? [] : [name]))
+)
 /**
  * Rules whose samples need a special file, because they apply only to pure code, to plain
  * JavaScript or to non-strict scripts.
  */
-const CORE_ONLY_RULES = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties', 'quorumble/synchronous', 'typescript/require-array-sort-compare']
+const CORE_ONLY_RULES = [
+  'eslint/no-restricted-globals',
+  'eslint/no-restricted-properties',
+  'quorumble/synchronous',
+  'typescript/require-array-sort-compare'
+]
 const UNTYPED_RULES = Object.keys(config.overrides.find(({ env }) => env !== undefined)!.rules)
 const SLOPPY_MODE_RULES = ['eslint/no-delete-var', 'eslint/no-nonoctal-decimal-escape', 'eslint/no-with']
 
@@ -193,9 +200,24 @@ const HOST_ACCESS = [
 const UNPORTABLE = ['Math.random()', 'Math.sin(1)', 'Math.pow(2, 3)', '"a".localeCompare("b")', '(1).toLocaleString()']
 const PURE = ['src/core/chain', 'src/agent', 'src/node', 'src/sim', 'src/core/families/midnight']
 const SYNCHRONOUS = ['src/core/example.ts', 'src/agent/example.ts', 'src/node/full/nodeCore.ts']
-const ASYNC_CODE = ['export async function g() { return 1 }', 'export const g = async () => 1', "export const g = () => import('./other')"]
-const WITH_CLOCK = ['src/sim/cli/main.ts', 'src/sim/cli/fuzz.ts', 'src/core/example.test.ts', 'src/platform/browser/example.ts', 'server/example.ts']
-const PURITY_RULES = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties', 'eslint/no-restricted-imports', 'quorumble/synchronous']
+const ASYNC_CODE = [
+  'export async function g() { return 1 }',
+  'export const g = async () => 1',
+  "export const g = () => import('./other')"
+]
+const WITH_CLOCK = [
+  'src/sim/cli/main.ts',
+  'src/sim/cli/fuzz.ts',
+  'src/core/example.test.ts',
+  'src/platform/browser/example.ts',
+  'server/example.ts'
+]
+const PURITY_RULES = [
+  'eslint/no-restricted-globals',
+  'eslint/no-restricted-properties',
+  'eslint/no-restricted-imports',
+  'quorumble/synchronous'
+]
 
 const files = new Map<string, string>()
 let fileCount = 0
@@ -211,23 +233,34 @@ const nextFileName = () => `example${fileCount++}.ts`
 const pathForRule = (rule: string) => {
   const name = rule.replace('/', '-')
   if (SLOPPY_MODE_RULES.includes(rule)) return `scripts/${name}.cjs`
-  return UNTYPED_RULES.includes(rule) ? `scripts/${name}.mjs` : `src/${CORE_ONLY_RULES.includes(rule) ? 'core' : 'app'}/${name}.ts`
+  return UNTYPED_RULES.includes(rule)
+    ? `scripts/${name}.mjs`
+    : `src/${CORE_ONLY_RULES.includes(rule) ? 'core' : 'app'}/${name}.ts`
 }
 
 const violations = Object.entries(VIOLATIONS).map(([rule, code]) => [rule, addFile(pathForRule(rule), code)] as const)
 const pure = PURE.map(folder => ({
   folder,
-  hostAccess: HOST_ACCESS.map(code => [code, addFile(`${folder}/${nextFileName()}`, `export const x = ${code}`)] as const),
-  unportable: UNPORTABLE.map(code => [code, addFile(`${folder}/${nextFileName()}`, `export const x = ${code}`)] as const),
-  node: addFile(`${folder}/${nextFileName()}`, "import { readFile } from 'node:fs/promises'\nexport const x = readFile"),
+  hostAccess: HOST_ACCESS.map(
+    code => [code, addFile(`${folder}/${nextFileName()}`, `export const x = ${code}`)] as const
+  ),
+  unportable: UNPORTABLE.map(
+    code => [code, addFile(`${folder}/${nextFileName()}`, `export const x = ${code}`)] as const
+  ),
+  node: addFile(
+    `${folder}/${nextFileName()}`,
+    "import { readFile } from 'node:fs/promises'\nexport const x = readFile"
+  ),
   language: addFile(
     `${folder}/${nextFileName()}`,
     'export const x = Math.floor(7 / 2) + new Map([[1, 2n]]).size + Math.max(1, Number("3")) + [3, 1].sort((a, b) => a - b).length'
   )
 }))
-for (const path of SYNCHRONOUS) addFile(path, ASYNC_CODE.join('\n').replace('g = async', 'h = async').replace('g = () =>', 'i = () =>'))
+for (const path of SYNCHRONOUS)
+  addFile(path, ASYNC_CODE.join('\n').replace('g = async', 'h = async').replace('g = () =>', 'i = () =>'))
 for (const path of WITH_CLOCK) addFile(path, 'export const x = Date.now() + performance.now() + Math.random()')
-const floatingPromiseCode = 'async function later() { return 1 }\nlater()\nconst raw = JSON.parse("1")\nexport const x: string = raw.x'
+const floatingPromiseCode =
+  'async function later() { return 1 }\nlater()\nconst raw = JSON.parse("1")\nexport const x: string = raw.x'
 addFile('src/core/forgotten.ts', floatingPromiseCode)
 addFile('src/core/forgotten.test.ts', floatingPromiseCode)
 
@@ -236,7 +269,14 @@ const diagnostics = runLinter()
 
 function runLinter(): Map<string, [string, string][]> {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-lint-'))
-  addFile('tsconfig.json', JSON.stringify({ compilerOptions: { strict: true, target: 'es2023', module: 'esnext' }, include: ['src'], exclude: ['**/*.test.ts'] }))
+  addFile(
+    'tsconfig.json',
+    JSON.stringify({
+      compilerOptions: { strict: true, target: 'es2023', module: 'esnext' },
+      include: ['src'],
+      exclude: ['**/*.test.ts']
+    })
+  )
   addFile('src/declared.d.ts', 'declare const a: unknown\ndeclare const f: (a?: unknown) => void')
   addFile('oxlint.config.mjs', `export { default } from ${JSON.stringify(pathToFileURL(CONFIG).href)}`)
   for (const [path, text] of files) {
@@ -244,7 +284,11 @@ function runLinter(): Map<string, [string, string][]> {
     writeFileSync(join(folder, path), text)
   }
   const [node = '', ...program] = toolCommand('oxlint')
-  const { stdout, stderr } = spawnSync(node, [...program, '--type-aware', '-c', 'oxlint.config.mjs', '-f', 'unix', '.'], { cwd: folder, encoding: 'utf8' })
+  const { stdout, stderr } = spawnSync(
+    node,
+    [...program, '--type-aware', '-c', 'oxlint.config.mjs', '-f', 'unix', '.'],
+    { cwd: folder, encoding: 'utf8' }
+  )
   rmSync(folder, { recursive: true })
   const found = new Map<string, [string, string][]>()
   for (const [, path, line, plugin, rule] of stdout.matchAll(/^([^:\n]+):(\d+):.*\[\w+\/(\w+)\((\S+)\)\]$/gm)) {

@@ -34,10 +34,16 @@ function collectFromTables(add) {
     metrics: metrics
       .filter(({ name }) => name.startsWith('quorumble_'))
       .flatMap(({ name, labelNames }) => [name, ...labelNames.map(label => `${name}{${label}}`)]),
-    toml: CONFIG_KEYS.flatMap(key => [configKeyPath(key), ...key.aliases, ...(key.kind.options ?? []).map(option => `${configKeyPath(key)}=${option}`)]),
+    toml: CONFIG_KEYS.flatMap(key => [
+      configKeyPath(key),
+      ...key.aliases,
+      ...(key.kind.options ?? []).map(option => `${configKeyPath(key)}=${option}`)
+    ]),
     presets: [...PRESETS, ...EXAMPLES],
     modes: FAMILIES.flatMap(({ name, modes }) => modes.map(mode => `${name}:${mode}`)),
-    parameters: FAMILIES.flatMap(({ name, parameters }) => Object.keys(parameters.fields).map(field => `${name},${field}`)),
+    parameters: FAMILIES.flatMap(({ name, parameters }) =>
+      Object.keys(parameters.fields).map(field => `${name},${field}`)
+    ),
     messages: Object.keys(MESSAGES),
     mutants: [...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name),
     flawedRules: FLAWED_RULES.map(({ id }) => id),
@@ -50,7 +56,9 @@ function collectFromTables(add) {
 }
 
 const flatten = names =>
-  Object.entries(names).flatMap(([category, groups]) => Object.entries(groups).flatMap(([group, list]) => list.map(name => [category, group, name])))
+  Object.entries(names).flatMap(([category, groups]) =>
+    Object.entries(groups).flatMap(([group, list]) => list.map(name => [category, group, name]))
+  )
 
 /** Formats the names as sorted JSON with one line per group. */
 function format(entries) {
@@ -83,12 +91,38 @@ it('keeps every recorded stored or public name', () => {
 const ID = 'ab'.repeat(32)
 
 it.each([
-  ...['', 'chain', 'chain/block/7', 'experiment', 'lab', 'node', 'miner', 'alliances', 'proof', 'proof/head', 'agent', 'agent/shared/abc'],
-  ...['learn', 'learn/concepts', 'learn/messages', 'learn/messages/vote', 'memes', 'memes/gallery', `memes/meme/${ID}`, `memes/remix/${ID}`, `room/${ID}`]
+  ...[
+    '',
+    'chain',
+    'chain/block/7',
+    'experiment',
+    'lab',
+    'node',
+    'miner',
+    'alliances',
+    'proof',
+    'proof/head',
+    'agent',
+    'agent/shared/abc'
+  ],
+  ...[
+    'learn',
+    'learn/concepts',
+    'learn/messages',
+    'learn/messages/vote',
+    'memes',
+    'memes/gallery',
+    `memes/meme/${ID}`,
+    `memes/remix/${ID}`,
+    `room/${ID}`
+  ]
 ])('recognises the route #/%s', path => {
   expect(parseRoute(`#/${path}`).screen).not.toBe(parseRoute('#/no-such-screen').screen)
 })
 
-it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])('recognises the route #/lab/%s', path => {
-  expect(parseLabPath(path)).not.toEqual(parseLabPath('no-such-page'))
-})
+it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])(
+  'recognises the route #/lab/%s',
+  path => {
+    expect(parseLabPath(path)).not.toEqual(parseLabPath('no-such-page'))
+  }
+)

@@ -40,7 +40,8 @@ function descendants(node: ts.Node): ts.Node[] {
  */
 function stringsIn(nodes: readonly ts.Node[]): string[] {
   const texts = nodes.flatMap(node => {
-    if (ts.isTemplateExpression(node)) return [node.head, ...node.templateSpans.map(span => span.literal)].map(part => part.text).join('{}')
+    if (ts.isTemplateExpression(node))
+      return [node.head, ...node.templateSpans.map(span => span.literal)].map(part => part.text).join('{}')
     return ts.isStringLiteralLike(node) ? node.text : []
   })
   return texts.filter(text => text !== '' && !text.includes(' '))
@@ -63,7 +64,9 @@ function findNamed(source: ts.SourceFile, name: string): ts.Node[] {
   const candidates = [
     named.filter(node => node.parent === source),
     named.filter(ts.isVariableDeclaration),
-    named.filter(node => ts.isPropertyAssignment(node) || ts.isPropertySignature(node) || ts.isPropertyDeclaration(node)),
+    named.filter(
+      node => ts.isPropertyAssignment(node) || ts.isPropertySignature(node) || ts.isPropertyDeclaration(node)
+    ),
     callsTo(name, nodes)
   ]
   return candidates.find(found => found.length > 0) ?? []
@@ -74,7 +77,11 @@ function createProgram(repository: string): ts.Program {
   host.jsDocParsingMode = ts.JSDocParsingMode.ParseNone
   const cache = ts.createModuleResolutionCache(repository, name => name, OPTIONS)
   host.resolveModuleNameLiterals = (imports, from) =>
-    imports.map(({ text }) => (RESOLVED_IMPORTS.test(text) ? ts.resolveModuleName(text, from, OPTIONS, host, cache) : { resolvedModule: undefined }))
+    imports.map(({ text }) =>
+      RESOLVED_IMPORTS.test(text)
+        ? ts.resolveModuleName(text, from, OPTIONS, host, cache)
+        : { resolvedModule: undefined }
+    )
   const files = Object.values(ROOTS).flatMap(roots => Object.values(roots).map(([, file]) => join(repository, file)))
   return ts.createProgram(files, OPTIONS, host)
 }
@@ -84,7 +91,13 @@ interface Visitor {
   value(parent: string, value: string): void
 }
 
-function walkType(checker: ts.TypeChecker, root: ts.Type, label: string, includeMethods: boolean, visitor: Visitor): void {
+function walkType(
+  checker: ts.TypeChecker,
+  root: ts.Type,
+  label: string,
+  includeMethods: boolean,
+  visitor: Visitor
+): void {
   const visited = new Map<ts.Type, Set<string>>()
   const walk = (type: ts.Type, parent: string): void => {
     const parents = visited.get(type) ?? new Set()
@@ -118,7 +131,8 @@ function typesOf(checker: ts.TypeChecker, source: ts.SourceFile, root: Root): ts
     const symbol = type.getProperty(name)
     return symbol ? [checker.getTypeOfSymbol(symbol)] : []
   }
-  const firstArguments = (callee: string): ts.Type[] => callsTo(callee, descendants(source)).map(call => typeAt(call.arguments[0]!))
+  const firstArguments = (callee: string): ts.Type[] =>
+    callsTo(callee, descendants(source)).map(call => typeAt(call.arguments[0]!))
   switch (root[0]) {
     case 'json':
       return firstArguments('stringify')
@@ -165,13 +179,16 @@ export function collectFromRoots(repository: string, add: AddName, onField?: (fi
         onField?.(symbol)
       }
       const value = (parent: string, text: string): void => report(kind === 'values' ? label : parent, `=${text}`)
-      if (root[0] === 'strings') for (const text of stringsIn(findNamed(source, root[2]).flatMap(descendants))) report(label, text)
-      if (kind === 'exports') for (const { name } of checker.getExportsOfModule(checker.getSymbolAtLocation(source)!)) report(label, name)
+      if (root[0] === 'strings')
+        for (const text of stringsIn(findNamed(source, root[2]).flatMap(descendants))) report(label, text)
+      if (kind === 'exports')
+        for (const { name } of checker.getExportsOfModule(checker.getSymbolAtLocation(source)!)) report(label, name)
       for (const type of typesOf(checker, source, root)) {
         if (kind === 'flags' || kind === 'objects') for (const symbol of type.getProperties()) field(label, symbol)
         else walkType(checker, type, label, kind === 'api', { field, value })
       }
-      if (count === 0) throw new Error(`No names were found for ${root.join(' ')}. Update ${category}.${label} in ROOTS.`)
+      if (count === 0)
+        throw new Error(`No names were found for ${root.join(' ')}. Update ${category}.${label} in ROOTS.`)
     }
   }
 }
@@ -185,14 +202,16 @@ export function collectFromSources(repository: string, add: AddName): void {
       if (!/quorumble|\benv\b/i.test(text) && !text.includes(TAGGED_HASH_FUNCTION)) continue
       const code = file.endsWith('.svelte') ? (/<script[^>]*>([^]*)<\/script>/.exec(text)?.[1] ?? '') : text
       const nodes = descendants(ts.createSourceFile(file, code, ts.ScriptTarget.Latest))
-      for (const call of callsTo(TAGGED_HASH_FUNCTION, nodes)) for (const tag of stringsIn(call.arguments.slice(0, 1))) add('strings', 'hashTags', tag)
+      for (const call of callsTo(TAGGED_HASH_FUNCTION, nodes))
+        for (const tag of stringsIn(call.arguments.slice(0, 1))) add('strings', 'hashTags', tag)
       const strings = stringsIn(nodes)
       // Signing tags, file formats, protocol ids, and names of databases, locks and channels.
       for (const name of strings) if (/^\/?quorumble[-/.]/.test(name)) add('strings', 'prefixed', name)
       for (const name of [...strings, ...nodes.filter(ts.isIdentifier).map(identifier => identifier.text)])
         if (/^QUORUMBLE_[A-Z_]+$/.test(name)) add('strings', 'environment', name)
       for (const { expression, name } of nodes.filter(ts.isPropertyAccessExpression))
-        if (ts.isIdentifier(expression) && expression.text === 'env' && /^[A-Z_]+$/.test(name.text)) add('strings', 'environment', name.text)
+        if (ts.isIdentifier(expression) && expression.text === 'env' && /^[A-Z_]+$/.test(name.text))
+          add('strings', 'environment', name.text)
     }
   }
 }

@@ -8,7 +8,14 @@ import type { Personality, PersonalityType } from '../../core/social/personaliti
 export const MEME_STRATEGIES = ['template', 'targeted', 'trending', 'remix', 'experimental', 'adaptive'] as const
 export type MemeStrategy = (typeof MEME_STRATEGIES)[number]
 
-export const RELATIONSHIP_STRATEGIES = ['reciprocal', 'cooperative', 'opportunistic', 'loyal', 'rival', 'hermit'] as const
+export const RELATIONSHIP_STRATEGIES = [
+  'reciprocal',
+  'cooperative',
+  'opportunistic',
+  'loyal',
+  'rival',
+  'hermit'
+] as const
 export type RelationshipStrategy = (typeof RELATIONSHIP_STRATEGIES)[number]
 
 export interface ProducerConfig {

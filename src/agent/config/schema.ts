@@ -157,9 +157,17 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     effect: 'next-height',
     doc: 'Personalities that memes target and allies are chosen from. Empty means all.',
     // The original design declares this key in `meme_config` but reads it from `social_config`.
-    aliases: ['social_config.target_personalities', 'meme.targets', 'meme.target_personalities', 'social.target_personalities'],
+    aliases: [
+      'social_config.target_personalities',
+      'meme.targets',
+      'meme.target_personalities',
+      'social.target_personalities'
+    ],
     get: config => config.meme.targetPersonalities,
-    set: (config, targetPersonalities: readonly PersonalityType[]) => ({ ...config, meme: { ...config.meme, targetPersonalities } })
+    set: (config, targetPersonalities: readonly PersonalityType[]) => ({
+      ...config,
+      meme: { ...config.meme, targetPersonalities }
+    })
   },
   {
     table: 'social_config',
@@ -189,7 +197,10 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     doc: 'How the agent treats other agents.',
     aliases: ['social.relationship_strategy', 'social.relationship'],
     get: config => config.social.relationshipStrategy,
-    set: (config, relationshipStrategy: RelationshipStrategy) => ({ ...config, social: { ...config.social, relationshipStrategy } })
+    set: (config, relationshipStrategy: RelationshipStrategy) => ({
+      ...config,
+      social: { ...config.social, relationshipStrategy }
+    })
   },
   {
     table: 'script_config',

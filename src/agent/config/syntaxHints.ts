@@ -10,7 +10,10 @@
 const HINTS: readonly (readonly [pattern: RegExp, sentence: string])[] = [
   [/^\s*(?:```|>)/, 'This line starts with formatting from a chat or an email. Delete those characters.'],
   [/[“”„‟«»‘’‚‛]/, 'This line has curly quotes, probably from a word processor. Use straight quotes: "like this".'],
-  [/[\u00a0\u2000-\u200b\u202f\u3000]/, 'This line has a special space character, probably from a web page or a word processor. Delete it and type a normal space.'],
+  [
+    /[\u00a0\u2000-\u200b\u202f\u3000]/,
+    'This line has a special space character, probably from a web page or a word processor. Delete it and type a normal space.'
+  ],
   [/^\s*[\w.-]+\s*:/, 'Separate a key from its value with “=”, not “:”.'],
   [/^\s*\{/, 'This looks like JSON. Write each setting on its own line, like this: max_transactions = 100.'],
   [/=\s*(?:true|false)\b/i, 'Write true and false in lower case.'],
@@ -34,5 +37,8 @@ const STRING = /"(?:[^"\\]|\\.)*"|'[^']*'/g
 export function explainSyntaxError(line: string, parserMessage: string): string {
   if (parserMessage.includes('redefine')) return 'This key or table is defined twice. Remove one of the definitions.'
   const stripped = line.replace(STRING, '0').replace(/#.*/, '')
-  return HINTS.find(([pattern]) => pattern.test(stripped))?.[1] ?? `This is not valid TOML: ${parserMessage === '' ? 'it cannot be parsed' : parserMessage}.`
+  return (
+    HINTS.find(([pattern]) => pattern.test(stripped))?.[1] ??
+    `This is not valid TOML: ${parserMessage === '' ? 'it cannot be parsed' : parserMessage}.`
+  )
 }

@@ -16,7 +16,8 @@ const configOf = (text: string): ProducerConfig => {
   expect(problems).toEqual([])
   return config!
 }
-const file = (name: string): string => readFileSync(new URL(`../../../public/agents/${name}.toml`, import.meta.url), 'utf8')
+const file = (name: string): string =>
+  readFileSync(new URL(`../../../public/agents/${name}.toml`, import.meta.url), 'utf8')
 
 describe('preset files', () => {
   const KIB = 1024
@@ -29,7 +30,19 @@ describe('preset files', () => {
     ['performance', 2_000, 256 * KIB, 500, false, 0, 'template', [], false, 0, 'hermit']
   ] as const)(
     'parses the %s preset to its specified values',
-    (name, blockIntervalMs, maxBlockSize, maxTransactions, enabled, qualityThreshold, creationStrategy, targets, allianceFormation, influence, relation) => {
+    (
+      name,
+      blockIntervalMs,
+      maxBlockSize,
+      maxTransactions,
+      enabled,
+      qualityThreshold,
+      creationStrategy,
+      targets,
+      allianceFormation,
+      influence,
+      relation
+    ) => {
       expect(configOf(file(name))).toEqual({
         ...DEFAULT_CONFIG,
         blockIntervalMs,
@@ -60,9 +73,21 @@ describe('parseConfig', () => {
     ['max_block_size', 'max_block_size = 1024', { maxBlockSize: 1024 }],
     ['max_transactions', 'max_transactions = 1', { maxTransactions: 1 }],
     ['enabled', '[meme_config]\nenabled = false', { meme: { ...DEFAULT_CONFIG.meme, enabled: false } }],
-    ['quality_threshold', '[meme_config]\nquality_threshold = 0.35', { meme: { ...DEFAULT_CONFIG.meme, qualityThreshold: 350 } }],
-    ['alliance_formation', '[social_config]\nalliance_formation = true', { social: { ...DEFAULT_CONFIG.social, allianceFormation: true } }],
-    ['influence_threshold', '[social_config]\ninfluence_threshold = 1', { social: { ...DEFAULT_CONFIG.social, influenceThreshold: 1000 } }],
+    [
+      'quality_threshold',
+      '[meme_config]\nquality_threshold = 0.35',
+      { meme: { ...DEFAULT_CONFIG.meme, qualityThreshold: 350 } }
+    ],
+    [
+      'alliance_formation',
+      '[social_config]\nalliance_formation = true',
+      { social: { ...DEFAULT_CONFIG.social, allianceFormation: true } }
+    ],
+    [
+      'influence_threshold',
+      '[social_config]\ninfluence_threshold = 1',
+      { social: { ...DEFAULT_CONFIG.social, influenceThreshold: 1000 } }
+    ],
     ['spend_limit', '[script_config]\nspend_limit = 2.5', { script: { spendLimit: 2500 } }]
   ])('parses %s from %s', (_rule, text, change) => expect(configOf(text)).toEqual({ ...DEFAULT_CONFIG, ...change }))
 
@@ -72,10 +97,13 @@ describe('parseConfig', () => {
   it.each(RELATIONSHIP_STRATEGIES)('parses the relationship strategy %s', name => {
     expect(configOf(`[social_config]\nrelationship_strategy = "${name}"`).social.relationshipStrategy).toBe(name)
   })
-  it.each(PERSONALITY_TYPES)('parses the personality %s', name => expect(configOf(`personality = "${name}"`).personality).toEqual(personalityOf(name)))
+  it.each(PERSONALITY_TYPES)('parses the personality %s', name =>
+    expect(configOf(`personality = "${name}"`).personality).toEqual(personalityOf(name))
+  )
 
   it('parses a custom personality and defaults the threshold and traits to 0.5', () => {
-    const text = '[personality]\ntechnical = 0.25\nsocial = 0.25\nmeme = 0.25\nextra = 0.25\nextra_side = "fees"\nchaos = 0.1'
+    const text =
+      '[personality]\ntechnical = 0.25\nsocial = 0.25\nmeme = 0.25\nextra = 0.25\nextra_side = "fees"\nchaos = 0.1'
     expect(configOf(text).personality).toEqual({
       type: 'custom',
       weights: { technical: 250, social: 250, meme: 250, extra: 250 },
@@ -100,8 +128,18 @@ describe('parseConfig', () => {
     ['a fractional transaction limit', 'max_transactions = 1.5', 'max_transactions', 1],
     ['a quality threshold above 1', '[meme_config]\n\nquality_threshold = 1.001', 'meme_config.quality_threshold', 3],
     ['an unknown meme strategy', '[meme_config]\ncreation_strategy = "viral"', 'meme_config.creation_strategy', 2],
-    ['an unknown target personality', '[meme_config]\ntarget_personalities = ["Memetic", "Grumpy"]', 'meme_config.target_personalities', 2],
-    ['a numeric relationship strategy', '[social_config]\nrelationship_strategy = 1', 'social_config.relationship_strategy', 2],
+    [
+      'an unknown target personality',
+      '[meme_config]\ntarget_personalities = ["Memetic", "Grumpy"]',
+      'meme_config.target_personalities',
+      2
+    ],
+    [
+      'a numeric relationship strategy',
+      '[social_config]\nrelationship_strategy = 1',
+      'social_config.relationship_strategy',
+      2
+    ],
     ['an unknown personality', 'personality = "grumpy"', 'personality', 1],
     ['weights that do not add up to 1', 'name = "x"\n[personality]\ntechnical = 0.5', 'personality', 2],
     ['an unknown personality key', '[personality]\ntechnical = 1\ncharm = 1', 'personality', 1],
@@ -122,17 +160,24 @@ describe('parseConfig', () => {
   it('rejects a misspelt key and suggests the correct one', () => {
     const { config, problems } = parseConfig('\nmax_transaction = 3')
     expect(config).toBeNull()
-    expect(problems).toEqual([{ severity: 'error', key: 'max_transaction', line: 2, message: expect.stringContaining('max_transactions') }])
+    expect(problems).toEqual([
+      { severity: 'error', key: 'max_transaction', line: 2, message: expect.stringContaining('max_transactions') }
+    ])
   })
 
   it('warns about a malformed peer address and keeps the valid ones', () => {
     const { config, problems } = parseConfig('peers = ["host:1", "/ip4/1.2.3.4/tcp/1/ws"]')
     expect(config?.peers).toEqual(['/ip4/1.2.3.4/tcp/1/ws'])
-    expect(problems).toEqual([{ severity: 'warning', key: 'peers', line: 1, message: expect.stringContaining('host:1') }])
+    expect(problems).toEqual([
+      { severity: 'warning', key: 'peers', line: 1, message: expect.stringContaining('host:1') }
+    ])
   })
 
   it('reports all problems together, up to a limit of 20', () => {
-    expect(parseConfig('max_transactions = 0\nblock_interval = -1').problems.map(({ key }) => key)).toEqual(['block_interval', 'max_transactions'])
+    expect(parseConfig('max_transactions = 0\nblock_interval = -1').problems.map(({ key }) => key)).toEqual([
+      'block_interval',
+      'max_transactions'
+    ])
     expect(parseConfig(Array.from({ length: 100 }, (_, i) => `k${i} = 1`).join('\n')).problems).toHaveLength(20)
     expect(parseConfig('#'.repeat(MAX_TOML_LENGTH + 1)).problems).toHaveLength(1)
   })
@@ -141,8 +186,11 @@ describe('parseConfig', () => {
 it('parses 1.000 as one and warns that the point is not a thousands separator', () => {
   const { config, problems } = parseConfig('max_transactions = 5.0\n[script_config]\nspend_limit = 1.000 # for now\n')
   expect(config?.script.spendLimit).toBe(1000)
-  expect(problems).toMatchObject([{ severity: 'warning', line: 3, message: '“1.000” is read as 1. If you mean thousands, write 1000.' }])
-  for (const unambiguous of ['0.500', '1.5', '1.234', '1000']) expect(parseConfig(`block_interval = ${unambiguous}`).problems).toEqual([])
+  expect(problems).toMatchObject([
+    { severity: 'warning', line: 3, message: '“1.000” is read as 1. If you mean thousands, write 1000.' }
+  ])
+  for (const unambiguous of ['0.500', '1.5', '1.234', '1000'])
+    expect(parseConfig(`block_interval = ${unambiguous}`).problems).toEqual([])
 })
 
 describe('key aliases', () => {
@@ -151,10 +199,14 @@ describe('key aliases', () => {
     '[social_config]\ntarget_personalities = ["memetic"]',
     '[meme]\ntargets = ["Memetic"]',
     '[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = ["Memetic"]'
-  ])('reads the target personalities from %j', text => expect(configOf(text).meme.targetPersonalities).toEqual(['memetic']))
+  ])('reads the target personalities from %j', text =>
+    expect(configOf(text).meme.targetPersonalities).toEqual(['memetic'])
+  )
 
   it('reports an error at the second of two conflicting aliases', () => {
-    const { config, problems } = parseConfig('[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = []')
+    const { config, problems } = parseConfig(
+      '[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = []'
+    )
     expect(config).toBeNull()
     expect(problems).toMatchObject([{ key: 'social_config.target_personalities', line: 4 }])
   })
@@ -194,7 +246,11 @@ const configs = fc.record({
     creationStrategy: fc.constantFrom(...MEME_STRATEGIES),
     targetPersonalities: fc.uniqueArray(fc.constantFrom(...PERSONALITY_TYPES))
   }),
-  social: fc.record({ allianceFormation: fc.boolean(), influenceThreshold: permille, relationshipStrategy: fc.constantFrom(...RELATIONSHIP_STRATEGIES) }),
+  social: fc.record({
+    allianceFormation: fc.boolean(),
+    influenceThreshold: permille,
+    relationshipStrategy: fc.constantFrom(...RELATIONSHIP_STRATEGIES)
+  }),
   script: fc.record({ spendLimit: fc.integer({ min: 0, max: 1_000_000_000 }) })
 })
 
@@ -209,16 +265,23 @@ describe('formatConfig and parseConfig properties', () => {
 
   it('returns a configuration or an error for any text, without throwing', () => {
     fc.assert(
-      fc.property(fc.oneof(fc.string(), fc.string({ unit: fc.constantFrom('[', ']', '=', '\n', '"', 'a', '1', '.', '{', '}', '#') })), text => {
-        const { config, problems } = parseConfig(text)
-        expect(config !== null || problems.some(({ severity }) => severity === 'error')).toBe(true)
-      })
+      fc.property(
+        fc.oneof(
+          fc.string(),
+          fc.string({ unit: fc.constantFrom('[', ']', '=', '\n', '"', 'a', '1', '.', '{', '}', '#') })
+        ),
+        text => {
+          const { config, problems } = parseConfig(text)
+          expect(config !== null || problems.some(({ severity }) => severity === 'error')).toBe(true)
+        }
+      )
     )
   })
 })
 
 describe('changeValue', () => {
-  const TEXT = '# mine\nmax_transactions = 9 # few\n\n[meme_config]\n# on\nenabled = true\n\n[social_config]\nalliance_formation = true\n'
+  const TEXT =
+    '# mine\nmax_transactions = 9 # few\n\n[meme_config]\n# on\nenabled = true\n\n[social_config]\nalliance_formation = true\n'
 
   it('changes one value and preserves comments and order', () => {
     const changed = changeValue(TEXT, configOf(TEXT), keyOf('max_transactions'), 12)
@@ -231,19 +294,25 @@ describe('changeValue', () => {
       ['peers', ['host:1'], 'peers = [ "host:1" ]'],
       ['block_interval', -1000, 'block_interval = -1']
     ] as const)
-      expect(changeValue(TEXT, configOf(TEXT), keyOf(path), value)).toBe(TEXT.replace('# few\n', `# few\n${expectedLine}\n`))
+      expect(changeValue(TEXT, configOf(TEXT), keyOf(path), value)).toBe(
+        TEXT.replace('# few\n', `# few\n${expectedLine}\n`)
+      )
   })
 
   it('leaves an invalid file unchanged unless the new value fixes it', () => {
     const broken = TEXT.replace('enabled = true', 'enabled = True')
     expect(changeValue(broken, configOf(TEXT), keyOf('max_transactions'), 12)).toBe(broken)
-    expect(changeValue(TEXT.replace('= 9', '= 0'), configOf(TEXT), keyOf('max_transactions'), 12)).toBe(TEXT.replace('= 9', '= 12'))
+    expect(changeValue(TEXT.replace('= 9', '= 0'), configOf(TEXT), keyOf('max_transactions'), 12)).toBe(
+      TEXT.replace('= 9', '= 12')
+    )
   })
 
   it('appends a new key to its table and a new table to the file', () => {
     const inserted = changeValue(TEXT, configOf(TEXT), keyOf('meme_config.quality_threshold'), 250)
     expect(inserted).toBe(TEXT.replace('enabled = true\n', 'enabled = true\nquality_threshold = 0.25\n'))
-    expect(changeValue(TEXT, configOf(TEXT), keyOf('script_config.spend_limit'), 1000)).toBe(`${TEXT}\n[script_config]\nspend_limit = 1\n`)
+    expect(changeValue(TEXT, configOf(TEXT), keyOf('script_config.spend_limit'), 1000)).toBe(
+      `${TEXT}\n[script_config]\nspend_limit = 1\n`
+    )
     expect(changeValue('', DEFAULT_CONFIG, keyOf('name'), 'Moth')).toContain('name = "Moth"')
   })
 

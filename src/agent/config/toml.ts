@@ -47,11 +47,17 @@ const invalid = (message: string): ReadResult => ({ ok: false, message })
 /** Messages for keys that users may expect but that are deliberately unsupported. */
 const UNSUPPORTED_KEY_HINTS: Record<string, string> = {
   keypair: 'A configuration must not contain keys. Import, create or export them on the Node screen.',
-  api_endpoint: 'api_endpoint is not supported, because an agent always uses the node that it runs on. Remove this line.'
+  api_endpoint:
+    'api_endpoint is not supported, because an agent always uses the node that it runs on. Remove this line.'
 }
 
 export function parseConfig(text: string): ParsedConfig {
-  if (text.length > MAX_TOML_LENGTH) return failed('', null, `The configuration is too long: ${text.length} characters, but the limit is ${MAX_TOML_LENGTH}.`)
+  if (text.length > MAX_TOML_LENGTH)
+    return failed(
+      '',
+      null,
+      `The configuration is too long: ${text.length} characters, but the limit is ${MAX_TOML_LENGTH}.`
+    )
   let raw: Record<string, unknown>
   try {
     raw = parse(text)
@@ -82,7 +88,12 @@ function flatten(raw: Record<string, unknown>): Map<string, unknown> {
 }
 
 function isTable(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Object && 'toISOString' in value)
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    !Array.isArray(value) &&
+    !(value instanceof Object && 'toISOString' in value)
+  )
 }
 
 function readConfig(flat: Map<string, unknown>, text: string): ParsedConfig {
@@ -104,7 +115,12 @@ function readConfig(flat: Map<string, unknown>, text: string): ParsedConfig {
     else config = key.set(config, result.value as never)
     if (result.ok && result.warning !== undefined) report('warning', first, result.warning)
     const ambiguous = typeof value === 'number' ? findAmbiguousDecimal(text, first) : null
-    if (ambiguous !== null) report('warning', first, `“${ambiguous}” is read as ${String(value)}. If you mean thousands, write ${ambiguous.replace('.', '')}.`)
+    if (ambiguous !== null)
+      report(
+        'warning',
+        first,
+        `“${ambiguous}” is read as ${String(value)}. If you mean thousands, write ${ambiguous.replace('.', '')}.`
+      )
   }
   for (const path of flat.keys()) report('error', path, UNSUPPORTED_KEY_HINTS[path] ?? unknownKeyMessage(path))
   return { config: problems.some(({ severity }) => severity === 'error') ? null : config, problems }
@@ -123,7 +139,9 @@ function findAmbiguousDecimal(text: string, path: string): string | null {
 function unknownKeyMessage(path: string): string {
   const name = path.slice(path.lastIndexOf('.') + 1)
   const similar = CONFIG_KEYS.find(key => key.key === name || (editDistance(key.key, name) <= 2 && name.length > 3))
-  return similar === undefined ? `Unknown key “${path}”. Check the spelling or remove it.` : `Unknown key “${path}”. Did you mean “${configKeyPath(similar)}”?`
+  return similar === undefined
+    ? `Unknown key “${path}”. Check the spelling or remove it.`
+    : `Unknown key “${path}”. Did you mean “${configKeyPath(similar)}”?`
 }
 
 /** Returns the Levenshtein distance. Keys are short, so the quadratic cost does not matter. */
@@ -131,33 +149,44 @@ function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {
     const next = [i]
-    for (let j = 1; j <= b.length; j++) next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)))
+    for (let j = 1; j <= b.length; j++)
+      next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)))
     row = next
   }
   return row[b.length]!
 }
 
 function readValue({ key, kind }: ConfigKey, value: unknown): ReadResult {
-  const isQuoted = (kind.type === 'milli' || kind.type === 'integer' || kind.type === 'toggle') && typeof value === 'string'
-  if (isQuoted) return invalid(`${key} must be ${kind.type === 'toggle' ? 'true or false' : 'a number'}, without quotes.`)
+  const isQuoted =
+    (kind.type === 'milli' || kind.type === 'integer' || kind.type === 'toggle') && typeof value === 'string'
+  if (isQuoted)
+    return invalid(`${key} must be ${kind.type === 'toggle' ? 'true or false' : 'a number'}, without quotes.`)
   switch (kind.type) {
     case 'text':
       return readName(value)
     case 'toggle':
-      return typeof value === 'boolean' ? valid(value) : invalid(`${key} must be true or false (got ${JSON.stringify(value)}).`)
+      return typeof value === 'boolean'
+        ? valid(value)
+        : invalid(`${key} must be true or false (got ${JSON.stringify(value)}).`)
     case 'milli': {
       const parsed = toThousandths(value)
       const { min, max, unit } = kind
       const bounds = `from ${decimal(min)} to ${decimal(max)}${unit === 's' ? ' seconds' : ''}`
-      return parsed === null || parsed < min || parsed > max ? invalid(`${key} must be a number ${bounds}, with at most ${DECIMALS} decimal places.`) : valid(parsed)
+      return parsed === null || parsed < min || parsed > max
+        ? invalid(`${key} must be a number ${bounds}, with at most ${DECIMALS} decimal places.`)
+        : valid(parsed)
     }
     case 'integer': {
       const isValid = typeof value === 'number' && Number.isSafeInteger(value) && value >= kind.min && value <= kind.max
-      return isValid ? valid(value) : invalid(`${key} must be an integer from ${kind.min} to ${kind.max} (got ${JSON.stringify(value)}).`)
+      return isValid
+        ? valid(value)
+        : invalid(`${key} must be an integer from ${kind.min} to ${kind.max} (got ${JSON.stringify(value)}).`)
     }
     case 'choice': {
       const found = choiceOf(kind.options, value)
-      return found === null ? invalid(`${key} must be one of ${kind.options.map(capitalise).join(', ')} (got ${JSON.stringify(value)}).`) : valid(found)
+      return found === null
+        ? invalid(`${key} must be one of ${kind.options.map(capitalise).join(', ')} (got ${JSON.stringify(value)}).`)
+        : valid(found)
     }
     case 'choices':
       return readChoices(kind.options, value)
@@ -189,23 +218,30 @@ function readChoices(options: readonly string[], value: unknown): ReadResult {
   if (!Array.isArray(value)) return invalid('This value must be a list in square brackets.')
   const found = value.map(each => choiceOf(options, each))
   const unknown = found.indexOf(null)
-  return unknown >= 0 ? invalid(`“${String(value[unknown])}” is not a valid choice. Use ${options.map(capitalise).join(', ')}.`) : valid([...new Set(found)])
+  return unknown >= 0
+    ? invalid(`“${String(value[unknown])}” is not a valid choice. Use ${options.map(capitalise).join(', ')}.`)
+    : valid([...new Set(found)])
 }
 
 /** Drops malformed addresses with a warning and keeps the others. */
 function readAddresses(value: unknown, max: number, length: number): ReadResult {
-  if (!Array.isArray(value) || value.some(each => typeof each !== 'string')) return invalid('peers must be a list of addresses in quotes.')
+  if (!Array.isArray(value) || value.some(each => typeof each !== 'string'))
+    return invalid('peers must be a list of addresses in quotes.')
   const texts = value as string[]
   const wellFormed = [...new Set(texts.filter(text => /^\/[a-z0-9-]+\/\S+$/.test(text) && text.length <= length))]
   const ignored = texts.filter(text => !wellFormed.includes(text))
   const warning = ignored.length > 0 ? `Ignoring “${ignored[0]!}” because it is not a valid multiaddr.` : undefined
-  return wellFormed.length > max ? invalid(`peers may list at most ${max} addresses (got ${wellFormed.length}).`) : valid(wellFormed, warning)
+  return wellFormed.length > max
+    ? invalid(`peers may list at most ${max} addresses (got ${wellFormed.length}).`)
+    : valid(wellFormed, warning)
 }
 
 function readPersonality(value: unknown): ReadResult {
   const type = choiceOf(PERSONALITY_TYPES, value)
   if (type !== null) return valid(personalityOf(type as PersonalityType))
-  return isTable(value) ? readCustomPersonality(value) : invalid(`personality must be one of ${PERSONALITY_TYPES.map(capitalise).join(', ')}, or a [personality] table.`)
+  return isTable(value)
+    ? readCustomPersonality(value)
+    : invalid(`personality must be one of ${PERSONALITY_TYPES.map(capitalise).join(', ')}, or a [personality] table.`)
 }
 
 const WEIGHTS = ['technical', 'social', 'meme', 'extra'] as const
@@ -215,16 +251,31 @@ const EXTRAS = ['none', 'fees', 'drama'] as const
 function readCustomPersonality(table: Record<string, unknown>): ReadResult {
   const known: string[] = [...WEIGHTS, 'threshold', 'chaos', 'extra_side', 'traits']
   const unknownField = Object.keys(table).find(key => !known.includes(key))
-  if (unknownField !== undefined) return invalid(`Unknown personality key “${unknownField}”. The valid keys are ${known.join(', ')}.`)
+  if (unknownField !== undefined)
+    return invalid(`Unknown personality key “${unknownField}”. The valid keys are ${known.join(', ')}.`)
   const traits = table.traits ?? {}
-  if (!isTable(traits)) return invalid(`traits must be a table, [personality.traits], with the keys ${TRAITS.join(', ')}.`)
+  if (!isTable(traits))
+    return invalid(`traits must be a table, [personality.traits], with the keys ${TRAITS.join(', ')}.`)
   const unknownTrait = Object.keys(traits).find(key => !TRAITS.some(trait => trait === key))
-  if (unknownTrait !== undefined) return invalid(`Unknown trait “${unknownTrait}”. The valid traits are ${TRAITS.join(', ')}.`)
-  const number = (from: Record<string, unknown>, key: string, fallback: number): number => (from[key] === undefined ? fallback : (toThousandths(from[key]) ?? -1))
+  if (unknownTrait !== undefined)
+    return invalid(`Unknown trait “${unknownTrait}”. The valid traits are ${TRAITS.join(', ')}.`)
+  const number = (from: Record<string, unknown>, key: string, fallback: number): number =>
+    from[key] === undefined ? fallback : (toThousandths(from[key]) ?? -1)
   const extra = choiceOf(EXTRAS, table.extra_side ?? 'none')
   if (extra === null) return invalid(`extra_side must be one of ${EXTRAS.join(', ')}.`)
-  const [technical, social, meme, fourth] = WEIGHTS.map(key => number(table, key, 0)) as [number, number, number, number]
-  const [chaos, memes, alliance, drama, reason] = TRAITS.map(key => number(traits, key, 500)) as [number, number, number, number, number]
+  const [technical, social, meme, fourth] = WEIGHTS.map(key => number(table, key, 0)) as [
+    number,
+    number,
+    number,
+    number
+  ]
+  const [chaos, memes, alliance, drama, reason] = TRAITS.map(key => number(traits, key, 500)) as [
+    number,
+    number,
+    number,
+    number,
+    number
+  ]
   const custom: Personality = {
     type: 'custom',
     weights: { technical, social, meme, extra: fourth },
@@ -266,7 +317,9 @@ function valueText({ kind }: ConfigKey, value: unknown): string | null {
     case 'choices':
       return toTomlValue((value as string[]).map(capitalise))
     case 'personality':
-      return value === null || (value as Personality).type === 'custom' ? null : toTomlValue(capitalise((value as Personality).type))
+      return value === null || (value as Personality).type === 'custom'
+        ? null
+        : toTomlValue(capitalise((value as Personality).type))
     case 'text':
       return value === null ? null : toTomlValue(value)
     default:
@@ -275,7 +328,8 @@ function valueText({ kind }: ConfigKey, value: unknown): string | null {
 }
 
 function formatCustomPersonality({ weights, extra, threshold, chaos, traits }: Personality): string {
-  const pairs = (values: Record<string, number>): string[] => Object.entries(values).map(([key, value]) => `${key} = ${toTomlValue(decimal(value))}`)
+  const pairs = (values: Record<string, number>): string[] =>
+    Object.entries(values).map(([key, value]) => `${key} = ${toTomlValue(decimal(value))}`)
   return [
     '[personality]',
     ...pairs({ ...weights }),
@@ -318,12 +372,18 @@ export function changeValue(text: string, config: ProducerConfig, key: ConfigKey
   const wasCustom = config.personality?.type === 'custom'
   const isCustom = changed.personality?.type === 'custom'
   // If the file sets this key through an alias, reformat it to move the key to its canonical path.
-  const usesAlias = key.aliases.some(alias => findKeyLine(text, alias) !== null && setTomlValue(text, ...splitPath(alias), null) !== text)
-  const edited = usesAlias || (key.kind.type === 'personality' && (wasCustom || isCustom)) ? null : setTomlValue(text, key.table, key.key, valueText(key, value))
+  const usesAlias = key.aliases.some(
+    alias => findKeyLine(text, alias) !== null && setTomlValue(text, ...splitPath(alias), null) !== text
+  )
+  const edited =
+    usesAlias || (key.kind.type === 'personality' && (wasCustom || isCustom))
+      ? null
+      : setTomlValue(text, key.table, key.key, valueText(key, value))
   const reformatted = formatConfig(changed)
   // Compare the two texts after parsing, because parsing may reject the value or trim its trailing
   // whitespace.
-  if (edited !== null && JSON.stringify(parseConfig(edited).config) === JSON.stringify(parseConfig(reformatted).config)) return edited
+  if (edited !== null && JSON.stringify(parseConfig(edited).config) === JSON.stringify(parseConfig(reformatted).config))
+    return edited
   return parseConfig(text).config === null ? text : reformatted
 }
 

@@ -1,7 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { personalityOf } from '../../core/social/personalities'
-import { validateDecision, MAX_MEMORY_LENGTH, MAX_NOTE_LENGTH, MAX_SCRIPT_MEME_LENGTH, MAX_TRANSFERS, MAX_GESTURES } from './decision'
+import {
+  validateDecision,
+  MAX_MEMORY_LENGTH,
+  MAX_NOTE_LENGTH,
+  MAX_SCRIPT_MEME_LENGTH,
+  MAX_TRANSFERS,
+  MAX_GESTURES
+} from './decision'
 
 const BOUNDS = { personality: personalityOf('lawful'), spendLeft: 1000 }
 const KEY = 'ab'.repeat(32)
@@ -11,20 +18,53 @@ describe('validateDecision', () => {
   it('accepts a decision that is within the bounds', () => {
     expect(validate({ produce: true })).toEqual({
       ok: true,
-      value: { produce: true, maxTransactions: null, ordering: null, weights: null, transfers: [], social: null, memory: null, note: '' }
+      value: {
+        produce: true,
+        maxTransactions: null,
+        ordering: null,
+        weights: null,
+        transfers: [],
+        social: null,
+        memory: null,
+        note: ''
+      }
     })
     const weights = { technical: 500, social: 300, meme: 200, extra: 0 }
-    const full = { produce: false, maxTransactions: 3, order: 'own', weights, transfers: [{ to: KEY, amount: 1000 }], memory: { seen: [1] }, note: 'x' }
-    expect(validate(full)).toMatchObject({ ok: true, value: { produce: false, maxTransactions: 3, ordering: 'own', weights, memory: '{"seen":[1]}' } })
+    const full = {
+      produce: false,
+      maxTransactions: 3,
+      order: 'own',
+      weights,
+      transfers: [{ to: KEY, amount: 1000 }],
+      memory: { seen: [1] },
+      note: 'x'
+    }
+    expect(validate(full)).toMatchObject({
+      ok: true,
+      value: { produce: false, maxTransactions: 3, ordering: 'own', weights, memory: '{"seen":[1]}' }
+    })
   })
 
   it('accepts memes, gestures and alliance answers, and fills in omitted fields', () => {
-    const social = { meme: { text: 'gm', tags: ['calm'] }, words: [{ to: KEY, what: 'oppose' }], answers: [{ alliance: KEY, accept: false }] }
+    const social = {
+      meme: { text: 'gm', tags: ['calm'] },
+      words: [{ to: KEY, what: 'oppose' }],
+      answers: [{ alliance: KEY, accept: false }]
+    }
     expect(validate({ produce: true, social })).toMatchObject({
       ok: true,
-      value: { social: { meme: { text: 'gm', tags: ['calm'], references: [], targets: [] }, words: social.words, answers: social.answers } }
+      value: {
+        social: {
+          meme: { text: 'gm', tags: ['calm'], references: [], targets: [] },
+          words: social.words,
+          answers: social.answers
+        }
+      }
     })
-    expect(validate({ produce: true, social: {} })).toMatchObject({ ok: true, value: { social: { meme: null, words: [], answers: [] } } })
+    expect(validate({ produce: true, social: {} })).toMatchObject({
+      ok: true,
+      value: { social: { meme: null, words: [], answers: [] } }
+    })
   })
 
   it.each([
@@ -39,8 +79,14 @@ describe('validateDecision', () => {
     ['an unknown order', { produce: true, order: 'random' }],
     ['a note that is too long', { produce: true, note: 'x'.repeat(MAX_NOTE_LENGTH + 1) }],
     ['a memory value that is too large', { produce: true, memory: 'x'.repeat(MAX_MEMORY_LENGTH) }],
-    ['weights that do not add up to 1000', { produce: true, weights: { technical: 700, social: 200, meme: 100, extra: 1 } }],
-    ['weights too far from the configured ones', { produce: true, weights: { technical: 0, social: 0, meme: 0, extra: 1000 } }],
+    [
+      'weights that do not add up to 1000',
+      { produce: true, weights: { technical: 700, social: 200, meme: 100, extra: 1 } }
+    ],
+    [
+      'weights too far from the configured ones',
+      { produce: true, weights: { technical: 0, social: 0, meme: 0, extra: 1000 } }
+    ],
     ['weights given as a string', { produce: true, weights: 'all' }],
     [
       'transfers that exceed the remaining spend limit',
@@ -60,12 +106,27 @@ describe('validateDecision', () => {
     ['an empty meme', { produce: true, social: { meme: { text: ' ' } } }],
     ['a meme that is too long', { produce: true, social: { meme: { text: 'x'.repeat(MAX_SCRIPT_MEME_LENGTH + 1) } } }],
     ['a meme with an unknown field', { produce: true, social: { meme: { text: 'x', html: '<b>' } } }],
-    ['a meme reference that is not an id', { produce: true, social: { meme: { text: 'x', references: ['the last one'] } } }],
+    [
+      'a meme reference that is not an id',
+      { produce: true, social: { meme: { text: 'x', references: ['the last one'] } } }
+    ],
     ['a meme with five tags', { produce: true, social: { meme: { text: 'x', tags: ['a', 'b', 'c', 'd', 'e'] } } }],
     ['an unknown gesture', { produce: true, social: { words: [{ to: KEY, what: 'curse' }] } }],
-    ['too many gestures', { produce: true, social: { words: Array.from({ length: MAX_GESTURES + 1 }, () => ({ to: KEY, what: 'support' })) } }],
-    ['an alliance answer that is not a boolean', { produce: true, social: { answers: [{ alliance: KEY, accept: 'perhaps' }] } }],
-    ['too many transfers', { produce: true, transfers: Array.from({ length: MAX_TRANSFERS + 1 }, () => ({ to: KEY, amount: 1 })) }]
+    [
+      'too many gestures',
+      {
+        produce: true,
+        social: { words: Array.from({ length: MAX_GESTURES + 1 }, () => ({ to: KEY, what: 'support' })) }
+      }
+    ],
+    [
+      'an alliance answer that is not a boolean',
+      { produce: true, social: { answers: [{ alliance: KEY, accept: 'perhaps' }] } }
+    ],
+    [
+      'too many transfers',
+      { produce: true, transfers: Array.from({ length: MAX_TRANSFERS + 1 }, () => ({ to: KEY, amount: 1 })) }
+    ]
   ])('rejects %s', (_what, answer) => expect(validate(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
 
   it('returns a decision within the bounds, or a rejection, for any text', () => {
@@ -78,7 +139,10 @@ describe('validateDecision', () => {
         ),
         text => {
           const result = validateDecision(text, BOUNDS)
-          if (result.ok) expect(result.value.transfers.reduce((sum, { amount }) => sum + amount, 0)).toBeLessThanOrEqual(BOUNDS.spendLeft)
+          if (result.ok)
+            expect(result.value.transfers.reduce((sum, { amount }) => sum + amount, 0)).toBeLessThanOrEqual(
+              BOUNDS.spendLeft
+            )
           else expect(result.code).toBe('bad-decision')
         }
       )

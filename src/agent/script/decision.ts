@@ -83,25 +83,39 @@ export function validateDecision(json: string, bounds: DecisionBounds): Result<D
   } catch {
     return invalidField('the decision', 'JSON-serialisable data')
   }
-  if (typeof raw !== 'object' || raw === null || Array.isArray(raw)) return invalidField('the decision', 'an object such as { produce: true }')
+  if (typeof raw !== 'object' || raw === null || Array.isArray(raw))
+    return invalidField('the decision', 'an object such as { produce: true }')
   const fields = raw as Record<string, unknown>
   const unknownField = Object.keys(fields).find(key => !DECISION_FIELDS.includes(key))
-  if (unknownField !== undefined) return invalidField(`“${unknownField.slice(0, MAX_NOTE_LENGTH)}”`, `one of ${DECISION_FIELDS.join(', ')}`)
+  if (unknownField !== undefined)
+    return invalidField(`“${unknownField.slice(0, MAX_NOTE_LENGTH)}”`, `one of ${DECISION_FIELDS.join(', ')}`)
   const { produce, maxTransactions = null, order = null, note = '', memory = null } = fields
   if (typeof produce !== 'boolean') return invalidField('produce', 'true or false')
-  if (maxTransactions !== null && !isCount(maxTransactions)) return invalidField('maxTransactions', 'a non-negative integer')
+  if (maxTransactions !== null && !isCount(maxTransactions))
+    return invalidField('maxTransactions', 'a non-negative integer')
   const ordering = order === null ? null : ORDERINGS.find(known => known === order)
   if (ordering === undefined) return invalidField('order', `one of ${ORDERINGS.join(', ')}`)
-  if (typeof note !== 'string' || note.length > MAX_NOTE_LENGTH) return invalidField('note', `a string of at most ${MAX_NOTE_LENGTH} characters`)
+  if (typeof note !== 'string' || note.length > MAX_NOTE_LENGTH)
+    return invalidField('note', `a string of at most ${MAX_NOTE_LENGTH} characters`)
   const memoryJson = memory === null ? null : JSON.stringify(memory)
-  if (memoryJson !== null && memoryJson.length > MAX_MEMORY_LENGTH) return invalidField('memory', `at most ${MAX_MEMORY_LENGTH} characters of JSON`)
+  if (memoryJson !== null && memoryJson.length > MAX_MEMORY_LENGTH)
+    return invalidField('memory', `at most ${MAX_MEMORY_LENGTH} characters of JSON`)
   const weights = readWeights(fields.weights, bounds.personality.weights)
   if (!weights.ok) return weights
   const transfers = readTransfers(fields.transfers, bounds.spendLeft)
   if (!transfers.ok) return transfers
   const social = readSocial(fields.social)
   if (!social.ok) return social
-  return ok({ produce, maxTransactions, ordering, weights: weights.value, transfers: transfers.value, social: social.value, memory: memoryJson, note })
+  return ok({
+    produce,
+    maxTransactions,
+    ordering,
+    weights: weights.value,
+    transfers: transfers.value,
+    social: social.value,
+    memory: memoryJson,
+    note
+  })
 }
 
 function invalidField(field: string, expected: string): Result<never> {
@@ -120,33 +134,58 @@ function readWeights(raw: unknown, base: Personality['weights']): Result<Persona
     return invalidField('weights', '{ technical, social, meme, extra } with non-negative integers that add up to 1000')
   const [a, b, c, d] = all as [number, number, number, number]
   const weights = { technical: a, social: b, meme: c, extra: d }
-  const outOfRange = (Object.keys(base) as (keyof typeof base)[]).find(key => Math.abs(weights[key] - base[key]) > MAX_WEIGHT_SHIFT)
-  return outOfRange === undefined ? ok(weights) : invalidField(`weights.${outOfRange}`, `within ${MAX_WEIGHT_SHIFT} of the configured ${base[outOfRange]}`)
+  const outOfRange = (Object.keys(base) as (keyof typeof base)[]).find(
+    key => Math.abs(weights[key] - base[key]) > MAX_WEIGHT_SHIFT
+  )
+  return outOfRange === undefined
+    ? ok(weights)
+    : invalidField(`weights.${outOfRange}`, `within ${MAX_WEIGHT_SHIFT} of the configured ${base[outOfRange]}`)
 }
 
 function readTransfers(raw: unknown, spendLeft: number): Result<Decision['transfers']> {
-  const transfers = readList(raw, MAX_TRANSFERS, ({ to, amount }) => (isId(to) && isCount(amount) && amount > 0 ? { to, amount } : null))
-  if (transfers === null) return invalidField('transfers', `an array of at most ${MAX_TRANSFERS} entries of the form { to: public key, amount: positive integer in thousandths }`)
+  const transfers = readList(raw, MAX_TRANSFERS, ({ to, amount }) =>
+    isId(to) && isCount(amount) && amount > 0 ? { to, amount } : null
+  )
+  if (transfers === null)
+    return invalidField(
+      'transfers',
+      `an array of at most ${MAX_TRANSFERS} entries of the form { to: public key, amount: positive integer in thousandths }`
+    )
   const sum = transfers.reduce((all, { amount }) => all + amount, 0)
-  return sum > spendLeft ? invalidField('transfers', `within the remaining spend limit of ${spendLeft / 1000}`) : ok(transfers)
+  return sum > spendLeft
+    ? invalidField('transfers', `within the remaining spend limit of ${spendLeft / 1000}`)
+    : ok(transfers)
 }
 
 const isId = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value)
-const fieldsOf = (value: unknown): Record<string, unknown> => (typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {})
-const findUnknownField = (fields: Record<string, unknown>, known: readonly string[]): string | undefined => Object.keys(fields).find(key => !known.includes(key))
+const fieldsOf = (value: unknown): Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {}
+const findUnknownField = (fields: Record<string, unknown>, known: readonly string[]): string | undefined =>
+  Object.keys(fields).find(key => !known.includes(key))
 
 function readSocial(raw: unknown): Result<SocialDecision | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
-  if (typeof raw !== 'object' || Array.isArray(raw) || findUnknownField(fields, SOCIAL_FIELDS) !== undefined) return invalidField('social', '{ meme, words, answers }')
+  if (typeof raw !== 'object' || Array.isArray(raw) || findUnknownField(fields, SOCIAL_FIELDS) !== undefined)
+    return invalidField('social', '{ meme, words, answers }')
   const meme = readMeme(fields.meme)
   if (!meme.ok) return meme
   const gestures = readList<SocialDecision['words'][number]>(fields.words, MAX_GESTURES, ({ to, what }) =>
     isId(to) && (what === 'support' || what === 'oppose') ? { to, what } : null
   )
-  if (gestures === null) return invalidField('social.words', `an array of at most ${MAX_GESTURES} entries of the form { to: public key, what: "support" or "oppose" }`)
-  const answers = readList(fields.answers, MAX_ANSWERS, ({ alliance, accept }) => (isId(alliance) && typeof accept === 'boolean' ? { alliance, accept } : null))
-  if (answers === null) return invalidField('social.answers', `an array of at most ${MAX_ANSWERS} entries of the form { alliance: id, accept: true or false }`)
+  if (gestures === null)
+    return invalidField(
+      'social.words',
+      `an array of at most ${MAX_GESTURES} entries of the form { to: public key, what: "support" or "oppose" }`
+    )
+  const answers = readList(fields.answers, MAX_ANSWERS, ({ alliance, accept }) =>
+    isId(alliance) && typeof accept === 'boolean' ? { alliance, accept } : null
+  )
+  if (answers === null)
+    return invalidField(
+      'social.answers',
+      `an array of at most ${MAX_ANSWERS} entries of the form { alliance: id, accept: true or false }`
+    )
   return ok({ meme: meme.value, words: gestures, answers })
 }
 
@@ -160,12 +199,16 @@ function readMeme(raw: unknown): Result<ScriptMeme | null> {
   const { text, tags = [], references = [], targets = [] } = fields
   const isStringList = (list: unknown, max: number, isValid: (text: string) => boolean): list is string[] =>
     Array.isArray(list) && list.length <= max && list.every(each => typeof each === 'string' && isValid(each))
-  if (findUnknownField(fields, MEME_FIELDS) !== undefined) return invalidField('social.meme', '{ text, tags, references, targets }')
+  if (findUnknownField(fields, MEME_FIELDS) !== undefined)
+    return invalidField('social.meme', '{ text, tags, references, targets }')
   if (typeof text !== 'string' || text.trim() === '' || text.length > MAX_SCRIPT_MEME_LENGTH)
     return invalidField('social.meme.text', `a string of 1 to ${MAX_SCRIPT_MEME_LENGTH} characters`)
-  if (!isStringList(tags, MAX_MEME_TAGS, tag => tag !== '')) return invalidField('social.meme.tags', `an array of at most ${MAX_MEME_TAGS} non-empty strings`)
-  if (!isStringList(references, MAX_MEME_REFERENCES, isId)) return invalidField('social.meme.references', `an array of at most ${MAX_MEME_REFERENCES} meme ids`)
-  if (!isStringList(targets, MAX_MEME_TARGETS, isId)) return invalidField('social.meme.targets', `an array of at most ${MAX_MEME_TARGETS} public keys`)
+  if (!isStringList(tags, MAX_MEME_TAGS, tag => tag !== ''))
+    return invalidField('social.meme.tags', `an array of at most ${MAX_MEME_TAGS} non-empty strings`)
+  if (!isStringList(references, MAX_MEME_REFERENCES, isId))
+    return invalidField('social.meme.references', `an array of at most ${MAX_MEME_REFERENCES} meme ids`)
+  if (!isStringList(targets, MAX_MEME_TARGETS, isId))
+    return invalidField('social.meme.targets', `an array of at most ${MAX_MEME_TARGETS} public keys`)
   return ok({ text, tags, references, targets })
 }
 

@@ -81,18 +81,37 @@ export interface ScriptSocial {
     readonly dislike: number
     readonly answered: boolean
   }[]
-  readonly alliances: readonly { readonly id: string; readonly with: readonly string[]; readonly state: 'offered-to-me' | 'offered-by-me' | 'active' }[]
+  readonly alliances: readonly {
+    readonly id: string
+    readonly with: readonly string[]
+    readonly state: 'offered-to-me' | 'offered-by-me' | 'active'
+  }[]
 }
 
 export interface ScriptView {
   /** The height of the block to be proposed. */
   readonly height: number
   readonly now: number
-  readonly head: { readonly height: number; readonly hash: string; readonly finalHeight: number; readonly maker: string }
-  readonly rules: { readonly family: string; readonly mode: string; readonly blockIntervalMs: number; readonly slotMs: number }
+  readonly head: {
+    readonly height: number
+    readonly hash: string
+    readonly finalHeight: number
+    readonly maker: string
+  }
+  readonly rules: {
+    readonly family: string
+    readonly mode: string
+    readonly blockIntervalMs: number
+    readonly slotMs: number
+  }
   /** This agent's turn, or null if it has none at this height. */
   readonly turn: { readonly rank: number } | null
-  readonly mempool: { readonly count: number; readonly bytes: number; readonly fees: number; readonly best: readonly ScriptTransaction[] }
+  readonly mempool: {
+    readonly count: number
+    readonly bytes: number
+    readonly fees: number
+    readonly best: readonly ScriptTransaction[]
+  }
   readonly me: ScriptAgent
   readonly agents: readonly ScriptAgent[]
   readonly peers: number
@@ -103,7 +122,12 @@ export interface ScriptView {
    * The limits set by the user. Each weight may differ from `weights` by at most `weightShift`, in
    * permille.
    */
-  readonly limits: { readonly maxTransactions: number; readonly spendLeft: number; readonly weights: Personality['weights']; readonly weightShift: number }
+  readonly limits: {
+    readonly maxTransactions: number
+    readonly spendLeft: number
+    readonly weights: Personality['weights']
+    readonly weightShift: number
+  }
   /** The `memory` value that the previous decision returned, or null. */
   readonly memory: unknown
 }
@@ -124,4 +148,12 @@ export interface ScriptRun {
 }
 
 /** `killed` means that the script exceeded the host's timeout and its worker was terminated. */
-export type ScriptFailure = 'syntax' | 'no-decide' | 'threw' | 'out-of-fuel' | 'out-of-memory' | 'bad-result' | 'killed' | 'unavailable'
+export type ScriptFailure =
+  | 'syntax'
+  | 'no-decide'
+  | 'threw'
+  | 'out-of-fuel'
+  | 'out-of-memory'
+  | 'bad-result'
+  | 'killed'
+  | 'unavailable'

@@ -6,13 +6,20 @@ import { MAX_INTENTS_PER_HEIGHT, MEME_INTERVAL_BLOCKS, SocialCycle } from './cyc
 import { alliance, random, moment, otherAgent, seenMeme } from './testing/moments'
 import type { SocialMoment } from './view'
 
-const configOf = (meme: Partial<ProducerConfig['meme']>, social: Partial<ProducerConfig['social']>): ProducerConfig => ({
+const configOf = (
+  meme: Partial<ProducerConfig['meme']>,
+  social: Partial<ProducerConfig['social']>
+): ProducerConfig => ({
   ...DEFAULT_CONFIG,
   meme: { ...DEFAULT_CONFIG.meme, enabled: false, ...meme },
   social: { ...DEFAULT_CONFIG.social, influenceThreshold: 0, relationshipStrategy: 'hermit', ...social }
 })
-const step = (cycle: SocialCycle, config: ProducerConfig, now: SocialMoment, quality: number | null = 1000): TransactionIntent[] =>
-  cycle.step(config, now, random, () => quality)
+const step = (
+  cycle: SocialCycle,
+  config: ProducerConfig,
+  now: SocialMoment,
+  quality: number | null = 1000
+): TransactionIntent[] => cycle.step(config, now, random, () => quality)
 const kinds = (intents: readonly TransactionIntent[]): string[] => intents.map(({ kind }) => kind)
 
 describe('SocialCycle alliances', () => {
@@ -37,7 +44,8 @@ describe('SocialCycle alliances', () => {
   })
 
   it('proposes to a candidate at the influence threshold but not below it', () => {
-    const at = (influence: number) => kinds(step(new SocialCycle(), social, moment(10, { agents: [otherAgent('2', 'lawful', { influence })] })))
+    const at = (influence: number) =>
+      kinds(step(new SocialCycle(), social, moment(10, { agents: [otherAgent('2', 'lawful', { influence })] })))
     expect(at(400)).toEqual(['propose-alliance'])
     expect(at(399)).toEqual([])
   })
@@ -46,10 +54,15 @@ describe('SocialCycle alliances', () => {
     const cycle = new SocialCycle()
     const only = { agents: [otherAgent('2', 'lawful')] }
     expect(kinds(step(cycle, social, moment(10, only)))).toEqual(['propose-alliance'])
-    for (let height = 11; height < 70; height++) expect(step(cycle, social, moment(height, only)), `height ${height}`).toEqual([])
+    for (let height = 11; height < 70; height++)
+      expect(step(cycle, social, moment(height, only)), `height ${height}`).toEqual([])
     expect(kinds(step(cycle, social, moment(80, only)))).toEqual(['propose-alliance'])
-    expect(kinds(step(new SocialCycle(), social, moment(10, { ...only, alliances: [alliance('a', '2', 'active')] })))).not.toContain('propose-alliance')
-    expect(step(new SocialCycle(), social, moment(10, { alliances: [alliance('a', '3', 'offered-by-me', '0')] }))).toEqual([])
+    expect(
+      kinds(step(new SocialCycle(), social, moment(10, { ...only, alliances: [alliance('a', '2', 'active')] })))
+    ).not.toContain('propose-alliance')
+    expect(
+      step(new SocialCycle(), social, moment(10, { alliances: [alliance('a', '3', 'offered-by-me', '0')] }))
+    ).toEqual([])
   })
 
   it('answers each offer once, deferring those that exceed the per-height limit', () => {
@@ -57,23 +70,35 @@ describe('SocialCycle alliances', () => {
     const ids = ['a', 'b', 'c', 'd', 'e', 'f']
     const alliances = ids.map(id => alliance(id, '2', 'offered-to-me'))
     const answered = [10, 11, 12].map(height => step(cycle, social, moment(height, { alliances, agents: [] })))
-    expect(answered.map(({ length }) => length)).toEqual([MAX_INTENTS_PER_HEIGHT, ids.length - MAX_INTENTS_PER_HEIGHT, 0])
+    expect(answered.map(({ length }) => length)).toEqual([
+      MAX_INTENTS_PER_HEIGHT,
+      ids.length - MAX_INTENTS_PER_HEIGHT,
+      0
+    ])
     const answeredIds = answered.flat().map(intent => (intent as { alliance: string }).alliance)
     expect(answeredIds.toSorted()).toEqual(alliances.map(({ id }) => id).toSorted())
   })
 
   it('defers a meme to the next height when answers use up the per-height limit', () => {
     const cycle = new SocialCycle()
-    const config = configOf({ enabled: true, qualityThreshold: 0 }, { allianceFormation: true, relationshipStrategy: 'loyal' })
+    const config = configOf(
+      { enabled: true, qualityThreshold: 0 },
+      { allianceFormation: true, relationshipStrategy: 'loyal' }
+    )
     const alliances = ['a', 'b', 'c', 'd'].map(id => alliance(id, '2', 'offered-to-me'))
     expect(kinds(step(cycle, config, moment(10, { alliances, agents: [], hasTurn: true })))).not.toContain('meme')
     expect(kinds(step(cycle, config, moment(11, { agents: [], hasTurn: true })))).toContain('meme')
   })
 
   it('chooses allies only among the target personalities', () => {
-    const targeted = configOf({ targetPersonalities: ['neutral'] }, { allianceFormation: true, relationshipStrategy: 'loyal' })
+    const targeted = configOf(
+      { targetPersonalities: ['neutral'] },
+      { allianceFormation: true, relationshipStrategy: 'loyal' }
+    )
     const agents = [otherAgent('2', 'lawful', { influence: 900 }), otherAgent('4', 'neutral')]
-    expect(step(new SocialCycle(), targeted, moment(10, { agents }))).toMatchObject([{ members: [agents[1]!.publicKey] }])
+    expect(step(new SocialCycle(), targeted, moment(10, { agents }))).toMatchObject([
+      { members: [agents[1]!.publicKey] }
+    ])
     expect(step(new SocialCycle(), social, moment(10, { agents }))).toMatchObject([{ members: [agents[0]!.publicKey] }])
   })
 
@@ -90,7 +115,9 @@ describe('SocialCycle alliances', () => {
 
   it('proposes nothing and declines offers when alliance formation is disabled', () => {
     const off = configOf({}, { allianceFormation: false, relationshipStrategy: 'cooperative' })
-    const intentKinds = kinds(step(new SocialCycle(), off, moment(10, { alliances: [alliance('a', '2', 'offered-to-me')] })))
+    const intentKinds = kinds(
+      step(new SocialCycle(), off, moment(10, { alliances: [alliance('a', '2', 'offered-to-me')] }))
+    )
     expect(intentKinds).toEqual(['decline-alliance', 'interact'])
   })
 
@@ -111,8 +138,10 @@ describe('SocialCycle relationship strategies', () => {
     otherAgent('2', 'lawful', { trustsMe: -300, influence: 200 }),
     otherAgent('3', 'memetic', { influence: 900 })
   ]
-  const intentsFor = (relationshipStrategy: ProducerConfig['social']['relationshipStrategy'], change: Partial<SocialMoment> = {}) =>
-    step(new SocialCycle(), configOf({}, { relationshipStrategy }), moment(10, { agents, ...change }))
+  const intentsFor = (
+    relationshipStrategy: ProducerConfig['social']['relationshipStrategy'],
+    change: Partial<SocialMoment> = {}
+  ) => step(new SocialCycle(), configOf({}, { relationshipStrategy }), moment(10, { agents, ...change }))
 
   it('chooses whom to support or oppose according to the strategy', () => {
     expect(intentsFor('reciprocal')).toEqual([{ kind: 'interact', to: agents[1]!.publicKey, what: 'oppose' }])
@@ -120,7 +149,9 @@ describe('SocialCycle relationship strategies', () => {
     expect(intentsFor('opportunistic')).toEqual([{ kind: 'interact', to: agents[2]!.publicKey, what: 'support' }])
     expect(intentsFor('rival')).toEqual([{ kind: 'interact', to: agents[2]!.publicKey, what: 'oppose' }])
     expect(intentsFor('loyal')).toEqual([])
-    expect(intentsFor('loyal', { alliances: [alliance('a', '3', 'active')] })).toEqual([{ kind: 'interact', to: agents[2]!.publicKey, what: 'support' }])
+    expect(intentsFor('loyal', { alliances: [alliance('a', '3', 'active')] })).toEqual([
+      { kind: 'interact', to: agents[2]!.publicKey, what: 'support' }
+    ])
     expect(intentsFor('hermit', { memes: [seenMeme('a', '1')] })).toEqual([])
   })
 
@@ -144,7 +175,7 @@ describe('SocialCycle relationship strategies', () => {
 describe('SocialCycle memes', () => {
   const on = configOf({ enabled: true, qualityThreshold: 500 }, {})
 
-  it('attaches a meme to the agent\'s block only when memes are enabled', () => {
+  it("attaches a meme to the agent's block only when memes are enabled", () => {
     expect(step(new SocialCycle(), on, moment(10))).toMatchObject([{ kind: 'meme', attach: true }])
     expect(step(new SocialCycle(), configOf({ enabled: false }, {}), moment(10))).toEqual([])
   })
@@ -154,7 +185,11 @@ describe('SocialCycle memes', () => {
     expect(step(new SocialCycle(), on, moment(10, { memePending: true }))).toEqual([])
     const cycle = new SocialCycle()
     const made = Array.from({ length: 3 * MEME_INTERVAL_BLOCKS }, (_, i) => step(cycle, on, moment(10 + i)).length)
-    expect(made.flatMap((count, i) => (count > 0 ? [i] : []))).toEqual([0, MEME_INTERVAL_BLOCKS, 2 * MEME_INTERVAL_BLOCKS])
+    expect(made.flatMap((count, i) => (count > 0 ? [i] : []))).toEqual([
+      0,
+      MEME_INTERVAL_BLOCKS,
+      2 * MEME_INTERVAL_BLOCKS
+    ])
   })
 
   it('attaches a meme at the quality threshold but not below it', () => {
@@ -164,7 +199,9 @@ describe('SocialCycle memes', () => {
 
   it('broadcasts a meme when the agent has low influence and no turn', () => {
     const weak = configOf({ enabled: true }, { influenceThreshold: 600 })
-    expect(step(new SocialCycle(), weak, moment(10, { hasTurn: false, influence: 599 }))).toMatchObject([{ kind: 'meme', attach: false }])
+    expect(step(new SocialCycle(), weak, moment(10, { hasTurn: false, influence: 599 }))).toMatchObject([
+      { kind: 'meme', attach: false }
+    ])
     expect(step(new SocialCycle(), weak, moment(10, { hasTurn: false, influence: 600 }))).toEqual([])
   })
 })
@@ -195,21 +232,40 @@ describe('SocialCycle influence', () => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(20, { meanTrust: 100 }))
     const agents = [otherAgent('1', 'lawful', { approvals: 3, rejections: 1 })]
-    const memes = [seenMeme('a', '0', { mine: true, height: 20, reactions: { love: 1, like: 2, dislike: 1, neutral: 3 } })]
+    const memes = [
+      seenMeme('a', '0', { mine: true, height: 20, reactions: { love: 1, like: 2, dislike: 1, neutral: 3 } })
+    ]
     step(cycle, config, moment(21, { meanTrust: 160, agents, memes }))
     expect(cycle.status(config).effectiveness).toEqual({ meme: 1300, social: 375, relationship: 60 })
   })
 
   it.each([
-    ['switches to the adaptive strategy when memes are least effective', { memeStrategy: 'adaptive' }, { meme: -700, approvals: 4, trust: 10 }],
-    ['lowers the required compatibility when social effectiveness is lowest', { asksOfAllies: 650 }, { meme: 1000, approvals: 0, trust: 10 }],
+    [
+      'switches to the adaptive strategy when memes are least effective',
+      { memeStrategy: 'adaptive' },
+      { meme: -700, approvals: 4, trust: 10 }
+    ],
+    [
+      'lowers the required compatibility when social effectiveness is lowest',
+      { asksOfAllies: 650 },
+      { meme: 1000, approvals: 0, trust: 10 }
+    ],
     ['makes gestures more often when trust is falling', { gesturePause: 3 }, { meme: 1000, approvals: 4, trust: -50 }]
   ])('%s', (_, changed, { meme, approvals, trust }) => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(1, { meanTrust: 0 }))
     const reactions = { love: meme > 0 ? 1 : 0, like: 0, dislike: meme < 0 ? 1 : 0, neutral: 0 }
     const agents = [otherAgent('1', 'lawful', { approvals, rejections: 0 })]
-    step(cycle, config, moment(20, { influence: 1, meanTrust: trust, agents, memes: [seenMeme('a', '0', { mine: true, height: 19, reactions })] }))
+    step(
+      cycle,
+      config,
+      moment(20, {
+        influence: 1,
+        meanTrust: trust,
+        agents,
+        memes: [seenMeme('a', '0', { mine: true, height: 19, reactions })]
+      })
+    )
     expect(cycle.status(config)).toMatchObject({ ...changed, counts: { adjustments: 1 } })
   })
 })
@@ -223,7 +279,11 @@ describe('SocialCycle overall behaviour', () => {
         { allianceFormation: true, relationshipStrategy: 'cooperative' }
       )
       const all = Array.from({ length: 60 }, (_, i) =>
-        step(cycle, config, moment(i + 1, { memes: [seenMeme('a', '1'), seenMeme('b', '2')], recentTags: ['fork', 'vote'] }))
+        step(
+          cycle,
+          config,
+          moment(i + 1, { memes: [seenMeme('a', '1'), seenMeme('b', '2')], recentTags: ['fork', 'vote'] })
+        )
       )
       return { all, status: cycle.status(config) }
     }
@@ -232,7 +292,12 @@ describe('SocialCycle overall behaviour', () => {
 
   it('limits the intents per height however many offers arrive', () => {
     const alliances = Array.from({ length: 16 }, (_, i) => alliance(i.toString(16), '2', 'offered-to-me'))
-    const config = configOf({ enabled: true, qualityThreshold: 0 }, { allianceFormation: true, relationshipStrategy: 'cooperative' })
-    expect(step(new SocialCycle(), config, moment(10, { alliances, memes: [seenMeme('e', '1')] }))).toHaveLength(MAX_INTENTS_PER_HEIGHT)
+    const config = configOf(
+      { enabled: true, qualityThreshold: 0 },
+      { allianceFormation: true, relationshipStrategy: 'cooperative' }
+    )
+    expect(step(new SocialCycle(), config, moment(10, { alliances, memes: [seenMeme('e', '1')] }))).toHaveLength(
+      MAX_INTENTS_PER_HEIGHT
+    )
   })
 })

@@ -91,7 +91,13 @@ export class SocialCycle {
    *   instead
    * @returns at most `MAX_INTENTS_PER_HEIGHT` intents, most important first
    */
-  step(config: ProducerConfig, moment: SocialMoment, random: SeededRandom, qualityOf: (draft: MemeDraft) => number | null, observeOnly = false): TransactionIntent[] {
+  step(
+    config: ProducerConfig,
+    moment: SocialMoment,
+    random: SeededRandom,
+    qualityOf: (draft: MemeDraft) => number | null,
+    observeOnly = false
+  ): TransactionIntent[] {
     if (moment.height <= this.#height) return []
     this.#height = moment.height
     this.#influence = moment.influence
@@ -140,14 +146,17 @@ export class SocialCycle {
       if (proposer === moment.self) this.#acceptances.push(moment.height)
     }
     this.#activeAlliances = now
-    const offers = moment.alliances.filter(({ state, id }) => state === 'offered-to-me' && !this.#answered.has(id)).slice(0, MAX_INTENTS_PER_HEIGHT)
+    const offers = moment.alliances
+      .filter(({ state, id }) => state === 'offered-to-me' && !this.#answered.has(id))
+      .slice(0, MAX_INTENTS_PER_HEIGHT)
     const intents = offers.map(({ id, ...offer }): TransactionIntent => {
       const accepted = acceptsOffer(config, moment, { id, ...offer })
       this.#markAnswered(id)
       this.#log(accepted ? 'Accepted an alliance.' : 'Declined an alliance.')
       return { kind: accepted ? 'accept-alliance' : 'decline-alliance', alliance: id }
     })
-    const toLeave = intents.length < MAX_INTENTS_PER_HEIGHT ? allianceToLeave(config.social.relationshipStrategy, moment) : null
+    const toLeave =
+      intents.length < MAX_INTENTS_PER_HEIGHT ? allianceToLeave(config.social.relationshipStrategy, moment) : null
     if (toLeave !== null && !this.#answered.has(toLeave.id)) {
       this.#markAnswered(toLeave.id)
       this.#log('Left an unfavourable alliance.')
@@ -162,38 +171,73 @@ export class SocialCycle {
    */
   #propose({ social, meme: { targetPersonalities } }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (!social.allianceFormation || social.relationshipStrategy === 'hermit') return []
-    if (moment.height - this.#proposedAt < PROPOSAL_INTERVAL_BLOCKS || moment.alliances.some(({ state }) => state === 'offered-by-me')) return []
-    for (const [key, height] of this.#lastOfferHeight) if (height + PROPOSAL_RETRY_BLOCKS <= moment.height) this.#lastOfferHeight.delete(key)
+    if (
+      moment.height - this.#proposedAt < PROPOSAL_INTERVAL_BLOCKS ||
+      moment.alliances.some(({ state }) => state === 'offered-by-me')
+    )
+      return []
+    for (const [key, height] of this.#lastOfferHeight)
+      if (height + PROPOSAL_RETRY_BLOCKS <= moment.height) this.#lastOfferHeight.delete(key)
     const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#lastOfferHeight.keys()])
     const candidates = moment.agents
       // The target personalities for memes also restrict the choice of allies.
-      .filter(({ personality: { type } }) => targetPersonalities.length === 0 || (type !== 'custom' && targetPersonalities.includes(type)))
+      .filter(
+        ({ personality: { type } }) =>
+          targetPersonalities.length === 0 || (type !== 'custom' && targetPersonalities.includes(type))
+      )
       .filter(({ influence }) => influence >= social.influenceThreshold)
       .filter(({ personality }) => compatibility(moment.personality, personality) > this.#requiredCompatibility)
-      .map(({ publicKey, personality, influence }) => ({ publicKey, personality, influence, taken: taken.has(publicKey) }))
+      .map(({ publicKey, personality, influence }) => ({
+        publicKey,
+        personality,
+        influence,
+        taken: taken.has(publicKey)
+      }))
     const best = suggestAllies(moment.personality, candidates, moment.blockIntervalMs)[0]
     if (best === undefined) return []
     this.#proposedAt = moment.height
     this.#lastOfferHeight.set(best.candidate.publicKey, moment.height)
     this.#proposals.push(moment.height)
     this.#log(`Proposed an alliance (compatibility ${best.compatibility}, influence ${best.candidate.influence}).`)
-    return [{ kind: 'propose-alliance', members: [best.candidate.publicKey], purpose: 'blockProduction', label: '', terms: best.terms }]
+    return [
+      {
+        kind: 'propose-alliance',
+        members: [best.candidate.publicKey],
+        purpose: 'blockProduction',
+        label: '',
+        terms: best.terms
+      }
+    ]
   }
 
   // ----------------------------------------------------------------------------------------- memes
 
   /** Creates a meme and, if the agent has a turn, attaches it to the agent's next block. */
-  #attachMeme(config: ProducerConfig, moment: SocialMoment, random: SeededRandom, qualityOf: (draft: MemeDraft) => number | null): TransactionIntent[] {
+  #attachMeme(
+    config: ProducerConfig,
+    moment: SocialMoment,
+    random: SeededRandom,
+    qualityOf: (draft: MemeDraft) => number | null
+  ): TransactionIntent[] {
     // An agent with low influence and no turn broadcasts the meme instead, for the next proposer to
     // include.
     const wanted = moment.hasTurn || moment.influence < config.social.influenceThreshold
-    if (!config.meme.enabled || !wanted || moment.memePending || moment.height - this.#memeAt < MEME_INTERVAL_BLOCKS) return []
+    if (!config.meme.enabled || !wanted || moment.memePending || moment.height - this.#memeAt < MEME_INTERVAL_BLOCKS)
+      return []
     const view: DraftContext = { moment, preferences: this.#preferences, random }
-    const made = makeMeme(config.meme, this.#memeStrategy ?? config.meme.creationStrategy, this.#rewards(moment), view, qualityOf)
+    const made = makeMeme(
+      config.meme,
+      this.#memeStrategy ?? config.meme.creationStrategy,
+      this.#rewards(moment),
+      view,
+      qualityOf
+    )
     if (made === null) return []
     this.#memeAt = moment.height
     this.#memes++
-    this.#memeHistory = [...this.#memeHistory, { height: moment.height, strategy: made.strategy }].slice(-MAX_MEME_HISTORY)
+    this.#memeHistory = [...this.#memeHistory, { height: moment.height, strategy: made.strategy }].slice(
+      -MAX_MEME_HISTORY
+    )
     this.#log(`Made a meme (${made.strategy}, quality ${made.quality}, draft ${made.attempt}).`)
     return [{ kind: 'meme', draft: made.draft, attach: moment.hasTurn }]
   }
@@ -210,7 +254,8 @@ export class SocialCycle {
     for (const { height, strategy } of this.#memeHistory) {
       const meme = memes.filter(other => other.mine && other.height > height).at(-1)
       rewards[strategy].memes++
-      if (meme !== undefined) rewards[strategy].points += 2 * meme.reactions.love + meme.reactions.like - meme.reactions.dislike
+      if (meme !== undefined)
+        rewards[strategy].points += 2 * meme.reactions.love + meme.reactions.like - meme.reactions.dislike
     }
     return rewards
   }
@@ -222,7 +267,13 @@ export class SocialCycle {
     if (meme === undefined) return []
     this.#markAnswered(meme.id)
     const trust = moment.agents.find(({ publicKey }) => publicKey === meme.creator)?.trusted ?? 0
-    return [{ kind: 'react', meme: meme.id, reaction: reactionTo(moment.personality, { quality: meme.quality, relevance: meme.relevance, trust }) }]
+    return [
+      {
+        kind: 'react',
+        meme: meme.id,
+        reaction: reactionTo(moment.personality, { quality: meme.quality, relevance: meme.relevance, trust })
+      }
+    ]
   }
 
   // ------------------------------------------------------------------------------------- influence
@@ -237,10 +288,14 @@ export class SocialCycle {
   }
 
   #measure(moment: SocialMoment): void {
-    const recent = (heights: readonly number[]): number[] => heights.filter(height => height + EFFECTIVENESS_WINDOW_BLOCKS > moment.height)
+    const recent = (heights: readonly number[]): number[] =>
+      heights.filter(height => height + EFFECTIVENESS_WINDOW_BLOCKS > moment.height)
     this.#proposals = recent(this.#proposals)
     this.#acceptances = recent(this.#acceptances)
-    this.#trustHistory = [...this.#trustHistory.filter(({ height }) => height + EFFECTIVENESS_WINDOW_BLOCKS > moment.height), { height: moment.height, trust: moment.meanTrust }]
+    this.#trustHistory = [
+      ...this.#trustHistory.filter(({ height }) => height + EFFECTIVENESS_WINDOW_BLOCKS > moment.height),
+      { height: moment.height, trust: moment.meanTrust }
+    ]
     this.#effectiveness = {
       meme: memeEffectiveness(moment),
       social: socialEffectiveness(moment, this.#proposals.length, this.#acceptances.length),
@@ -250,7 +305,11 @@ export class SocialCycle {
 
   /** While the agent's influence is below the threshold, adjusts its least effective behaviour. */
   #adjust(config: ProducerConfig, moment: SocialMoment): void {
-    if (moment.influence >= config.social.influenceThreshold || moment.height - this.#adjustedAt < ADJUSTMENT_INTERVAL_BLOCKS) return
+    if (
+      moment.influence >= config.social.influenceThreshold ||
+      moment.height - this.#adjustedAt < ADJUSTMENT_INTERVAL_BLOCKS
+    )
+      return
     this.#adjustedAt = moment.height
     this.#adjustments++
     const reason = `Influence ${moment.influence} is below ${config.social.influenceThreshold}`
@@ -259,7 +318,10 @@ export class SocialCycle {
         this.#memeStrategy = 'adaptive'
         return this.#log(`${reason}: switched to the adaptive meme strategy.`)
       case 'social':
-        this.#requiredCompatibility = Math.max(MIN_REQUIRED_COMPATIBILITY, this.#requiredCompatibility - COMPATIBILITY_STEP_PERMILLE)
+        this.#requiredCompatibility = Math.max(
+          MIN_REQUIRED_COMPATIBILITY,
+          this.#requiredCompatibility - COMPATIBILITY_STEP_PERMILLE
+        )
         return this.#log(`${reason}: lowered the compatibility required of allies to ${this.#requiredCompatibility}.`)
       case 'relationship':
         this.#gestureInterval = Math.max(1, this.#gestureInterval - 1)

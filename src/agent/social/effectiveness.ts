@@ -27,7 +27,11 @@ export function memeEffectiveness({ memes, height }: SocialMoment): number {
   if (own.length === 0) return 0
   const earned = own.reduce(
     (sum, { reactions }) =>
-      sum + (Object.keys(REACTION_POINTS) as (keyof typeof REACTION_POINTS)[]).reduce((all, name) => all + REACTION_POINTS[name] * reactions[name], 0),
+      sum +
+      (Object.keys(REACTION_POINTS) as (keyof typeof REACTION_POINTS)[]).reduce(
+        (all, name) => all + REACTION_POINTS[name] * reactions[name],
+        0
+      ),
     0
   )
   return Math.trunc(earned / own.length)

@@ -2,7 +2,15 @@ import { describe, expect, it } from 'vitest'
 import type { MemeDraft } from '../../bridge/memes'
 import { DEFAULT_CONFIG, MEME_STRATEGIES } from '../config/config'
 import type { MemeStrategy } from '../config/config'
-import { chooseArm, isAutomatic, makeMeme, MAX_MEME_ATTEMPTS, PLAIN_STRATEGIES, preferencesOf, trendingTags } from './memeGenerator'
+import {
+  chooseArm,
+  isAutomatic,
+  makeMeme,
+  MAX_MEME_ATTEMPTS,
+  PLAIN_STRATEGIES,
+  preferencesOf,
+  trendingTags
+} from './memeGenerator'
 import type { DraftContext, PlainStrategy, Rewards } from './memeGenerator'
 import { random, moment, otherAgent, seenMeme } from './testing/moments'
 
@@ -10,10 +18,15 @@ const NO_REWARDS = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { poin
 const config = { ...DEFAULT_CONFIG.meme, qualityThreshold: 500 }
 const now = moment(12, { memes: [seenMeme('a', '1', { tags: ['tea'] })], recentTags: ['fork', 'vote', 'vote', 'tea'] })
 const view: DraftContext = { moment: now, preferences: preferencesOf(DEFAULT_CONFIG, now), random }
-const made = (strategy: MemeStrategy, quality: (draft: MemeDraft) => number | null = () => 1000) => makeMeme(config, strategy, NO_REWARDS, view, quality)
+const made = (strategy: MemeStrategy, quality: (draft: MemeDraft) => number | null = () => 1000) =>
+  makeMeme(config, strategy, NO_REWARDS, view, quality)
 
 describe('preferencesOf', () => {
-  const agents = [otherAgent('1', 'emotional', { approvals: 2, rejections: 5 }), otherAgent('2', 'lawful', { validator: false }), otherAgent('3', 'emotional')]
+  const agents = [
+    otherAgent('1', 'emotional', { approvals: 2, rejections: 5 }),
+    otherAgent('2', 'lawful', { validator: false }),
+    otherAgent('3', 'emotional')
+  ]
 
   it('lists only validators, with their personality and recent opinions, when no targets are set', () => {
     expect(preferencesOf(DEFAULT_CONFIG, moment(1, { agents }))).toEqual([
@@ -47,22 +60,32 @@ describe('makeMeme', () => {
       expect(isAutomatic(content), strategy).toBe(true)
       if (content.format !== 'picture') continue
       const { layers } = content.picture
-      expect(isAutomatic({ ...content, picture: { ...content.picture, layers: [...layers, layers[0]!] } }), strategy).toBe(false)
+      expect(
+        isAutomatic({ ...content, picture: { ...content.picture, layers: [...layers, layers[0]!] } }),
+        strategy
+      ).toBe(false)
     }
     expect(isAutomatic({ format: 'text', text: 'I read the rules' })).toBe(false)
     expect(isAutomatic(null)).toBe(false)
   })
 
-  it('aims a targeted meme at the agents that rejected this agent\'s blocks', () => {
+  it("aims a targeted meme at the agents that rejected this agent's blocks", () => {
     const agents = [otherAgent('1', 'lawful'), otherAgent('2', 'lawful'), otherAgent('3', 'greedy', { rejections: 9 })]
     const snapshot = moment(3, { agents })
-    const { draft } = makeMeme(config, 'targeted', NO_REWARDS, { moment: snapshot, preferences: preferencesOf(DEFAULT_CONFIG, snapshot), random }, () => 1000)!
+    const { draft } = makeMeme(
+      config,
+      'targeted',
+      NO_REWARDS,
+      { moment: snapshot, preferences: preferencesOf(DEFAULT_CONFIG, snapshot), random },
+      () => 1000
+    )!
     expect(draft.targets).toEqual([agents[2]!.publicKey])
   })
 
   it('tries a limited number of drafts and returns null if none reaches the threshold', () => {
     const seen: string[] = []
-    const recordingScorer = (quality: (n: number) => number) => (draft: MemeDraft) => quality(seen.push(JSON.stringify(draft)))
+    const recordingScorer = (quality: (n: number) => number) => (draft: MemeDraft) =>
+      quality(seen.push(JSON.stringify(draft)))
     expect(
       made(
         'template',

@@ -31,11 +31,20 @@ export interface Preference {
  * Returns the audience for a meme: all agents with a target personality if targets are configured,
  * or else the validators.
  */
-export function preferencesOf({ meme: { targetPersonalities } }: ProducerConfig, { agents }: SocialMoment): Preference[] {
+export function preferencesOf(
+  { meme: { targetPersonalities } }: ProducerConfig,
+  { agents }: SocialMoment
+): Preference[] {
   const wanted = agents.filter(({ personality: { type }, validator }) =>
     targetPersonalities.length === 0 ? validator : type !== 'custom' && targetPersonalities.includes(type)
   )
-  return wanted.map(({ publicKey, name, personality, approvals, rejections }) => ({ publicKey, name, personality: personality.type, approvals, rejections }))
+  return wanted.map(({ publicKey, name, personality, approvals, rejections }) => ({
+    publicKey,
+    name,
+    personality: personality.type,
+    approvals,
+    rejections
+  }))
 }
 
 /** A two-line joke and tags for each personality type. */
@@ -81,15 +90,33 @@ export const isAutomatic = (content: MemeContentView | null): boolean =>
       layer.kind === 'text' &&
       layer.style === 'outlined' &&
       layer.x === 500 &&
-      GENERATED_PATTERNS.some(([pattern, layers]) => layers === content.picture.layers.length && pattern.test(layer.text))
+      GENERATED_PATTERNS.some(
+        ([pattern, layers]) => layers === content.picture.layers.length && pattern.test(layer.text)
+      )
   )
 
 function textLayer(text: string, y: number, random: SeededRandom, label: string): MemeLayer {
-  return { kind: 'text', text, style: 'outlined', x: 500, y, size: 64 + random(`${label} size`, 24), turn: 0, colour: random(`${label} colour`, 16) }
+  return {
+    kind: 'text',
+    text,
+    style: 'outlined',
+    x: 500,
+    y,
+    size: 64 + random(`${label} size`, 24),
+    turn: 0,
+    colour: random(`${label} colour`, 16)
+  }
 }
 
 function picture(template: number, layers: MemeLayer[], ground: number, overrides: Partial<MemeDraft>): MemeDraft {
-  return { content: { format: 'picture', picture: { template, ground, layers } }, caption: '', tags: [], references: [], targets: [], ...overrides }
+  return {
+    content: { format: 'picture', picture: { template, ground, layers } },
+    caption: '',
+    tags: [],
+    references: [],
+    targets: [],
+    ...overrides
+  }
 }
 
 /**
@@ -99,13 +126,20 @@ function picture(template: number, layers: MemeLayer[], ground: number, override
 function audienceKind(preferences: readonly Preference[], random: SeededRandom): PersonalityType {
   if (preferences.length === 0) return KINDS[random('kind', KINDS.length)]!
   const weight = (kind: PersonalityType): number =>
-    preferences.reduce((sum, { personality, approvals, rejections }) => sum + (personality === kind ? 1 + Math.max(0, rejections - approvals) : 0), 0)
+    preferences.reduce(
+      (sum, { personality, approvals, rejections }) =>
+        sum + (personality === kind ? 1 + Math.max(0, rejections - approvals) : 0),
+      0
+    )
   return KINDS.reduce((bestMemeByOthers, kind) => (weight(kind) > weight(bestMemeByOthers) ? kind : bestMemeByOthers))
 }
 
 function best(memes: readonly SeenMeme[]): SeenMeme | null {
-  const score = ({ quality, reactions }: SeenMeme): number => quality + 100 * (2 * reactions.love + reactions.like - reactions.dislike)
-  return memes.filter(({ mine }) => !mine).reduce<SeenMeme | null>((found, meme) => (found === null || score(meme) > score(found) ? meme : found), null)
+  const score = ({ quality, reactions }: SeenMeme): number =>
+    quality + 100 * (2 * reactions.love + reactions.like - reactions.dislike)
+  return memes
+    .filter(({ mine }) => !mine)
+    .reduce<SeenMeme | null>((found, meme) => (found === null || score(meme) > score(found) ? meme : found), null)
 }
 
 /** Returns up to `max` tags, most frequent first, with ties in alphabetical order. */
@@ -132,8 +166,13 @@ const GENERATORS: Record<PlainStrategy, (view: DraftContext) => MemeDraft | null
   /** Puts a random stock joke on a random template. */
   template({ moment, random }) {
     const { top, bottom, tags } = JOKES[KINDS[random('line', KINDS.length)]!]
-    const layers = [textLayer(top, 130, random, 'top'), textLayer(`${bottom} #${moment.height + 1}`, 870, random, 'bottom')]
-    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), { tags: tags.slice(0, MAX_MEME_TAGS) })
+    const layers = [
+      textLayer(top, 130, random, 'top'),
+      textLayer(`${bottom} #${moment.height + 1}`, 870, random, 'bottom')
+    ]
+    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), {
+      tags: tags.slice(0, MAX_MEME_TAGS)
+    })
   },
   /**
    * Uses the joke for the audience's main personality type and fills any spare tag slots with
@@ -147,8 +186,14 @@ const GENERATORS: Record<PlainStrategy, (view: DraftContext) => MemeDraft | null
       .map(({ publicKey }) => publicKey)
       .slice(0, MAX_MEME_TARGETS)
     const layers = [textLayer(top, 130, random, 'top'), textLayer(bottom, 870, random, 'bottom')]
-    const combinedTags = [...new Set([...tags, ...trendingTags(moment.recentTags, MAX_MEME_TAGS)])].slice(0, MAX_MEME_TAGS)
-    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), { tags: combinedTags, targets })
+    const combinedTags = [...new Set([...tags, ...trendingTags(moment.recentTags, MAX_MEME_TAGS)])].slice(
+      0,
+      MAX_MEME_TAGS
+    )
+    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), {
+      tags: combinedTags,
+      targets
+    })
   },
   /** Builds the text from the trending tags. */
   trending({ moment, random }) {
@@ -174,8 +219,14 @@ const GENERATORS: Record<PlainStrategy, (view: DraftContext) => MemeDraft | null
       colour: random(`c ${i}`, 16)
     }))
     const layers = [...stickers, textLayer(`And again, at #${moment.height + 1}`, 870, random, 'bottom')]
-    const tags = [...new Set([...parent.tags, ...trendingTags(moment.recentTags, MAX_MEME_TAGS)])].slice(0, MAX_MEME_TAGS)
-    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), { references: [parent.id], tags })
+    const tags = [...new Set([...parent.tags, ...trendingTags(moment.recentTags, MAX_MEME_TAGS)])].slice(
+      0,
+      MAX_MEME_TAGS
+    )
+    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), {
+      references: [parent.id],
+      tags
+    })
   },
   /** Draws random strokes on a blank canvas. */
   experimental({ moment, random }) {
@@ -189,7 +240,12 @@ const GENERATORS: Record<PlainStrategy, (view: DraftContext) => MemeDraft | null
       colour: random(`c ${i}`, 16)
     }))
     const tags = trendingTags(moment.recentTags, MAX_MEME_TAGS).slice(random('skip', 2))
-    return picture(0, [...strokes, textLayer(`untitled ${random('number', 900) + 100}`, 900, random, 'title')], random('ground', 16), { tags })
+    return picture(
+      0,
+      [...strokes, textLayer(`untitled ${random('number', 900) + 100}`, 900, random, 'title')],
+      random('ground', 16),
+      { tags }
+    )
   }
 }
 
@@ -233,10 +289,14 @@ export function makeMeme(
   for (let attempt = 1; attempt <= MAX_MEME_ATTEMPTS; attempt++) {
     const random: SeededRandom = (label, bound) => view.random(`meme ${attempt} ${label}`, bound)
     // The adaptive strategy moves to the next strategy on each retry. The others retry themselves.
-    const arm = strategy === 'adaptive' ? PLAIN_STRATEGIES[(PLAIN_STRATEGIES.indexOf(first) + attempt - 1) % PLAIN_STRATEGIES.length]! : first
+    const arm =
+      strategy === 'adaptive'
+        ? PLAIN_STRATEGIES[(PLAIN_STRATEGIES.indexOf(first) + attempt - 1) % PLAIN_STRATEGIES.length]!
+        : first
     const draft = GENERATORS[arm]({ ...view, random })
     const quality = draft === null ? null : qualityOf(draft)
-    if (draft !== null && quality !== null && quality >= qualityThreshold) return { draft, strategy: arm, quality, attempt }
+    if (draft !== null && quality !== null && quality >= qualityThreshold)
+      return { draft, strategy: arm, quality, attempt }
   }
   return null
 }

@@ -16,23 +16,34 @@ export interface Gesture {
   readonly what: 'support' | 'oppose'
 }
 
-const byKey = (moment: SocialMoment, key: string): OtherAgent | null => moment.agents.find(({ publicKey }) => publicKey === key) ?? null
+const byKey = (moment: SocialMoment, key: string): OtherAgent | null =>
+  moment.agents.find(({ publicKey }) => publicKey === key) ?? null
 
 function maxBy(agents: readonly OtherAgent[], score: (agent: OtherAgent) => number): OtherAgent | null {
-  return agents.reduce<OtherAgent | null>((found, agent) => (found === null || score(agent) > score(found) ? agent : found), null)
+  return agents.reduce<OtherAgent | null>(
+    (found, agent) => (found === null || score(agent) > score(found) ? agent : found),
+    null
+  )
 }
 
-const allies = ({ alliances }: SocialMoment): Set<string> => new Set(alliances.filter(({ state }) => state === 'active').flatMap(({ others }) => others))
+const allies = ({ alliances }: SocialMoment): Set<string> =>
+  new Set(alliances.filter(({ state }) => state === 'active').flatMap(({ others }) => others))
 
 /**
  * Returns the agent's next gesture, or null if it has none to make.
  * @param gestureCount the number of gestures made so far, used to rotate through recipients
  */
-export function chooseGesture(strategy: RelationshipStrategy, moment: SocialMoment, gestureCount: number): Gesture | null {
+export function chooseGesture(
+  strategy: RelationshipStrategy,
+  moment: SocialMoment,
+  gestureCount: number
+): Gesture | null {
   const { agents } = moment
   const friends = agents.filter(({ publicKey }) => allies(moment).has(publicKey))
-  const nextInRotation = (list: readonly OtherAgent[]): OtherAgent | null => list[gestureCount % Math.max(1, list.length)] ?? null
-  const gestureTo = (to: OtherAgent | null, what: Gesture['what']): Gesture | null => (to === null ? null : { to: to.publicKey, what })
+  const nextInRotation = (list: readonly OtherAgent[]): OtherAgent | null =>
+    list[gestureCount % Math.max(1, list.length)] ?? null
+  const gestureTo = (to: OtherAgent | null, what: Gesture['what']): Gesture | null =>
+    to === null ? null : { to: to.publicKey, what }
   switch (strategy) {
     case 'reciprocal': {
       const enemy = maxBy(agents, ({ trustsMe }) => -trustsMe)
@@ -82,7 +93,10 @@ export function acceptsOffer({ social }: ProducerConfig, moment: SocialMoment, {
   const other = byKey(moment, proposer)
   if (!social.allianceFormation || other === null) return false
   if (social.relationshipStrategy === 'opportunistic' && other.influence > moment.influence) return true
-  return compatibility(moment.personality, other.personality) > acceptsAbove(social.relationshipStrategy) && other.influence >= social.influenceThreshold
+  return (
+    compatibility(moment.personality, other.personality) > acceptsAbove(social.relationshipStrategy) &&
+    other.influence >= social.influenceThreshold
+  )
 }
 
 /**
@@ -92,7 +106,8 @@ export function acceptsOffer({ social }: ProducerConfig, moment: SocialMoment, {
 export function allianceToLeave(strategy: RelationshipStrategy, moment: SocialMoment): SeenAlliance | null {
   const active = moment.alliances.filter(({ state }) => state === 'active')
   const findAllianceWith = (isUnwanted: (agent: OtherAgent) => boolean) =>
-    active.find(({ others }) => others.some(key => byKey(moment, key) !== null && isUnwanted(byKey(moment, key)!))) ?? null
+    active.find(({ others }) => others.some(key => byKey(moment, key) !== null && isUnwanted(byKey(moment, key)!))) ??
+    null
   switch (strategy) {
     case 'reciprocal':
       return findAllianceWith(({ trustsMe }) => trustsMe < LEAVE_BELOW_TRUST)

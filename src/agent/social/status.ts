@@ -21,5 +21,11 @@ export interface SocialStatus {
   readonly gesturePause: number
   readonly preferences: readonly Preference[]
   readonly told: readonly SocialLogEntry[]
-  readonly counts: { readonly memes: number; readonly proposed: number; readonly accepted: number; readonly gestures: number; readonly adjustments: number }
+  readonly counts: {
+    readonly memes: number
+    readonly proposed: number
+    readonly accepted: number
+    readonly gestures: number
+    readonly adjustments: number
+  }
 }

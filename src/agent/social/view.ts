@@ -31,7 +31,12 @@ export interface SeenMeme {
   readonly quality: number
   readonly relevance: number
   readonly tags: readonly string[]
-  readonly reactions: { readonly love: number; readonly like: number; readonly dislike: number; readonly neutral: number }
+  readonly reactions: {
+    readonly love: number
+    readonly like: number
+    readonly dislike: number
+    readonly neutral: number
+  }
   /** True if this agent has reacted to the meme. */
   readonly answered: boolean
 }

@@ -11,10 +11,19 @@ export const agentText = {
   lead: 'Your agent is the program that acts for you. It chooses when to propose blocks and what goes into them, creates memes, finds allies and rates other agents’ blocks. It cannot change which blocks are valid.',
   presets: 'Start with a preset',
   preset: {
-    basic: ['Basic', 'Proposes at most one block every ten seconds, creates an occasional meme and forms no alliances.'],
-    meme: ['Meme', 'Proposes smaller blocks, publishes only good memes for memetic and dramatic agents, and is friendly to all.'],
+    basic: [
+      'Basic',
+      'Proposes at most one block every ten seconds, creates an occasional meme and forms no alliances.'
+    ],
+    meme: [
+      'Meme',
+      'Proposes smaller blocks, publishes only good memes for memetic and dramatic agents, and is friendly to all.'
+    ],
     social: ['Social', 'Forms loyal alliances with emotional and neutral agents, and creates memes to suit each mood.'],
-    performance: ['Performance', 'Proposes a full block every two seconds if the room is fast enough. Creates no memes and forms no alliances.']
+    performance: [
+      'Performance',
+      'Proposes a full block every two seconds if the room is fast enough. Creates no memes and forms no alliances.'
+    ]
   } satisfies Record<PresetName, [string, string]>,
   own: ['Custom', 'The configuration in the editor, with your changes.'],
   toggle: { on: 'yes', off: 'no' },
@@ -38,7 +47,11 @@ export const agentText = {
     heading: 'Tips for your agent',
     none: 'Nothing to measure yet.',
     tips: {
-      network: ['Watch the network', 'If your node falls behind or loses its peers, its blocks arrive too late to win.', 'Turns and checks'],
+      network: [
+        'Watch the network',
+        'If your node falls behind or loses its peers, its blocks arrive too late to win.',
+        'Turns and checks'
+      ],
       selection: [
         'Choose your block size',
         'A fuller block earns more fees, but a late block earns nothing. Raise “Max transactions” if many transactions are left out, and lower it if your blocks often lose.',
@@ -63,7 +76,8 @@ export const agentText = {
       ].join(', '),
     selection: (blocks: number, leftOut: number, fillPermille: number) =>
       `In your last ${plural(blocks, 'block')}, ${leftOut === 0 ? 'nothing was' : `${plural(leftOut, 'transaction')} ${leftOut === 1 ? 'was' : 'were'}`} left out for lack of space. On average you used ${percent(fillPermille)} of the limit.`,
-    memes: (made: number, effect: number) => `Your agent has created ${plural(made, 'meme')} and received ${effect / 1000} reactions per meme in the last 32 blocks.`,
+    memes: (made: number, effect: number) =>
+      `Your agent has created ${plural(made, 'meme')} and received ${effect / 1000} reactions per meme in the last 32 blocks.`,
     relations: (approvals: number, rejections: number, influence: number) =>
       `Opinions on your blocks: ${approvals} for, ${rejections} against. Your influence is ${influence} out of 1000.`
   },
@@ -106,11 +120,17 @@ export const agentText = {
     diplomat: 'The diplomat'
   } satisfies Record<ExampleName, string>,
   api: [
-    ['decide(view)', 'is called once per block height. It has no access to a clock or the network, its variables are reset between calls, and the node does not wait for it.'],
+    [
+      'decide(view)',
+      'is called once per block height. It has no access to a clock or the network, its variables are reset between calls, and the node does not wait for it.'
+    ],
     ['view.height, view.now, view.head, view.rules, view.peers', 'the current state of the chain and the network'],
     ['view.turn', '{ rank }, or null if you have no turn at this height'],
     ['view.mempool', '{ count, bytes, fees, best: [{ id, from, fee, bytes, own }] }'],
-    ['view.me, view.agents', '{ key, name, balance, active, blocksMade, missed }; amounts are in thousandths of a unit'],
+    [
+      'view.me, view.agents',
+      '{ key, name, balance, active, blocksMade, missed }; amounts are in thousandths of a unit'
+    ],
     ['view.opinions', '[{ height, maker, judge, approves, score }], newest first'],
     [
       'view.social',
@@ -119,8 +139,14 @@ export const agentText = {
     ['view.limits', '{ maxTransactions, spendLeft, weights, weightShift }'],
     ['view.memory', 'the value that the previous call returned as answer.memory'],
     ['answer.produce', 'true to propose a block, false to skip the turn'],
-    ['answer.maxTransactions, answer.order', 'a lower limit on transactions, and which to include first: fee, age, own or small'],
-    ['answer.weights', '{ technical, social, meme, extra }: they must add up to 1000, and each must stay close to its configured value'],
+    [
+      'answer.maxTransactions, answer.order',
+      'a lower limit on transactions, and which to include first: fee, age, own or small'
+    ],
+    [
+      'answer.weights',
+      '{ technical, social, meme, extra }: they must add up to 1000, and each must stay close to its configured value'
+    ],
     ['answer.transfers', '[{ to, amount }], within the spend limit'],
     [
       'answer.social',
@@ -149,11 +175,21 @@ export const agentText = {
     'social_config.relationship_strategy': 'Social strategy',
     'script_config.spend_limit': 'Script spend limit'
   } as Record<string, string>,
-  group: { '': 'Blocks', meme_config: 'Memes', social_config: 'Alliances', script_config: 'Script' } as Record<string, string>,
+  group: { '': 'Blocks', meme_config: 'Memes', social_config: 'Alliances', script_config: 'Script' } as Record<
+    string,
+    string
+  >,
   unit: { s: 's', units: 'units', bytes: 'bytes', '': '' } as Record<string, string>,
   ofKey: 'Derived from its key',
   custom: 'Custom weights',
-  weights: { technical: 'Technical', social: 'Social', meme: 'Meme', extra: 'Extra', threshold: 'Threshold', chaos: 'Chaos' },
+  weights: {
+    technical: 'Technical',
+    social: 'Social',
+    meme: 'Meme',
+    extra: 'Extra',
+    threshold: 'Threshold',
+    chaos: 'Chaos'
+  },
   weightsSum: (sum: string) => `The four weights must add up to 1, but they add up to ${sum}.`,
   onePerLine: 'one address per line',
 
@@ -170,8 +206,16 @@ export const agentText = {
   dryRunNote:
     'This shows what your script would have decided for the last 20 blocks, treating each block’s transactions as the ones that were pending. Nothing is proposed, sent or spent.',
   dryRunLive: 'A dry run needs a chain to run on, so join a room first.',
-  dryRunColumn: { height: 'Height', saw: 'Input', decision: 'Decision', why: 'Note or error', fuel: 'Fuel', memory: 'Memory' },
-  saw: (waiting: number, proposer: string, mine: boolean) => `${plural(waiting, 'transaction')}; proposed by ${mine ? 'you' : proposer}`,
+  dryRunColumn: {
+    height: 'Height',
+    saw: 'Input',
+    decision: 'Decision',
+    why: 'Note or error',
+    fuel: 'Fuel',
+    memory: 'Memory'
+  },
+  saw: (waiting: number, proposer: string, mine: boolean) =>
+    `${plural(waiting, 'transaction')}; proposed by ${mine ? 'you' : proposer}`,
   decided: ({ produce, maxTransactions, order, transfers, weights, social }: NonNullable<DryRunRow['decision']>) =>
     [
       produce ? 'propose' : 'skip',
@@ -196,16 +240,19 @@ export const agentText = {
     acceptanceValue: (share: string, accepted: number, decided: number, voters: number) =>
       `${accepted} of ${decided}, ${share}${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}`,
     fill: 'Average block fill',
-    fillValue: (transactions: string, bytes: string) => `${transactions} of the transaction limit, ${bytes} of the size limit`,
+    fillValue: (transactions: string, bytes: string) =>
+      `${transactions} of the transaction limit, ${bytes} of the size limit`,
     missed: 'Turns skipped',
-    missedValue: (passed: number, missed: number) => (missed === 0 ? String(passed) : `${passed}; the chain counts ${missed} as missed`),
+    missedValue: (passed: number, missed: number) =>
+      missed === 0 ? String(passed) : `${passed}; the chain counts ${missed} as missed`,
     waiting: 'Pending transactions',
     waitingValue: (waiting: number, capacity: number) => `${waiting} (capacity ${capacity})`,
     none: 'none yet',
     script: 'Script',
     scriptRunning: 'running',
     scriptStopped: 'stopped',
-    calls: (decisions: number, failures: number) => `${plural(decisions, 'decision')}${failures === 0 ? '' : `, ${plural(failures, 'failed call')}`}`,
+    calls: (decisions: number, failures: number) =>
+      `${plural(decisions, 'decision')}${failures === 0 ? '' : `, ${plural(failures, 'failed call')}`}`,
     fuel: 'Fuel (compute budget)',
     memory: 'Memory',
     memoryValue: (used: number, limit: number) => `${byteSize(used)} of ${byteSize(limit)}`,
@@ -220,7 +267,16 @@ export const agentText = {
     empty: 'No attempts yet. They appear here after your agent’s first turn.',
     more: (n: number) => `Show all ${n}`,
     fewer: 'Show the newest',
-    column: { height: 'Height', place: 'Rank', outcome: 'Outcome', fill: 'Transactions', bytes: 'Bytes', left: 'Left out', steps: 'Steps', by: 'Decided by' },
+    column: {
+      height: 'Height',
+      place: 'Rank',
+      outcome: 'Outcome',
+      fill: 'Transactions',
+      bytes: 'Bytes',
+      left: 'Left out',
+      steps: 'Steps',
+      by: 'Decided by'
+    },
     outcome: {
       waiting: 'waiting',
       open: 'undecided',
@@ -246,7 +302,9 @@ export const agentText = {
     stepAt: (name: string, ms: number) => `${name} +${ms} ms`,
     limit: (used: number | string, limit: number | string) => `${used} / ${limit}`,
     leftOut: (full: number, ineligible: number) =>
-      [full > 0 ? `${full} over the limit` : '', ineligible > 0 ? `${ineligible} not eligible` : ''].filter(part => part !== '').join(', '),
+      [full > 0 ? `${full} over the limit` : '', ineligible > 0 ? `${ineligible} not eligible` : '']
+        .filter(part => part !== '')
+        .join(', '),
     script: 'script',
     config: 'configuration'
   },
@@ -255,11 +313,13 @@ export const agentText = {
     none: 'The default agent creates no memes and forms no alliances. Run a preset to see social activity here.',
     waiting: 'Social activity starts with the next block.',
     influence: 'Influence',
-    influenceValue: (influence: number, threshold: number) => `${influence} out of 1000; below ${threshold} the agent changes its strategy`,
+    influenceValue: (influence: number, threshold: number) =>
+      `${influence} out of 1000; below ${threshold} the agent changes its strategy`,
     effect: 'Effectiveness',
     effectValue: (meme: number, social: number, relationship: number) =>
       `memes ${meme}, alliances and approval ${social}, trust ${relationship > 0 ? '+' : ''}${relationship}`,
-    effectNote: 'These scores cover the last 32 blocks and are in thousandths. They measure reactions per meme, accepted alliances and approved blocks, and the change in how much others trust your agent.',
+    effectNote:
+      'These scores cover the last 32 blocks and are in thousandths. They measure reactions per meme, accepted alliances and approved blocks, and the change in how much others trust your agent.',
     now: 'Current strategy',
     nowValue: (strategy: string, asks: number, pause: number) =>
       `memes: ${strategy}; offers alliances above a compatibility of ${asks}; supports or opposes an agent every ${plural(pause, 'block')}`,
@@ -270,7 +330,8 @@ export const agentText = {
     preferences: 'Audience for your agent’s memes',
     noPreferences: 'No agent in this room has a personality that your memes target.',
     column: { name: 'Agent', kind: 'Personality', opinions: 'Opinions on your blocks' },
-    opinions: (approvals: number, rejections: number) => (approvals + rejections === 0 ? '–' : `${approvals} for, ${rejections} against`)
+    opinions: (approvals: number, rejections: number) =>
+      approvals + rejections === 0 ? '–' : `${approvals} for, ${rejections} against`
   },
   shared: {
     heading: 'An agent was shared with you',
@@ -279,7 +340,8 @@ export const agentText = {
     discard: 'Discard',
     damaged: 'This link is damaged, so the agent in it cannot be read. Ask the sender for a new link.',
     loading: 'Loading the shared agent.',
-    spends: (limit: string) => `This agent’s script may spend up to ${limit} from your balance. You can lower that limit in the form.`,
+    spends: (limit: string) =>
+      `This agent’s script may spend up to ${limit} from your balance. You can lower that limit in the form.`,
     toml: 'Configuration',
     script: 'Script'
   }

@@ -13,7 +13,8 @@ export const allianceText = {
   suggestions: {
     ask: 'Choose an agent',
     noAgents: 'This device cannot see any other agents at the moment.',
-    light: 'Only full nodes, which store the chain, can calculate suggestions, trust and influence. You can still send and answer alliance offers from this device.',
+    light:
+      'Only full nodes, which store the chain, can calculate suggestions, trust and influence. You can still send and answer alliance offers from this device.',
     heading: 'Suggested allies',
     none: 'There are no suggestions, because every other agent is already your ally or has a pending offer.',
     compatibility: 'Compatibility',
@@ -45,7 +46,8 @@ export const allianceText = {
     noAgents: 'Choose at least one other member.'
   },
   terms: {
-    lasts: (blocks: number, intervalMs: number) => `${duration(blocks * intervalMs)} (${plural(blocks, 'block')} at ${interval(intervalMs)})`,
+    lasts: (blocks: number, intervalMs: number) =>
+      `${duration(blocks * intervalMs)} (${plural(blocks, 'block')} at ${interval(intervalMs)})`,
     support: 'members rate each other’s blocks higher',
     exclusive: 'no other alliance for this purpose',
     memeBoost: (value: number) => `memes boosted by ${formatPermille(value)}`,
@@ -66,7 +68,8 @@ export const allianceText = {
       lapsed: 'Offer lapsed'
     } satisfies Record<AllianceStatus, string>,
     signedBy: (have: number, all: number) => `${have} of ${all} have signed`,
-    until: (height: number, blocks: number, intervalMs: number) => `until block #${height}, ${duration(blocks * intervalMs)} left`,
+    until: (height: number, blocks: number, intervalMs: number) =>
+      `until block #${height}, ${duration(blocks * intervalMs)} left`,
     ended: (height: number) => `ended at block #${height}`,
     brokenBy: (name: string) => `${name} broke it`,
     accept: 'Accept',
@@ -81,7 +84,11 @@ export const allianceText = {
     keep: 'Keep it',
     pool: 'This alliance is a mining pool. Whichever member proposes a block, the shared part of the reward is divided according to the disk space that each member has proved.',
     proofOf: 'this alliance',
-    sent: { accept: 'Signed. Your signature takes effect with the next block.', decline: 'The offer will be declined in the next block.', break: 'The alliance will end in the next block.' }
+    sent: {
+      accept: 'Signed. Your signature takes effect with the next block.',
+      decline: 'The offer will be declined in the next block.',
+      break: 'The alliance will end in the next block.'
+    }
   },
   trust: {
     heading: 'Who trusts whom',

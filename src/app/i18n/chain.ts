@@ -43,7 +43,8 @@ export const chainText = {
 export const blockText = {
   heading: (h: number) => `Block #${h}`,
   by: 'proposed by',
-  genesis: 'This is the genesis block, which defines the network’s rules and founders. It needs no votes, because every node accepts it by joining.',
+  genesis:
+    'This is the genesis block, which defines the network’s rules and founders. It needs no votes, because every node accepts it by joining.',
   loading: 'Loading this block from your node.',
   notFound: 'Your node does not have this block',
   back: 'Chain',
@@ -68,14 +69,16 @@ export const blockText = {
     seed: 'Random beacon'
   },
   place: (rank: number) => (rank === 0 ? 'first' : `number ${rank + 1}`),
-  rootsNote: 'The state root is a hash of all balances, members and other data after this block. Two nodes with the same state root have the same state.',
+  rootsNote:
+    'The state root is a hash of all balances, members and other data after this block. Two nodes with the same state root have the same state.',
   transactions: 'Transactions',
   noTransactions: 'This block has no transactions. Empty blocks still advance the chain.',
   tx: { text: 'Description', sender: 'Sender', nonce: 'Nonce', fee: 'Fee', id: 'ID' },
   opinions: 'Opinions on this block',
   likes: 'likes it',
   dislikes: 'does not like it',
-  opinionsNote: 'An opinion cannot reject a valid block. A validator that dislikes a block only delays its vote briefly.',
+  opinionsNote:
+    'An opinion cannot reject a valid block. A validator that dislikes a block only delays its vote briefly.',
   reasons: {
     technical: ['it includes the pending transactions', 'it leaves pending transactions out'],
     social: ['it involves agents they like', 'it has little to do with them'],
@@ -97,11 +100,14 @@ export const blockText = {
   notarisation: 'Notarisation',
   finalisation: 'Finalisation',
   weight: (weight: number, total: number) => `${weight} of ${plural(total, 'vote')}`,
-  enough: (weight: number, total: number) => `This is a quorum (more than two thirds), because 3 × ${weight} = ${3 * weight} is more than 2 × ${total} = ${2 * total}.`,
-  notEnough: (weight: number, total: number) => `This is not a quorum (more than two thirds), because 3 × ${weight} = ${3 * weight} is not more than 2 × ${total} = ${2 * total}.`,
+  enough: (weight: number, total: number) =>
+    `This is a quorum (more than two thirds), because 3 × ${weight} = ${3 * weight} is more than 2 × ${total} = ${2 * total}.`,
+  notEnough: (weight: number, total: number) =>
+    `This is not a quorum (more than two thirds), because 3 × ${weight} = ${3 * weight} is not more than 2 × ${total} = ${2 * total}.`,
   ancestor: (h: number) => `This block became final together with block #${h}, which builds on it.`,
   noNotarisation: 'Your node has not seen a quorum of votes for this block.',
-  finalisedSooner: 'Your node received the commit votes that finalised this block first, so it did not need the first-phase votes.',
+  finalisedSooner:
+    'Your node received the commit votes that finalised this block first, so it did not need the first-phase votes.',
   noFinalisation: 'Your node has not seen this block become final.',
   signatures: (n: number) => plural(n, 'signature'),
   arrival: (ms: number) => (ms === 0 ? 'arrived first' : `${(ms / 1000).toFixed(2)} s later`),

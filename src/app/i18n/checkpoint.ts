@@ -6,7 +6,8 @@ import { duration, shortHash } from '../ui/format'
 
 export const checkpointText = {
   share: 'With a checkpoint',
-  shareNote: 'The link also identifies a final block, called a checkpoint. A device that opens the link starts as a light node, trusts that block and verifies only later blocks.',
+  shareNote:
+    'The link also identifies a final block, called a checkpoint. A device that opens the link starts as a light node, trusts that block and verifies only later blocks.',
   shared: (height: number, hash: string) => `The checkpoint is block #${height} (${shortHash(hash, 16)}).`,
   meaning:
     'Anyone who opens the link trusts you that this block is final, and verifies all later blocks from it. This protects them from a false history signed with the keys of former validators.',
@@ -17,12 +18,14 @@ export const checkpointText = {
   block: (height: number) => `block #${height}`,
   trusts:
     'Your tab starts from this block as a light node. It trusts the sender of the link that the block is final, and verifies all later blocks. If you can, compare the first digits of the hash with the sender’s.',
-  damaged: 'The checkpoint in this link is damaged: it must be a block height and 64 hex digits. Ask for a new link, or join without the checkpoint.',
+  damaged:
+    'The checkpoint in this link is damaged: it must be a block height and 64 hex digits. Ask for a new link, or join without the checkpoint.',
   without: 'Join without the checkpoint',
   running: 'You are already in this network, so your tab keeps its current chain and ignores the link’s checkpoint.',
   trust: {
     genesis: 'Verification starts at the first block (genesis), whose hash is this network’s ID.',
-    link: (height: number, hash: string) => `Verification starts at the link’s checkpoint, block #${height} (${shortHash(hash, 16)}).`,
+    link: (height: number, hash: string) =>
+      `Verification starts at the link’s checkpoint, block #${height} (${shortHash(hash, 16)}).`,
     waiting: (height: number, hash: string) =>
       `Requesting the link’s checkpoint, block #${height} (${shortHash(hash, 16)}). Your tab accepts no blocks until it arrives.`
   },

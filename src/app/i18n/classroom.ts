@@ -8,7 +8,12 @@ const seconds = (ms: number): string => plural(Math.max(1, Math.round(ms / 1000)
  * For each experiment: the teacher's button, the question that the class answers beforehand, and
  * the headline shown while the experiment runs.
  */
-const experiments: Readonly<Record<ExperimentName, { name: string; about: string; ask: string; options: readonly string[]; now: string; nowMore: string }>> = {
+const experiments: Readonly<
+  Record<
+    ExperimentName,
+    { name: string; about: string; ask: string; options: readonly string[]; now: string; nowMore: string }
+  >
+> = {
   split: {
     name: 'Split the room',
     about: 'Partition it into two halves',
@@ -45,7 +50,11 @@ const experiments: Readonly<Record<ExperimentName, { name: string; about: string
     name: 'Byzantine node',
     about: 'A volunteer signs two blocks',
     ask: 'One node breaks the rules and signs two different blocks in one turn. What happens?',
-    options: ['The chain splits in two', 'Only one block counts, and the node is caught', 'No more blocks become final'],
+    options: [
+      'The chain splits in two',
+      'Only one block counts, and the node is caught',
+      'No more blocks become final'
+    ],
     now: 'Who volunteers to break the rules?',
     nowMore: 'The first volunteer’s node will sign two different blocks on its next turn.'
   },
@@ -66,7 +75,8 @@ export const classText = {
   loading: 'Looking for the class…',
   noServer:
     'No class is running here. To teach with several devices, start a server with “npm start” and open the teacher’s address that it prints. To use tabs of this browser instead, press “Take part” in the first tab and leave it open.',
-  notTeacher: 'This is not the teacher’s address that the server printed. Copy the whole address, including everything after the # sign.',
+  notTeacher:
+    'This is not the teacher’s address that the server printed. Copy the whole address, including everything after the # sign.',
   noPast: 'No class is running here at the moment. You can open a file that was saved with “Save the class as a file”.',
   lostTab: 'The tab that hosted this class was closed. Open a new tab and press “Take part” to continue the class.',
   lost: 'The server is not responding. This page will reconnect automatically.',
@@ -74,7 +84,8 @@ export const classText = {
   // -------------------------------------------------------------------------------- projector view
   howToJoin: 'How to join',
   qr: 'QR code of the address',
-  here: (n: number) => (n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`),
+  here: (n: number) =>
+    n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
   open: 'Open this address and type your name.',
   anotherTab: 'Open another tab in this browser and press “Take part”.',
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
@@ -104,7 +115,8 @@ export const classText = {
   canMake: 'Can propose blocks',
   canFinal: 'Can finalise blocks',
   cannotFinal: 'Cannot finalise blocks',
-  missing: (needed: number, have: number) => `A quorum is ${plural(needed, 'vote')}, and this half is ${needed - have} short.`,
+  missing: (needed: number, have: number) =>
+    `A quorum is ${plural(needed, 'vote')}, and this half is ${needed - have} short.`,
   enough: (needed: number) => `A quorum is ${plural(needed, 'vote')}, and this half has enough.`,
   left: (ms: number) => `${seconds(ms)} left`,
   predictions: 'Your predictions',
@@ -115,21 +127,30 @@ export const classText = {
   blocksOf: (blocks: number, finals: number) => `${plural(blocks, 'block')}, ${finals === 0 ? 'none' : finals} final`,
   finalAfter: (ms: number) => `final after ${seconds(ms)}`,
   finalSoon: 'Waiting for the next final block.',
-  dropped: (half: string, n: number) => `${half}: ${n === 1 ? '1 block was' : `${n} blocks were`} discarded when the halves reconnected.`,
+  dropped: (half: string, n: number) =>
+    `${half}: ${n === 1 ? '1 block was' : `${n} blocks were`} discarded when the halves reconnected.`,
   usual: (ms: number) => `Usual gap between final blocks: ${seconds(ms)}`,
   longest: (ms: number) => `Longest gap during the experiment: ${seconds(ms)}`,
   finals: (n: number, ms: number) => `${plural(n, 'block')} became final in ${seconds(ms)}`,
   convicted: (n: number) =>
-    n === 0 ? 'No node was caught, because no volunteer had a turn during the experiment.' : 'The two signatures proved that the node broke the rules, so it was permanently excluded from the room.',
+    n === 0
+      ? 'No node was caught, because no volunteer had a turn during the experiment.'
+      : 'The two signatures proved that the node broke the rules, so it was permanently excluded from the room.',
   over: 'The class has ended.',
   overMore: 'Your own page shows a summary of what you did.',
   replayNotice: (time: string) => `Replay: the class as it was ${time}`,
 
   results: {
     split: (finals: readonly [number, number]) =>
-      finals[0] === 0 && finals[1] === 0 ? 'Neither half finalised a block.' : finals[0] > 0 && finals[1] > 0 ? 'Both halves reported final blocks.' : 'Only the bigger half finalised blocks.',
-    splitMore: (needed: number, voters: number) => `Finalising a block needs a quorum, which is more than two thirds of all votes: ${needed} of ${voters}.`,
-    checkpoint: 'The remaining validators were too few for a quorum. Blocks became final again only after the room’s authority replaced the missing validators with a checkpoint.',
+      finals[0] === 0 && finals[1] === 0
+        ? 'Neither half finalised a block.'
+        : finals[0] > 0 && finals[1] > 0
+          ? 'Both halves reported final blocks.'
+          : 'Only the bigger half finalised blocks.',
+    splitMore: (needed: number, voters: number) =>
+      `Finalising a block needs a quorum, which is more than two thirds of all votes: ${needed} of ${voters}.`,
+    checkpoint:
+      'The remaining validators were too few for a quorum. Blocks became final again only after the room’s authority replaced the missing validators with a checkpoint.',
     none: 'No blocks became final.',
     longer: 'Blocks became final, but some took longer.',
     same: 'Blocks became final as usual.',
@@ -145,7 +166,8 @@ export const classText = {
   code: (letters: string) => `Class ${letters}`,
   projector: 'Projector view',
   next: 'Next class',
-  nextSure: 'Open a new room for the next class? The current room and its keys are archived, so nothing is lost. Pages that are still open will be invited to the new room.',
+  nextSure:
+    'Open a new room for the next class? The current room and its keys are archived, so nothing is lost. Pages that are still open will be invited to the new room.',
   nextYes: 'Open a new room',
   opening: 'Opening the new room…',
   lesson: 'Lesson',
@@ -190,7 +212,8 @@ export const classText = {
   hideNames: 'Hide names on the projector',
   rewind: 'Rewind',
   rewindMore: 'Also shown on the projector',
-  ago: (ms: number) => (ms < 1500 ? 'now' : ms < 90_000 ? `${Math.round(ms / 1000)} s ago` : `${Math.round(ms / 60_000)} minutes ago`),
+  ago: (ms: number) =>
+    ms < 1500 ? 'now' : ms < 90_000 ? `${Math.round(ms / 1000)} s ago` : `${Math.round(ms / 60_000)} minutes ago`,
   saveClass: 'Save the class as a file',
   openFile: 'Open a saved class',
   notAClass: 'This file is not a saved class. Choose a file that was saved with “Save the class as a file”.',
@@ -204,7 +227,8 @@ export const classText = {
     open: 'I have a six-letter class code',
     label: 'Class code or address from the projector',
     go: 'Go to the class',
-    opening: (host: string) => `Opening ${host}. If the page does not load, check that this device is on the same network as the class.`,
+    opening: (host: string) =>
+      `Opening ${host}. If the page does not load, check that this device is on the same network as the class.`,
     errors: {
       count: 'Enter the six-letter code or the address shown on the projector.',
       named: 'This code identifies the class but cannot be used to find it. Enter the address shown above the code.',
@@ -229,13 +253,16 @@ export const classText = {
   student: {
     in: (letters: string, n: number) => `Class ${letters}, ${n === 1 ? 'you are the first' : `${n} students`}`,
     name: 'Your name, shown to the class',
-    tooLong: (n: number) => `Choose a shorter name. The limit is ${n} English letters, or fewer in most other alphabets.`,
+    tooLong: (n: number) =>
+      `Choose a shorter name. The limit is ${n} English letters, or fewer in most other alphabets.`,
     join: (name: string) => (name === '' ? 'Join' : `Join as ${name}`),
     keep: 'That’s me',
     changeName: 'Change my name',
-    answersOpen: 'You can change your answer until the experiment starts. Your classmates do not see which answer you chose.',
+    answersOpen:
+      'You can change your answer until the experiment starts. Your classmates do not see which answer you chose.',
     yours: 'your answer',
-    halves: (half: string, n: number, all: number) => `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
+    halves: (half: string, n: number, all: number) =>
+      `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
     canMake: (needed: number, have: number) =>
       have >= needed
         ? 'Your half has a quorum, so it can propose and finalise blocks.'
@@ -246,14 +273,17 @@ export const classText = {
     slowMore: 'All messages from your node arrive two and a half seconds late.',
     others: (name: string) => `${name} Your node keeps running.`,
     byzantine: 'Your node will break the rules on its next turn.',
-    byzantineMore: 'Your node will sign two different blocks. The signatures prove this, so it will be permanently excluded. You can then rejoin as a new node.',
-    volunteerPrompt: 'Will you let your node break the rules? It will be caught and lose its deposit and its vote, but you can rejoin as a new node.',
+    byzantineMore:
+      'Your node will sign two different blocks. The signatures prove this, so it will be permanently excluded. You can then rejoin as a new node.',
+    volunteerPrompt:
+      'Will you let your node break the rules? It will be caught and lose its deposit and its vote, but you can rejoin as a new node.',
     volunteer: 'I volunteer',
     stepOut: 'Leave this experiment',
     stepIn: 'Take part again',
     stepped: 'Your node is not taking part in this experiment.',
     teacherCan: 'The teacher can interrupt your connections temporarily, but cannot use your key, votes or balance.',
-    yourBlock: (n: number) => `${n === 1 ? 'One of your blocks was' : `${n} of your blocks were`} discarded, because the room finalised a different branch of the chain.`,
+    yourBlock: (n: number) =>
+      `${n === 1 ? 'One of your blocks was' : `${n} of your blocks were`} discarded, because the room finalised a different branch of the chain.`,
     newNode: 'Rejoin as a new node',
     certificate: 'What I did in class',
     made: (n: number) => `I proposed ${plural(n, 'block')} that became final.`,

@@ -6,27 +6,33 @@ import { plural } from './en'
 import { pauseText } from './pause'
 
 /** Formats a clock offset in whole minutes, or in whole hours from 90 minutes upwards. */
-const formatClockOffset = (ms: number): string => (ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour'))
+const formatClockOffset = (ms: number): string =>
+  ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour')
 
 export const conditionText = {
   clock: (roomAheadMs: number, isPhone: boolean) =>
     `This ${isPhone ? 'phone' : 'computer'}’s clock is ${formatClockOffset(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`,
   offline: (ms: number) =>
     `This device is offline${ms < 1000 ? '' : ` and has received no messages for ${duration(ms)}`}. Your node will catch up when the connection returns.`,
-  asleep: (sleptMs: number, behind: number) => `This tab was suspended for ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
-  syncing: (behind: number) => (behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the other nodes.'),
+  asleep: (sleptMs: number, behind: number) =>
+    `This tab was suspended for ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
+  syncing: (behind: number) =>
+    behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the other nodes.',
   fetching: ({ phase, height, done, total, bytes, peers, etaMs }: SyncingView) =>
     phase === 'checking'
       ? 'Your node is far behind, so it is verifying a recent snapshot of the state.'
       : `Downloading the state at block #${height} from ${plural(peers, 'peer')}: ${done} of ${plural(total, 'part')} verified (${byteSize(bytes)})${etaMs === null || etaMs === 0 ? '' : `, about ${duration(etaMs)} left`}.`,
   fetched: 'State download progress',
-  cut: (n: number) => `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative until a quorum votes for them.`,
+  cut: (n: number) =>
+    `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative until a quorum votes for them.`,
   alone: 'Your node has no peers, so no other node receives your blocks.',
   aloneLight: 'This device has no peers, so it receives no new blocks.',
   stateMismatch: (height: number) =>
     `This tab’s state at block #${height} differs from the state that the validators signed, because of corrupted memory or a bug. Do not rely on what it shows. Reload to download the state again.`,
-  storageDenied: 'This browser is not saving any data, so you will lose this agent when you reload or close the tab. To keep the agent, save its key on the Node screen.',
-  storageFull: (used: number, quota: number) => `Storage is nearly full (${byteSize(used)} of ${byteSize(quota)}), so old blocks are being deleted.`,
+  storageDenied:
+    'This browser is not saving any data, so you will lose this agent when you reload or close the tab. To keep the agent, save its key on the Node screen.',
+  storageFull: (used: number, quota: number) =>
+    `Storage is nearly full (${byteSize(used)} of ${byteSize(quota)}), so old blocks are being deleted.`,
   ways: {
     reload: 'Reload',
     reconnect: 'Reconnect',

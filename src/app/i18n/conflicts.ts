@@ -9,9 +9,13 @@ const choices: Record<ConflictKind, Record<ConflictChoice, string>> = {
   clash: { keepFirst: 'Keep the first', keepSecond: 'Keep the second', void: 'Keep both' }
 }
 
-function consequence({ kind, subject: { name }, stake }: Pick<ConflictView, 'kind' | 'subject' | 'stake'>, choice: ConflictChoice): string {
+function consequence(
+  { kind, subject: { name }, stake }: Pick<ConflictView, 'kind' | 'subject' | 'stake'>,
+  choice: ConflictChoice
+): string {
   if (choice === 'void') return 'Nothing changes.'
-  if (kind === 'clash') return `The ${choice === 'keepFirst' ? 'second' : 'first'} alliance ends, and ${name} pays the penalty for breaking it.`
+  if (kind === 'clash')
+    return `The ${choice === 'keepFirst' ? 'second' : 'first'} alliance ends, and ${name} pays the penalty for breaking it.`
   if (kind === 'inconsistent' && choice === 'keepFirst') return 'Nothing changes.'
   return `${name} loses ${stake ?? 0} reputation points out of 1000.`
 }
@@ -27,7 +31,8 @@ function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: C
   if (opinions.length < voicesNeeded)
     return `Too few opinions for a decision: ${opinions.length} given, ${voicesNeeded} needed (a third of ${plural(validators, 'validator')}).`
   const maxWeight = Math.max(tally.keepFirst, tally.keepSecond, tally.void)
-  if (2 * maxWeight <= cast) return `No option has more than half of the total weight (the largest has ${maxWeight} of ${cast}), so nothing is decided.`
+  if (2 * maxWeight <= cast)
+    return `No option has more than half of the total weight (the largest has ${maxWeight} of ${cast}), so nothing is decided.`
   return `“${choices[kind][standing]}” has more than half of the weight (${tally[standing]} of ${cast}), and there are enough opinions (${opinions.length} given, ${voicesNeeded} needed).`
 }
 
@@ -58,8 +63,14 @@ export const conflictText = {
   } satisfies Record<ConflictKind, [string, string]>,
   strategy: {
     majority: ['one agent, one vote', 'Each agent’s opinion has a weight of 1.'],
-    personality: ['weighted by personality', 'Each opinion has a weight of 500 plus half of the agent’s score for the “reason” trait.'],
-    social: ['weighted by influence', 'Each opinion is weighted by the agent’s influence, up to three times the median influence of those who gave an opinion.']
+    personality: [
+      'weighted by personality',
+      'Each opinion has a weight of 500 plus half of the agent’s score for the “reason” trait.'
+    ],
+    social: [
+      'weighted by influence',
+      'Each opinion is weighted by the agent’s influence, up to three times the median influence of those who gave an opinion.'
+    ]
   } satisfies Record<ConflictStrategy, [string, string]>,
   decides: 'Decided by',
   left: (blocks: number, intervalMs: number, closesAt: number) =>
@@ -93,8 +104,10 @@ export const conflictText = {
   proofOfAlliance: 'this alliance',
   disputable: 'Possible disputes',
   disputableNote: 'Your node has seen these contradictions, and no agent has disputed them yet.',
-  disputableClash: (name: string, first: string, second: string) => `${name} is in two incompatible alliances: ${first} and ${second}.`,
-  disputableDivergent: (name: string, height: number) => `${name} signed two different transactions with the same sequence number (nonce). One of them is in block #${height}.`,
+  disputableClash: (name: string, first: string, second: string) =>
+    `${name} is in two incompatible alliances: ${first} and ${second}.`,
+  disputableDivergent: (name: string, height: number) =>
+    `${name} signed two different transactions with the same sequence number (nonce). One of them is in block #${height}.`,
   clashHere: (name: string) => `${name} is also in another alliance that is incompatible with this one.`,
   dispute: 'Dispute…',
   disputeOf: (name: string) => `Dispute: ${name}`,
@@ -102,7 +115,8 @@ export const conflictText = {
   explain:
     'The evidence is added to a block with your signature, free of charge. Every agent except the accused then has 16 blocks to give an opinion, after which the chain counts them.',
   ifUpheld: {
-    divergent: (name: string) => `If either transaction is upheld, ${name} loses reputation. A transaction that is already final stays final.`,
+    divergent: (name: string) =>
+      `If either transaction is upheld, ${name} loses reputation. A transaction that is already final stays final.`,
     inconsistent: (name: string) => `If the proof is upheld, ${name} loses reputation.`,
     clash: (name: string) => `The alliance that is not upheld ends, and ${name} is recorded as having broken it.`
   } satisfies Record<ConflictKind, (name: string) => string>,

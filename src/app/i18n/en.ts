@@ -13,7 +13,11 @@ export const plural = (n: number, one: string, many = `${one}s`) => `${n} ${n ==
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 /** Joins names into a list: `Moth`, `Moth and Fern`, or `Moth, Fern and 3 more`. */
 export const listed = (names: string[], more: number) =>
-  more > 0 ? `${names.join(', ')} and ${more} more` : names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+  more > 0
+    ? `${names.join(', ')} and ${more} more`
+    : names.length < 2
+      ? names.join('')
+      : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine']
 
 export const en = {
@@ -51,7 +55,13 @@ export const en = {
   why: 'Why?',
   listed,
   block: (height: number) => `Block #${height}`,
-  theme: { label: 'Theme', auto: 'System', light: 'Light', dark: 'Dark', next: (now: string) => `Theme: ${now.toLowerCase()}. Change` },
+  theme: {
+    label: 'Theme',
+    auto: 'System',
+    light: 'Light',
+    dark: 'Dark',
+    next: (now: string) => `Theme: ${now.toLowerCase()}. Change`
+  },
 
   statusBar: {
     label: 'Status',
@@ -77,7 +87,8 @@ export const en = {
     failed: (why: string) => `The practice room could not be started (${why}).`
   },
   now: {
-    heading: (nodes: number, question: string) => `${NUMBERS[nodes] ?? nodes} ${nodes === 1 ? 'node' : 'nodes'}. ${question}`,
+    heading: (nodes: number, question: string) =>
+      `${NUMBERS[nodes] ?? nodes} ${nodes === 1 ? 'node' : 'nodes'}. ${question}`,
     lead: (rule: string) => `${rule} A block needs more than two thirds of the votes to become final.`,
     join: 'Take part',
     watch: 'Just watch',
@@ -98,9 +109,18 @@ export const en = {
     forBlock: (h: number) => `for block #${h}`,
     votes: (have: number, need: number) => `${have} of ${plural(need, 'vote')}`,
     messagesDropped: (n: number) => `${n} more messages not shown`,
-    column: { node: 'Node', state: 'State', head: 'Height', final: 'Final', link: 'Link', votes: 'Votes', place: 'Rank' },
+    column: {
+      node: 'Node',
+      state: 'State',
+      head: 'Height',
+      final: 'Final',
+      link: 'Link',
+      votes: 'Votes',
+      place: 'Rank'
+    },
     state: { online: 'online', offline: 'offline', observer: 'not voting yet', cut: 'cut off' },
-    nodeState: (online: boolean, height: number | null) => (online ? (height === null ? 'online' : `online, at block #${height}`) : 'offline'),
+    nodeState: (online: boolean, height: number | null) =>
+      online ? (height === null ? 'online' : `online, at block #${height}`) : 'offline',
     strip: 'Newest blocks',
     emptyStrip: 'No blocks yet.',
     others: (n: number) => `+${n}`,
@@ -129,10 +149,17 @@ export const en = {
   story: {
     checkpoint: (name: string) => `${name}’s block became final through a recovery checkpoint.`,
     unknown: (name: string) => `${name}’s block received more than two thirds of the votes.`,
-    tentative: (name: string | null) => `${name === null ? 'Your' : `${name}’s`} block needs more votes to become final.`,
-    andYou: (story: string, rank: number) => `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
+    tentative: (name: string | null) =>
+      `${name === null ? 'Your' : `${name}’s`} block needs more votes to become final.`,
+    andYou: (story: string, rank: number) =>
+      `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
   },
-  outcome: { won: 'won', waiting: 'not chosen', missing: 'no block received', disqualified: 'disqualified: signed twice' },
+  outcome: {
+    won: 'won',
+    waiting: 'not chosen',
+    missing: 'no block received',
+    disqualified: 'disqualified: signed twice'
+  },
   blockStatus: {
     tentative: 'tentative',
     proposed: 'proposed',
@@ -144,7 +171,11 @@ export const en = {
 
   start: {
     heading: 'Joining',
-    steps: { server: 'Ask the server for the network’s details', worker: 'Load the node', node: 'Open your key and chain, and find peers' } satisfies Record<StartStep, string>,
+    steps: {
+      server: 'Ask the server for the network’s details',
+      worker: 'Load the node',
+      node: 'Open your key and chain, and find peers'
+    } satisfies Record<StartStep, string>,
     done: 'done',
     elapsed: (ms: number) => `${duration(ms)} so far`,
     slow: {
@@ -161,8 +192,13 @@ export const en = {
     report: 'Copy report',
     reportName: 'report without keys'
   },
-  badRoomLink: 'This room link is damaged: its network ID must be 64 hex digits. Ask for a new link, or scan the code again.',
-  notFound: { heading: 'Screen not found', text: (path: string) => `There is no screen at “${path}”.`, back: 'Back to the room' },
+  badRoomLink:
+    'This room link is damaged: its network ID must be 64 hex digits. Ask for a new link, or scan the code again.',
+  notFound: {
+    heading: 'Screen not found',
+    text: (path: string) => `There is no screen at “${path}”.`,
+    back: 'Back to the room'
+  },
   loadingScreen: 'Loading this screen.',
   failed: 'That did not work',
   screenFailed: 'This part of the page could not be loaded.',

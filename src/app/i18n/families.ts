@@ -64,15 +64,18 @@ export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
   emptyLine: 'No proposers are ranked yet.',
   first: (name, mine) => `${mine ? 'You were' : `${name} was`} ranked first.`,
   only: (name, mine) => (mine ? 'You were the only proposer.' : `${name} was the only proposer.`),
-  fallback: (name, mine, skipped) => `${subject(name, mine)} won because ${skipped}, who ranked higher, sent no block in time.`,
+  fallback: (name, mine, skipped) =>
+    `${subject(name, mine)} won because ${skipped}, who ranked higher, sent no block in time.`,
   places: true
 }
 
 const byTicket: FamilyText['first'] = (name, mine) => `${subject(name, mine)} drew the smallest ticket and won.`
 
 const LEADER: Partial<FamilyText> = {
-  first: (name, mine) => `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
-  fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped}, who ranked higher, sent no block in time.`
+  first: (name, mine) =>
+    `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
+  fallback: (name, mine, skipped) =>
+    `${subject(name, mine)} took over because ${skipped}, who ranked higher, sent no block in time.`
 }
 
 export const FAMILIES: Record<string, FamilyTextOverrides> = {
@@ -136,7 +139,8 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     emptyLine: 'No proof of space has arrived yet, so the ranking is still unknown.',
     first: (name, mine) => `${possessive(name, mine)} proof of space was closest to the challenge.`,
     only: (name, mine) => `${possessive(name, mine)} proof of space was the only one to arrive in time.`,
-    fallback: (name, mine, skipped) => `${possessive(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
+    fallback: (name, mine, skipped) =>
+      `${possessive(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
     modes: { proofOfSpace: { mode: 'proof of space' } },
     drawn: {
       why: 'No registered disk space counts in this room yet, so a lottery decides for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',
@@ -155,9 +159,12 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     willPropose: 'This node will propose its first block in its next time slot.',
     ticket: 'Draw',
     why: 'A leader and several backups are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. If they all miss their slots, a new list is drawn.',
-    first: (name, mine) => `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
-    only: (name, mine) => (mine ? 'You were the only proposer in the draw.' : `${name} was the only proposer in the draw.`),
-    fallback: (name, mine, skipped) => `${subject(name, mine)} took over as a backup because ${skipped} did not propose in time.`,
+    first: (name, mine) =>
+      `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
+    only: (name, mine) =>
+      mine ? 'You were the only proposer in the draw.' : `${name} was the only proposer in the draw.`,
+    fallback: (name, mine, skipped) =>
+      `${subject(name, mine)} took over as a backup because ${skipped} did not propose in time.`,
     modes: {
       fixed: { mode: 'fixed slots' },
       adaptive: {

@@ -8,7 +8,8 @@ export const stepsText = {
   needsDeposit: 'In this room your voting weight depends on your deposit. Make a deposit on the Node screen.',
   needsSpace: 'In this room your voting weight depends on the disk space that you provide.',
   proposed: (height: number) => `You proposed a block for #${height}. Will it win?`,
-  votesFrom: (height: number) => `You start voting at block #${height}, because validators are chosen a few blocks in advance.`,
+  votesFrom: (height: number) =>
+    `You start voting at block #${height}, because validators are chosen a few blocks in advance.`,
   votesLater: 'You start voting a few blocks after you register, because validators are chosen in advance.',
   tooFew: (members: number, needed: number, senior: string) =>
     `Shared voting needs ${needed} members, and this room has ${members}.${senior === '' ? '' : ` Until more join, ${senior} finalises blocks alone.`}`,

@@ -6,6 +6,7 @@ export const inviteText = {
   copyName: 'room link',
   noRelay: 'This room has no relay server, so the link works only in other tabs of this browser.',
   local: 'This link works only on this computer, so a phone cannot open it.',
-  localHow: 'To invite other devices, start the server with --host 0.0.0.0, open the address that it prints and create the invitation there.',
+  localHow:
+    'To invite other devices, start the server with --host 0.0.0.0, open the address that it prints and create the invitation there.',
   typed: 'Or type this on a laptop:'
 }

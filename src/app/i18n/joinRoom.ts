@@ -1,7 +1,8 @@
 /** Text for the screen that a room link opens. */
 export const joinText = {
   heading: 'Join a room',
-  intro: 'You have been invited to a room, which is a small blockchain network. If you join, your browser tab becomes one of its nodes.',
+  intro:
+    'You have been invited to a room, which is a small blockchain network. If you join, your browser tab becomes one of its nodes.',
   name: 'Your name in this room',
   nameNote: 'The whole room can see this name. A nickname is fine.',
   badName:

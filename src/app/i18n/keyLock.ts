@@ -18,7 +18,8 @@ export const keyLockText = {
   title: { protect: 'Protect your key with a passphrase', change: 'Change your key’s passphrase' },
   why: 'With a passphrase, a person who copies this browser’s files or borrows this device later cannot act as your agent. While the node runs, the key is unencrypted in memory.',
   lost: 'A forgotten passphrase cannot be recovered. Save your key as a file first, and keep the file somewhere safe.',
-  residue: 'Browsers do not overwrite old data immediately, so an older copy of your key may remain on the disk for a while.',
+  residue:
+    'Browsers do not overwrite old data immediately, so an older copy of your key may remain on the disk for a while.',
   current: 'Current passphrase',
   next: 'New passphrase',
   note: 'Use at least 8 characters. Several words are safer.',
@@ -27,7 +28,11 @@ export const keyLockText = {
   save: 'Set the passphrase',
   saving: 'Encrypting the key…',
   open: 'Remove the passphrase',
-  done: { open: 'Your key is no longer encrypted.', passphrase: 'Your key is now encrypted with the passphrase.', memory: '' } satisfies Record<KeyProtection, string>,
+  done: {
+    open: 'Your key is no longer encrypted.',
+    passphrase: 'Your key is now encrypted with the passphrase.',
+    memory: ''
+  } satisfies Record<KeyProtection, string>,
   unlockTitle: (name: string) => `${name} is locked`,
   unlockText: (name: string) => `${name}’s key is encrypted. Enter its passphrase to start the node.`,
   passphrase: 'Passphrase',

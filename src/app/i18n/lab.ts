@@ -34,22 +34,27 @@ export const labText = {
     turn: (name: string) => `It is ${possessive(name)} turn to propose.`,
     turnNote: 'The proposed block is travelling to the other nodes.',
     first: (name: string) => `${name} is ranked first, so the validators prefer its block.`,
-    counting: (node: string, votes: number, proposer: string) => `${node} has ${plural(votes, 'vote')} for ${possessive(proposer)} block.`,
+    counting: (node: string, votes: number, proposer: string) =>
+      `${node} has ${plural(votes, 'vote')} for ${possessive(proposer)} block.`,
     missing: (votes: number, needed: number) =>
       `A quorum is ${number(needed)} votes. ${capital(number(needed - votes))} ${needed - votes === 1 ? 'is' : 'are'} missing.`,
     arrives: (name: string, ms: number) => `${possessive(name)} vote arrives in ${shortDuration(ms)}.`,
     nothing: 'No messages are in transit, so the nodes will soon ask each other for the missing votes.',
     proved: (node: string, needed: number) => `${node} has a quorum of ${number(needed)}. The commit vote begins.`,
-    provedNote: (needed: number) => `The block is now notarised. It becomes final with ${number(needed)} commit votes in this second phase.`,
-    someFinal: (proposer: string, knowing: number, here: number) => `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
-    someNote: 'The other nodes will finalise it when the commit votes reach them. No other block can win at this height.',
+    provedNote: (needed: number) =>
+      `The block is now notarised. It becomes final with ${number(needed)} commit votes in this second phase.`,
+    someFinal: (proposer: string, knowing: number, here: number) =>
+      `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
+    someNote:
+      'The other nodes will finalise it when the commit votes reach them. No other block can win at this height.',
     final: (proposer: string) => `${possessive(proposer)} block is final on every running node.`,
     partitioned: 'Network partition: neither side has a quorum.',
     partitionedWithQuorum: 'Network partition: one side still has a quorum.',
     partitionedNote: (needed: number, left: number, right: number) =>
       `A quorum is ${number(needed)} votes. One side has ${number(left)} and the other has ${number(right)}.`,
     few: (out: string[]) => `There is no quorum without ${listed(out.slice(0, 3), Math.max(0, out.length - 3))}.`,
-    fewNote: (needed: number, here: number) => `A quorum is ${number(needed)} votes, and ${number(here)} ${here === 1 ? 'node is' : 'nodes are'} running.`,
+    fewNote: (needed: number, here: number) =>
+      `A quorum is ${number(needed)} votes, and ${number(here)} ${here === 1 ? 'node is' : 'nodes are'} running.`,
     broken: 'A guarantee of the protocol was violated.',
     fork: 'Two different blocks are final at the same height.',
     forkNote: 'This is a safety violation. It is possible only if Byzantine nodes hold at least a third of the votes.'
@@ -102,7 +107,8 @@ export const labText = {
     title: (name: string) => `Inside ${name}`,
     out: 'This node has crashed and receives no messages.',
     waits: (votes: number) => `This node needs ${plural(votes, 'more vote')} for a quorum.`,
-    waitsFinal: (votes: number) => `This node has notarised the block and needs ${plural(votes, 'more commit vote')} to finalise it.`,
+    waitsFinal: (votes: number) =>
+      `This node has notarised the block and needs ${plural(votes, 'more commit vote')} to finalise it.`,
     final: (height: number) => `This node has finalised block #${height}.`,
     idle: 'This node is waiting for the next round.',
     own: 'its own vote',
@@ -126,7 +132,8 @@ export const labText = {
   },
   message: {
     title: (name: string, kind: LabMessageKind) => `${possessive(name)} ${MESSAGE[kind]}`,
-    about: (proposer: string, height: number, to: string) => `Sent to ${to}, for ${possessive(proposer)} block #${height}.`,
+    about: (proposer: string, height: number, to: string) =>
+      `Sent to ${to}, for ${possessive(proposer)} block #${height}.`,
     block: (height: number, to: string) => `Block #${height}, sent to ${to}.`,
     arrives: (ms: number) => `This message arrives in ${shortDuration(ms)}.`,
     arrived: 'This message has arrived.',
@@ -147,11 +154,21 @@ export const labText = {
     if ('message' in act) {
       const { from, to, kind } = act.message
       const what = `${possessive(name(from))} ${MESSAGE[kind]} to ${name(to)}`
-      return { lose: `${what} is dropped`, late: `${what} is delayed`, twice: `${what} is sent twice`, change: `${what} is corrupted` }[act.do]
+      return {
+        lose: `${what} is dropped`,
+        late: `${what} is delayed`,
+        twice: `${what} is sent twice`,
+        change: `${what} is corrupted`
+      }[act.do]
     }
-    if (act.do === 'split') return `Partition: ${listed(act.left.slice(0, 3).map(name), Math.max(0, act.left.length - 3))} on one side`
+    if (act.do === 'split')
+      return `Partition: ${listed(act.left.slice(0, 3).map(name), Math.max(0, act.left.length - 3))} on one side`
     if (act.do === 'lie') return BYZANTINE_FAULT[act.how](name(act.node))
-    return { off: `${name(act.node)} crashes`, forget: `${name(act.node)} loses its data`, slow: `${name(act.node)} is slow` }[act.do]
+    return {
+      off: `${name(act.node)} crashes`,
+      forget: `${name(act.node)} loses its data`,
+      slow: `${name(act.node)} is slow`
+    }[act.do]
   },
   removeAct: (what: string) => `Undo: ${what}`,
   acts: 'Faults you have added',
@@ -184,12 +201,16 @@ export const labText = {
     both: 'See both',
     was: 'Before',
     now: 'After',
-    later: (height: number, ms: number) => `Block #${height} becomes final ${Math.abs(Math.round(ms))} ms ${ms < 0 ? 'sooner' : 'later'}.`,
+    later: (height: number, ms: number) =>
+      `Block #${height} becomes final ${Math.abs(Math.round(ms))} ms ${ms < 0 ? 'sooner' : 'later'}.`,
     never: (height: number) => `Block #${height} no longer becomes final during this run.`,
     nowFinal: (height: number) => `Block #${height} now becomes final.`,
     sameTime: (height: number) => `Block #${height} becomes final at the same time as before.`,
     messages: (before: number, now: number) => `Messages for this block: ${before} → ${now}.`,
-    winner: (before: string, now: string) => (before === now ? `${possessive(now)} block wins in both runs.` : `${possessive(now)} block wins instead of ${possessive(before)}.`)
+    winner: (before: string, now: string) =>
+      before === now
+        ? `${possessive(now)} block wins in both runs.`
+        : `${possessive(now)} block wins instead of ${possessive(before)}.`
   },
 
   recorded: {
@@ -199,9 +220,11 @@ export const labText = {
     nothing: 'Your node has not recorded any messages yet.',
     nothingNote: 'The replay starts with the next block.',
     here: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has arrived.`,
-    several: (blocks: number, height: number) => `${capital(number(blocks))} proposals for block #${height} have arrived.`,
+    several: (blocks: number, height: number) =>
+      `${capital(number(blocks))} proposals for block #${height} have arrived.`,
     first: (proposer: string) => `${proposer} is ranked first.`,
-    votes: (votes: number, proposer: string, height: number) => `${possessive(proposer)} block #${height} has ${plural(votes, 'vote')}.`,
+    votes: (votes: number, proposer: string, height: number) =>
+      `${possessive(proposer)} block #${height} has ${plural(votes, 'vote')}.`,
     proved: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has a quorum.`,
     provedNote: 'The block is notarised. The second phase, the commit vote, now begins.',
     final: (proposer: string, height: number) => `${possessive(proposer)} block #${height} is final.`,
@@ -210,7 +233,8 @@ export const labText = {
     standsFor: (ms: number) => `The round has lasted ${seconds(ms)} so far.`,
     missing: (names: string[]) => `No vote yet from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
     silent: (names: string[]) => `No messages from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
-    without: (names: string[]) => `No vote had arrived from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
+    without: (names: string[]) =>
+      `No vote had arrived from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
     all: 'All validators have voted.',
     nodeStatus: {
       away: 'silent',
@@ -220,8 +244,10 @@ export const labText = {
       finals: (votes: number) => plural(votes, 'commit vote')
     },
     next: 'What happened next',
-    needsNode: 'This tab is only watching, so it has recorded no messages. Once you take part, it records the last ten minutes.',
-    needsFull: 'A light node receives no votes, so it cannot replay them. You can make this tab a full node on the Node screen.',
+    needsNode:
+      'This tab is only watching, so it has recorded no messages. Once you take part, it records the last ten minutes.',
+    needsFull:
+      'A light node receives no votes, so it cannot replay them. You can make this tab a full node on the Node screen.',
     known: (me: string, messages: number) =>
       `This replay shows only the ${plural(messages, 'message')} that reached ${me}. It cannot show messages between other nodes, or when a message was sent.`,
     minutes: 'The last few minutes',
@@ -253,7 +279,8 @@ export const labText = {
     note: 'Write JavaScript, without access to a clock or the network. Nodes have the fields number, name, made (blocks so far) and luck (a random number). Messages have kind, height and maker (the proposer). Every node computes the same ranking, so the run is identical on every device.',
     scriptError: (ms: number, line: number | null, text: string) =>
       `${line === null ? 'At' : `Line ${line}, at`} ${seconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
-    tooLong: 'This script would make the link longer than 2 kB, which some apps cut off. Copy and share the script itself instead.'
+    tooLong:
+      'This script would make the link longer than 2 kB, which some apps cut off. Copy and share the script itself instead.'
   },
 
   written: {
@@ -268,7 +295,12 @@ export const labText = {
     fault: 'Go to the failure',
     findAgain: 'Find it in another run',
     run: (seed: number) => `This run uses seed ${seed}. Share this page’s address to reproduce it.`,
-    tried: (n: number) => (n === 0 ? 'Simulating the first run …' : n === 1 ? 'One run did not fail. Trying the next …' : `${n} runs did not fail. Trying the next …`),
+    tried: (n: number) =>
+      n === 0
+        ? 'Simulating the first run …'
+        : n === 1
+          ? 'One run did not fail. Trying the next …'
+          : `${n} runs did not fail. Trying the next …`,
     forkNote: 'This is a safety violation, and the flawed rule allows it.',
     metric: 'Metric',
     back: 'All rules',

@@ -12,7 +12,8 @@ import { plural } from './en'
 const MEMBERSHIP: Record<Status['room']['membership'], string> = {
   open: 'Each registered agent has one vote. An attacker needs a third of the registrations, and registering is free.',
   invited: 'Each invited agent has one vote. An attacker needs to control a third of the invited agents.',
-  stake: 'Votes are weighted by deposit. An attacker needs a third of the total weight, and loses its deposit if caught.',
+  stake:
+    'Votes are weighted by deposit. An attacker needs a third of the total weight, and loses its deposit if caught.',
   space:
     'Votes are weighted by recently proved disk space. An attacker needs more than a quarter of all space. (Up to version 5 of the rules, claimed space is not checked, so a few free registrations are enough.)'
 }
@@ -65,11 +66,16 @@ export const CHAPTERS: readonly Chapter[] = [
     ],
     stats: room => [
       ['Validators of the next block', String(room.quorum.validators)],
-      ['Validators are chosen for', `${plural(room.terms.epochLength, 'block')}, ${plural(room.terms.lookahead, 'epoch')} in advance`],
+      [
+        'Validators are chosen for',
+        `${plural(room.terms.epochLength, 'block')}, ${plural(room.terms.lookahead, 'epoch')} in advance`
+      ],
       ['A newcomer votes', `at most ${plural(room.votesWithin, 'block')} after registering`],
       [
         'Shared voting starts with',
-        room.terms.minCommittee > 1 ? `${plural(room.terms.minCommittee, 'member')}; with fewer, the longest-standing member votes alone` : 'the first member'
+        room.terms.minCommittee > 1
+          ? `${plural(room.terms.minCommittee, 'member')}; with fewer, the longest-standing member votes alone`
+          : 'the first member'
       ]
     ],
     links: [
@@ -159,10 +165,13 @@ export const learnText = {
   guide: 'Your first agent, step by step',
   stats: 'In numbers',
   see: 'See it',
-  intro: 'These five short chapters explain how the network works. The numbers beside them are live values from your room or simulation.',
+  intro:
+    'These five short chapters explain how the network works. The numbers beside them are live values from your room or simulation.',
   of: {
-    live: (name: string, family: string) => `These numbers are live values from the room “${name}”, which uses the ${family} family of rules.`,
-    simulation: (family: string) => `These numbers come from the simulation on the first screen, which uses the ${family} family of rules. Join a room to see its numbers instead.`,
+    live: (name: string, family: string) =>
+      `These numbers are live values from the room “${name}”, which uses the ${family} family of rules.`,
+    simulation: (family: string) =>
+      `These numbers come from the simulation on the first screen, which uses the ${family} family of rules. Join a room to see its numbers instead.`,
     none: 'No numbers are shown, because you are not in a room and the simulation is not running. The explanations still apply.'
   },
   failures: {
@@ -186,10 +195,12 @@ export const learnText = {
     findHint: 'a name, a field, a rule',
     none: 'No entry has a name, field or rule that matches your search.',
     all: 'All messages',
-    unknown: (name: string) => `The catalogue has no entry called “${name}”. It may belong to another protocol version.`,
+    unknown: (name: string) =>
+      `The catalogue has no entry called “${name}”. It may belong to another protocol version.`,
     number: (n: number) => `number ${n}`,
     topic: (topic: string) => `topic ${topic}`,
-    bytes: (min: number, max: number) => (min === max ? plural(min, 'byte') : `${min.toLocaleString('en-US')} to ${max.toLocaleString('en-US')} bytes`),
+    bytes: (min: number, max: number) =>
+      min === max ? plural(min, 'byte') : `${min.toLocaleString('en-US')} to ${max.toLocaleString('en-US')} bytes`,
     cap: (cap: number) => `limited to ${cap.toLocaleString('en-US')} bytes`,
     who: 'Who sends it, and when',
     where: 'Where',
@@ -198,7 +209,8 @@ export const learnText = {
     column: { field: 'Field', type: 'Type', bytes: 'Bytes' },
     noBytes: 'This message has no content.',
     example: 'A real example, byte by byte',
-    exampleSize: (size: number) => `This example has ${plural(size, 'byte')}. Point at a group of bytes to see its field, or use the table below.`,
+    exampleSize: (size: number) =>
+      `This example has ${plural(size, 'byte')}. Point at a group of bytes to see its field, or use the table below.`,
     span: { at: 'Offset', field: 'Field', value: 'Value', bytes: 'Bytes' },
     offset: (at: number) => `starts at byte ${at}`,
     empty: 'empty',

@@ -29,7 +29,8 @@ const lessons = {
     answers: ['The one with a leader', 'The one where all nodes propose', 'They are equally fast'],
     why: 'Both protocols wait for the first-ranked node until a timeout, whether it is the leader or the holder of the smallest ticket. A crash therefore delays both equally, and letting all nodes propose only adds messages.',
     again: 'Now two of seven nodes have crashed, and the random seed is different. Which protocol is slower?',
-    notes: 'Many students expect that having all nodes propose avoids the wait. Ask which node the others are waiting for, and why they cannot yet know that it has crashed.'
+    notes:
+      'Many students expect that having all nodes propose avoids the wait. Ask which node the others are waiting for, and why they cannot yet know that it has crashed.'
   },
   ownBlock: {
     title: 'Why did nothing become final?',
@@ -39,82 +40,115 @@ const lessons = {
     why: 'Each block has a different proposer, so the best block gets only its own proposer’s vote. Nodes can reach a quorum only if they are willing to vote for each other’s blocks.',
     again: 'With a different random seed, does the chain make progress under this rule?',
     againAnswers: ['Yes', 'No'],
-    notes: 'Act this rule out with slips of paper. Each student may vote only for their own slip, so no slip gets a second vote.'
+    notes:
+      'Act this rule out with slips of paper. Each student may vote only for their own slip, so no slip gets a second vote.'
   },
   speed: {
     title: 'Is the rule fair to slow nodes?',
-    scene: 'Otter’s messages take 0.4 s longer than those of the other nodes. Under one rule, the smallest lottery ticket wins. Under the other, the block that most nodes see first wins.',
+    scene:
+      'Otter’s messages take 0.4 s longer than those of the other nodes. Under one rule, the smallest lottery ticket wins. Under the other, the block that most nodes see first wins.',
     question: 'Under which rule does Otter lose its fair share of blocks?',
     answers: ['Smallest ticket', 'First to be seen', 'Under neither'],
     why: 'A lottery ignores connection speed as long as the block arrives before the timeout. The first-seen rule rewards only the fastest connections.',
-    again: 'Now Wren is the slow node, and the random seed is different. Under which rule does Wren lose its fair share of blocks?',
-    notes: 'Ask who has the best connection in the class, and whether that student deserves to propose most of the blocks.'
+    again:
+      'Now Wren is the slow node, and the random seed is different. Under which rule does Wren lose its fair share of blocks?',
+    notes:
+      'Ask who has the best connection in the class, and whether that student deserves to propose most of the blocks.'
   },
   grinding: {
     title: 'Grinding for a winning hash',
-    scene: 'Ten nodes each propose a block, and the block with the smallest hash wins. One node secretly tries a thousand versions of its block and proposes the best.',
+    scene:
+      'Ten nodes each propose a block, and the block with the smallest hash wins. One node secretly tries a thousand versions of its block and proposes the best.',
     question: 'How often does the node that tries a thousand blocks win?',
     answers: ['One time in ten, like the others', 'Half of the time', 'Nearly always'],
     why: 'A hash is a fair lottery only if each node gets one attempt. Retrying for a better hash is called grinding. To prevent it, a ticket must depend only on values that the node cannot change: here, its key and the chain’s shared random value.',
     again: 'With a different random seed, does one node still win nearly every block under this rule?',
     againAnswers: ['Yes', 'No'],
-    notes: 'Students often assume that hashes are fair because they look random. Let one student roll a die ten times and keep the best result, while the others roll only once.'
+    notes:
+      'Students often assume that hashes are fair because they look random. Let one student roll a die ten times and keep the best result, while the others roll only once.'
   },
   tear: {
     title: 'A network partition',
-    scene: 'A network of five nodes splits into two sides that cannot communicate. In the first run the sides have two and three nodes, and in the second they have one and four.',
+    scene:
+      'A network of five nodes splits into two sides that cannot communicate. In the first run the sides have two and three nodes, and in the second they have one and four.',
     question: 'In which partition can one side still finalise blocks?',
     answers: ['Two and three', 'One and four', 'In both', 'In neither'],
     why: 'A block needs more than two thirds of all votes, including those of unreachable nodes. At most one side can have that many, so the chain halts rather than splitting in two.',
-    again: 'Now seven nodes split into two and five, or into three and four. In which partition can one side still finalise blocks?',
+    again:
+      'Now seven nodes split into two and five, or into three and four. In which partition can one side still finalise blocks?',
     againAnswers: ['Two and five', 'Three and four', 'In both', 'In neither'],
     notes: 'Most students predict that the larger side continues. Ask how a side could know that it is the larger one.'
   },
   ofWhom: {
     title: 'Two thirds of which votes?',
-    scene: 'The network splits into two sides that cannot communicate. The rule is: a block is final when it has two thirds of the votes that arrived.',
+    scene:
+      'The network splits into two sides that cannot communicate. The rule is: a block is final when it has two thirds of the votes that arrived.',
     question: 'What happens to the chain during the partition?',
-    answers: ['It halts until the sides reconnect', 'Only one side continues', 'Two different blocks become final at the same height'],
+    answers: [
+      'It halts until the sides reconnect',
+      'Only one side continues',
+      'Two different blocks become final at the same height'
+    ],
     why: 'Each side receives only its own votes, which all agree, so each side finalises its own block. A quorum must be counted out of all validators, including the unreachable ones.',
     again: 'With a different random seed, do two conflicting blocks become final again?',
     againAnswers: ['Yes', 'No'],
-    notes: 'The flawed rule counts the votes received instead of all votes. To show the effect, let two halves of the class vote on lunch without talking to each other.'
+    notes:
+      'The flawed rule counts the votes received instead of all votes. To show the effect, let two halves of the class vote on lunch without talking to each other.'
   },
   backup: {
     title: 'The leader has crashed',
-    scene: 'For each block, a leader and several backups are chosen at random. Fern has crashed, but is still sometimes chosen as the leader.',
+    scene:
+      'For each block, a leader and several backups are chosen at random. Fern has crashed, but is still sometimes chosen as the leader.',
     question: 'What happens when a crashed node is chosen as the leader?',
-    answers: ['The chain waits until Fern restarts', 'A backup proposes after a short timeout', 'That block number is skipped'],
+    answers: [
+      'The chain waits until Fern restarts',
+      'A backup proposes after a short timeout',
+      'That block number is skipped'
+    ],
     why: 'Every node knows the order of the backups and the length of each time slot. The nodes do not need to agree that Fern has crashed, because the first backup simply proposes when Fern’s slot ends.',
     again: 'Now two of the five nodes have crashed. What happens to the chain?',
     againAnswers: ['It halts until a node restarts', 'A backup proposes, and the chain continues'],
-    notes: 'A backup can replace a missing proposer, but not a missing vote. The second question shows this: three of five nodes are not a quorum.'
+    notes:
+      'A backup can replace a missing proposer, but not a missing vote. The second question shows this: three of five nodes are not a quorum.'
   },
   sameWinner: {
     title: 'Do all nodes choose the same leader?',
-    scene: 'Each node draws the leader from a list of itself and the peers that it is connected to. Two of the nodes are not connected to each other.',
+    scene:
+      'Each node draws the leader from a list of itself and the peers that it is connected to. Two of the nodes are not connected to each other.',
     question: 'Do all nodes agree on who the leader is?',
-    answers: ['Yes, because they use the same random number', 'Hardly more often than by chance', 'Yes, after a short delay'],
+    answers: [
+      'Yes, because they use the same random number',
+      'Hardly more often than by chance',
+      'Yes, after a short delay'
+    ],
     why: 'The same random number picks different leaders from different lists. The list of candidates must therefore be stored on the chain, where it is the same for every node.',
     again: 'With a different random seed, does this rule fail again?',
     againAnswers: ['Yes', 'No'],
-    notes: 'Give three students a list of names, with one name missing from one copy. Ask each of them to read out the fifth name.'
+    notes:
+      'Give three students a list of names, with one name missing from one copy. Ask each of them to read out the fifth name.'
   },
   cheats: {
     title: 'How many faulty nodes can a network tolerate?',
-    scene: 'Four nodes run twice. In the first run one node goes silent, and in the second two do. A silent node sends no blocks and no votes.',
+    scene:
+      'Four nodes run twice. In the first run one node goes silent, and in the second two do. A silent node sends no blocks and no votes.',
     question: 'With how many silent nodes does the chain still make progress?',
     answers: ['In neither run', 'With one, but not with two', 'With one and with two'],
     why: 'A block needs three of the four votes, so the network tolerates one silent node but not two. In general, fewer than a third of the nodes may be faulty.',
     again: 'Now there are seven nodes, and either two or three go silent. When does the chain still make progress?',
     againAnswers: ['In neither run', 'With two, but not with three', 'With two and with three'],
-    notes: 'After the second question, ask the class for the general formula: tolerating f faulty nodes takes at least 3f + 1 nodes.'
+    notes:
+      'After the second question, ask the class for the general formula: tolerating f faulty nodes takes at least 3f + 1 nodes.'
   },
   space: {
     title: 'A proof that proves nothing',
-    scene: 'The node that finds the best value in its reserved disk space wins the block. The rule is: trust the fingerprint (hash) of that disk space which the proposer includes in its block.',
+    scene:
+      'The node that finds the best value in its reserved disk space wins the block. The rule is: trust the fingerprint (hash) of that disk space which the proposer includes in its block.',
     question: 'Which node wins most of the blocks?',
-    answers: ['The node with the most disk space', 'A node with no disk space that invents values', 'All nodes win equally often'],
+    answers: [
+      'The node with the most disk space',
+      'A node with no disk space that invents values',
+      'All nodes win equally often'
+    ],
     why: 'If the fingerprint was not registered in advance, a node can invent a winning value and a fingerprint to match. Nodes must commit to their data before the challenge is known.',
     again: 'With a different random seed, does this rule fail again?',
     againAnswers: ['Yes', 'No'],
@@ -122,7 +156,8 @@ const lessons = {
   },
   moods: {
     title: 'Can opinions halt a chain?',
-    scene: 'Agents can like or dislike blocks. The rule is: a validator that dislikes a valid block may refuse to vote for it indefinitely.',
+    scene:
+      'Agents can like or dislike blocks. The rule is: a validator that dislikes a valid block may refuse to vote for it indefinitely.',
     question: 'What effect do a few stubborn validators have on the chain?',
     answers: ['None, because the others outvote them', 'They delay it briefly', 'They halt it'],
     why: 'If enough validators can withhold their votes indefinitely, they have a veto and the chain halts. Under the sound rule, disliking a block can only delay a vote for a limited time.',
@@ -132,7 +167,8 @@ const lessons = {
   },
   influence: {
     title: 'Can popularity make a block valid?',
-    scene: 'There are no fixed validity rules, so validators may approve any block that they like. A popular agent proposes a block that pays it money created from nothing.',
+    scene:
+      'There are no fixed validity rules, so validators may approve any block that they like. A popular agent proposes a block that pays it money created from nothing.',
     question: 'What happens to a block that creates money from nothing?',
     answers: ['No validator approves it', 'It is approved, and the agent keeps the money', 'It is delayed'],
     why: 'If validity is a matter of opinion, a popular agent can create as much money as it wants. Opinions may help to choose between valid blocks, but fixed rules must decide what is valid.',
@@ -169,7 +205,9 @@ export const lessonText = {
   facts: {
     wait: (name: string, ms: number, messages: number) =>
       `${name}: on average, a block became final ${time(ms)} after it was due and needed ${Math.round(messages)} messages.`,
-    made: (name: string, node: string, made: number, all: number) => `${name}: ${node} proposed ${made} of ${plural(all, 'final block')}.`,
-    goesOn: (name: string, blocks: number) => `${name}: ${blocks === 0 ? 'no blocks' : plural(blocks, 'block')} became final after the fault began.`
+    made: (name: string, node: string, made: number, all: number) =>
+      `${name}: ${node} proposed ${made} of ${plural(all, 'final block')}.`,
+    goesOn: (name: string, blocks: number) =>
+      `${name}: ${blocks === 0 ? 'no blocks' : plural(blocks, 'block')} became final after the fault began.`
   }
 }

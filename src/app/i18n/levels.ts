@@ -7,7 +7,9 @@ const at = (time: number) => `${(time / 1000).toFixed(3)} s`
 export const levelText = {
   heading: 'Observe, break, repair, design.',
   lead: (solved: number, all: number) =>
-    solved === 0 ? `There are ${all} levels. You can play them in any order.` : `You have solved ${solved} of ${all} levels. You can play them in any order.`,
+    solved === 0
+      ? `There are ${all} levels. You can play them in any order.`
+      : `You have solved ${solved} of ${all} levels. You can play them in any order.`,
   chapters: {
     look: ['Observe', 'Watch how nodes agree.'],
     break: ['Break', 'Attack the network.'],
@@ -45,15 +47,27 @@ export const levelText = {
     oneHalf: ['One side continues', 'Partition the network so that only one side can finalise blocks.'],
     stolenTurn: ['Steal a turn', 'Stop the first-ranked proposer from winning block #4, without a crash.'],
     twoTruths: ['Equivocation', 'Make honest nodes vote for two different blocks from one proposer.'],
-    repair: ['The fewest moves', 'The network is partitioned and Otter has crashed. Get all five nodes to agree again.'],
-    sentTwice: ['The vote that counts', 'One vote is dropped. Send a message twice so that block #3 is still final on time.'],
+    repair: [
+      'The fewest moves',
+      'The network is partitioned and Otter has crashed. Get all five nodes to agree again.'
+    ],
+    sentTwice: [
+      'The vote that counts',
+      'One vote is dropped. Send a message twice so that block #3 is still final on time.'
+    ],
     liar: ['Catch the Byzantine node', 'One node is sending two different blocks per turn. Choose that node.'],
     slowLink: ['Find the slow node', 'Blocks are taking too long. Find the slow node and restore its normal speed.'],
     fewBack: ['The fewest restarts', 'Three nodes have crashed. Restart as few as possible to finalise blocks again.'],
     fewMessages: ['The fewest messages', 'Choose the rules that need the fewest messages per block.'],
     noWaiting: ['The shortest wait', 'Fern has crashed. Choose the rules that still finalise blocks fastest.'],
-    slowWins: ['A chance for slow nodes', 'Otter is slow and never wins under these rules. Choose rules that let it win.'],
-    biggerRoom: ['Tolerate two faulty nodes', 'Two of four nodes are silent. Add just enough nodes to finalise blocks again.'],
+    slowWins: [
+      'A chance for slow nodes',
+      'Otter is slow and never wins under these rules. Choose rules that let it win.'
+    ],
+    biggerRoom: [
+      'Tolerate two faulty nodes',
+      'Two of four nodes are silent. Add just enough nodes to finalise blocks again.'
+    ],
     twoFinals: ['Two final blocks', 'Use Byzantine nodes to finalise two different blocks at the same height.']
   },
 
@@ -65,13 +79,17 @@ export const levelText = {
     noHeight: 'Move forward in time until the nodes start voting.',
     choose: 'Choose a node.',
     last: (name: string, time: number) => `${name} is the last node to finalise the block, at ${at(time)}.`,
-    notLast: (name: string, time: number, later: number) => `${name} finalises the block at ${at(time)}, but ${plural(later, 'node')} ${later === 1 ? 'is' : 'are'} later.`,
-    finalAfter: (height: number, time: number, before: number) => `Block #${height} becomes final after ${ms(time)}. Without your change it took ${ms(before)}.`,
+    notLast: (name: string, time: number, later: number) =>
+      `${name} finalises the block at ${at(time)}, but ${plural(later, 'node')} ${later === 1 ? 'is' : 'are'} later.`,
+    finalAfter: (height: number, time: number, before: number) =>
+      `Block #${height} becomes final after ${ms(time)}. Without your change it took ${ms(before)}.`,
     notFinal: (height: number) => `Block #${height} never becomes final.`,
     loseOne: 'Choose a vote that is in transit and drop it.',
     outStill: (name: string) => `${name} has not been restarted in time.`,
-    tooLate: (name: string, height: number, time: number) => `${name} finalises block #${height} too late, ${ms(time)} after the round starts.`,
-    inTime: (name: string, height: number, time: number) => `${name} finalises block #${height} on time, ${ms(time)} after the round starts.`,
+    tooLate: (name: string, height: number, time: number) =>
+      `${name} finalises block #${height} too late, ${ms(time)} after the round starts.`,
+    inTime: (name: string, height: number, time: number) =>
+      `${name} finalises block #${height} on time, ${ms(time)} after the round starts.`,
     pause: (time: number) => `The longest gap without a new final block is ${ms(time)}.`,
     onlyOut: 'In this level you may only crash nodes.',
     bothOrNone: 'So far, no side has finalised a block without the other.',
@@ -81,16 +99,20 @@ export const levelText = {
     firstRankedWon: (name: string) => `${name} was ranked first, and its block still won.`,
     turnStolen: (winner: string, first: string) => `${winner} won block #4, although ${first} was ranked first.`,
     oneTruth: 'Honest nodes have voted for only one block from each proposer so far.',
-    twoTruths: (name: string, height: number) => `${name} proposed two different blocks at height ${height}, and each received honest votes. This is called equivocation, and the two signed blocks prove it.`,
+    twoTruths: (name: string, height: number) =>
+      `${name} proposed two different blocks at height ${height}, and each received honest votes. This is called equivocation, and the two signed blocks prove it.`,
     agree: (height: number) => `All five nodes agree that block #${height} is final.`,
     apart: (max: number, min: number) => `Some nodes have finalised block #${max}, while others are still at #${min}.`,
-    stillLost: (time: number) => `The block took ${ms(time)} to become final, because a node had to request the missing vote.`,
+    stillLost: (time: number) =>
+      `The block took ${ms(time)} to become final, because a node had to request the missing vote.`,
     inHalf: (time: number) => `Block #3 became final after ${ms(time)}.`,
     honest: (name: string) => `${name} is honest and proposes only one block per turn.`,
-    caught: (name: string, time: number) => `${name} is the Byzantine node. By ${at(time)}, the others had received two different blocks with its signature.`,
+    caught: (name: string, time: number) =>
+      `${name} is the Byzantine node. By ${at(time)}, the others had received two different blocks with its signature.`,
     pace: (time: number) => `The latest block took ${ms(time)} to become final.`,
     nothingFinal: 'No new blocks are becoming final yet.',
-    goesOn: (here: number, needed: number) => `The chain makes progress again: ${here} nodes are running, and a quorum is ${needed} votes.`,
+    goesOn: (here: number, needed: number) =>
+      `The chain makes progress again: ${here} nodes are running, and a quorum is ${needed} votes.`,
     messages: (name: string, messages: number, best: string, min: number) =>
       messages <= min
         ? `${name} needs ${messages} messages per block, and no other rules need fewer.`
@@ -101,21 +123,50 @@ export const levelText = {
         : `With ${name}, a block becomes final after ${ms(time)} on average, but ${best} takes only ${ms(min)}.`,
     comparing: 'Simulating the other rules for comparison …',
     slowNever: (name: string, blocks: number) => `${name} proposed none of the ${plural(blocks, 'final block')}.`,
-    slowWon: (name: string, made: number, blocks: number) => `${name} proposed ${made} of the ${plural(blocks, 'final block')}.`,
-    tooSmall: (nodes: number, honest: number, needed: number) => `${honest} of the ${nodes} nodes are voting, and a quorum is ${needed}.`,
-    largeEnough: (nodes: number, needed: number) => `With ${nodes} nodes, a quorum is ${needed} votes, which is exactly the number of honest nodes.`,
+    slowWon: (name: string, made: number, blocks: number) =>
+      `${name} proposed ${made} of the ${plural(blocks, 'final block')}.`,
+    tooSmall: (nodes: number, honest: number, needed: number) =>
+      `${honest} of the ${nodes} nodes are voting, and a quorum is ${needed}.`,
+    largeEnough: (nodes: number, needed: number) =>
+      `With ${nodes} nodes, a quorum is ${needed} votes, which is exactly the number of honest nodes.`,
     larger: (nodes: number) => `The chain makes progress with ${nodes} nodes, but fewer would be enough.`,
     safetyHolds: 'So far, no height has more than one final block.',
-    safetyViolated: (time: number) => `At ${at(time)}, two different blocks were final at the same height. Each had a quorum, because the Byzantine nodes voted for both.`
+    safetyViolated: (time: number) =>
+      `At ${at(time)}, two different blocks were final at the same height. Each had a quorum, because the Byzantine nodes voted for both.`
   },
 
   asks: {
-    oneMove: ['A partition leaves two nodes on one side and three on the other. Which side can finalise blocks?', 'The side with three', 'Both sides', 'Neither side'],
+    oneMove: [
+      'A partition leaves two nodes on one side and three on the other. Which side can finalise blocks?',
+      'The side with three',
+      'Both sides',
+      'Neither side'
+    ],
     fewestOut: ['How many of five nodes must crash to stop blocks from becoming final?', 'One', 'Two', 'Three'],
-    oneHalf: ['In a partition of five nodes, how many does one side need to finalise blocks?', 'Three', 'Four', 'All five'],
-    fewBack: ['Three of five nodes have crashed. How many must restart before blocks become final again?', 'One', 'Two', 'All three'],
-    fewMessages: ['Which kind of rule needs the most messages?', 'All nodes propose at the same time', 'One node proposes while the others wait', 'Both need the same number'],
-    biggerRoom: ['How many nodes does a network need so that two Byzantine nodes cannot halt it?', 'Five', 'Six', 'Seven']
+    oneHalf: [
+      'In a partition of five nodes, how many does one side need to finalise blocks?',
+      'Three',
+      'Four',
+      'All five'
+    ],
+    fewBack: [
+      'Three of five nodes have crashed. How many must restart before blocks become final again?',
+      'One',
+      'Two',
+      'All three'
+    ],
+    fewMessages: [
+      'Which kind of rule needs the most messages?',
+      'All nodes propose at the same time',
+      'One node proposes while the others wait',
+      'Both need the same number'
+    ],
+    biggerRoom: [
+      'How many nodes does a network need so that two Byzantine nodes cannot halt it?',
+      'Five',
+      'Six',
+      'Seven'
+    ]
   } as Record<string, readonly [question: string, ...answers: string[]] | undefined>
 }
 export type LevelName = keyof typeof levelText.titles

@@ -16,13 +16,15 @@ export const liveText = {
   few: (names: string[]) => (names.length === 0 ? 'Only you are here now.' : `You and ${listed(names, 0)} are here.`),
   cut: 'You are cut off from the other nodes.',
 
-  lead: (name: string, others: number) => `You are ${name}. ${others === 0 ? 'No other node is connected.' : `Your messages reach ${plural(others, 'other node')}.`}`,
+  lead: (name: string, others: number) =>
+    `You are ${name}. ${others === 0 ? 'No other node is connected.' : `Your messages reach ${plural(others, 'other node')}.`}`,
   lately: 'Recent events',
   wonBefore: (height: number) => `Your block #${height} won.`,
   /**
    * Rounds to ten-second steps at first, so that the text does not change while it is being read.
    */
-  ago: (ms: number) => (ms < 10_000 ? 'just now' : ms < 90_000 ? `${Math.floor(ms / 10_000)}0 s ago` : `${duration(ms)} ago`),
+  ago: (ms: number) =>
+    ms < 10_000 ? 'just now' : ms < 90_000 ? `${Math.floor(ms / 10_000)}0 s ago` : `${duration(ms)} ago`,
 
   actions: 'What you can do now',
   meme: ['Make a meme', 'For your next block'],

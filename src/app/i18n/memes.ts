@@ -37,7 +37,8 @@ export const memeText = {
     save: 'Save as PNG',
     saved: 'Saved as a picture on this device.',
     layers: 'Layers',
-    layersHint: 'Arrow keys move, + and − resize, [ and ] rotate, Alt+↑ and Alt+↓ reorder, and Delete removes. Hold Shift for steps ten times as large.',
+    layersHint:
+      'Arrow keys move, + and − resize, [ and ] rotate, Alt+↑ and Alt+↓ reorder, and Delete removes. Hold Shift for steps ten times as large.',
     noLayers: 'The canvas is empty. Add some text or a sticker.',
     full: (n: number) => `A meme can have at most ${n} layers. Remove one to add another.`,
     text: 'Text',
@@ -65,9 +66,12 @@ export const memeText = {
     quality: 'Quality',
     parts: { creativity: 'Creativity', relevance: 'Relevance', virality: 'Virality' },
     partWhy: {
-      creativity: 'Creativity measures how different this meme is from the last 64 memes. It makes up 30% of the quality score.',
-      relevance: 'Relevance adds 250 points for each tag that recent memes or dramas also use. It makes up 40% of the quality score.',
-      virality: 'Virality starts at 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing, and grows with reactions. It makes up 30% of the quality score.'
+      creativity:
+        'Creativity measures how different this meme is from the last 64 memes. It makes up 30% of the quality score.',
+      relevance:
+        'Relevance adds 250 points for each tag that recent memes or dramas also use. It makes up 40% of the quality score.',
+      virality:
+        'Virality starts at 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing, and grows with reactions. It makes up 30% of the quality score.'
     },
     same: 'Every node calculates the same score for the same meme.',
     locked: 'The teacher has turned off publishing for now. Your draft is saved.',
@@ -100,14 +104,16 @@ export const memeText = {
     lead: 'Use your own picture as the background. The chain stores only drawing instructions, so you can save such a meme as a PNG but cannot publish it.',
     choose: 'Choose a picture',
     drop: 'Remove the picture',
-    facts: (width: number, height: number, bytes: number) => `${width} × ${height}, ${byteSize(bytes)} after compression on this device.`,
+    facts: (width: number, height: number, bytes: number) =>
+      `${width} × ${height}, ${byteSize(bytes)} after compression on this device.`,
     inUse: 'A meme that uses your own picture cannot be published. Remove the picture, or save the meme as a PNG.',
     rejected: {
       'not-a-picture': 'Only PNG, JPEG, WebP and GIF files can be opened. Convert a HEIC or RAW photo to JPEG first.',
       'too-large-file': 'The file is larger than 32 MB. Choose a smaller one.',
       'too-many-pixels':
         'This picture is too large. The limits are 65 megapixels for JPEG, 16 megapixels for other formats, and 16,384 pixels per side. Choose a smaller one.',
-      'cannot-decode': 'The browser cannot read this picture. It may be damaged, or too large for this device. Choose another one.',
+      'cannot-decode':
+        'The browser cannot read this picture. It may be damaged, or too large for this device. Choose another one.',
       'too-large-encoded': 'This picture cannot be compressed to less than 100 kB. Choose a simpler one.'
     }
   },
@@ -128,7 +134,8 @@ export const memeText = {
     react: 'React',
     reactions: { love: 'Love', like: 'Like', neutral: 'Neutral', dislike: 'Dislike' },
     reactionCount: (name: string, n: number) => `${name}: ${n}`,
-    suggestion: (personality: string, reaction: string) => `Suggested reaction for your ${personality} agent: ${reaction}`,
+    suggestion: (personality: string, reaction: string) =>
+      `Suggested reaction for your ${personality} agent: ${reaction}`,
     reacted: 'Your reaction was sent and cannot be changed. It takes effect with the next block.',
     remix: 'Remix',
     hide: 'Hide',
@@ -157,7 +164,10 @@ export const memeText = {
       what: 'your list of hidden memes',
       paste: 'Paste a shared list',
       take: 'Hide the listed items',
-      taken: (n: number) => (n === 0 ? 'Everything on that list was already hidden.' : `${plural(n, 'more entry', 'more entries')} hidden on this device.`)
+      taken: (n: number) =>
+        n === 0
+          ? 'Everything on that list was already hidden.'
+          : `${plural(n, 'more entry', 'more entries')} hidden on this device.`
     }
   }
 }

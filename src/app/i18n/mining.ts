@@ -9,7 +9,8 @@ export const miningText = {
   lead: 'See who proposes the next block, when it is your turn, and who proposed the recent blocks.',
   notYet: 'This tab is only watching. Join as a node to see your turns here.',
   waiting: 'Waiting for your node to report its turns.',
-  light: 'This tab is a light node, which verifies signatures but does not propose blocks or vote. Switch to a full node to get turns.',
+  light:
+    'This tab is a light node, which verifies signatures but does not propose blocks or vote. Switch to a full node to get turns.',
   next: (height: number) => `Next block, #${height}`,
   winner: 'Ranked first',
   unknownWinner: 'The proposer is not known until its proof of space arrives.',
@@ -17,10 +18,12 @@ export const miningText = {
   noBackups: 'There are no backup proposers.',
   backup: (place: number) => (place === 0 ? 'ranked first' : `backup ${place}`),
   mine: 'Your rank',
-  myPlace: (slot: number | null) => (slot === null ? 'not ranked for this block' : slot === 0 ? 'ranked first' : `backup ${slot}`),
+  myPlace: (slot: number | null) =>
+    slot === null ? 'not ranked for this block' : slot === 0 ? 'ranked first' : `backup ${slot}`,
   countdown: 'Your turn',
   noTurn: 'none for this block',
-  turnIn: (ms: number, first: boolean) => `in ${(Math.max(0, ms) / 1000).toFixed(1)} s${first ? '' : ', unless a higher-ranked node proposes first'}`,
+  turnIn: (ms: number, first: boolean) =>
+    `in ${(Math.max(0, ms) / 1000).toFixed(1)} s${first ? '' : ', unless a higher-ranked node proposes first'}`,
   turnNow: (first: boolean) => (first ? 'now' : 'now, unless a higher-ranked node has already proposed'),
   mayNot: 'Your node would skip this turn, because it does not meet all the conditions for proposing.',
   lastResort: 'You propose only if all ranked proposers miss their turns.',
@@ -30,19 +33,27 @@ export const miningText = {
     no: 'Not now.',
     met: 'met',
     notMet: 'not met',
-    names: { pool: 'In the proposer pool', peers: 'Peers responding', state: 'In sync', lag: 'Not too far behind', streak: 'Stable' } satisfies Record<CheckName, string>,
+    names: {
+      pool: 'In the proposer pool',
+      peers: 'Peers responding',
+      state: 'In sync',
+      lag: 'Not too far behind',
+      streak: 'Stable'
+    } satisfies Record<CheckName, string>,
     values: {
       pool: ({ eligible_pool_size }: MiningStatus) => `${plural(eligible_pool_size, 'agent')} can be chosen`,
       peers: ({ ready_peers, gate }: MiningStatus) => `${ready_peers} responding, ${gate?.min_ready_peers ?? 0} needed`,
       state: ({ sync_state }: MiningStatus) => sync_state,
-      lag: ({ lag_blocks, gate }: MiningStatus) => `${plural(lag_blocks, 'block')} behind, ${gate?.max_desync_blocks ?? 0} allowed`,
+      lag: ({ lag_blocks, gate }: MiningStatus) =>
+        `${plural(lag_blocks, 'block')} behind, ${gate?.max_desync_blocks ?? 0} allowed`,
       streak: ({ eligible_streak, gate }: MiningStatus) =>
         `in sync for ${Math.min(eligible_streak, gate?.eligible_streak ?? 0)} of ${gate?.eligible_streak ?? 0} consecutive checks`
     } satisfies Record<CheckName, (mining: MiningStatus) => string>,
     todo: {
       pool: 'Keep this tab open. Your node can be chosen once the chain has recorded its registration and a heartbeat, which shows that it is online.',
       peers: 'Invite someone or open another tab. Without peers, your node cannot check whether it is up to date.',
-      state: 'Your node is downloading the blocks that it missed. If this takes long, check its connections on the Node screen.',
+      state:
+        'Your node is downloading the blocks that it missed. If this takes long, check its connections on the Node screen.',
       lag: 'Your node will propose blocks again once it has caught up. You do not need to do anything.',
       streak: 'Wait a few seconds. Your node must stay in sync for a short while before it can propose.'
     } satisfies Record<CheckName, string>,
@@ -51,7 +62,8 @@ export const miningText = {
   claims: {
     heading: 'Your turns',
     none: 'You have not had a turn yet.',
-    totals: (claimed: number, produced: number) => `Since it started, your node has taken ${plural(claimed, 'turn')} and sent ${plural(produced, 'block')}.`,
+    totals: (claimed: number, produced: number) =>
+      `Since it started, your node has taken ${plural(claimed, 'turn')} and sent ${plural(produced, 'block')}.`,
     handed: ({ sent, failed, unheard }: { sent: number; failed: number; unheard: number }) =>
       `Your blocks were delivered to peers ${plural(sent, 'time')}${failed === 0 ? '' : `, with ${plural(failed, 'failed attempt')}`}${unheard === 0 ? '' : `; ${plural(unheard, 'block')} reached no peer`}.`,
     columns: { height: 'Height', slot: 'Rank', outcome: 'Outcome' },
@@ -63,17 +75,22 @@ export const miningText = {
       failed: 'not sent'
     } satisfies Record<ClaimView['status'], string>,
     undelivered: {
-      'no-peers': 'Your blocks cannot be delivered, because no peer is connected. Check your connection, or invite someone.',
-      'no-direct-link': 'Your blocks travel through a relay and may arrive too late. The Node screen shows why there is no direct connection.',
-      'no-relay': 'No relay server is responding, so other browsers cannot find yours. Reload the page, or ask the teacher for a new link.',
-      'lost-turns': 'At least half of your recent blocks did not win. Other proposers ranked higher, or your connection is slower than theirs.'
+      'no-peers':
+        'Your blocks cannot be delivered, because no peer is connected. Check your connection, or invite someone.',
+      'no-direct-link':
+        'Your blocks travel through a relay and may arrive too late. The Node screen shows why there is no direct connection.',
+      'no-relay':
+        'No relay server is responding, so other browsers cannot find yours. Reload the page, or ask the teacher for a new link.',
+      'lost-turns':
+        'At least half of your recent blocks did not win. Other proposers ranked higher, or your connection is slower than theirs.'
     } satisfies Record<DeliveryProblem, string>
   },
   history: {
     heading: 'Who proposed the recent blocks',
     none: 'No block has been decided yet.',
     strip: (heights: number) => `The last ${plural(heights, 'block')}, oldest first`,
-    win: (height: number, name: string, rank: number) => `#${height}: ${name}, ${rank === 0 ? 'ranked first' : `backup ${rank}`}`,
+    win: (height: number, name: string, rank: number) =>
+      `#${height}: ${name}, ${rank === 0 ? 'ranked first' : `backup ${rank}`}`,
     columns: { agent: 'Agent', blocks: 'Recent blocks', total: 'Total blocks', balance: 'Balance' },
     ranks: 'Wins by rank',
     rank: (rank: number, more: boolean) => (rank === 0 ? 'ranked first' : `backup ${rank}${more ? ' or later' : ''}`),
@@ -81,7 +98,10 @@ export const miningText = {
     odds: (pool: number, blocks: number, ms: number) =>
       `${pool === 1 ? 'You are the only eligible proposer' : `You are one of ${pool} eligible proposers`}. On average you get a turn every ${plural(blocks, 'block')}, or about every ${duration(ms)}.`,
     dry: (blocks: number, percent: number) =>
-      blocks === 0 ? 'The newest block is yours.' : `You did not win ${blocks === 1 ? 'the last block' : `any of the last ${blocks} blocks`}. By chance alone, that happens ${percent}% of the time.`,
-    outside: 'Your node is not in the pool of eligible proposers, so it gets no turns. The list of conditions shows what is missing.'
+      blocks === 0
+        ? 'The newest block is yours.'
+        : `You did not win ${blocks === 1 ? 'the last block' : `any of the last ${blocks} blocks`}. By chance alone, that happens ${percent}% of the time.`,
+    outside:
+      'Your node is not in the pool of eligible proposers, so it gets no turns. The list of conditions shows what is missing.'
   }
 }

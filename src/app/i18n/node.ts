@@ -31,7 +31,8 @@ export const nodeText = {
   importTitle: 'Use another key',
   importText: 'Key text',
   importFile: 'or a key file',
-  importNote: 'The new key replaces this tab’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
+  importNote:
+    'The new key replaces this tab’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
   importDo: 'Replace the key',
   importTooLong: 'This text is too long to be a key. A key file has only a few hundred characters.',
   importDone: (id: string) => `The key for ${id} was imported. Restart the node to use that agent.`,
@@ -42,7 +43,11 @@ export const nodeText = {
   peer: { name: 'Peer', transport: 'Link', final: 'Final', since: 'Since', action: 'Action' },
   unknownPeer: 'not known yet',
   summary: (direct: number, tabs: number, relayed: number) => `Direct ${direct}, tabs ${tabs}, relayed ${relayed}`,
-  transportSwitch: { webrtc: 'WebRTC: directly to other browsers', relay: 'Relay: through the server', tab: 'Tabs of this browser' },
+  transportSwitch: {
+    webrtc: 'WebRTC: directly to other browsers',
+    relay: 'Relay: through the server',
+    tab: 'Tabs of this browser'
+  },
   transportNone: 'With all transports switched off, this node cannot send or receive messages.',
   relays: 'Relays',
   relayState: { connecting: 'connecting', connected: 'connected', failed: 'failed' },
@@ -61,9 +66,11 @@ export const nodeText = {
     'In proof-of-stake rooms, a deposit of 1,000 units gives you 1 vote, 10,000 gives 10 and 100,000 gives 100, once the deposit is 16 blocks old. You lose your deposit if you sign two conflicting blocks or votes at the same height.',
   depositDo: 'Deposit',
   withdrawDo: 'Withdraw',
-  withdrawNote: 'You can withdraw your deposit after you leave the network, once the period for reporting misbehaviour has ended.',
+  withdrawNote:
+    'You can withdraw your deposit after you leave the network, once the period for reporting misbehaviour has ended.',
   sent: (id: string) => `Sent to the network: ${id}. It takes effect when its block is final.`,
-  sentAmount: (what: string, id: string) => `Sent to the network: ${what} (transaction ${id}). It takes effect when its block is final.`,
+  sentAmount: (what: string, id: string) =>
+    `Sent to the network: ${what} (transaction ${id}). It takes effect when its block is final.`,
   sentTransfer: (amount: string, to: string) => `${amount} to ${to}`,
   sentDeposit: (amount: string) => `a deposit of ${amount}`,
   sentWithdrawal: (amount: string) => `a withdrawal of ${amount}`,
@@ -73,17 +80,20 @@ export const nodeText = {
     resting: 'This agent is registered but does not propose blocks.',
     inactive: 'This agent is registered but marked as away, so it does not propose blocks or vote.',
     maintenance: 'This agent is registered but in maintenance, so it does not propose blocks or vote.',
-    invited: 'This agent is invited. It becomes a member when a block records its first heartbeat, which shows that it is online.',
+    invited:
+      'This agent is invited. It becomes a member when a block records its first heartbeat, which shows that it is online.',
     left: 'This agent has left the network.',
     penalised: 'This agent was excluded for signing two conflicting blocks or votes at the same height.',
     unknown: 'Not registered yet.'
   },
   validator: 'This agent votes on the next block.',
   availability: 'Availability',
-  availabilityNote: 'If you are away or in maintenance, you leave the validator set within a few blocks, so the others do not wait for your votes. You rejoin it a few blocks after you become active again.',
+  availabilityNote:
+    'If you are away or in maintenance, you leave the validator set within a few blocks, so the others do not wait for your votes. You rejoin it a few blocks after you become active again.',
   availabilityChoice: { active: 'active', inactive: 'away', maintenance: 'in maintenance' },
   produce: 'Propose blocks',
-  produceNote: 'In this family of rules, only nodes that opt in get turns to propose. Your node opts in when it starts, and it votes either way.',
+  produceNote:
+    'In this family of rules, only nodes that opt in get turns to propose. Your node opts in when it starts, and it votes either way.',
   leave: 'Leave the network',
   leaveNote: 'The other nodes stop waiting for your votes. You can rejoin later.',
   rejoin: 'Register again',
@@ -99,9 +109,11 @@ export const nodeText = {
     dataPaths: { transferred: 'run inside the worker', forwarded: 'forwarded by the page', none: 'none open' },
     connections: 'Peer connections created',
     verdicts: 'Messages received',
-    verdictsValue: (accept: number, ignore: number, reject: number) => `${accept} accepted, ${ignore} ignored, ${reject} rejected`,
+    verdictsValue: (accept: number, ignore: number, reject: number) =>
+      `${accept} accepted, ${ignore} ignored, ${reject} rejected`,
     sent: 'Messages sent',
-    sentValue: (messages: number, sent: number, failed: number) => `${messages} (deliveries to peers: ${sent} succeeded, ${failed} failed)`,
+    sentValue: (messages: number, sent: number, failed: number) =>
+      `${messages} (deliveries to peers: ${sent} succeeded, ${failed} failed)`,
     signatures: 'Signatures checked',
     signaturesValue: ({ known, here, elsewhere }: SignatureCountView) =>
       `${here} by the node, ${elsewhere} by its helper thread, and ${known} found in the cache (${percent((1000 * known) / Math.max(1, known + here + elsewhere))})`,
@@ -120,7 +132,8 @@ export const nodeText = {
   erase: 'Erase this agent',
   eraseNote: 'This deletes the agent’s key and chain from this browser.',
   eraseTitle: (name: string) => `Erase ${name}?`,
-  eraseText: 'This agent’s key, votes and blocks will be deleted from this browser. You can restore the agent only if you have saved its key.',
+  eraseText:
+    'This agent’s key, votes and blocks will be deleted from this browser. You can restore the agent only if you have saved its key.',
   newNetwork: 'Start a new room here',
   newNetworkNote: 'Use this if the other members of this room are not coming back.',
   newNetworkTitle: 'Start a new room?',

@@ -7,12 +7,15 @@ import { listed, plural } from './en'
  */
 const MAX_NAMES = 6
 
-const nameList = (names: readonly string[]): string => listed(names.slice(0, MAX_NAMES), Math.max(0, names.length - MAX_NAMES))
+const nameList = (names: readonly string[]): string =>
+  listed(names.slice(0, MAX_NAMES), Math.max(0, names.length - MAX_NAMES))
 
 export const pauseText = {
   heading: 'The room is paused.',
-  missing: (names: readonly string[]) => (names.length === 0 ? '' : `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} missing.`),
-  missingCount: (count: number) => (count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`),
+  missing: (names: readonly string[]) =>
+    names.length === 0 ? '' : `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} missing.`,
+  missingCount: (count: number) =>
+    count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`,
   resumes: 'It resumes by itself when enough validators return.',
   newRoom: 'Start a new room…',
   restart: {

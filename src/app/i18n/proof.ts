@@ -29,11 +29,15 @@ export const proofText = {
   broken: 'This proof is invalid',
   tampered: (count: number) => (count === 1 ? 'You changed one byte.' : `You changed ${count} bytes.`),
   /** @param height The height of the block whose state the proof refers to. */
-  verdict: (what: string, height: number, steps: number) => `${what} as of final block #${height}. All ${steps} verification steps passed.`,
-  verdictBad: (step: number, steps: number) => `Verification fails at step ${step} of ${steps}, so the value cannot be trusted.`,
+  verdict: (what: string, height: number, steps: number) =>
+    `${what} as of final block #${height}. All ${steps} verification steps passed.`,
+  verdictBad: (step: number, steps: number) =>
+    `Verification fails at step ${step} of ${steps}, so the value cannot be trusted.`,
   ownNetwork: 'The proof leads back to the first block (genesis) of your network.',
-  otherNetwork: (id: string) => `The proof leads back to the first block (genesis) of network ${id}. Check that this is the network you expect.`,
-  fromCheckpoint: (height: number) => `The proof starts from block #${height}, which it assumes to be final without proving it.`,
+  otherNetwork: (id: string) =>
+    `The proof leads back to the first block (genesis) of network ${id}. Check that this is the network you expect.`,
+  fromCheckpoint: (height: number) =>
+    `The proof starts from block #${height}, which it assumes to be final without proving it.`,
   what: {
     transaction: 'This transaction is in the final chain',
     head: 'This block is final',
@@ -56,13 +60,28 @@ export const proofText = {
   steps: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
   group: {
     value: ['The value', 'The value is hashed to form a leaf of a tree of hashes, called a Merkle tree.'],
-    branch: ['Up the tree', 'Each hash is combined with its sibling and hashed again, until only the root hash remains.'],
-    era: ['Up the era’s tree', 'Every 256 blocks form an era with a single root hash. All later states store that hash, so a block of any age can be proved.'],
-    block: ['The block', 'The root hash is stored in a block’s header, and the hash of that header identifies the block.'],
+    branch: [
+      'Up the tree',
+      'Each hash is combined with its sibling and hashed again, until only the root hash remains.'
+    ],
+    era: [
+      'Up the era’s tree',
+      'Every 256 blocks form an era with a single root hash. All later states store that hash, so a block of any age can be proved.'
+    ],
+    block: [
+      'The block',
+      'The root hash is stored in a block’s header, and the hash of that header identifies the block.'
+    ],
     ancestor: ['In the final chain', 'The state of a final block stores the hashes of the blocks before it.'],
     sets: ['Who may sign', 'The same state lists the validators, in another branch of the same tree.'],
-    signatures: ['Who has signed', 'Each signature is a validator’s vote for this exact block. More than two thirds of the votes are required.'],
-    link: ['Why these validators are trusted', 'Either an earlier trusted state lists these validators, or enough previously trusted validators have signed.'],
+    signatures: [
+      'Who has signed',
+      'Each signature is a validator’s vote for this exact block. More than two thirds of the votes are required.'
+    ],
+    link: [
+      'Why these validators are trusted',
+      'Either an earlier trusted state lists these validators, or enough previously trusted validators have signed.'
+    ],
     trust: ['Where trust starts', 'The first block (genesis) lists the first validators. Its hash is the network’s ID.']
   } satisfies Record<GroupKind, readonly [string, string]>,
   step: {

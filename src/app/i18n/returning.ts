@@ -44,7 +44,8 @@ export const returningText = {
   resubmit: 'Join and resubmit my transfers',
   save: 'Save my key and chain',
   saving: 'Creating the file…',
-  saved: (bytes: number) => `Saved (${byteSize(bytes)}). Keep this file private, because anyone who has it can act as your agent.`,
+  saved: (bytes: number) =>
+    `Saved (${byteSize(bytes)}). Keep this file private, because anyone who has it can act as your agent.`,
   fileName: (name: string) => `quorumble-${name}.node`
 }
 

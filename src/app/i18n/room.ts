@@ -4,7 +4,8 @@ import { duration, interval } from '../ui/format'
 import { plural } from './en'
 
 /** Formats a time as its UTC day, such as `Thursday 24 December`. */
-const utcDay = (ms: number): string => new Date(ms).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' })
+const utcDay = (ms: number): string =>
+  new Date(ms).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' })
 
 const BELOW_A_THIRD = 'Final blocks survive all crashes and partitions, and Byzantine weight below a third.'
 
@@ -17,7 +18,10 @@ export const roomText = {
     paceValue: (ms: number) => `a block every ${interval(ms)}`,
     membership: 'Membership',
     memberships: {
-      open: ['open', 'Each registered agent has one vote. One person can register many agents (a Sybil attack), so use this only among people you trust.'],
+      open: [
+        'open',
+        'Each registered agent has one vote. One person can register many agents (a Sybil attack), so use this only among people you trust.'
+      ],
       invited: [
         'by invitation',
         'Each agent invited by the room’s authority has one vote. An attacker would need a third of the invited keys, or the authority’s key.'
@@ -34,7 +38,8 @@ export const roomText = {
     authority: 'Authority',
     noAuthority: 'none',
     may: 'The authority can change the family of rules and the block interval (5 seconds is easier to follow in class). It can also replace missing validators when there is no quorum.',
-    mayInvite: 'The authority can invite members, change the family of rules, and replace missing validators when there is no quorum.',
+    mayInvite:
+      'The authority can invite members, change the family of rules, and replace missing validators when there is no quorum.',
     noAuthorityNote: 'This room has no authority, so only a quorum of validators can change its rules.',
     recovery: 'Recovery',
     /**
@@ -86,18 +91,27 @@ export const roomText = {
       late: {
         daily: (at: number, inMs: number) =>
           `After the change, the next block is due at 00:00 UTC on ${utcDay(at)}, in about ${duration(inMs)}. That is the first midnight at least a full day after the previous block.`,
-        any: (paceMs: number) => `After the change, the wait for the next block is between ${interval(paceMs)} and twice that long.`,
-        back: (paceMs: number, blocks: number) => `Changing back will take up to ${plural(blocks, 'block')} of ${interval(paceMs)} each.`
+        any: (paceMs: number) =>
+          `After the change, the wait for the next block is between ${interval(paceMs)} and twice that long.`,
+        back: (paceMs: number, blocks: number) =>
+          `Changing back will take up to ${plural(blocks, 'block')} of ${interval(paceMs)} each.`
       }
     },
     same: 'The room already uses these rules. Choose different ones.',
-    busy: (name: string, height: number) => `A change to ${name} is already scheduled for block #${height}. You can request another change after that.`,
+    busy: (name: string, height: number) =>
+      `A change to ${name} is already scheduled for block #${height}. You can request another change after that.`,
     noQuorum: 'Too few validators are online for a quorum, so the change will wait until enough of them return.',
     do: 'Change it',
     steps: { sent: 'Sent to the network', block: 'In a block', force: 'In effect' },
-    waiting: (blocks: number) => (blocks === 0 ? 'The change is waiting for the next block.' : `The change has been waiting for ${plural(blocks, 'block')}.`),
+    waiting: (blocks: number) =>
+      blocks === 0
+        ? 'The change is waiting for the next block.'
+        : `The change has been waiting for ${plural(blocks, 'block')}.`,
     late: 'The change was not included in a block before its deadline. Request it again.',
-    from: (height: number, blocks: number) => (blocks > 0 ? `Takes effect at block #${height}, in ${plural(blocks, 'block')}.` : `In effect since block #${height}.`),
+    from: (height: number, blocks: number) =>
+      blocks > 0
+        ? `Takes effect at block #${height}, in ${plural(blocks, 'block')}.`
+        : `In effect since block #${height}.`,
     again: 'Request again'
   },
   admit: {

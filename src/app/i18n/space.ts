@@ -13,8 +13,10 @@ export const spaceText = {
   lead: ({ counts, votes, share, expectedWaitMs }: SpaceView): string => {
     if (!counts && votes)
       return `In this room, votes are weighted by recently proved disk space. You have proved ${percent(1000 * (share ?? 0))} of the room’s total.`
-    if (!counts) return 'Disk space has no effect in this room. A plot (a file that reserves disk space) will count if the room switches to the Spacetime rules.'
-    if (share === null || expectedWaitMs === null) return 'In this room, nodes that reserve more disk space win more blocks.'
+    if (!counts)
+      return 'Disk space has no effect in this room. A plot (a file that reserves disk space) will count if the room switches to the Spacetime rules.'
+    if (share === null || expectedWaitMs === null)
+      return 'In this room, nodes that reserve more disk space win more blocks.'
     return `You have ${percent(1000 * share)} of the room’s disk space, so you can expect to win a block about every ${duration(expectedWaitMs)}.`
   },
   pool: ({ others, shared, part }: NonNullable<SpaceView['pool']>): string =>
@@ -28,7 +30,8 @@ export const spaceText = {
     if (countedBytes === null || totalBytes <= countedBytes) return null
     return `When choosing proposers, this room counts at most ${size(countedBytes)} per agent, starting with the largest plots${votes ? '. All of your space counts towards your voting weight' : ''}.`
   },
-  small: 'Your agent automatically creates a small plot, a file that reserves disk space. A larger plot takes a while to create, but wins more blocks.',
+  small:
+    'Your agent automatically creates a small plot, a file that reserves disk space. A larger plot takes a while to create, but wins more blocks.',
   memory: 'This browser does not store files for this site, so your plots are lost when you close this tab.',
   choose: 'Size of a new plot',
   size,
@@ -39,10 +42,15 @@ export const spaceText = {
   list: 'Your plots',
   name: ({ leaves }: PlotView) => (leaves === 0 ? 'Not a valid plot file' : size(32 * leaves)),
   /** @param next The height of the block that is currently being decided. */
-  state: ({ state, made, parts, leftMs, onCard, registeredAt, countsFrom, trouble: error }: PlotView, next: number): string => {
+  state: (
+    { state, made, parts, leftMs, onCard, registeredAt, countsFrom, trouble: error }: PlotView,
+    next: number
+  ): string => {
     if (error !== null) return error
     if (state === 'making')
-      return leftMs === null ? 'starting…' : `${Math.floor((100 * made) / parts)} %, ${duration(leftMs)} left${onCard ? ', using the graphics card' : ''}`
+      return leftMs === null
+        ? 'starting…'
+        : `${Math.floor((100 * made) / parts)} %, ${duration(leftMs)} left${onCard ? ', using the graphics card' : ''}`
     if (state === 'waiting') return made === 0 ? 'queued' : `stopped at ${Math.floor((100 * made) / parts)} %`
     if (state === 'checking') return 'verifying…'
     if (registeredAt === null) return 'complete; will be registered in an upcoming block'
@@ -54,7 +62,8 @@ export const spaceText = {
   worth: (answerMs: number, computeMs: number) =>
     `Answering a challenge from the stored plot takes ${answerMs < 1000 ? `${Math.max(1, Math.round(answerMs))} ms` : duration(answerMs)}. Recomputing the data instead would take ${duration(computeMs)}, which is ${Math.round(computeMs / Math.max(1, answerMs))} times as long.`,
   card: (times: number) => {
-    if (times === 0) return 'The graphics card is not used to search plots, because its results differ from the processor’s.'
+    if (times === 0)
+      return 'The graphics card is not used to search plots, because its results differ from the processor’s.'
     return times > 1
       ? `The graphics card searches plots ${times.toFixed(1)} times as fast as the processor, and is used for plots of 256 MiB or more.`
       : 'The graphics card is not used to search plots, because it is slower than the processor.'

@@ -9,14 +9,20 @@ const votes = (have: number, all: number) => `${have} of ${plural(all, 'vote')}`
 const TODAY_MS = 12 * 3_600_000
 const missing = (count: number) => (count === 1 ? 'One vote is missing' : `${count} votes are missing`)
 
-const nothingFinal = (since: string | null) => (since === null ? 'No blocks are becoming final' : `No block has become final since ${since}`)
+const nothingFinal = (since: string | null) =>
+  since === null ? 'No blocks are becoming final' : `No block has become final since ${since}`
 
 export const whyText = {
   /** Formats a time as `14:03`, and adds the date if the time is not recent. */
   time: (at: number, now: number) =>
-    new Date(at).toLocaleString('en-GB', { hour: '2-digit', minute: '2-digit', ...(now - at < TODAY_MS ? {} : { day: 'numeric', month: 'short' }) }),
+    new Date(at).toLocaleString('en-GB', {
+      hour: '2-digit',
+      minute: '2-digit',
+      ...(now - at < TODAY_MS ? {} : { day: 'numeric', month: 'short' })
+    }),
   numbers: 'The numbers',
-  rule: (need: number, all: number) => `A block needs a quorum to become final, which is more than two thirds of all votes: ${votes(need, all)}.`,
+  rule: (need: number, all: number) =>
+    `A block needs a quorum to become final, which is more than two thirds of all votes: ${votes(need, all)}.`,
   rounds: (first: number, second: number, all: number) =>
     `Validators vote in two phases. First they vote for the block (${votes(first, all)}). Then they send a commit vote to confirm that they voted for no other block (${votes(second, all)}).`,
   details: 'Block details',
@@ -34,29 +40,39 @@ export const whyText = {
     won: (name: string, mine: boolean) => `Why did ${possessive(name, mine)} block win?`,
     waits: (name: string, mine: boolean) => `Why is ${possessive(name, mine)} block not final yet?`,
     lost: (name: string, mine: boolean) => `Why did ${possessive(name, mine)} block lose?`,
-    sent: (count: number, name: string, mine: boolean) => (count > 1 ? `${count} blocks were proposed.` : `${mine ? 'You' : name} proposed a block.`),
+    sent: (count: number, name: string, mine: boolean) =>
+      count > 1 ? `${count} blocks were proposed.` : `${mine ? 'You' : name} proposed a block.`,
     offer: 'These blocks compete for the same position in the chain, and only one can win.',
-    place: (name: string, mine: boolean, rank: number) => `${mine ? 'You were' : `${name} was`} ranked ${NTH[rank] ?? `number ${rank + 1}`} among the proposers.`,
+    place: (name: string, mine: boolean, rank: number) =>
+      `${mine ? 'You were' : `${name} was`} ranked ${NTH[rank] ?? `number ${rank + 1}`} among the proposers.`,
     counted: (have: number, all: number) => `The block was finalised with ${votes(have, all)}.`,
-    countedNote: 'These validators sent a commit vote, the second of two voting phases. Any other nodes were offline, are not validators yet, or voted after the quorum was reached.',
+    countedNote:
+      'These validators sent a commit vote, the second of two voting phases. Any other nodes were offline, are not validators yet, or voted after the quorum was reached.',
     countedLater: (height: number) => `The block became final together with block #${height}, which builds on it.`,
     uncounted: 'A quorum finalised a block at this height.',
-    uncountedNote: 'This tab verified the result later, when it caught up, so it has no list of the validators that voted.',
+    uncountedNote:
+      'This tab verified the result later, when it caught up, so it has no list of the validators that voted.',
     final: 'The block is therefore final.',
     byCheckpoint: 'The room had no quorum, so its authority signed a checkpoint.',
     forcedNote: 'There is one exception: the room’s authority can force a restart that discards this block.',
-    finalNote: 'A conflicting block could reach a quorum only if at least a third of the validators voted for both, and their signatures would prove it.',
+    finalNote:
+      'A conflicting block could reach a quorum only if at least a third of the validators voted for both, and their signatures would prove it.',
     notYet: (have: number, all: number, need: number) => `The block has ${votes(have, all)} and needs ${need}.`,
     notYetSentence: (count: number, need: number, all: number) => `${missing(count)}. A quorum is ${need} of ${all}.`,
-    second: 'A quorum has voted for the block, so it is notarised. Each validator that voted for no other block at this height now sends a commit vote.',
+    second:
+      'A quorum has voted for the block, so it is notarised. Each validator that voted for no other block at this height now sends a commit vote.',
     inTurn: 'This block has no votes yet, because validators vote on the earlier blocks first.',
     then: 'With enough votes, the block becomes final.',
-    thenNote: 'The nodes collect the votes automatically. Until the block is final, another block can still replace it.',
-    withNext: 'The block becomes final automatically, either with its own commit votes or together with a later block that builds on it.',
+    thenNote:
+      'The nodes collect the votes automatically. Until the block is final, another block can still replace it.',
+    withNext:
+      'The block becomes final automatically, either with its own commit votes or together with a later block that builds on it.',
     other: (name: string, mine: boolean) => `${capital(possessive(name, mine))} block became final at this height.`,
     one: 'Only one block can be final at each height. The transactions of the losing block are not lost, and can be included in a later block.',
-    twice: (name: string, mine: boolean) => `${mine ? 'You' : name} signed two different blocks for the same height (equivocation), which disqualifies a proposer from the round.`,
-    twiceNote: 'Both blocks are signed with the same key. Any node can submit them as proof, and the proposer then loses its place as a validator.'
+    twice: (name: string, mine: boolean) =>
+      `${mine ? 'You' : name} signed two different blocks for the same height (equivocation), which disqualifies a proposer from the round.`,
+    twiceNote:
+      'Both blocks are signed with the same key. Any node can submit them as proof, and the proposer then loses its place as a validator.'
   },
 
   room: {
@@ -65,11 +81,13 @@ export const whyText = {
     sentence: (count: number) => `${missing(count)}, because too many validators are offline.`,
     fineSentence: 'No. Enough validators are online, and blocks are becoming final.',
     need: (need: number, all: number) => `A block needs ${votes(need, all)} to become final.`,
-    needNote: 'This quorum is more than two thirds of all votes, so two disconnected parts of a network can never finalise different blocks.',
+    needNote:
+      'This quorum is more than two thirds of all votes, so two disconnected parts of a network can never finalise different blocks.',
     here: (have: number, all: number) => `Online validators hold ${votes(have, all)}.`,
     tooFewVote: 'Enough validators are online, but too few of them are voting.',
     called: (name: string) => `${name} started a recovery, but went offline before finishing it.`,
-    calledNote: 'Validators that join a recovery commit to stop voting until it finishes. Otherwise the room could finalise two conflicting chains.',
+    calledNote:
+      'Validators that join a recovery commit to stop voting until it finishes. Otherwise the room could finalise two conflicting chains.',
     then: 'When enough validators are online, the waiting blocks become final automatically.',
     ask: (names: string[], more: number) => `ask ${listed(names, more)} to reopen the page or wake their device.`,
     bringBack: (name: string) => `ask the person who runs ${name} to start it again.`,
@@ -83,15 +101,18 @@ export const whyText = {
     standstill: (since: string) => `This device has received no new final block since ${since}.`,
     standstillSentence: 'This device is not receiving new final blocks.',
     unseen: 'This device cannot see what the room is waiting for.',
-    unseenNote: 'A light node only verifies final blocks. It receives no individual votes, so it cannot know which ones are missing.',
+    unseenNote:
+      'A light node only verifies final blocks. It receives no individual votes, so it cannot know which ones are missing.',
     waitingFor: (names: string[], more: number) => `Waiting for ${listed(names, more)}.`,
     you: 'You opened this room, so you can force a restart without the missing validators. Blocks finalised elsewhere in the meantime would be lost.',
-    authorityCanRestart: (name: string) => `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
+    authorityCanRestart: (name: string) =>
+      `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
     authorityRecovers: (name: string) =>
       `${name} opened this room. It replaces the missing validators automatically only if enough others are online to prove that the missing ones cannot finalise blocks elsewhere. Otherwise the room pauses until they return or its operator forces a restart.`,
     whenBack: (name: string) =>
       `${name} opened this room and is offline. The room resumes when enough validators return, and fewer may be enough once ${name} is back.`,
-    nextTab: (name: string) => `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
+    nextTab: (name: string) =>
+      `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
     noAuthority: 'This room has no authority that could restart it, so it must wait for the missing validators.',
     leaks: (heights: number) =>
       `After ${heights} consecutive blocks that are not final, the online validators can continue without the others. Validators that were only disconnected may then end up on a different chain.`,
@@ -102,11 +123,13 @@ export const whyText = {
     votes: 'Why can I vote?',
     waits: 'Why can I not vote yet?',
     votesSentence: 'You are a member of this room, and your node is online.',
-    registered: (height: number) => (height === 0 ? 'You founded this room.' : `You became a member in block #${height}.`),
+    registered: (height: number) =>
+      height === 0 ? 'You founded this room.' : `You became a member in block #${height}.`,
     registering: 'Your registration is waiting to be included in a block.',
     registeringNote: 'Registration takes a block or two.',
     invited: (name: string) => `${name} has to invite you first.`,
-    invitedNote: 'This room is by invitation only. Send the public key from your Node screen to the person who runs the room.',
+    invitedNote:
+      'This room is by invitation only. Send the public key from your Node screen to the person who runs the room.',
     makes: 'You can propose blocks.',
     makesNot: 'You cannot propose blocks at the moment.',
     vote: 'You vote on every block.',

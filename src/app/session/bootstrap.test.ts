@@ -2,7 +2,13 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { fetchBootstrap, NO_SERVER, parseBootstrap } from './bootstrap'
 
 const ID = 'cd'.repeat(32)
-const serverResponse = { networkId: ID, genesis: '00ff', relays: ['/ip4/127.0.0.1/tcp/8080/ws'], version: '0.1.0', rules: 4 }
+const serverResponse = {
+  networkId: ID,
+  genesis: '00ff',
+  relays: ['/ip4/127.0.0.1/tcp/8080/ws'],
+  version: '0.1.0',
+  rules: 4
+}
 const expectedBootstrap = { networkId: ID, genesis: '00ff', relays: serverResponse.relays, iceServers: [], rules: 4 }
 const serve = (...responses: (() => Response)[]) =>
   vi.stubGlobal(

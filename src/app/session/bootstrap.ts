@@ -50,7 +50,10 @@ export async function fetchBootstrap(base: string): Promise<Bootstrap> {
 /** Makes one request. Rejects if the connection fails or the body is not JSON. */
 async function requestBootstrap(url: URL): Promise<Bootstrap | 'not yet'> {
   try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS), headers: { accept: 'application/json' } })
+    const response = await fetch(url, {
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+      headers: { accept: 'application/json' }
+    })
     if (response.status === 503) return 'not yet'
     if (!response.ok) return NO_SERVER
     const text = await response.text()
@@ -80,7 +83,9 @@ export function parseBootstrap(raw: unknown): Bootstrap {
 const boundedList = (value: unknown): unknown[] => (Array.isArray(value) ? value.slice(0, MAX_LIST_ENTRIES) : [])
 
 function isHex(value: unknown, length?: number): value is string {
-  return typeof value === 'string' && /^([0-9a-f]{2})+$/.test(value) && (length === undefined || value.length === length)
+  return (
+    typeof value === 'string' && /^([0-9a-f]{2})+$/.test(value) && (length === undefined || value.length === length)
+  )
 }
 
 function isIceServer(value: unknown): value is { urls: string[] } {

@@ -38,7 +38,9 @@ export function saveJson(storage: Storage | null, key: string, value: unknown): 
 }
 
 /** Returns the fields of the stored object, or an empty object if nothing is stored. */
-export const loadFields = (storage: Storage | null, key: string): Record<string, unknown> => ({ ...(loadJson(storage, key) as object | null) })
+export const loadFields = (storage: Storage | null, key: string): Record<string, unknown> => ({
+  ...(loadJson(storage, key) as object | null)
+})
 
 /** Merges these fields into the stored object, preserving fields that other tabs have written. */
 export function saveFields(storage: Storage | null, key: string, fields: object): void {

@@ -35,7 +35,8 @@ describe('the console API', () => {
       'join',
       'help'
     ])
-    for (const name of Object.keys(console).filter(each => each !== 'help')) expect(console.help()).toContain(`quorumble.${name}(`)
+    for (const name of Object.keys(console).filter(each => each !== 'help'))
+      expect(console.help()).toContain(`quorumble.${name}(`)
   })
 
   it('lists every transaction kind and its fields in its help', () => {

@@ -3,7 +3,17 @@
  * console, scripts and end-to-end tests. It is documented in docs/CONSOLE.md and by
  * `quorumble.help()`.
  */
-import type { FlawedRuleReport, FlawedRuleRun, ImportedNode, KeyProtection, NodeApi, Result, SimRun, SimRunReport, TransactionIntent } from '../../bridge/api'
+import type {
+  FlawedRuleReport,
+  FlawedRuleRun,
+  ImportedNode,
+  KeyProtection,
+  NodeApi,
+  Result,
+  SimRun,
+  SimRunReport,
+  TransactionIntent
+} from '../../bridge/api'
 import type { ProofReport } from '../../core/proofs/checkProofFile'
 import type { BlockAudit, BlockCheck } from '../../bridge/audit'
 import { callOnce } from '../../bridge/client'

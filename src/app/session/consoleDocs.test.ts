@@ -21,7 +21,11 @@ describe('docs/CONSOLE.md', () => {
   })
 
   it('documents every transaction kind and its fields', () => {
-    const documented = rows(section('What can be submitted')).flatMap(([kinds, fields]) => codes(kinds).map(kind => [kind, codes(fields)] as const))
-    expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(Object.entries(INTENT_SPECS).map(([kind, { fields }]) => [kind, Object.keys(fields)])))
+    const documented = rows(section('What can be submitted')).flatMap(([kinds, fields]) =>
+      codes(kinds).map(kind => [kind, codes(fields)] as const)
+    )
+    expect(Object.fromEntries(documented)).toEqual(
+      Object.fromEntries(Object.entries(INTENT_SPECS).map(([kind, { fields }]) => [kind, Object.keys(fields)]))
+    )
   })
 })

@@ -17,8 +17,13 @@ import { Workbench } from '../features/agent/agentWorkbench.svelte'
  */
 function stubStorageEvents(): (key: string) => void {
   const listeners = new Set<(event: { key: string }) => void>()
-  vi.stubGlobal('addEventListener', (type: string, listener: (event: { key: string }) => void) => type === 'storage' && listeners.add(listener))
-  vi.stubGlobal('removeEventListener', (_: string, listener: (event: { key: string }) => void) => listeners.delete(listener))
+  vi.stubGlobal(
+    'addEventListener',
+    (type: string, listener: (event: { key: string }) => void) => type === 'storage' && listeners.add(listener)
+  )
+  vi.stubGlobal('removeEventListener', (_: string, listener: (event: { key: string }) => void) =>
+    listeners.delete(listener)
+  )
   return key => {
     for (const listener of listeners) listener({ key })
   }

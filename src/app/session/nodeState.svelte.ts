@@ -77,7 +77,8 @@ export class NodeState {
 
   avatarOf(publicKey: Hex): Avatar {
     // If this node is not registered yet, assume that it will get the next index.
-    const index = this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
+    const index =
+      this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
     return index === undefined ? fallbackAvatar(publicKey) : avatarAt(index)
   }
 
@@ -101,7 +102,8 @@ export class NodeState {
     // An idle node sends no updates, so peers that this update removes were connected until now.
     if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
     if (status) this.status = status
-    if (chain) this.chain = { ...chain, blocks: reuseUnchangedRows(this.chain?.blocks ?? [], chain.blocks, b => b.hash) }
+    if (chain)
+      this.chain = { ...chain, blocks: reuseUnchangedRows(this.chain?.blocks ?? [], chain.blocks, b => b.hash) }
     if (round !== undefined) this.#setRound(round)
     if (agents) this.agents = reuseUnchangedRows(this.agents, agents, a => a.publicKey)
     if (peers) this.peers = reuseUnchangedRows(this.peers, peers, p => p.peerId)
@@ -112,7 +114,8 @@ export class NodeState {
     if (social) this.social = social
     if (agent) this.agent = agent
     if (update.events.length > 0) this.events = [...this.events, ...update.events].slice(-MAX_EVENTS)
-    if (update.pulses.length > 0) for (const listener of this.#messageListeners) listener(update.pulses, update.droppedPulses)
+    if (update.pulses.length > 0)
+      for (const listener of this.#messageListeners) listener(update.pulses, update.droppedPulses)
   }
 
   /**
@@ -126,7 +129,8 @@ export class NodeState {
 
   #setRound(round: RoundView | null): void {
     this.round = round
-    if (round && round.candidates.length > 0) this.cacheRanking(round.height, { rules: round.rules, candidates: round.candidates })
+    if (round && round.candidates.length > 0)
+      this.cacheRanking(round.height, { rules: round.rules, candidates: round.candidates })
   }
 
   /**

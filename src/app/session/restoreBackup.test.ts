@@ -20,7 +20,13 @@ const POLL = { timeout: scaledTimeout(45_000), interval: 100 }
 function newTab() {
   const storage = fakeStorage()
   const environment = {
-    backend: { openNode: () => ({ api: new NodeService(Promise.resolve(null)), onFailure: () => undefined, close: () => undefined }) },
+    backend: {
+      openNode: () => ({
+        api: new NodeService(Promise.resolve(null)),
+        onFailure: () => undefined,
+        close: () => undefined
+      })
+    },
     bootstrap: async () => NO_SERVER,
     rtcWire: async () => null,
     programs: async () => new AgentPrograms(storage),
@@ -42,23 +48,29 @@ async function oldMidBlockExport(networkId) {
   return file.value
 }
 
-it('continues from an old mid-block export after a forced restart', { tags: 'slow', timeout: scaledTimeout(120_000) }, async () => {
-  vi.stubGlobal('navigator', {})
-  vi.stubGlobal('__APP_VERSION__', 'test')
-  const tab = newTab()
-  onTestFinished(() => tab.stop())
-  const status = () => tab.api.status()
-  await tab.join()
-  expect(tab.failure).toBeNull()
-  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(0)
-  const { networkId, publicKey } = await status()
-  await tab.stop()
+it(
+  'continues from an old mid-block export after a forced restart',
+  { tags: 'slow', timeout: scaledTimeout(120_000) },
+  async () => {
+    vi.stubGlobal('navigator', {})
+    vi.stubGlobal('__APP_VERSION__', 'test')
+    const tab = newTab()
+    onTestFinished(() => tab.stop())
+    const status = () => tab.api.status()
+    await tab.join()
+    expect(tab.failure).toBeNull()
+    await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(0)
+    const { networkId, publicKey } = await status()
+    await tab.stop()
 
-  const imported = await new NodeService(Promise.resolve(null)).importNode(await oldMidBlockExport(networkId), null)
-  await tab.join()
-  await expect.poll(async () => (await status()).paused, POLL).not.toBeNull()
-  expect(await status()).toMatchObject({ publicKey, finalHeight: imported.value.finalHeight })
+    const imported = await new NodeService(Promise.resolve(null)).importNode(await oldMidBlockExport(networkId), null)
+    await tab.join()
+    await expect.poll(async () => (await status()).paused, POLL).not.toBeNull()
+    expect(await status()).toMatchObject({ publicKey, finalHeight: imported.value.finalHeight })
 
-  expect(await tab.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
-  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(Number(imported.value.finalHeight) + 1)
-})
+    expect(await tab.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
+    await expect
+      .poll(async () => (await status()).finalHeight, POLL)
+      .toBeGreaterThan(Number(imported.value.finalHeight) + 1)
+  }
+)

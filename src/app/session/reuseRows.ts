@@ -12,7 +12,11 @@ const MAX_COMPARED_ROWS = 2000
  * @param key returns the id of a row
  * @returns `next`, with each unchanged row replaced by its object from `previous`
  */
-export function reuseUnchangedRows<Row extends object>(previous: readonly Row[], next: Row[], key: (row: Row) => string): Row[] {
+export function reuseUnchangedRows<Row extends object>(
+  previous: readonly Row[],
+  next: Row[],
+  key: (row: Row) => string
+): Row[] {
   if (previous.length === 0 || next.length > MAX_COMPARED_ROWS) return next
   const old = new Map(previous.map(row => [key(row), row]))
   return next.map(row => {

@@ -17,7 +17,12 @@ let workers: FakeWorkers
 let storage: ReturnType<typeof fakeStorage>
 const loadSettings = (search = '') => new Settings(storage, search)
 
-function session(server: Bootstrap = SERVER, search = '', rules: FamilyRules | null = null, rtcWire: () => Promise<null> = async () => null): Session {
+function session(
+  server: Bootstrap = SERVER,
+  search = '',
+  rules: FamilyRules | null = null,
+  rtcWire: () => Promise<null> = async () => null
+): Session {
   return new Session({
     backend: workers.backend(),
     bootstrap: async () => server,
@@ -68,7 +73,12 @@ describe('starting and stopping the tab’s node', () => {
   it('joins the room in a link, tries its relays first and does not use another network’s genesis', async () => {
     const room = { networkId: 'bb'.repeat(32), relays: ['/room'] }
     await session().tab.join(room, 'Moth-42')
-    expect(workers.options).toMatchObject({ networkId: room.networkId, genesis: null, relays: ['/room', '/server'], name: 'Moth-42' })
+    expect(workers.options).toMatchObject({
+      networkId: room.networkId,
+      genesis: null,
+      relays: ['/room', '/server'],
+      name: 'Moth-42'
+    })
   })
 
   it('starts as a light node from a link’s checkpoint, also after a reload, until the checkpoint is discarded', async () => {
@@ -96,13 +106,19 @@ describe('starting and stopping the tab’s node', () => {
 
   it('rejoins the same room under the same name after a reload', async () => {
     await session().tab.join({ networkId: 'bb'.repeat(32), relays: ['/room'] })
-    expect(loadSettings()).toMatchObject({ wasNode: true, name: workers.live.status().name, room: { networkId: 'bb'.repeat(32), relays: ['/room'] } })
+    expect(loadSettings()).toMatchObject({
+      wasNode: true,
+      name: workers.live.status().name,
+      room: { networkId: 'bb'.repeat(32), relays: ['/room'] }
+    })
     await session().tab.join()
     expect(workers.options?.networkId).toBe('bb'.repeat(32))
   })
 
   it('fails with a message instead of hanging when a module cannot be loaded', async () => {
-    const page = session(SERVER, '', null, () => Promise.reject(new TypeError('Failed to fetch dynamically imported module')))
+    const page = session(SERVER, '', null, () =>
+      Promise.reject(new TypeError('Failed to fetch dynamically imported module'))
+    )
     await page.tab.join()
     expect(page.tab.phase).toBe('failed')
     expect(page.tab.failure?.message).toContain('Failed to fetch')
@@ -261,7 +277,8 @@ describe('window.quorumble', () => {
 
   it('lists every command in its help', () => {
     const api = createConsoleApi(session())
-    for (const name of Object.keys(api).filter(key => key !== 'help')) expect(api.help()).toContain(`quorumble.${name}(`)
+    for (const name of Object.keys(api).filter(key => key !== 'help'))
+      expect(api.help()).toContain(`quorumble.${name}(`)
   })
 })
 
@@ -280,7 +297,8 @@ describe('NodeState', () => {
 
   it('caches at most MAX_CACHED_RANKINGS proposer rankings', () => {
     const state = new NodeState()
-    for (let height = 1; height <= MAX_CACHED_RANKINGS + 10; height++) state.apply({ ...update, slices: { round: workers.live.round(height) } })
+    for (let height = 1; height <= MAX_CACHED_RANKINGS + 10; height++)
+      state.apply({ ...update, slices: { round: workers.live.round(height) } })
     expect(state.rankings.size).toBe(MAX_CACHED_RANKINGS)
     expect(state.rankings.has(10)).toBe(false)
     expect(state.rankings.get(11)?.candidates).toHaveLength(6)
@@ -306,9 +324,21 @@ describe('NodeState', () => {
 
 describe('Settings', () => {
   it('falls back to the defaults for malformed stored data', () => {
-    for (const malformed of ['', '{', 'null', '7', '{"theme":"pink","wasNode":"yes","room":{"networkId":1},"simulated":{"family":7},"transports":null}']) {
+    for (const malformed of [
+      '',
+      '{',
+      'null',
+      '7',
+      '{"theme":"pink","wasNode":"yes","room":{"networkId":1},"simulated":{"family":7},"transports":null}'
+    ]) {
       storage.items.set('quorumble.settings', malformed)
-      expect(loadSettings()).toMatchObject({ theme: 'auto', wasNode: false, room: null, simulated: null, transports: { tab: true, webrtc: true, relay: true } })
+      expect(loadSettings()).toMatchObject({
+        theme: 'auto',
+        wasNode: false,
+        room: null,
+        simulated: null,
+        transports: { tab: true, webrtc: true, relay: true }
+      })
     }
   })
 
@@ -336,7 +366,11 @@ it.each([
   const [status, slices] = [workers.live.status(), workers.live.slices()]
   let registeredAt = null
   workers.live.status = () => ({ ...status, networkId: server.networkId, seat: { ...status.seat, registeredAt } })
-  workers.live.slices = () => ({ ...slices, status: workers.live.status(), peers: [{ ...slices.peers[0], transport: 'websocket' }] })
+  workers.live.slices = () => ({
+    ...slices,
+    status: workers.live.status(),
+    peers: [{ ...slices.peers[0], transport: 'websocket' }]
+  })
   const { tab } = session(server)
   await tab.join()
   await tab.setVisible(false)

@@ -78,7 +78,8 @@ const PER_TAB_KEYS = ['wasNode', 'room', 'name', 'transports', 'role', 'place'] 
 /** Settings that all tabs share. */
 const SHARED_KEYS = ['theme', 'shortcuts', 'announcements', 'guided'] as const
 
-const pick = (from: object, names: readonly string[]): object => Object.fromEntries(Object.entries(from).filter(([name]) => names.includes(name)))
+const pick = (from: object, names: readonly string[]): object =>
+  Object.fromEntries(Object.entries(from).filter(([name]) => names.includes(name)))
 
 export class Settings {
   theme = $state<Theme>(DEFAULTS.theme)
@@ -106,8 +107,13 @@ export class Settings {
   constructor(storage: Storage | null, search: string, tab: Storage | null = null) {
     this.#storage = storage
     this.#tabStorage = tab
-    const stored = parseSettings({ ...loadFields(storage, STORAGE_KEY), ...pick(loadFields(tab, STORAGE_KEY), PER_TAB_KEYS) })
-    onStorageChange(STORAGE_KEY, () => Object.assign(this, pick(parseSettings(loadFields(storage, STORAGE_KEY)), SHARED_KEYS)))
+    const stored = parseSettings({
+      ...loadFields(storage, STORAGE_KEY),
+      ...pick(loadFields(tab, STORAGE_KEY), PER_TAB_KEYS)
+    })
+    onStorageChange(STORAGE_KEY, () =>
+      Object.assign(this, pick(parseSettings(loadFields(storage, STORAGE_KEY)), SHARED_KEYS))
+    )
     Object.assign(this, stored)
     this.transports = transportsFromQuery(search) ?? stored.transports
     this.role = parseRole(new URLSearchParams(search).get('role')) ?? stored.role
@@ -131,7 +137,8 @@ export class Settings {
 
 /** Validates every field and uses the default for those that are missing or invalid. */
 function parseSettings(raw: Record<string, unknown>): Stored {
-  const flag = (name: 'wasNode' | 'shortcuts' | 'announcements' | 'guided') => (typeof raw[name] === 'boolean' ? raw[name] : DEFAULTS[name])
+  const flag = (name: 'wasNode' | 'shortcuts' | 'announcements' | 'guided') =>
+    typeof raw[name] === 'boolean' ? raw[name] : DEFAULTS[name]
   const theme = (['auto', 'light', 'dark'] as const).find(t => t === raw.theme) ?? DEFAULTS.theme
   const transports = (raw.transports ?? {}) as Partial<Transports>
   return {
@@ -142,7 +149,11 @@ function parseSettings(raw: Record<string, unknown>): Stored {
     earlier: stringOrNull(raw.earlier),
     name: stringOrNull(raw.name),
     simulated: parseRules(raw.simulated),
-    transports: { tab: transports.tab !== false, webrtc: transports.webrtc !== false, relay: transports.relay !== false },
+    transports: {
+      tab: transports.tab !== false,
+      webrtc: transports.webrtc !== false,
+      relay: transports.relay !== false
+    },
     role: parseRole(raw.role),
     shortcuts: flag('shortcuts'),
     announcements: flag('announcements'),
@@ -168,7 +179,9 @@ function parseRoom(raw: unknown): Room | null {
 /** Checks only the shape. The simulator decides whether the family exists. */
 function parseRules(raw: unknown): FamilyRules | null {
   const rules = raw as Partial<FamilyRules> | null | undefined
-  return typeof rules?.family === 'string' && typeof rules.mode === 'string' ? { family: rules.family, mode: rules.mode } : null
+  return typeof rules?.family === 'string' && typeof rules.mode === 'string'
+    ? { family: rules.family, mode: rules.mode }
+    : null
 }
 
 function transportsFromQuery(search: string): Transports | null {

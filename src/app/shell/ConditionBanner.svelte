@@ -43,9 +43,19 @@
   /** The most names listed. Without a limit, a whole class leaving would fill the screen. */
   const MAX_NAMES = 4
   const missing = $derived(presentAndMissing(session.node.agents).missing.map(agent => agent.name))
-  const awaitedAuthority = $derived(session.node.status === null ? null : absentAuthority(session.node.status.room, session.node.agents, session.tab.ownNetwork))
+  const awaitedAuthority = $derived(
+    session.node.status === null
+      ? null
+      : absentAuthority(session.node.status.room, session.node.agents, session.tab.ownNetwork)
+  )
   const remedies = $derived(
-    session.node.status === null ? [] : remediesFor(condition, { status: session.node.status, agents: session.node.agents, ownNetwork: session.tab.ownNetwork })
+    session.node.status === null
+      ? []
+      : remediesFor(condition, {
+          status: session.node.status,
+          agents: session.node.agents,
+          ownNetwork: session.tab.ownNetwork
+        })
   )
   /** The link target or click handler of each remedy. */
   const REMEDY_ACTIONS: Record<Remedy, string | (() => unknown)> = {
@@ -59,7 +69,9 @@
     storage: '#/node'
   }
   const DIALOG_REMEDIES = new Set<Remedy>(['force-restart', 'new-room', 'invite'])
-  const waitingText = $derived(missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES))
+  const waitingText = $derived(
+    missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES)
+  )
   const since = $derived.by(() => {
     const stalledSince = session.node.status?.stalledSince ?? null
     return stalledSince === null ? null : whyText.time(stalledSince, clock.seconds)
@@ -121,7 +133,12 @@
         {#each remedies as remedy, i (remedy)}
           {@const action = REMEDY_ACTIONS[remedy]}
           {#if typeof action === 'string'}
-            <a class="button" href={action} target={remedy === 'open-tab' ? '_blank' : null} rel={remedy === 'open-tab' ? 'noopener' : null}>{text.ways[remedy]}</a>
+            <a
+              class="button"
+              href={action}
+              target={remedy === 'open-tab' ? '_blank' : null}
+              rel={remedy === 'open-tab' ? 'noopener' : null}>{text.ways[remedy]}</a
+            >
           {:else}
             <button
               class={['button', i === 0 && condition.kind !== 'paused' && 'primary']}

@@ -19,7 +19,9 @@
     href={entry.links[0].href}
     aria-current={entry === current ? (entry.links[0].screen === router.route.screen ? 'page' : 'true') : undefined}
   >
-    {#if entry.name === 'you' && me}<Avatar publicKey={me.publicKey} size="26px" />{:else}<svg viewBox="0 0 24 24" aria-hidden="true"><path d={entry.icon} /></svg
+    {#if entry.name === 'you' && me}<Avatar publicKey={me.publicKey} size="26px" />{:else}<svg
+        viewBox="0 0 24 24"
+        aria-hidden="true"><path d={entry.icon} /></svg
       >{/if}
     {t.nav[entry.name]}
   </a>

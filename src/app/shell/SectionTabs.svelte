@@ -13,5 +13,12 @@
 </script>
 
 {#if entry && entry.links.length > 1 && router.route.screen !== 'lab'}
-  <TabLinks label={t.nav[entry.name]} places={entry.links.map(({ screen, href }) => ({ href, text: t.nav[screen], isHere: router.route.screen === screen }))} />
+  <TabLinks
+    label={t.nav[entry.name]}
+    places={entry.links.map(({ screen, href }) => ({
+      href,
+      text: t.nav[screen],
+      isHere: router.route.screen === screen
+    }))}
+  />
 {/if}

@@ -15,7 +15,10 @@
   const scheduled = $derived(session.live ? status?.room.scheduled : null)
 </script>
 
-<section class={['status', session.tab.phase === 'simulation' && ['practice', router.route.screen === 'lab' && 'aside']]} aria-label={t.statusBar.label}>
+<section
+  class={['status', session.tab.phase === 'simulation' && ['practice', router.route.screen === 'lab' && 'aside']]}
+  aria-label={t.statusBar.label}
+>
   <ul>
     {#if session.tab.phase === 'live' && status}
       <li class={['link', peers > 0 && 'up']}>{t.statusBar.peers(peers)}</li>
@@ -29,7 +32,11 @@
       </li>
     {/if}
     {#if status && (session.tab.phase === 'live' || session.tab.phase === 'simulation')}
-      <li><span class="visually-hidden">{t.statusBar.heightLabel} </span><span translate="no">{t.statusBar.height(status.height)}</span></li>
+      <li>
+        <span class="visually-hidden">{t.statusBar.heightLabel} </span><span translate="no"
+          >{t.statusBar.height(status.height)}</span
+        >
+      </li>
       <li class="narrow" translate="no">{t.statusBar.final(status.finalHeight)}</li>
       {#if session.tab.phase === 'live'}<li class={scheduled ? undefined : 'wide'}>
           <a href="#/node"

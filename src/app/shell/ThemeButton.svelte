@@ -7,7 +7,8 @@
   const NEXT: Record<Theme, Theme> = { auto: 'light', light: 'dark', dark: 'auto' }
   const ICON: Record<Theme, string> = {
     auto: 'M12 3a9 9 0 1 0 0 18ZM12 3a9 9 0 0 1 0 18',
-    light: 'M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8ZM12 2v2M12 20v2M2 12h2M20 12h2M5 5l1.4 1.4M17.6 17.6 19 19M5 19l1.4-1.4M17.6 6.4 19 5',
+    light:
+      'M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8ZM12 2v2M12 20v2M2 12h2M20 12h2M5 5l1.4 1.4M17.6 17.6 19 19M5 19l1.4-1.4M17.6 6.4 19 5',
     dark: 'M20 14.5A8.5 8.5 0 0 1 9.5 4a8.5 8.5 0 1 0 10.5 10.5Z'
   }
   const theme = $derived(session.settings.theme)
@@ -18,7 +19,13 @@
   }
 </script>
 
-<button class="button plain icon" type="button" onclick={change} aria-label={t.theme.next(t.theme[theme])} title={`${t.theme.label}: ${t.theme[theme]}`}>
+<button
+  class="button plain icon"
+  type="button"
+  onclick={change}
+  aria-label={t.theme.next(t.theme[theme])}
+  title={`${t.theme.label}: ${t.theme[theme]}`}
+>
   <svg
     viewBox="0 0 24 24"
     width="20"

@@ -32,7 +32,11 @@ const escapeRegExp = (name: string): string => name.replaceAll(/[\\^$.*+?()[\]{}
  */
 function splitAtNames(original: string, names: readonly string[]): string[] {
   const found = names.filter(name => name !== '').sort((a, b) => b.length - a.length)
-  return found.length === 0 ? [original] : original.split(new RegExp(String.raw`(?<![\p{L}\p{N}])(${found.map(escapeRegExp).join('|')})(?![\p{L}\p{N}])`, 'u'))
+  return found.length === 0
+    ? [original]
+    : original.split(
+        new RegExp(String.raw`(?<![\p{L}\p{N}])(${found.map(escapeRegExp).join('|')})(?![\p{L}\p{N}])`, 'u')
+      )
 }
 
 /**
@@ -63,7 +67,11 @@ export function supportBrowserTranslation(root: Node, names: () => readonly stri
   /** Returns the <font> element that has just replaced `text`, or null if there is none. */
   function translationOf(text: Node, { addedNodes, previousSibling, nextSibling }: MutationRecord): HTMLElement | null {
     if (!(text instanceof Text) || text.data.trim() === '' || text.isConnected) return null
-    return [...addedNodes, previousSibling, nextSibling].find((node): node is HTMLElement => isFont(node) && node.isConnected && !fonts.has(node)) ?? null
+    return (
+      [...addedNodes, previousSibling, nextSibling].find(
+        (node): node is HTMLElement => isFont(node) && node.isConnected && !fonts.has(node)
+      ) ?? null
+    )
   }
 
   function reinsertTextNode(text: Text, font: HTMLElement): void {

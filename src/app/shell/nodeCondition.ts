@@ -72,7 +72,11 @@ export function conditionOf(input: ConditionInput): Condition {
   if (status.reasonCode === 'syncing') return { kind: 'syncing', behind }
   if (input.missingInPause !== null && !isCutOff(peers)) return { kind: 'paused', missing: input.missingInPause }
   if (storage?.kind === 'memory') return { kind: 'storage-denied' }
-  if (storage?.usedBytes != null && storage.quotaBytes !== null && storage.usedBytes > storage.quotaBytes * STORAGE_FULL_RATIO) {
+  if (
+    storage?.usedBytes != null &&
+    storage.quotaBytes !== null &&
+    storage.usedBytes > storage.quotaBytes * STORAGE_FULL_RATIO
+  ) {
     return { kind: 'storage-full', usedBytes: storage.usedBytes, quotaBytes: storage.quotaBytes }
   }
   if (isCutOff(peers)) return { kind: 'cut', peers: new Set(peers.map(({ peerId }) => peerId)).size }

@@ -10,7 +10,14 @@ const missing = { reasonCode: 'no-quorum', quorum: { validators: 5, weight: 5, p
 
 /** Returns the remedies in a room whose authority is agent `i`. */
 const offered = (kind, i, change = {}, ownNetwork = false) =>
-  remediesFor({ kind }, { status: { ...status, room: { ...status.room, authority: i === null ? null : founder(i) }, ...change }, agents: away, ownNetwork })
+  remediesFor(
+    { kind },
+    {
+      status: { ...status, room: { ...status.room, authority: i === null ? null : founder(i) }, ...change },
+      agents: away,
+      ownNetwork
+    }
+  )
 
 describe('remediesFor', () => {
   it('offers nothing when other validators have to return', () => {

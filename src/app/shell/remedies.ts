@@ -6,7 +6,15 @@ import type { AgentView, Status } from '../../bridge/views'
 import type { Condition } from './nodeCondition'
 import { absentAuthority } from '../features/room/governance'
 
-export type Remedy = 'reload' | 'reconnect' | 'force-restart' | 'open-tab' | 'new-room' | 'invite' | 'save-key' | 'storage'
+export type Remedy =
+  | 'reload'
+  | 'reconnect'
+  | 'force-restart'
+  | 'open-tab'
+  | 'new-room'
+  | 'invite'
+  | 'save-key'
+  | 'storage'
 
 export interface RemedyContext {
   status: Status

@@ -12,7 +12,10 @@ class FakeBrowser {
 
   constructor() {
     vi.stubGlobal('location', this.location)
-    const history = { scrollRestoration: 'auto', replaceState: (state: unknown) => (this.entries[this.index]!.state = state) }
+    const history = {
+      scrollRestoration: 'auto',
+      replaceState: (state: unknown) => (this.entries[this.index]!.state = state)
+    }
     vi.stubGlobal('history', Object.defineProperty(history, 'state', { get: () => this.entries[this.index]!.state }))
     vi.stubGlobal('scrollY', 0)
     vi.stubGlobal('scrollTo', (_x: number, y: number) => this.scroll(y))

@@ -29,13 +29,20 @@ describe('parseRoute', () => {
     [`#/room/${ID}`, { screen: 'room', networkId: ID, relays: [], checkpoint: null }]
   ])('parses %s', (hash, route) => expect(parseRoute(hash)).toEqual(route))
 
-  it.each(['#/chain/block/<script>', `#/chain/block/${'a'.repeat(65)}`, '#/laboratory', '#/chain/block', '#/node/x', '#/chain/block/1/2'])(
-    'treats %s as an unknown screen',
-    hash => expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'no-such-screen' })
+  it.each([
+    '#/chain/block/<script>',
+    `#/chain/block/${'a'.repeat(65)}`,
+    '#/laboratory',
+    '#/chain/block',
+    '#/node/x',
+    '#/chain/block/1/2'
+  ])('treats %s as an unknown screen', hash =>
+    expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'no-such-screen' })
   )
 
-  it.each(['#/room', '#/room/xyz', `#/room/${ID}/x`, `#/room/${ID.toUpperCase()}`, `#/room/${ID}a`])('reports %s as a bad room link', hash =>
-    expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'bad-room-link' })
+  it.each(['#/room', '#/room/xyz', `#/room/${ID}/x`, `#/room/${ID.toUpperCase()}`, `#/room/${ID}a`])(
+    'reports %s as a bad room link',
+    hash => expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'bad-room-link' })
   )
 
   it('round-trips the relays of a room link, including characters that need URL encoding', () => {
@@ -45,7 +52,12 @@ describe('parseRoute', () => {
 
   it('round-trips the checkpoint of a room link and marks an invalid checkpoint as damaged', () => {
     const checkpoint = { height: 4_294_967_295, hash: ID }
-    expect(parseRoute(roomHref(ID, ['/r'], checkpoint))).toEqual({ screen: 'room', networkId: ID, relays: ['/r'], checkpoint })
+    expect(parseRoute(roomHref(ID, ['/r'], checkpoint))).toEqual({
+      screen: 'room',
+      networkId: ID,
+      relays: ['/r'],
+      checkpoint
+    })
     expect(roomHref(ID, [], { height: 33, hash: ID })).toBe(`#/room/${ID}?checkpoint=33-${ID}`)
     for (const text of [
       '',
@@ -58,18 +70,24 @@ describe('parseRoute', () => {
       `-33-${ID}`,
       `33-${ID}&checkpoint=33-${ID}`
     ])
-      expect(parseRoute(`#/room/${ID}?checkpoint=${text}`), text).toMatchObject({ screen: 'room', checkpoint: 'damaged' })
+      expect(parseRoute(`#/room/${ID}?checkpoint=${text}`), text).toMatchObject({
+        screen: 'room',
+        checkpoint: 'damaged'
+      })
   })
 
   it('ignores punctuation that follows a link', () => {
     const link = roomHref(ID, ['/ip4/10.0.0.1/tcp/1/ws/p2p/12D3KooW'], { height: 16, hash: ID })
     for (const end of ['.', ').', ',', '…', '”', '%E2%80%9D', '%22', '%3E', '%20', '!'])
-      for (const href of [link, '#/chain/block/7', '#/agent/shared/ab-_']) expect(parseRoute(href + end), href + end).toEqual(parseRoute(href))
+      for (const href of [link, '#/chain/block/7', '#/agent/shared/ab-_'])
+        expect(parseRoute(href + end), href + end).toEqual(parseRoute(href))
   })
 
   it('drops invalid, duplicate, overlong and excess relay addresses', () => {
     const many = Array.from({ length: MAX_ROOM_RELAYS + 5 }, (_, i) => `relay=/ip4/10.0.0.${i}/tcp/1/ws`).join('&')
-    const route = parseRoute(`#/room/${ID}?relay=http://evil&relay=/${'x'.repeat(MAX_RELAY_ADDRESS_LENGTH)}&relay=/ip4/10.0.0.0/tcp/1/ws&${many}`)
+    const route = parseRoute(
+      `#/room/${ID}?relay=http://evil&relay=/${'x'.repeat(MAX_RELAY_ADDRESS_LENGTH)}&relay=/ip4/10.0.0.0/tcp/1/ws&${many}`
+    )
     expect(route).toMatchObject({ screen: 'room' })
     const { relays } = route as Extract<typeof route, { screen: 'room' }>
     expect(relays).toHaveLength(MAX_ROOM_RELAYS)

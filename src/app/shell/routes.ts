@@ -69,19 +69,29 @@ export function parseRoute(hash: string): Route {
   if (parts[0] === 'chain' && parts.length === 1) return { screen: 'chain' }
   if (parts[0] === 'chain' && parts[1] === 'block' && parts.length === 3) {
     const id = parts[2]!.toLowerCase()
-    return /^[0-9a-f]+$/.test(id) && id.length <= MAX_BLOCK_ID_LENGTH ? { screen: 'block', id } : unknown('no-such-screen')
+    return /^[0-9a-f]+$/.test(id) && id.length <= MAX_BLOCK_ID_LENGTH
+      ? { screen: 'block', id }
+      : unknown('no-such-screen')
   }
   if (parts[0] === 'lab') return { screen: 'lab', path: parts.slice(1).join('/'), query }
   if (parts[0] === 'proof')
-    return parts.length === 1 ? { screen: 'proof', subject: null } : { screen: 'proof', subject: parts.slice(1).join('/').slice(0, MAX_SUBJECT_LENGTH) }
-  if ((parts[0] === 'node' || parts[0] === 'miner' || parts[0] === 'alliances' || parts[0] === 'experiment') && parts.length === 1) return { screen: parts[0] }
+    return parts.length === 1
+      ? { screen: 'proof', subject: null }
+      : { screen: 'proof', subject: parts.slice(1).join('/').slice(0, MAX_SUBJECT_LENGTH) }
+  if (
+    (parts[0] === 'node' || parts[0] === 'miner' || parts[0] === 'alliances' || parts[0] === 'experiment') &&
+    parts.length === 1
+  )
+    return { screen: parts[0] }
   if (parts[0] === 'agent' && parts.length === 1) return { screen: 'agent', shared: null }
   if (parts[0] === 'agent' && parts[1] === 'shared' && parts.length === 3)
     return SHARED_AGENT_PATTERN.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')
   if (parts[0] === 'learn') return learnRoute(parts.slice(1)) ?? unknown('no-such-screen')
   if (parts[0] === 'memes') return memesRoute(parts.slice(1)) ?? unknown('no-such-screen')
   if (parts[0] === 'room')
-    return parts.length === 2 && HASH_PATTERN.test(parts[1]!) ? { screen: 'room', networkId: parts[1]!, ...parseRoomQuery(query) } : unknown('bad-room-link')
+    return parts.length === 2 && HASH_PATTERN.test(parts[1]!)
+      ? { screen: 'room', networkId: parts[1]!, ...parseRoomQuery(query) }
+      : unknown('bad-room-link')
   return unknown('no-such-screen')
 }
 
@@ -129,9 +139,14 @@ export function blockQuery(id: string): number | string {
 
 function parseRoomQuery(query: string): { relays: string[]; checkpoint: Checkpoint | 'damaged' | null } {
   const values = new URLSearchParams(query)
-  const relays = values.getAll('relay').filter(relay => relay.startsWith('/') && relay.length <= MAX_RELAY_ADDRESS_LENGTH)
+  const relays = values
+    .getAll('relay')
+    .filter(relay => relay.startsWith('/') && relay.length <= MAX_RELAY_ADDRESS_LENGTH)
   const [text, ...more] = values.getAll('checkpoint')
-  return { relays: [...new Set(relays)].slice(0, MAX_ROOM_RELAYS), checkpoint: text === undefined ? null : (more.length === 0 && parseCheckpoint(text)) || 'damaged' }
+  return {
+    relays: [...new Set(relays)].slice(0, MAX_ROOM_RELAYS),
+    checkpoint: text === undefined ? null : (more.length === 0 && parseCheckpoint(text)) || 'damaged'
+  }
 }
 
 function parseCheckpoint(text: string): Checkpoint | null {

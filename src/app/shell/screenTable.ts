@@ -44,7 +44,11 @@ interface NavEntry {
 
 /** The entries of the main navigation bar. */
 export const NAV_ENTRIES: readonly NavEntry[] = [
-  { name: 'live', icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Zm0 4v5l3.2 2', links: [{ screen: 'now', href: '#/', key: '1' }] },
+  {
+    name: 'live',
+    icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Zm0 4v5l3.2 2',
+    links: [{ screen: 'now', href: '#/', key: '1' }]
+  },
   {
     name: 'back',
     icon: 'M3.5 12a8.5 8.5 0 1 0 2.8-6.3L3.5 8.2M3.5 4v4.2h4.2M12 7.5V12l3 2',
@@ -53,7 +57,11 @@ export const NAV_ENTRIES: readonly NavEntry[] = [
       { screen: 'proof', href: '#/proof', key: '6' }
     ]
   },
-  { name: 'make', icon: 'M4 20l1-4.4L16.4 4.2a2.1 2.1 0 0 1 3.2 3.2L8.2 18.8ZM14 6.6l3.4 3.4', links: [{ screen: 'memes', href: '#/memes', key: '4' }] },
+  {
+    name: 'make',
+    icon: 'M4 20l1-4.4L16.4 4.2a2.1 2.1 0 0 1 3.2 3.2L8.2 18.8ZM14 6.6l3.4 3.4',
+    links: [{ screen: 'memes', href: '#/memes', key: '4' }]
+  },
   {
     name: 'try',
     icon: 'M9 3h6M10.4 3v6.4L5 18.4A1.7 1.7 0 0 0 6.5 21h11a1.7 1.7 0 0 0 1.5-2.6L13.6 9.4V3M7.6 15h8.8',

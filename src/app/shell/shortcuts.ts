@@ -6,7 +6,8 @@ import type { App } from './appContext'
 import { NAV_ENTRIES } from './screenTable'
 
 export function onShortcut(event: KeyboardEvent, app: App): void {
-  if (!app.session.settings.shortcuts || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return
+  if (!app.session.settings.shortcuts || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey)
+    return
   // The code editor is in a shadow root, so `event.target` would be its host element.
   const target = event.composedPath()[0] as HTMLElement
   if (target.closest('input, select, textarea, dialog, [contenteditable="true"]')) return

@@ -35,17 +35,31 @@ describe('conditionOf', () => {
   it('reports fine for a healthy node', () => expect(kind({})).toBe('fine'))
   it('reports a state mismatch before any other problem', () => {
     const mismatch = { height: 7, expected: 'a', computed: 'b' }
-    expect(conditionOf(input({ validation: { checkedHeight: 7, checks: 1, mismatch }, browserOnline: false, peers: [] }))).toEqual({
+    expect(
+      conditionOf(input({ validation: { checkedHeight: 7, checks: 1, mismatch }, browserOnline: false, peers: [] }))
+    ).toEqual({
       kind: 'state-mismatch',
       height: 7
     })
   })
-  it('reports a node without peers as alone', () => expect(kind({ peers: [], statusOverrides: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe('alone'))
+  it('reports a node without peers as alone', () =>
+    expect(kind({ peers: [], statusOverrides: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe(
+      'alone'
+    ))
   it('reports the present, total and needed weight when there is no quorum', () =>
-    expect(conditionOf(input({ statusOverrides: { quorum } }))).toEqual({ kind: 'no-quorum', present: 3, weight: 7, needed: 5 }))
+    expect(conditionOf(input({ statusOverrides: { quorum } }))).toEqual({
+      kind: 'no-quorum',
+      present: 3,
+      weight: 7,
+      needed: 5
+    }))
   it('reports a pause before storage problems, which only some screens show', () =>
-    expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({ kind: 'paused', missing: ['Ada'] }))
-  it('reports no problem when exactly a quorum is present', () => expect(kind({ statusOverrides: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
+    expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({
+      kind: 'paused',
+      missing: ['Ada']
+    }))
+  it('reports no problem when exactly a quorum is present', () =>
+    expect(kind({ statusOverrides: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
   it('reports that a room with enough validators is waiting for its authority', () => {
     const statusOverrides = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
     expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'called', reason: statusOverrides.reason })
@@ -59,7 +73,10 @@ describe('conditionOf', () => {
   })
   it('reports offline only when no peer is connected either', () => {
     expect(kind({ browserOnline: false })).toBe('fine')
-    expect(conditionOf(input({ browserOnline: false, peers: [], noPeersMs: 120_000 }))).toEqual({ kind: 'offline', sinceMs: 120_000 })
+    expect(conditionOf(input({ browserOnline: false, peers: [], noPeersMs: 120_000 }))).toEqual({
+      kind: 'offline',
+      sinceMs: 120_000
+    })
   })
   it('reports clock skew of a minute or more, with the lowest priority', () => {
     const statusOverrides = { roomAheadMs: 600_000 }
@@ -82,12 +99,28 @@ describe('conditionOf', () => {
     expect(kind({ storage: { ...slices.storage, usedBytes: null } })).toBe('fine')
   })
   it('reports state sync progress with part counts, bytes and time remaining', () => {
-    const syncing = { phase: 'fetching' as const, height: 129, done: 12, total: 40, bytes: 84_000, peers: 3, etaMs: 2300 }
-    expect(conditionOf(input({ statusOverrides: { syncing, reasonCode: 'syncing' } }))).toEqual({ kind: 'fetching', sync: syncing })
-    expect(conditionText.fetching(syncing)).toBe('Fetching the state after block 129: 12 of 40 parts checked (84.0 kB) from 3 peers, about 2 s left.')
-    expect(conditionText.fetching({ ...syncing, phase: 'checking', height: null, total: 0 })).toBe('Far behind: checking the certificates of a newer state.')
+    const syncing = {
+      phase: 'fetching' as const,
+      height: 129,
+      done: 12,
+      total: 40,
+      bytes: 84_000,
+      peers: 3,
+      etaMs: 2300
+    }
+    expect(conditionOf(input({ statusOverrides: { syncing, reasonCode: 'syncing' } }))).toEqual({
+      kind: 'fetching',
+      sync: syncing
+    })
+    expect(conditionText.fetching(syncing)).toBe(
+      'Fetching the state after block 129: 12 of 40 parts checked (84.0 kB) from 3 peers, about 2 s left.'
+    )
+    expect(conditionText.fetching({ ...syncing, phase: 'checking', height: null, total: 0 })).toBe(
+      'Far behind: checking the certificates of a newer state.'
+    )
   })
-  it('reports syncing before storage problems', () => expect(kind({ storage: memory, statusOverrides: { reasonCode: 'syncing' } })).toBe('syncing'))
+  it('reports syncing before storage problems', () =>
+    expect(kind({ storage: memory, statusOverrides: { reasonCode: 'syncing' } })).toBe('syncing'))
 })
 
 describe('speechBubbles', () => {
@@ -102,7 +135,12 @@ describe('speechBubbles', () => {
     ...(speech === undefined ? {} : { says: speech })
   })
   it('returns each agent’s latest message for a few seconds', () => {
-    const events = [event(1000, 'a', 'Allies?'), event(2000, 'b', 'Hm.'), event(3000, 'a', 'Nice one!'), event(4000, 'c')]
+    const events = [
+      event(1000, 'a', 'Allies?'),
+      event(2000, 'b', 'Hm.'),
+      event(3000, 'a', 'Nice one!'),
+      event(4000, 'c')
+    ]
     expect([...speechBubbles(events, 5000)]).toEqual([
       ['a', 'Nice one!'],
       ['b', 'Hm.']
@@ -209,23 +247,46 @@ describe('event feed', () => {
 
   it('links the block number in the text without matching part of a longer number', () => {
     const about = { height: 12, hash: 'ab' }
-    expect(linkParts(event(1, 'final', { ...about, text: 'Block #12 is final.' }))).toEqual({ before: 'Block ', label: '#12', after: ' is final.' })
-    expect(linkParts(event(1, 'final', { ...about, text: 'After #128.' }))).toEqual({ before: 'After #128. ', label: '#12', after: '' })
+    expect(linkParts(event(1, 'final', { ...about, text: 'Block #12 is final.' }))).toEqual({
+      before: 'Block ',
+      label: '#12',
+      after: ' is final.'
+    })
+    expect(linkParts(event(1, 'final', { ...about, text: 'After #128.' }))).toEqual({
+      before: 'After #128. ',
+      label: '#12',
+      after: ''
+    })
     expect(linkParts(event(1, 'peer'))).toBeNull()
   })
 })
 
 describe('number formatting', () => {
   it('rounds a countdown up to whole seconds and never goes below zero', () => {
-    expect([6001, 6000, 1, 0, -500, 65_000, 3_727_000].map(countdown)).toEqual(['0:07', '0:06', '0:01', '0:00', '0:00', '1:05', '1:02:07'])
+    expect([6001, 6000, 1, 0, -500, 65_000, 3_727_000].map(countdown)).toEqual([
+      '0:07',
+      '0:06',
+      '0:01',
+      '0:00',
+      '0:00',
+      '1:05',
+      '1:02:07'
+    ])
   })
   it('rounds durations and sizes', () => {
     expect([400, 7400, 180_000, 7_200_000].map(duration)).toEqual(['0.4 s', '7 s', '3 min', '2 h'])
-    expect([0, 999, 1412, 14_000_000, 298_000_000].map(byteSize)).toEqual(['0 B', '999 B', '1.4 kB', '14.0 MB', '298 MB'])
+    expect([0, 999, 1412, 14_000_000, 298_000_000].map(byteSize)).toEqual([
+      '0 B',
+      '999 B',
+      '1.4 kB',
+      '14.0 MB',
+      '298 MB'
+    ])
   })
   it('does not round a short configured interval', () =>
     expect([100, 1500, 2000, 10_000, 600_000].map(interval)).toEqual(['0.1 s', '1.5 s', '2 s', '10 s', '10 min']))
-  it('formats the time of day with seconds', () => expect(clockTime(Date.UTC(2026, 0, 1, 12, 34, 56))).toMatch(/^\d\d:34:56$/))
+  it('formats the time of day with seconds', () =>
+    expect(clockTime(Date.UTC(2026, 0, 1, 12, 34, 56))).toMatch(/^\d\d:34:56$/))
 })
 
 describe('reuseUnchangedRows', () => {
@@ -269,7 +330,9 @@ describe('block search', () => {
     expect(blocksWonBy(blocks, 'nobody')).toEqual([])
   })
   it('does not treat two digits as a hash prefix', () =>
-    expect(matchingBlocks(blocks, blocks[0]!.hash.slice(0, 2)).some(b => b === blocks[0])).toBe(blocks[0]!.hash.startsWith(String(blocks[0]!.height))))
+    expect(matchingBlocks(blocks, blocks[0]!.hash.slice(0, 2)).some(b => b === blocks[0])).toBe(
+      blocks[0]!.hash.startsWith(String(blocks[0]!.height))
+    ))
 })
 
 describe('inviteRelays', () => {

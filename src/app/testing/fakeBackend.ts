@@ -10,10 +10,15 @@ import type { BlockDetail, BlockView, FamilyRules, NodeSlices, RoundView, Status
 const NAMES = ['Moth-42', 'Fern-07', 'Ash-19', 'Wren-88', 'Quill-3', 'Otter-61', 'Sable-12']
 const INTERVAL_MS = 4000
 const HEIGHT = 10
-const MODES: Record<string, string[]> = { midnight: ['lowestHash', 'leader'], spacetime: ['space'], tomorrow: ['byLot'] }
+const MODES: Record<string, string[]> = {
+  midnight: ['lowestHash', 'leader'],
+  spacetime: ['space'],
+  tomorrow: ['byLot']
+}
 
 /** Returns a 32-byte hex string that is distinct for each number below 2³². */
-export const fakeHash = (number: number): string => (Math.imul(number + 1, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0').repeat(8)
+export const fakeHash = (number: number): string =>
+  (Math.imul(number + 1, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0').repeat(8)
 
 /**
  * A network whose nodes propose in rotation, as seen by its second node. Each block becomes final
@@ -90,7 +95,14 @@ export class FakeNetwork {
         blockIntervalMs: INTERVAL_MS,
         producersAsk: false,
         families: [],
-        terms: { registrationGrant: '100000', missedSlotPenalty: '100', epochLength: 4, lookahead: 3, heartbeatTtl: 16, minCommittee: 4 },
+        terms: {
+          registrationGrant: '100000',
+          missedSlotPenalty: '100',
+          epochLength: 4,
+          lookahead: 3,
+          heartbeatTtl: 16,
+          minCommittee: 4
+        },
         payout: { amount: '1000', recipients: 1, feesToMakerMilli: 1000 }
       },
       publicKey,
@@ -126,7 +138,14 @@ export class FakeNetwork {
     const blocks = Array.from({ length: height }, (_, i) => this.block(i + 1, height))
     return {
       status,
-      chain: { from: 1, headHash: status.headHash, headHeight: height, finalHash: status.finalHash, finalHeight: status.finalHeight, blocks },
+      chain: {
+        from: 1,
+        headHash: status.headHash,
+        headHeight: height,
+        finalHash: status.finalHash,
+        finalHeight: status.finalHeight,
+        blocks
+      },
       round: this.round(height + 1),
       agents: this.nodes.map(node => ({
         ...node,
@@ -142,7 +161,15 @@ export class FakeNetwork {
       })),
       peers: this.nodes
         .filter(({ mine }) => !mine)
-        .map(({ publicKey, name }) => ({ peerId: name, transport: 'webrtc', publicKey, name, finalHeight: height - 1, sinceS: 40, cut: false })),
+        .map(({ publicKey, name }) => ({
+          peerId: name,
+          transport: 'webrtc',
+          publicKey,
+          name,
+          finalHeight: height - 1,
+          sinceS: 40,
+          cut: false
+        })),
       storage: {
         kind: 'indexeddb',
         usedBytes: 1,
@@ -204,13 +231,27 @@ export class FakeWorkers {
         this.simStarts.push(options)
         const modes = MODES[options.family] ?? []
         const mode = options.mode ?? modes[0] ?? ''
-        if (!modes.includes(mode)) return { ok: false, code: 'unknown-family', message: `There is no family ${options.family} here.` }
+        if (!modes.includes(mode))
+          return { ok: false, code: 'unknown-family', message: `There is no family ${options.family} here.` }
         this.sim.rules = { family: options.family, mode }
         return { ok: true, value: null }
       },
       subscribe: async listener => {
-        const nodes = this.sim.nodes.map(node => ({ ...node, headHeight: HEIGHT, headHash: fakeHash(1000 + HEIGHT), finalHeight: HEIGHT - 1 }))
-        const update: SimUpdate = { version: 1, slices: this.sim.slices(), events: [], pulses: [], droppedPulses: 0, virtualNow: 0, nodes }
+        const nodes = this.sim.nodes.map(node => ({
+          ...node,
+          headHeight: HEIGHT,
+          headHash: fakeHash(1000 + HEIGHT),
+          finalHeight: HEIGHT - 1
+        }))
+        const update: SimUpdate = {
+          version: 1,
+          slices: this.sim.slices(),
+          events: [],
+          pulses: [],
+          droppedPulses: 0,
+          virtualNow: 0,
+          nodes
+        }
         await listener(update)
         return 1
       }
@@ -238,6 +279,8 @@ export class FakeWorkers {
 
 /** Builds a connection on which every method missing from `methods` resolves to undefined. */
 function connection<Api extends object>(methods: Partial<Api>): Connection<Api> {
-  const api = new Proxy(methods, { get: (target, name) => (Reflect.get(target, name) as unknown) ?? (async () => undefined) }) as Api
+  const api = new Proxy(methods, {
+    get: (target, name) => (Reflect.get(target, name) as unknown) ?? (async () => undefined)
+  }) as Api
   return { api, onFailure: () => undefined, close: () => undefined }
 }

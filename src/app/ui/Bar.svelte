@@ -5,7 +5,11 @@
    * A bar that shows a fraction from 0 to 1. It is hidden from screen readers unless it has a role,
    * because the number beside it gives the same information.
    */
-  let { share, tone = 'accent', ...rest }: { share: number; tone?: 'accent' | 'good' | 'warn' | 'bad' } & HTMLAttributes<HTMLSpanElement> = $props()
+  let {
+    share,
+    tone = 'accent',
+    ...rest
+  }: { share: number; tone?: 'accent' | 'good' | 'warn' | 'bad' } & HTMLAttributes<HTMLSpanElement> = $props()
 </script>
 
 <span class="bar" aria-hidden={rest.role === undefined ? 'true' : undefined} {...rest}

@@ -5,7 +5,11 @@
   import SegmentedControl from './SegmentedControl.svelte'
 
   /** Selects a family and, if it has several, one of its modes. The caller supplies the choices. */
-  let { families, rules, onchoose }: { families: RoomRules['families']; rules: FamilyRules; onchoose: (rules: FamilyRules) => void } = $props()
+  let {
+    families,
+    rules,
+    onchoose
+  }: { families: RoomRules['families']; rules: FamilyRules; onchoose: (rules: FamilyRules) => void } = $props()
   const id = $props.id()
 
   const modes = $derived(families.find(each => each.name === rules.family)?.modes ?? [])
@@ -22,8 +26,13 @@
   {#if modes.length > 1}
     <div class="mode">
       <label for="{id}-mode">{t.picker.mode}</label>
-      <select id="{id}-mode" value={mode} onchange={event => onchoose({ family: rules.family, mode: event.currentTarget.value })}>
-        {#each modes as each (each)}<option value={each}>{modeName({ family: rules.family, mode: each })}</option>{/each}
+      <select
+        id="{id}-mode"
+        value={mode}
+        onchange={event => onchoose({ family: rules.family, mode: event.currentTarget.value })}
+      >
+        {#each modes as each (each)}<option value={each}>{modeName({ family: rules.family, mode: each })}</option
+          >{/each}
       </select>
     </div>
   {/if}

@@ -5,7 +5,12 @@
   /**
    * A name and its value in a description list. Set `copy` to add a copy button for a long value.
    */
-  let { name, value = null, copy = false, children }: { name: string; value?: string | null; copy?: boolean; children?: Snippet } = $props()
+  let {
+    name,
+    value = null,
+    copy = false,
+    children
+  }: { name: string; value?: string | null; copy?: boolean; children?: Snippet } = $props()
 </script>
 
 <div class="field">

@@ -10,7 +10,9 @@
   const path = $derived(modules.flatMap((row, y) => row.map((on, x) => (on ? `M${x} ${y}h1v1h-1z` : ''))).join(''))
 </script>
 
-<svg viewBox="0 0 {modules.length} {modules.length}" role="img" aria-label={label} shape-rendering="crispEdges"><path d={path} /></svg>
+<svg viewBox="0 0 {modules.length} {modules.length}" role="img" aria-label={label} shape-rendering="crispEdges"
+  ><path d={path} /></svg
+>
 
 <style>
   /* Cameras expect black on white, whatever the theme, forced dark mode or high contrast. */

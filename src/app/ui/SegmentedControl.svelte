@@ -3,7 +3,11 @@
    * Selects one of a few options. It uses native radio buttons, so the arrow keys change the
    * selection and Tab leaves the group.
    */
-  let { label, options, value = $bindable() }: { label: string; options: readonly (readonly [Value, string])[]; value: Value } = $props()
+  let {
+    label,
+    options,
+    value = $bindable()
+  }: { label: string; options: readonly (readonly [Value, string])[]; value: Value } = $props()
   const name = $props.id()
 </script>
 

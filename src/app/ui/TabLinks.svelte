@@ -1,10 +1,16 @@
 <script lang="ts">
   /** A row of links to related screens, with the current one highlighted. */
-  let { label, places }: { label: string; places: readonly { href: string; text: string; isHere?: boolean; onclick?: () => void }[] } = $props()
+  let {
+    label,
+    places
+  }: { label: string; places: readonly { href: string; text: string; isHere?: boolean; onclick?: () => void }[] } =
+    $props()
 </script>
 
 <nav aria-label={label}>
-  {#each places as { href, text, isHere, onclick } (href)}<a {href} {onclick} aria-current={isHere ? 'page' : undefined}>{text}</a>{/each}
+  {#each places as { href, text, isHere, onclick } (href)}<a {href} {onclick} aria-current={isHere ? 'page' : undefined}
+      >{text}</a
+    >{/each}
 </nav>
 
 <style>

@@ -6,7 +6,13 @@ afterEach(() => void vi.unstubAllGlobals())
 function stubDocument(execCommand) {
   const field = { select: vi.fn(), remove: vi.fn() }
   const button = { focus: vi.fn() }
-  vi.stubGlobal('document', { activeElement: button, createElement: () => field, querySelector: () => null, body: { append() {} }, execCommand })
+  vi.stubGlobal('document', {
+    activeElement: button,
+    createElement: () => field,
+    querySelector: () => null,
+    body: { append() {} },
+    execCommand
+  })
   return { field, button }
 }
 
@@ -32,7 +38,9 @@ it('falls back to copying a selection on plain HTTP and restores the focus', asy
 })
 
 it('returns false when both the Clipboard API and the fallback fail', async () => {
-  vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.reject(new DOMException('denied', 'NotAllowedError')) } })
+  vi.stubGlobal('navigator', {
+    clipboard: { writeText: () => Promise.reject(new DOMException('denied', 'NotAllowedError')) }
+  })
   stubDocument(() => false)
   expect(await copyText('a link')).toBe(false)
 })

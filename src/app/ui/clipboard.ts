@@ -11,8 +11,12 @@
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
   try {
     // Firefox has ClipboardItem from version 127.
-    if (typeof text === 'string' || typeof ClipboardItem === 'undefined') await navigator.clipboard.writeText(typeof text === 'string' ? text : await text)
-    else await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text.then(ready => new Blob([ready], { type: 'text/plain' })) })])
+    if (typeof text === 'string' || typeof ClipboardItem === 'undefined')
+      await navigator.clipboard.writeText(typeof text === 'string' ? text : await text)
+    else
+      await navigator.clipboard.write([
+        new ClipboardItem({ 'text/plain': text.then(ready => new Blob([ready], { type: 'text/plain' })) })
+      ])
     return true
   } catch {
     return copyBySelection(await text)

@@ -35,16 +35,24 @@ describe('family text (PROTOCOL §2)', () => {
   it('mentions midnight and tickets only in the midnight family', () => {
     for (const rules of all.filter(({ family }) => family !== 'midnight')) {
       const text = familyText(rules)
-      const allText = [text.rule, text.question, ...text.clock, text.emptyIn('0:07'), text.noBlockYet, text.willPropose, text.why, text.emptyLine].join(
-        ' '
-      )
+      const allText = [
+        text.rule,
+        text.question,
+        ...text.clock,
+        text.emptyIn('0:07'),
+        text.noBlockYet,
+        text.willPropose,
+        text.why,
+        text.emptyLine
+      ].join(' ')
       expect(allText, rules.family).not.toMatch(/midnight|ticket/i)
     }
   })
 
   it('falls back to generic text for unknown names and inherited property names', () => {
     expect(familyText({ family: 'tomorrow', mode: 'byLot' })).toMatchObject({ ...t.anyFamily, name: 'Tomorrow' })
-    for (const family of ['constructor', '__proto__', 'toString', '']) expect(familyText({ family, mode: family }).rule).toBe(t.anyFamily.rule)
+    for (const family of ['constructor', '__proto__', 'toString', ''])
+      expect(familyText({ family, mode: family }).rule).toBe(t.anyFamily.rule)
     expect(modeName({ family: 'tomorrow', mode: 'byLotOfTwo' })).toBe('by lot of two')
     expect(modeName({ family: 'midnight', mode: 'constructor' })).toBe('constructor')
   })
@@ -53,7 +61,9 @@ describe('family text (PROTOCOL §2)', () => {
     const rules = { family: 'spacetime', mode: 'proofOfSpace' }
     expect(familyText(rules, lotteryRanking).why).toMatch(/ticket/)
     expect(familyText(rules, []).why).not.toMatch(/ticket/)
-    expect(familyText({ family: 'chaos', mode: 'rotation' }, lotteryRanking)).toEqual(familyText({ family: 'chaos', mode: 'rotation' }))
+    expect(familyText({ family: 'chaos', mode: 'rotation' }, lotteryRanking)).toEqual(
+      familyText({ family: 'chaos', mode: 'rotation' })
+    )
   })
 
   it('names the mode only if the family has several modes', () => {

@@ -22,7 +22,13 @@ const getOwn = <Value>(record: Record<string, Value> | undefined, key: string): 
  */
 export function familyText({ family, mode }: FamilyRules, ranking: readonly Candidate[] = []): FamilyText {
   const known = getOwn(t.families, family)
-  return { name: capitalise(splitCamelCase(family)), ...t.anyFamily, ...known, ...getOwn(known?.modes, mode), ...(isKnownInAdvance(ranking) ? known?.drawn : {}) }
+  return {
+    name: capitalise(splitCamelCase(family)),
+    ...t.anyFamily,
+    ...known,
+    ...getOwn(known?.modes, mode),
+    ...(isKnownInAdvance(ranking) ? known?.drawn : {})
+  }
 }
 
 export const familyName = (family: string): string => familyText({ family, mode: '' }).name
@@ -34,9 +40,14 @@ export function modeName({ family, mode }: FamilyRules): string {
 /**
  * Returns a label such as `Midnight, leader first`. The mode is omitted if the family has only one.
  */
-export function rulesName(rules: FamilyRules, families: readonly Pick<Status['room']['families'][number], 'name' | 'modes'>[]): string {
+export function rulesName(
+  rules: FamilyRules,
+  families: readonly Pick<Status['room']['families'][number], 'name' | 'modes'>[]
+): string {
   const modes = families.find(each => each.name === rules.family)?.modes ?? []
-  return modes.length > 1 && rules.mode !== '' ? `${familyName(rules.family)}, ${modeName(rules)}` : familyName(rules.family)
+  return modes.length > 1 && rules.mode !== ''
+    ? `${familyName(rules.family)}, ${modeName(rules)}`
+    : familyName(rules.family)
 }
 
 export const sameRules = (a: FamilyRules, b: FamilyRules): boolean => a.family === b.family && a.mode === b.mode

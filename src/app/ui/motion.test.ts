@@ -22,7 +22,8 @@ describe('glide', () => {
   it('lists every keyframe, so that the browser can animate off the main thread', () => {
     const [keyframes] = runGlide().animate.mock.lastCall as unknown as [Keyframe[]]
     expect(keyframes).toHaveLength(5)
-    for (const keyframe of keyframes) expect(keyframe).toMatchObject({ opacity: expect.any(Number), easing: 'steps(1)' })
+    for (const keyframe of keyframes)
+      expect(keyframe).toMatchObject({ opacity: expect.any(Number), easing: 'steps(1)' })
   })
   it('does not animate under reduced motion or in a hidden tab', () => {
     for (const conditions of [{ reduced: true }, { hidden: true }]) {

@@ -107,6 +107,9 @@ export function glide(element: Element, keyframeAt: (remaining: number) => Keyfr
   const steps = Math.ceil((ms / 1000) * KEYFRAMES_PER_SECOND)
   // List every keyframe, including the last, because an implicit keyframe would force the main
   // thread to compute each frame. The quadratic curve eases out.
-  const keyframes = Array.from({ length: steps + 1 }, (_, i) => ({ ...keyframeAt((1 - i / steps) ** 2), easing: 'steps(1)' }))
+  const keyframes = Array.from({ length: steps + 1 }, (_, i) => ({
+    ...keyframeAt((1 - i / steps) ** 2),
+    easing: 'steps(1)'
+  }))
   return element.animate(keyframes, { duration: ms })
 }

@@ -41,14 +41,30 @@ describe('parsing an amount', () => {
     ['1.000', ['1000', '1']],
     ['12.345', ['12345', '12.3450']]
   ])('rejects %j as ambiguous and accepts each suggested alternative', (text, alternatives) => {
-    expect(messageOf(text)).toBe(`“${text}” can mean ${alternatives[0]!} or ${alternatives[1]!}. Type the one that you mean.`)
+    expect(messageOf(text)).toBe(
+      `“${text}” can mean ${alternatives[0]!} or ${alternatives[1]!}. Type the one that you mean.`
+    )
     for (const alternative of alternatives) expect(valueOf(alternative)).not.toBeNull()
   })
 
-  it.each(['', ' ', '0', '0.000', '-1', '−1', '1.2345', '1e3', '.', 'five', '10 00', '1 000 00', '1,000 000', '5 %', '1/2', '1234567890123456'])(
-    'rejects %j',
-    text => expect(messageOf(text)).toContain('a number above zero')
-  )
+  it.each([
+    '',
+    ' ',
+    '0',
+    '0.000',
+    '-1',
+    '−1',
+    '1.2345',
+    '1e3',
+    '.',
+    'five',
+    '10 00',
+    '1 000 00',
+    '1,000 000',
+    '5 %',
+    '1/2',
+    '1234567890123456'
+  ])('rejects %j', text => expect(messageOf(text)).toContain('a number above zero'))
 })
 
 describe('parsing a fraction', () => {
@@ -73,10 +89,16 @@ describe('parsing a whole number', () => {
     ['65 536', '65536']
   ])('parses %j as %s', (text, value) => expect(valueOf(text, rule)).toBe(value))
 
-  it('rejects input as ambiguous if both interpretations are whole and in range', () => expect(messageOf('1.000', rule)).toContain('1000 or 1.'))
-  it.each(['2.5', '0', '100001'])('rejects %j', text => expect(messageOf(text, rule)).toBe('This is a whole number from 1 to 100000.'))
+  it('rejects input as ambiguous if both interpretations are whole and in range', () =>
+    expect(messageOf('1.000', rule)).toContain('1000 or 1.'))
+  it.each(['2.5', '0', '100001'])('rejects %j', text =>
+    expect(messageOf(text, rule)).toBe('This is a whole number from 1 to 100000.')
+  )
 })
 
-it.each([0n, 1n, 10n, 1_000n, 1_234n, 1_230n, 12_345n, 1_234_567n, 1_000_000n])('round-trips %s thousandths through formatForInput and parseNumber', value => {
-  expect(parseNumber(formatForInput(value, 3), { places: 3, min: 0n, max: 10n ** 12n })).toEqual({ ok: true, value })
-})
+it.each([0n, 1n, 10n, 1_000n, 1_234n, 1_230n, 12_345n, 1_234_567n, 1_000_000n])(
+  'round-trips %s thousandths through formatForInput and parseNumber',
+  value => {
+    expect(parseNumber(formatForInput(value, 3), { places: 3, min: 0n, max: 10n ** 12n })).toEqual({ ok: true, value })
+  }
+)

@@ -19,14 +19,21 @@ export interface NumberRule {
   readonly says?: string
 }
 
-export type ParsedNumber = { readonly ok: true; readonly value: bigint } | { readonly ok: false; readonly message: string }
+export type ParsedNumber =
+  | { readonly ok: true; readonly value: bigint }
+  | { readonly ok: false; readonly message: string }
 
 /** Amounts, seconds and fractions all have three decimal places. */
 const DECIMAL_PLACES = 3
 /** The node accepts amounts of up to 18 digits. */
 const MAX_AMOUNT_THOUSANDTHS = 10n ** 18n - 1n
 
-export const AMOUNT: NumberRule = { places: DECIMAL_PLACES, min: 1n, max: MAX_AMOUNT_THOUSANDTHS, says: numberText.amount }
+export const AMOUNT: NumberRule = {
+  places: DECIMAL_PLACES,
+  min: 1n,
+  max: MAX_AMOUNT_THOUSANDTHS,
+  says: numberText.amount
+}
 export const SHARE: NumberRule = { places: DECIMAL_PLACES, min: 0n, max: 1000n, share: true }
 export const wholeNumber = (min: number, max: number): NumberRule => ({ places: 0, min: BigInt(min), max: BigInt(max) })
 
@@ -51,9 +58,15 @@ export function parseNumber(typed: string, rule: NumberRule): ParsedNumber {
     .replace(/[’‘`´]/g, "'")
   const inPercent = share && /\d[.,]? ?%$/.test(text)
   const scale = inPercent ? places - 2 : places
-  const found = interpretationsOf(inPercent ? text.slice(0, -1).trimEnd() : text).map(interpretation => toScaledInteger(interpretation, scale))
+  const found = interpretationsOf(inPercent ? text.slice(0, -1).trimEnd() : text).map(interpretation =>
+    toScaledInteger(interpretation, scale)
+  )
   const [value, other = value] = found.filter(each => each !== null && each >= min && each <= max) as bigint[]
-  if (value === undefined) return { ok: false, message: rule.says ?? numberText.bounds(places, formatForInput(min, places), formatForInput(max, places)) }
+  if (value === undefined)
+    return {
+      ok: false,
+      message: rule.says ?? numberText.bounds(places, formatForInput(min, places), formatForInput(max, places))
+    }
   if (value === other) return { ok: true, value }
   return { ok: false, message: numberText.ambiguous(text, formatForInput(value, scale), formatForInput(other!, scale)) }
 }

@@ -6,7 +6,9 @@ const settle = () => new Promise(resolve => setTimeout(resolve))
 function browser() {
   const locks = []
   const request = vi.fn(async () => {
-    const lock = Object.assign(new EventTarget(), { release: vi.fn(async () => lock.dispatchEvent(new Event('release'))) })
+    const lock = Object.assign(new EventTarget(), {
+      release: vi.fn(async () => lock.dispatchEvent(new Event('release')))
+    })
     locks.push(lock)
     return lock
   })

@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { toHex, u32le } from '../encoding/bytes'
 import { encode } from '../encoding/codec'
 import { taggedHash } from '../crypto/hash'
-import { RETAINED_FINAL_BLOCKS, MAX_BLOCK_TRANSACTIONS, MAX_PROPOSALS_PER_PROPOSER, MAX_PROPOSALS_PER_HEIGHT, MAX_EQUIVOCATING_BLOCKS } from '../limits'
+import {
+  RETAINED_FINAL_BLOCKS,
+  MAX_BLOCK_TRANSACTIONS,
+  MAX_PROPOSALS_PER_PROPOSER,
+  MAX_PROPOSALS_PER_HEIGHT,
+  MAX_EQUIVOCATING_BLOCKS
+} from '../limits'
 import { TransactionList } from '../schema'
 import type { Header } from '../schema'
 import { blockHash, proposalBytes } from '../crypto/signing'
@@ -54,7 +60,9 @@ describe('BlockTree.add', () => {
     expect(add(altered(network, block, { height: 0 }))).toMatchObject({ code: 'below-final' })
     const first = add(block)
     const second = add(block)
-    expect(first.ok && second.ok && first.value === second.value, 'adding a block twice returns the same entry').toBe(true)
+    expect(first.ok && second.ok && first.value === second.value, 'adding a block twice returns the same entry').toBe(
+      true
+    )
     expect(tree.size).toBe(2)
   })
 
@@ -103,7 +111,9 @@ describe('BlockTree.add', () => {
     }
     expect(network.tree.at(1), 'two blocks suffice as evidence').toHaveLength(MAX_EQUIVOCATING_BLOCKS)
     const honest = makeBlock(network, network.tree.final, { rank: 0 })
-    expect(network.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({ ok: true })
+    expect(network.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({
+      ok: true
+    })
   })
 })
 
@@ -125,12 +135,15 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     return made
   }
 
-  it('accepts a new proposer\'s first block when 128 agents have filled the height with two headers each', () => {
+  it("accepts a new proposer's first block when 128 agents have filled the height with two headers each", () => {
     const made = allowAllTurns(network())
     const honest = makeBlock(made, made.tree.final, { rank: 3 })
-    for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT / 2; i++) for (const turn of [1, 2]) expect(headerOnly(made, honest, i, 0, turn).ok).toBe(true)
+    for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT / 2; i++)
+      for (const turn of [1, 2]) expect(headerOnly(made, honest, i, 0, turn).ok).toBe(true)
     expect(made.tree.at(1)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
-    expect(made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({ ok: true })
+    expect(made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({
+      ok: true
+    })
     expect(made.tree.at(1)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
   })
 
@@ -138,19 +151,28 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     const made = allowAllTurns(network())
     const [first, last] = [makeBlock(made, made.tree.final, { rank: 0 }), makeBlock(made, made.tree.final, { rank: 3 })]
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) expect(headerOnly(made, first, i, 1 + (i % 2)).ok).toBe(true)
-    expect(made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0)).toMatchObject({ code: 'height-full' })
-    expect(made.tree.add(first.hashBytes, first.header, first.signature, first.transactions, 0)).toMatchObject({ ok: true })
+    expect(made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0)).toMatchObject({
+      code: 'height-full'
+    })
+    expect(made.tree.add(first.hashBytes, first.header, first.signature, first.transactions, 0)).toMatchObject({
+      ok: true
+    })
     expect(
       made.tree.at(1).some(({ header }) => header.rank === 1),
       'eviction spares the better rank'
     ).toBe(true)
     expect(made.tree.at(1).filter(({ header }) => header.rank === 2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT / 2 - 1)
-    expect(made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0, alwaysWanted), 'a wanted block is always accepted').toMatchObject({ ok: true })
+    expect(
+      made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0, alwaysWanted),
+      'a wanted block is always accepted'
+    ).toMatchObject({ ok: true })
   })
 
   it('accepts a child of a certified block when executed blocks on other parents fill the height', () => {
     const made = allowAllTurns(network())
-    const [trunk, ...branches] = [0, 1, 2].map(rank => addBlock(made.tree, makeBlock(made, made.tree.final, { rank }))) as [BlockEntry, ...BlockEntry[]]
+    const [trunk, ...branches] = [0, 1, 2].map(rank =>
+      addBlock(made.tree, makeBlock(made, made.tree.final, { rank }))
+    ) as [BlockEntry, ...BlockEntry[]]
     for (const each of [trunk, ...branches]) expect(made.tree.stateOf(each)).not.toBeNull()
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) {
       const child = makeBlock(made, branches[i % 2]!)
@@ -158,7 +180,8 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
       made.tree.at(2).at(-1)!.state = child.state
     }
     const honest = makeBlock(made, trunk, { rank: 3 })
-    const add = (isWanted?: Wanted) => made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0, isWanted)
+    const add = (isWanted?: Wanted) =>
+      made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0, isWanted)
     expect(add()).toMatchObject({ code: 'height-full' })
     const isTrunk: Wanted = (_, hash) => hash === trunk.hash
     expect(add(isTrunk)).toMatchObject({ ok: true })
@@ -167,7 +190,14 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     const { header, signature } = makeBlock(made, branches[0]!)
     for (const node of [1000, 1001, 1002]) {
       const proposer = taggedHash('liar', u32le(node))
-      made.tree.add(blockHash(made.networkId, { ...header, proposer }), { ...header, proposer }, signature, null, 0, isTrunk)
+      made.tree.add(
+        blockHash(made.networkId, { ...header, proposer }),
+        { ...header, proposer },
+        signature,
+        null,
+        0,
+        isTrunk
+      )
     }
     expect(made.tree.get(honest.hash)).toBeDefined()
   })
@@ -182,8 +212,12 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
       made.tree.at(1).at(-1)!.state = last.state
     }
     const worse = { ...last.header, rank: 4 }
-    expect(made.tree.add(blockHash(made.networkId, worse), worse, last.signature, null, 0)).toMatchObject({ code: 'height-full' })
-    expect(made.tree.add(first.hashBytes, first.header, first.signature, first.transactions, 0)).toMatchObject({ ok: true })
+    expect(made.tree.add(blockHash(made.networkId, worse), worse, last.signature, null, 0)).toMatchObject({
+      code: 'height-full'
+    })
+    expect(made.tree.add(first.hashBytes, first.header, first.signature, first.transactions, 0)).toMatchObject({
+      ok: true
+    })
   })
 
   it('evicts a block on an unexecuted parent for a block on an executed parent', () => {
@@ -195,21 +229,31 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     const good = addBlock(made.tree, makeBlock(made, made.tree.final, { rank: 0 }))
     expect(made.tree.stateOf(good)).not.toBeNull()
     const honest = makeBlock(made, good)
-    const on = (parent: BlockEntry, number: number) => headerOnly(made, { ...honest, header: { ...honest.header, parent: parent.hashBytes } }, number, 0)
+    const on = (parent: BlockEntry, number: number) =>
+      headerOnly(made, { ...honest, header: { ...honest.header, parent: parent.hashBytes } }, number, 0)
     for (const [i, parent] of parents.entries()) for (const adversary of [0, 1]) on(parent, 1000 + 2 * i + adversary)
     const below = on(made.tree.at(2)[0]!, 5000)
     expect(below, 'the height does not follow the parent').toMatchObject({ code: 'bad-height' })
     expect(made.tree.at(2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
-    expect(made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({ ok: true })
+    expect(made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({
+      ok: true
+    })
   })
 
   it('limits the blocks of one proposer across different parents (S10)', () => {
     const made = allowAllTurns(network())
-    const parents = Array.from({ length: MAX_PROPOSALS_PER_PROPOSER + 4 }, (_, i) => headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1))
+    const parents = Array.from({ length: MAX_PROPOSALS_PER_PROPOSER + 4 }, (_, i) =>
+      headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1)
+    )
     const [good] = grow(made, made.tree.final, 1) as [BlockEntry]
     const child = makeBlock(made, good)
     const results = parents.map(parent =>
-      headerOnly(made, { ...child, header: { ...child.header, parent: parent.ok ? parent.value.hashBytes : new Uint8Array(32) } }, 77, 0)
+      headerOnly(
+        made,
+        { ...child, header: { ...child.header, parent: parent.ok ? parent.value.hashBytes : new Uint8Array(32) } },
+        77,
+        0
+      )
     )
     expect(results.filter(({ ok }) => ok)).toHaveLength(MAX_PROPOSALS_PER_PROPOSER)
   })
@@ -218,7 +262,9 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
 describe('block validation', () => {
   const network = createNetwork(4)
   const parent = network.tree.final
-  const block = makeBlock(network, parent, { transactions: [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, 1n)] })
+  const block = makeBlock(network, parent, {
+    transactions: [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, 1n)]
+  })
 
   it.each<[string, Partial<Header>]>([
     ['bad-height', { height: 2 }],
@@ -233,13 +279,19 @@ describe('block validation', () => {
     ['bad-vrf', { vrf: new Uint8Array(80) }],
     ['bad-claim', { claim: Uint8Array.of(1) }]
   ])('rejects an altered header with %s', (code, change) => {
-    expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, ...change })).toMatchObject({ code })
+    expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, ...change })).toMatchObject({
+      code
+    })
   })
 
-  it('rejects a proposer that has no rank or claims another proposer\'s rank', () => {
+  it("rejects a proposer that has no rank or claims another proposer's rank", () => {
     const [first, second] = network.rules.familyOf(parent.state!).ranking(parent.state!)
-    expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, proposer: second!.publicKey })).toMatchObject({ code: 'bad-rank' })
-    expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, proposer: new Uint8Array(32) })).toMatchObject({ code: 'bad-rank' })
+    expect(
+      checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, proposer: second!.publicKey })
+    ).toMatchObject({ code: 'bad-rank' })
+    expect(
+      checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, proposer: new Uint8Array(32) })
+    ).toMatchObject({ code: 'bad-rank' })
     expect(toHex(first!.publicKey)).toBe(toHex(block.header.proposer))
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, block.header)).toBeNull()
   })
@@ -279,15 +331,18 @@ describe('timestamp grid (R10)', () => {
   const network = createNetwork(1)
   const state = network.tree.final.state!
 
-  it('uses the parent\'s time plus one interval, or the current grid point after a long pause', () => {
+  it("uses the parent's time plus one interval, or the current grid point after a long pause", () => {
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 2000)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 9999)).toBe(TEST_TIME + 8000)
-    expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME - 50_000), 'the local clock is behind').toBe(TEST_TIME + 2000)
+    expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME - 50_000), 'the local clock is behind').toBe(
+      TEST_TIME + 2000
+    )
   })
 
   it('gives all proposers within one interval the same timestamp', () => {
-    for (const offset of [0, 1, 1000, 1999]) expect(gridFloor(TEST_TIME, 2000, TEST_TIME + 10_000 + offset)).toBe(TEST_TIME + 10_000)
+    for (const offset of [0, 1, 1000, 1999])
+      expect(gridFloor(TEST_TIME, 2000, TEST_TIME + 10_000 + offset)).toBe(TEST_TIME + 10_000)
   })
 })
 
@@ -324,7 +379,9 @@ describe('finalisation (S2)', () => {
     expect(tree.at(5)).toEqual([])
     expect(tree.get(rootHash)).toBeDefined()
     const late = makeBlock(network, trunk[1]!, { rank: 2 })
-    expect(tree.add(late.hashBytes, late.header, late.signature, late.transactions, 0)).toMatchObject({ code: 'below-final' })
+    expect(tree.add(late.hashBytes, late.header, late.signature, late.transactions, 0)).toMatchObject({
+      code: 'below-final'
+    })
   })
 
   it('throws when asked to move finality backwards or to another branch', () => {
@@ -332,7 +389,8 @@ describe('finalisation (S2)', () => {
     const trunk = grow(network, network.tree.final, 2)
     const fork = grow(network, trunk[0]!, 1, 1)
     network.tree.finalise(trunk[1]!)
-    for (const other of [trunk[0]!, trunk[1]!, fork[0]!]) expect(() => network.tree.finalise(other)).toThrow('forward along one branch')
+    for (const other of [trunk[0]!, trunk[1]!, fork[0]!])
+      expect(() => network.tree.finalise(other)).toThrow('forward along one branch')
     expect(network.tree.final).toBe(trunk[1])
   })
 

@@ -4,7 +4,12 @@
  * votes.
  */
 import { equalBytes, fromHex, cachedHex } from '../encoding/bytes'
-import { RETAINED_FINAL_BLOCKS, MAX_PROPOSALS_PER_PROPOSER, MAX_PROPOSALS_PER_HEIGHT, MAX_EQUIVOCATING_BLOCKS } from '../limits'
+import {
+  RETAINED_FINAL_BLOCKS,
+  MAX_PROPOSALS_PER_PROPOSER,
+  MAX_PROPOSALS_PER_HEIGHT,
+  MAX_EQUIVOCATING_BLOCKS
+} from '../limits'
 import { assert, fail } from '../result'
 import type { Failure, Result } from '../result'
 import type { Header, Transaction } from '../schema'
@@ -150,16 +155,22 @@ export class BlockTree {
       const siblings = this.at(header.height)
       const sameParent = siblings.filter(other => other.parent === parent.hash)
       const hasSameProposer = (other: BlockEntry): boolean => equalBytes(other.header.proposer, header.proposer)
-      if (sameParent.filter(hasSameProposer).length >= MAX_EQUIVOCATING_BLOCKS) return fail('equivocator', 'this proposer already has two blocks on this parent, which prove equivocation')
+      if (sameParent.filter(hasSameProposer).length >= MAX_EQUIVOCATING_BLOCKS)
+        return fail('equivocator', 'this proposer already has two blocks on this parent, which prove equivocation')
       const isTrunk = (hash: string): boolean => hash === this.#final.hash || isWanted(header.height - 1, hash)
       const isOnTrunk = isTrunk(parent.hash)
       if (!isOnTrunk && siblings.filter(hasSameProposer).length >= MAX_PROPOSALS_PER_PROPOSER)
         return fail('height-full', 'this proposer has reached its limit of blocks at this height')
-      const rivals = isOnTrunk ? sameParent : siblings.length < MAX_PROPOSALS_PER_HEIGHT ? [] : siblings.filter(other => !isTrunk(other.parent))
+      const rivals = isOnTrunk
+        ? sameParent
+        : siblings.length < MAX_PROPOSALS_PER_HEIGHT
+          ? []
+          : siblings.filter(other => !isTrunk(other.parent))
       const holdsWanted = (other: BlockEntry): boolean =>
         isWanted(other.height, other.hash) || other.children.some(hash => holdsWanted(this.#blocks.get(hash)!))
       const evictable = (): BlockEntry[] => rivals.filter(other => !holdsWanted(other))
-      if (rivals.length >= MAX_PROPOSALS_PER_HEIGHT && !this.#evictFor(evictable(), parent, header)) return fail('height-full')
+      if (rivals.length >= MAX_PROPOSALS_PER_HEIGHT && !this.#evictFor(evictable(), parent, header))
+        return fail('height-full')
     }
     const entry: BlockEntry = {
       hash,
@@ -190,19 +201,27 @@ export class BlockTree {
    * @returns False if the new block is no better than any block that could be evicted.
    */
   #evictFor(rivals: readonly BlockEntry[], parent: BlockEntry, header: Header): boolean {
-    const useless = rivals.find(entry => entry.state === null && (entry.invalid !== null || this.#isOutOfTurn(entry.parent, entry.header)))
+    const useless = rivals.find(
+      entry => entry.state === null && (entry.invalid !== null || this.#isOutOfTurn(entry.parent, entry.header))
+    )
     if (useless !== undefined) return this.#removeSubtree(useless)
     const hasTurn = parent.state !== null && !this.#isOutOfTurn(parent.hash, header)
     const blockCounts = new Map<string, number>()
-    for (const entry of rivals) blockCounts.set(cachedHex(entry.header.proposer), (blockCounts.get(cachedHex(entry.header.proposer)) ?? 0) + 1)
-    const score = (on: BlockEntry | undefined, { rank }: Header, share: number) => [on?.state == null ? 1 : 0, share, rank] as const
+    for (const entry of rivals)
+      blockCounts.set(cachedHex(entry.header.proposer), (blockCounts.get(cachedHex(entry.header.proposer)) ?? 0) + 1)
+    const score = (on: BlockEntry | undefined, { rank }: Header, share: number) =>
+      [on?.state == null ? 1 : 0, share, rank] as const
     let worst: { entry: BlockEntry | null; score: EvictionScore } = {
       entry: null,
       score: score(parent, header, (blockCounts.get(cachedHex(header.proposer)) ?? 0) + 1)
     }
     for (const entry of rivals) {
       if (entry.state !== null && (entry.children.length > 0 || !hasTurn)) continue
-      const entryScore = score(this.#blocks.get(entry.parent), entry.header, blockCounts.get(cachedHex(entry.header.proposer))!)
+      const entryScore = score(
+        this.#blocks.get(entry.parent),
+        entry.header,
+        blockCounts.get(cachedHex(entry.header.proposer))!
+      )
       if (isWorse(entryScore, worst.score)) worst = { entry, score: entryScore }
     }
     return worst.entry !== null && this.#removeSubtree(worst.entry)
@@ -240,7 +259,12 @@ export class BlockTree {
   stateOf(entry: BlockEntry): WorldState | null {
     if (entry.state !== null) return entry.state
     const path: BlockEntry[] = []
-    for (let at: BlockEntry | undefined = entry; at !== undefined && at.state === null; at = this.#blocks.get(at.parent)) path.push(at)
+    for (
+      let at: BlockEntry | undefined = entry;
+      at !== undefined && at.state === null;
+      at = this.#blocks.get(at.parent)
+    )
+      path.push(at)
     for (const step of path.reverse()) {
       const parent = this.#blocks.get(step.parent)
       if (parent === undefined) return null
@@ -254,14 +278,20 @@ export class BlockTree {
     return entry.state
   }
 
-  #execute(step: BlockEntry, parent: BlockEntry, state: WorldState, transactions: readonly Transaction[]): Result<WorldState> {
+  #execute(
+    step: BlockEntry,
+    parent: BlockEntry,
+    state: WorldState,
+    transactions: readonly Transaction[]
+  ): Result<WorldState> {
     const { executions } = this.rules
     const known = executions?.get(step.hash)
     if (known !== undefined) return known
     const result = executeBlock(this.rules, state, parent.hashBytes, step.header, transactions)
     // Failures of a body that may not belong to the header are not cached, because the same hash
     // may arrive again with the correct body.
-    if (result.ok || (result.code !== 'bad-transaction-root' && result.code !== 'block-too-large')) executions?.set(step.hash, result)
+    if (result.ok || (result.code !== 'bad-transaction-root' && result.code !== 'block-too-large'))
+      executions?.set(step.hash, result)
     return result
   }
 
@@ -304,7 +334,9 @@ export class BlockTree {
     const finals = this.path(this.#final, to)
     assert(finals.length > 0, 'finality moves forward along one branch')
     this.#final = to
-    const stale = [...this.#unfinalised].filter(entry => (entry.height > to.height ? !this.isAncestor(to, entry) : entry !== finals.at(entry.height - to.height - 1)))
+    const stale = [...this.#unfinalised].filter(entry =>
+      entry.height > to.height ? !this.isAncestor(to, entry) : entry !== finals.at(entry.height - to.height - 1)
+    )
     for (const entry of this.#unfinalised) if (entry.height <= to.height) this.#unfinalised.delete(entry)
     for (const { height } of finals) this.#byProposer.delete(height)
     // Stale blocks at final heights stay in the tree for display. Stale blocks above the final
@@ -320,7 +352,10 @@ export class BlockTree {
    * @returns The unfinalised blocks that were dropped, excluding the new root itself.
    */
   reroot(root: BlockEntry): BlockEntry[] {
-    assert(root.state !== null && root.height > this.#final.height, 'a new root must have a state and be above the final block')
+    assert(
+      root.state !== null && root.height > this.#final.height,
+      'a new root must have a state and be above the final block'
+    )
     const dropped = [...this.#unfinalised].filter(({ hash }) => hash !== root.hash)
     this.#unfinalised.clear()
     this.#blocks.clear()

@@ -11,7 +11,11 @@ const transaction = fc.record({
   nonce: fc.nat(0xffff_ffff),
   fee: fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
   // Covers lengths around chunk and pair boundaries, and one much longer payload.
-  payload: fc.oneof(fc.uint8Array({ maxLength: 70 }), fc.constantFrom(0, 31, 32, 33, 63, 64, 65, 96, 97).chain(bytes), bytes(3000)),
+  payload: fc.oneof(
+    fc.uint8Array({ maxLength: 70 }),
+    fc.constantFrom(0, 31, 32, 33, 63, 64, 65, 96, 97).chain(bytes),
+    bytes(3000)
+  ),
   signature: bytes(64)
 })
 
@@ -25,8 +29,11 @@ describe('bodyRoot', () => {
     )
   })
 
-  it.each([0, 1, 7, 8, 9, 63, 64, 65, MAX_BLOCK_TRANSACTIONS - 1, MAX_BLOCK_TRANSACTIONS])('equals the SSZ root for %i transactions', count => {
-    const transactions = fc.sample(transaction, { numRuns: Math.max(1, count), seed: count }).slice(0, count)
-    expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))
-  })
+  it.each([0, 1, 7, 8, 9, 63, 64, 65, MAX_BLOCK_TRANSACTIONS - 1, MAX_BLOCK_TRANSACTIONS])(
+    'equals the SSZ root for %i transactions',
+    count => {
+      const transactions = fc.sample(transaction, { numRuns: Math.max(1, count), seed: count }).slice(0, count)
+      expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))
+    }
+  )
 })

@@ -62,7 +62,8 @@ function payloadRoots(transactions: readonly Transaction[]): Uint8Array {
   // Payloads longer than two chunks (evidence and configurations) are rare, so the library hashes
   // them.
   transactions.forEach(({ payload }, i) => {
-    if (payload.length > PAIR_BYTES) roots.set(UnsignedTransaction.fields.payload.hashTreeRoot(payload), i * CHUNK_BYTES)
+    if (payload.length > PAIR_BYTES)
+      roots.set(UnsignedTransaction.fields.payload.hashTreeRoot(payload), i * CHUNK_BYTES)
   })
   return roots
 }
@@ -102,7 +103,8 @@ function transactionRoots(transactions: readonly Transaction[]): Uint8Array {
  * @returns the same root as `TransactionList.hashTreeRoot`
  */
 export function bodyRoot(transactions: readonly Transaction[]): Uint8Array {
-  if (transactions.length < MIN_BATCH_SIZE || transactions.length > MAX_BLOCK_TRANSACTIONS) return TransactionList.hashTreeRoot([...transactions])
+  if (transactions.length < MIN_BATCH_SIZE || transactions.length > MAX_BLOCK_TRANSACTIONS)
+    return TransactionList.hashTreeRoot([...transactions])
   let nodes = transactionRoots(transactions)
   for (let level = 0; level < LIST_LEVELS; level++) {
     const padded = new Uint8Array(Math.ceil(nodes.length / PAIR_BYTES) * PAIR_BYTES)

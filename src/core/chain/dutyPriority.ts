@@ -34,7 +34,10 @@ export function prioritySenders(state: WorldState, { membership }: Pick<Genesis,
     const returning = agentsWithWeight(active, spaceOf(state), state.height, membership).map(({ agent }) => agent)
     const first = [...returning].sort((a, b) => a.registeredAt - b.registeredAt).slice(0, MAX_VALIDATORS)
     const last = [...returning].sort((a, b) => b.lastHeartbeat - a.lastHeartbeat).slice(0, MAX_VALIDATORS)
-    known = new Set([...state.sets.flatMap(({ weights }) => [...weights.keys()]), ...[...first, ...last].map(({ publicKey }) => toHex(publicKey))])
+    known = new Set([
+      ...state.sets.flatMap(({ weights }) => [...weights.keys()]),
+      ...[...first, ...last].map(({ publicKey }) => toHex(publicKey))
+    ])
     prioritySendersByState.set(state, known)
   }
   return known
@@ -55,12 +58,18 @@ export function prioritiseDuties(
   genesis: Pick<Genesis, 'membership'>,
   limits: BodyLimits
 ): readonly Transaction[] {
-  const capacity = { bytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes), count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions) }
+  const capacity = {
+    bytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes),
+    count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions)
+  }
   let bytes = 0
   for (const transaction of candidates) bytes += sizeOf(transaction)
   if (candidates.length <= capacity.count && bytes <= capacity.bytes) return candidates
   const members = prioritySenders(state, genesis)
-  const share = { bytes: Math.floor(capacity.bytes / members.size), count: Math.max(1, Math.floor(capacity.count / members.size)) }
+  const share = {
+    bytes: Math.floor(capacity.bytes / members.size),
+    count: Math.max(1, Math.floor(capacity.count / members.size))
+  }
   const bySender = new Map<string, Transaction[]>()
   for (const transaction of candidates) {
     const sender = cachedHex(transaction.sender)
@@ -72,7 +81,10 @@ export function prioritiseDuties(
     else known.push(transaction)
   }
   const first = [...bySender.values()]
-    .map(transactions => ({ silentSince: state.agent(transactions[0]!.sender)?.lastHeartbeat ?? 0, transactions: upToDuties(transactions, share) }))
+    .map(transactions => ({
+      silentSince: state.agent(transactions[0]!.sender)?.lastHeartbeat ?? 0,
+      transactions: upToDuties(transactions, share)
+    }))
     .sort((a, b) => a.silentSince - b.silentSince)
     .flatMap(({ transactions }) => transactions)
   const chosen = new Set(first)

@@ -16,10 +16,15 @@ const build = (candidates: Transaction[], limits?: Partial<BodyLimits>) => {
     turn: rules.familyOf(parent.state!).turnOf(parent.state!, signer.publicKey, { start: 0, anchor: 0, slotMs: 1 })
   }))
   const { signer, turn } = turns.find(each => each.turn?.rank === 0)!
-  return buildBlock(rules, parent.state!, parent.hashBytes, signer, turn!, parent.state!.timestamp + 2000, candidates, { ...CHAIN_LIMITS, ...limits })
+  return buildBlock(rules, parent.state!, parent.hashBytes, signer, turn!, parent.state!.timestamp + 2000, candidates, {
+    ...CHAIN_LIMITS,
+    ...limits
+  })
 }
 /** Four transfers of equal size, each from a different founder. */
-const small = signers.slice(0, 4).map((signer, i) => compose.transfer(networkId, signer, 0, signers[(i + 1) % 4]!.publicKey, 1n))
+const small = signers
+  .slice(0, 4)
+  .map((signer, i) => compose.transfer(networkId, signer, 0, signers[(i + 1) % 4]!.publicKey, 1n))
 /** A leave transaction has no payload, so it is shorter than a transfer. */
 const shorter = compose.leave(networkId, signers[4]!, 0)
 const sizeOf = (transaction: Transaction) => Transaction.value_serializedSize(transaction) + 4
@@ -34,7 +39,8 @@ describe('buildBlock transaction selection', () => {
   })
 
   it('includes no more transactions than the count limit', () => {
-    for (const maxTransactions of [0, 1, 3, 4, 5]) expect(build(small, { maxTransactions }).transactions).toHaveLength(Math.min(maxTransactions, 4))
+    for (const maxTransactions of [0, 1, 3, 4, 5])
+      expect(build(small, { maxTransactions }).transactions).toHaveLength(Math.min(maxTransactions, 4))
   })
 
   it('skips a transaction that does not fit and includes a later, smaller one', () => {

@@ -103,7 +103,10 @@ function payRewards(edit: StateEdit, rules: ChainRules, parent: WorldState, head
   let remaining = before + fees
   for (const { to, amount } of rules.familyOf(parent).payouts(parent, header.proposer, fees, before)) {
     const record = edit.agent(to)
-    assert(record !== null && amount >= 0n && amount <= remaining, 'a payout must go to a registered agent and not exceed the available funds')
+    assert(
+      record !== null && amount >= 0n && amount <= remaining,
+      'a payout must go to a registered agent and not exceed the available funds'
+    )
     const shared = equalBytes(to, header.proposer) ? shareReward(edit, record, amount) : 0n
     edit.update(to, { balance: record.balance + amount - shared })
     remaining -= amount
@@ -117,7 +120,9 @@ function payRewards(edit: StateEdit, rules: ChainRules, parent: WorldState, head
  * @returns The total amount distributed.
  */
 function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bigint {
-  const mostGenerous = activeAlliances(edit, proposer).sort((a, b) => b.offer.terms.rewardShare - a.offer.terms.rewardShare)[0]
+  const mostGenerous = activeAlliances(edit, proposer).sort(
+    (a, b) => b.offer.terms.rewardShare - a.offer.terms.rewardShare
+  )[0]
   if (mostGenerous === undefined || mostGenerous.offer.terms.rewardShare === 0) return 0n
   const sharedAmount = (amount * BigInt(mostGenerous.offer.terms.rewardShare)) / 1000n
   const parts = rewardWeightsOf(edit, mostGenerous.offer, proposer.publicKey)
@@ -150,7 +155,8 @@ function settleTurns(edit: StateEdit, rules: ChainRules, parent: WorldState, hea
   edit.update(header.proposer, { blocksMade: record.blocksMade + 1, missed: 0, lastActivity: header.height })
   if (missed.length > 0) recordDrama(edit, 'leaderMissed', header.height, missed)
   const silence = header.timestamp - parent.timestamp
-  if (parent.height > 0 && silence >= SILENT_INTERVALS * parent.config.blockIntervalMs) recordDrama(edit, 'partitionHealed', header.height, [header.proposer])
+  if (parent.height > 0 && silence >= SILENT_INTERVALS * parent.config.blockIntervalMs)
+    recordDrama(edit, 'partitionHealed', header.height, [header.proposer])
 }
 
 function closeEpoch(edit: StateEdit, rules: ChainRules, height: number): void {
@@ -170,7 +176,10 @@ function closeEpoch(edit: StateEdit, rules: ChainRules, height: number): void {
  */
 function updateFamilyMemory(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader): void {
   const { scheduled } = edit
-  if (scheduled?.epoch === epochOf(header.height + 1, rules.genesis.epochLength) && isLastOfEpoch(header.height, rules.genesis.epochLength)) {
+  if (
+    scheduled?.epoch === epochOf(header.height + 1, rules.genesis.epochLength) &&
+    isLastOfEpoch(header.height, rules.genesis.epochLength)
+  ) {
     edit.config = scheduled.config
     edit.scheduled = null
     const state = edit.preview()
@@ -181,7 +190,13 @@ function updateFamilyMemory(edit: StateEdit, rules: ChainRules, parent: WorldSta
   if (memory !== null) edit.memory = memory
 }
 
-function finishBlock(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader, included: readonly Transaction[]): WorldState {
+function finishBlock(
+  edit: StateEdit,
+  rules: ChainRules,
+  parent: WorldState,
+  header: PendingHeader,
+  included: readonly Transaction[]
+): WorldState {
   payRewards(
     edit,
     rules,
@@ -229,7 +244,10 @@ export interface BodyLimits {
 }
 
 /** The protocol's limits on a block body, which leave space for the header. */
-export const CHAIN_LIMITS: BodyLimits = { maxBytes: MAX_BLOCK_BYTES - BLOCK_HEADROOM_BYTES, maxTransactions: MAX_BLOCK_TRANSACTIONS }
+export const CHAIN_LIMITS: BodyLimits = {
+  maxBytes: MAX_BLOCK_BYTES - BLOCK_HEADROOM_BYTES,
+  maxTransactions: MAX_BLOCK_TRANSACTIONS
+}
 
 /** The size of the offset that SSZ stores for each element of a list of variable-size items. */
 export const OFFSET_BYTES = 4
@@ -263,13 +281,28 @@ export function buildBlock(
   assert(output !== null, 'the author must produce a well-formed VRF proof')
   const seed = nextSeed(parent, output)
   const txRoot = transactionRoot(transactions)
-  const placed: PendingHeader = { height, parent: parentHash, timestamp, proposer: author.publicKey, rank: turn.rank, txRoot, vrf, seed, claim: turn.claim }
+  const placed: PendingHeader = {
+    height,
+    parent: parentHash,
+    timestamp,
+    proposer: author.publicKey,
+    rank: turn.rank,
+    txRoot,
+    vrf,
+    seed,
+    claim: turn.claim
+  }
   const state = finishBlock(edit, rules, parent, placed, transactions)
   return { header: { ...placed, stateRoot: state.root }, transactions, bytes, skipped, state }
 }
 
 /** Applies, in order, the candidates that are valid and fit within the limits. */
-function selectTransactions(context: TransactionContext, { check, apply }: TransactionRules, candidates: readonly Transaction[], { maxBytes, maxTransactions }: BodyLimits) {
+function selectTransactions(
+  context: TransactionContext,
+  { check, apply }: TransactionRules,
+  candidates: readonly Transaction[],
+  { maxBytes, maxTransactions }: BodyLimits
+) {
   const transactions: Transaction[] = []
   const skipped = { full: 0, rejected: 0 }
   let bytes = 0
@@ -299,7 +332,12 @@ function selectTransactions(context: TransactionContext, { check, apply }: Trans
 }
 
 /** Validates a header against its parent's state, without executing the body. */
-export function checkHeader(rules: ChainRules, parent: WorldState, parentHash: Uint8Array, header: Header): Failure | null {
+export function checkHeader(
+  rules: ChainRules,
+  parent: WorldState,
+  parentHash: Uint8Array,
+  header: Header
+): Failure | null {
   if (header.height !== parent.height + 1) return fail('bad-height')
   if (!equalBytes(header.parent, parentHash)) return fail('bad-parent')
   const turn = rules.familyOf(parent).checkTurn(parent, header)
@@ -313,7 +351,11 @@ export function checkHeader(rules: ChainRules, parent: WorldState, parentHash: U
  * Returns the context for validating a transaction for the child of the block with this state and
  * hash.
  */
-export function nextContext({ genesis, networkId }: ChainRules, state: WorldState, hash: Uint8Array): TransactionContext {
+export function nextContext(
+  { genesis, networkId }: ChainRules,
+  state: WorldState,
+  hash: Uint8Array
+): TransactionContext {
   return { state: sharedBlockStart(state, hash), height: state.height + 1, genesis, networkId }
 }
 

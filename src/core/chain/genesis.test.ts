@@ -34,14 +34,28 @@ describe('genesis validation', () => {
     ['a heartbeat lifetime shorter than an epoch', { epochLength: 8, heartbeatTtl: 7 }],
     ['a look-ahead of zero', { lookahead: 0 }],
     ['a look-ahead that is too long', { lookahead: 9 }],
-    ['a leak that starts before silent validators have left the set', { leakAfter: minLeakHeights(genesis) - 1, minCommittee: 1 }],
+    [
+      'a leak that starts before silent validators have left the set',
+      { leakAfter: minLeakHeights(genesis) - 1, minCommittee: 1 }
+    ],
     ['a leak too long to fit in one catch-up reply', { leakAfter: MAX_LEAK_HEIGHTS + 1, minCommittee: 1 }],
     ['a leak and a minimum committee size above 1', { leakAfter: 40, minCommittee: 4 }],
     ['both a leak and an authority', { leakAfter: 40, minCommittee: 1, authority: genesis.agents[0]!.publicKey }],
     ['an authority key of small order', { authority: new Uint8Array(32).fill(1, 0, 1) }],
     [
       'a plot without an owner',
-      { plots: [{ owner: new Uint8Array(32), seed: new Uint8Array(32), leaves: 2, leafFunction: 1, root: new Uint8Array(32), registeredAt: 0 }] }
+      {
+        plots: [
+          {
+            owner: new Uint8Array(32),
+            seed: new Uint8Array(32),
+            leaves: 2,
+            leafFunction: 1,
+            root: new Uint8Array(32),
+            registeredAt: 0
+          }
+        ]
+      }
     ],
     ['a membership type of zero', { membership: 0 }],
     ['an unknown membership type', { membership: 5 }],
@@ -54,17 +68,29 @@ describe('genesis validation', () => {
 
   it('accepts parameters at their minimum and maximum values', () => {
     expect(codeOf({})).toBe('ok')
-    for (const leakAfter of [minLeakHeights(genesis), MAX_LEAK_HEIGHTS]) expect(codeOf({ leakAfter, minCommittee: 1 }), 'R12').toBe('ok')
-    expect(codeOf({ ...config({ blockIntervalMs: 100, slotMs: 20 }), epochLength: 1, heartbeatTtl: 1, membership: MEMBERSHIP_INVITED, minCommittee: 1 })).toBe(
-      'ok'
-    )
-    expect(codeOf({ ...config({ blockIntervalMs: 86_400_000, slotMs: 600_000 }), epochLength: 10_000, heartbeatTtl: 10_000 })).toBe('ok')
+    for (const leakAfter of [minLeakHeights(genesis), MAX_LEAK_HEIGHTS])
+      expect(codeOf({ leakAfter, minCommittee: 1 }), 'R12').toBe('ok')
+    expect(
+      codeOf({
+        ...config({ blockIntervalMs: 100, slotMs: 20 }),
+        epochLength: 1,
+        heartbeatTtl: 1,
+        membership: MEMBERSHIP_INVITED,
+        minCommittee: 1
+      })
+    ).toBe('ok')
+    expect(
+      codeOf({ ...config({ blockIntervalMs: 86_400_000, slotMs: 600_000 }), epochLength: 10_000, heartbeatTtl: 10_000 })
+    ).toBe('ok')
   })
 
   it('round-trips through its encoding and accepts the maximum number of founders', () => {
     const decoded = decodeGenesis(encode(Genesis, genesis))
     expect(decoded).toEqual({ ok: true, value: genesis })
-    const founders = Array.from({ length: MAX_GENESIS_AGENTS }, (_, i) => ({ publicKey: signerAt(i).publicKey, name: `A ${i}` }))
+    const founders = Array.from({ length: MAX_GENESIS_AGENTS }, (_, i) => ({
+      publicKey: signerAt(i).publicKey,
+      name: `A ${i}`
+    }))
     const large = createGenesis({ name: 'Large', time: TEST_TIME, salt: new Uint8Array(32), founders })
     expect(decodeGenesis(encode(Genesis, large)).ok).toBe(true)
   })
@@ -90,7 +116,9 @@ describe('genesis validation', () => {
 
 describe('genesis state', () => {
   it('derives the same root from equal geneses, and a different network id when a parameter changes', () => {
-    expect(toHex(genesisState(genesis, new StateIndex()).root)).toBe(toHex(genesisState(structuredClone(genesis), new StateIndex()).root))
+    expect(toHex(genesisState(genesis, new StateIndex()).root)).toBe(
+      toHex(genesisState(structuredClone(genesis), new StateIndex()).root)
+    )
     const ids = [
       genesis,
       { ...genesis, salt: new Uint8Array(32) },

@@ -75,7 +75,13 @@ export function playgroundConfig(config?: ChainConfig): ChainConfig {
   return { ...(config ?? first.defaultConfig(0)), blockIntervalMs: PLAYGROUND_INTERVAL_MS }
 }
 
-export type NetworkOptions = { name: string; time: number; salt: Uint8Array; founders: readonly Founder[]; plots?: readonly Plot[] } & Partial<
+export type NetworkOptions = {
+  name: string
+  time: number
+  salt: Uint8Array
+  founders: readonly Founder[]
+  plots?: readonly Plot[]
+} & Partial<
   Pick<
     Genesis,
     | 'schemaVersion'
@@ -105,7 +111,17 @@ export function createGenesis(options: NetworkOptions): Genesis {
   // Stake rooms give no registration grant, because keys are free and an attacker could pool the
   // grants of many keys into a deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
-  return { ...DEFAULT_PARAMETERS, ...grant, ...parameters, config, name: nameToBytes(name), time, salt, agents, plots: [...plots] }
+  return {
+    ...DEFAULT_PARAMETERS,
+    ...grant,
+    ...parameters,
+    config,
+    name: nameToBytes(name),
+    time,
+    salt,
+    agents,
+    plots: [...plots]
+  }
 }
 
 /**
@@ -114,22 +130,30 @@ export function createGenesis(options: NetworkOptions): Genesis {
  */
 export function checkGenesis(genesis: Genesis): Result<Genesis> {
   const reject = (detail: string) => fail('bad-genesis', detail)
-  if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION) return reject(`rules version ${genesis.schemaVersion} is not supported by this release`)
+  if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION)
+    return reject(`rules version ${genesis.schemaVersion} is not supported by this release`)
   const configFailure = checkConfig(genesis.config)
   if (configFailure !== null) return reject(configFailure.detail)
-  if (genesis.epochLength < 1 || genesis.epochLength > 10_000) return reject(`the epoch length must be from 1 to 10,000 blocks (got ${genesis.epochLength})`)
-  if (genesis.heartbeatTtl < genesis.epochLength) return reject(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
-  if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS) return reject(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
+  if (genesis.epochLength < 1 || genesis.epochLength > 10_000)
+    return reject(`the epoch length must be from 1 to 10,000 blocks (got ${genesis.epochLength})`)
+  if (genesis.heartbeatTtl < genesis.epochLength)
+    return reject(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
+  if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS)
+    return reject(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
   const leakError = checkLeak(genesis)
   if (leakError !== null) return reject(leakError)
   if (!MEMBERSHIPS.includes(genesis.membership)) return reject(`membership type ${genesis.membership} is unknown`)
-  if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL) return reject(`conflict resolution strategy ${genesis.conflictStrategy} is unknown`)
+  if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL)
+    return reject(`conflict resolution strategy ${genesis.conflictStrategy} is unknown`)
   if (genesis.agents.length === 0) return reject('the genesis must list at least one agent')
   const keys = new Set(genesis.agents.map(agent => toHex(agent.publicKey)))
   if (keys.size !== genesis.agents.length) return reject('an agent is listed twice')
-  if (!genesis.agents.every(agent => isAcceptableKey(agent.publicKey))) return reject('the public key of an agent is not a valid Ed25519 key')
-  if (!isZeroKey(genesis.authority) && !isAcceptableKey(genesis.authority)) return reject('the authority key is not a valid Ed25519 key')
-  if (!genesis.plots.every(plot => keys.has(toHex(plot.owner)) && plot.registeredAt === 0)) return reject('every plot must belong to a listed agent and be registered at height 0')
+  if (!genesis.agents.every(agent => isAcceptableKey(agent.publicKey)))
+    return reject('the public key of an agent is not a valid Ed25519 key')
+  if (!isZeroKey(genesis.authority) && !isAcceptableKey(genesis.authority))
+    return reject('the authority key is not a valid Ed25519 key')
+  if (!genesis.plots.every(plot => keys.has(toHex(plot.owner)) && plot.registeredAt === 0))
+    return reject('every plot must belong to a listed agent and be registered at height 0')
   return ok(genesis)
 }
 
@@ -137,7 +161,11 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
  * Returns the minimum leak length (R12). After this many heights, the validator sets of a branch no
  * longer contain any member that has been silent throughout.
  */
-export function minLeakHeights({ heartbeatTtl, epochLength, lookahead }: Pick<Genesis, 'heartbeatTtl' | 'epochLength' | 'lookahead'>): number {
+export function minLeakHeights({
+  heartbeatTtl,
+  epochLength,
+  lookahead
+}: Pick<Genesis, 'heartbeatTtl' | 'epochLength' | 'lookahead'>): number {
   return heartbeatTtl + (lookahead + 2) * epochLength
 }
 
@@ -149,7 +177,9 @@ function checkLeak(genesis: Genesis): string | null {
   // other members might still form a quorum.
   if (minCommittee !== 1) return `a room with a leak needs a minimum committee size of 1 (got ${minCommittee})`
   const minHeights = minLeakHeights(genesis)
-  return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS ? `the leak must be from ${minHeights} to ${MAX_LEAK_HEIGHTS} heights (got ${leakAfter})` : null
+  return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS
+    ? `the leak must be from ${minHeights} to ${MAX_LEAK_HEIGHTS} heights (got ${leakAfter})`
+    : null
 }
 
 export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {
@@ -185,16 +215,32 @@ function makeGenesisState(genesis: Genesis, index: StateIndex): WorldState {
   const networkId = networkIdOf(genesis)
   const seed = taggedHash('seed', networkId)
   const value = State.defaultValue()
-  const records = genesis.agents.map(agent => ({ ...newAgent(agent.publicKey, agent.name, agent.balance, 0), deposit: agent.deposit, producer: 1 }))
+  const records = genesis.agents.map(agent => ({
+    ...newAgent(agent.publicKey, agent.name, agent.balance, 0),
+    deposit: agent.deposit,
+    producer: 1
+  }))
   const { first, next } = linkInKeyOrder(records.map(({ publicKey }) => publicKey))
-  value.agents = { treasury: genesis.treasury, first, records: records.map((record, agentIndex) => ({ ...record, next: next[agentIndex]! })), plots: genesis.plots }
+  value.agents = {
+    treasury: genesis.treasury,
+    first,
+    records: records.map((record, agentIndex) => ({ ...record, next: next[agentIndex]! })),
+    plots: genesis.plots
+  }
   value.blocks.schemaVersion = genesis.schemaVersion
   value.blocks.chain.timestamp = genesis.time
   value.blocks.chain.seed = seed
   // Heights 1 and 2 must rank their proposers with different beacon values, like all later heights.
   value.blocks.chain.previousSeed = taggedHash('seed', seed)
   value.blocks.config.active = genesis.config
-  const validators = [...selectCommittee(value.agents.records, genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null }, 0, genesis)]
+  const validators = [
+    ...selectCommittee(
+      value.agents.records,
+      genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null },
+      0,
+      genesis
+    )
+  ]
   value.blocks.validators = { epoch: 0, sets: Array.from({ length: genesis.lookahead + 1 }, () => validators) }
   value.social.relationships = records.map(() => [])
   const state = WorldState.of(State.toViewDU(value), index)

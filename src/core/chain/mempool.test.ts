@@ -24,7 +24,12 @@ const filled = (transactions: Transaction[]) => {
 }
 
 const distinct = fc.uniqueArray(
-  fc.record({ from: fc.nat({ max: 9 }), nonce: fc.nat({ max: 5 }), fee: fc.bigInt({ min: 0n, max: 6n }), size: fc.constantFrom(0, 40, 100) }),
+  fc.record({
+    from: fc.nat({ max: 9 }),
+    nonce: fc.nat({ max: 5 }),
+    fee: fc.bigInt({ min: 0n, max: 6n }),
+    size: fc.constantFrom(0, 40, 100)
+  }),
   { selector: ({ from, nonce }) => `${from}/${nonce}`, maxLength: 40 }
 )
 
@@ -52,10 +57,9 @@ describe('Mempool ordering', () => {
         const ordered = filled(drawn.map(({ from, nonce, fee, size }) => make(from, nonce, fee, size))).ordered()
         for (let i = 1; i < ordered.length; i++) {
           const [a, b] = [ordered[i - 1]!, ordered[i]!]
-          const [rateA, rateB] = [a, b].map(transaction => (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))) as [
-            bigint,
-            bigint
-          ]
+          const [rateA, rateB] = [a, b].map(
+            transaction => (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))
+          ) as [bigint, bigint]
           expect(rateA > rateB || (rateA === rateB && idOf(a) < idOf(b))).toBe(true)
         }
       }),
@@ -85,7 +89,9 @@ describe('Mempool admission', () => {
   })
 
   it('when full, evicts the lowest-paying transaction for a better one and rejects a worse one (S10)', () => {
-    const pool = filled(Array.from({ length: MAX_MEMPOOL_TRANSACTIONS }, (_, i) => make(Math.floor(i / 50), i % 50, BigInt(i + 1000))))
+    const pool = filled(
+      Array.from({ length: MAX_MEMPOOL_TRANSACTIONS }, (_, i) => make(Math.floor(i / 50), i % 50, BigInt(i + 1000)))
+    )
     expect(pool.size).toBe(MAX_MEMPOOL_TRANSACTIONS)
     expect(pool.add(make(7, 50, 1n))).toMatchObject({ code: 'mempool-full' })
     const worst = pool.ordered().at(-1)!
@@ -97,9 +103,14 @@ describe('Mempool admission', () => {
   it('reserves each member an equal share of a full pool for transactions without a fee (R9)', () => {
     const members = new Set([1000, 1001].map(number => toHex(sender(number))))
     const pool = new Mempool({ transactions: 200, perSender: 150 }, () => members)
-    for (const transaction of [make(1000, 0), ...Array.from({ length: 199 }, (_, i) => make(Math.floor(i / 64), i % 64, 1000n))]) pool.add(transaction)
+    for (const transaction of [
+      make(1000, 0),
+      ...Array.from({ length: 199 }, (_, i) => make(Math.floor(i / 64), i % 64, 1000n))
+    ])
+      pool.add(transaction)
     expect(pool.size).toBe(200)
-    for (let nonce = 0; nonce < 100; nonce++) expect(pool.add(make(1001, nonce)), 'each of two members has half of the pool').toBeNull()
+    for (let nonce = 0; nonce < 100; nonce++)
+      expect(pool.add(make(1001, nonce)), 'each of two members has half of the pool').toBeNull()
     expect(pool.add(make(1001, 100)), 'beyond the quota, fees decide').toMatchObject({ code: 'mempool-full' })
     for (let nonce = 0; nonce < 60; nonce++) pool.add(make(2000, nonce, 9000n))
     for (let i = 0; i < 60; i++) pool.add(make(3000 + i, 0))

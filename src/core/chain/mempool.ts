@@ -84,7 +84,8 @@ export class Mempool {
     this.#capacity = Math.min(this.limits.transactions, Math.max(MIN_MEMPOOL_TRANSACTIONS, capacity))
     const members = this.#members()
     for (const sparesMembers of [true, false])
-      for (const { id, sender } of [...this.#sorted()].reverse()) if (this.size > this.#capacity && !(sparesMembers && this.#isWithinQuota(sender, members))) this.remove(id)
+      for (const { id, sender } of [...this.#sorted()].reverse())
+        if (this.size > this.#capacity && !(sparesMembers && this.#isWithinQuota(sender, members))) this.remove(id)
   }
 
   /** The largest number of pending transactions from any one sender. */
@@ -110,9 +111,11 @@ export class Mempool {
     if (this.#byId.has(id)) return fail('duplicate')
     const others = this.#entriesOf(sender)
     const sameNonce = others.find(other => other.transaction.nonce === transaction.nonce)
-    if (sameNonce !== undefined && sameNonce.feeRate >= entry.feeRate) return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
+    if (sameNonce !== undefined && sameNonce.feeRate >= entry.feeRate)
+      return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
     if (sameNonce === undefined && others.length >= this.limits.perSender) return fail('mempool-sender-full')
-    if (sameNonce === undefined && this.#byId.size >= this.#capacity && !this.#evictFor(entry)) return fail('mempool-full')
+    if (sameNonce === undefined && this.#byId.size >= this.#capacity && !this.#evictFor(entry))
+      return fail('mempool-full')
     if (sameNonce !== undefined) this.remove(sameNonce.id)
     this.#byId.set(id, entry)
     const entries = this.#bySender.has(sender) ? [...this.#entriesOf(sender), entry] : [entry]
@@ -179,7 +182,10 @@ export class Mempool {
    * @param extra Additional transactions of this sender to count on top of its pending ones.
    */
   #isWithinQuota(sender: string, members: ReadonlySet<string>, extra = 0): boolean {
-    return members.has(sender) && this.#entriesOf(sender).length + extra <= Math.max(1, Math.floor(this.#capacity / members.size))
+    return (
+      members.has(sender) &&
+      this.#entriesOf(sender).length + extra <= Math.max(1, Math.floor(this.#capacity / members.size))
+    )
   }
 
   /**
@@ -190,7 +196,8 @@ export class Mempool {
   #evictFor(entry: MempoolEntry): boolean {
     const members = this.#members()
     const worst = this.#sorted().findLast(({ sender }) => !this.#isWithinQuota(sender, members))
-    if (worst === undefined || (!this.#isWithinQuota(entry.sender, members, 1) && compareEntries(entry, worst) >= 0)) return false
+    if (worst === undefined || (!this.#isWithinQuota(entry.sender, members, 1) && compareEntries(entry, worst) >= 0))
+      return false
     this.remove(worst.id)
     return true
   }

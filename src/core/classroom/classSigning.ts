@@ -6,4 +6,5 @@
 import { fromHex, utf8 } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 
-export const classMessageHash = (networkId: string, text: string): Uint8Array => taggedHash('class', fromHex(networkId) ?? new Uint8Array(0), utf8(text))
+export const classMessageHash = (networkId: string, text: string): Uint8Array =>
+  taggedHash('class', fromHex(networkId) ?? new Uint8Array(0), utf8(text))

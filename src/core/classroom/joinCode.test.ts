@@ -27,7 +27,15 @@ it('gives distinct addresses distinct join codes', () => {
   expect(new Set(all.map(joinCodeOfAddress)).size).toBe(new Set(all).size)
 })
 
-it.each(['192.168.1.5:3000', '8.8.8.8:8080', 'class.local:8080', '172.32.0.1:8080', '192.168.1.5:8080/room', '[::1]:8080', ''])('returns no join code for the unsupported address "%s"', address => {
+it.each([
+  '192.168.1.5:3000',
+  '8.8.8.8:8080',
+  'class.local:8080',
+  '172.32.0.1:8080',
+  '192.168.1.5:8080/room',
+  '[::1]:8080',
+  ''
+])('returns no join code for the unsupported address "%s"', address => {
   expect(joinCodeOfAddress(address)).toBeNull()
 })
 

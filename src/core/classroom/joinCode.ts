@@ -46,7 +46,8 @@ export function joinCodeOfAddress(address: string): string | null {
   const portIndex = PORTS.findIndex(each => each === Number(port))
   let rangeOffset = PORT_COUNT
   for (const [first, count] of PRIVATE_RANGES) {
-    if (ip >= first && ip < first + count) return portIndex === -1 ? null : encodeIndex(rangeOffset + PORTS.length * (ip - first) + portIndex)
+    if (ip >= first && ip < first + count)
+      return portIndex === -1 ? null : encodeIndex(rangeOffset + PORTS.length * (ip - first) + portIndex)
     rangeOffset += PORTS.length * count
   }
   return null
@@ -63,7 +64,8 @@ export function addressOfJoinCode(letters: string): string | null {
   if (value < PORT_COUNT) return formatAddress(LOOPBACK, value)
   value -= PORT_COUNT
   for (const [first, count] of PRIVATE_RANGES) {
-    if (value < PORTS.length * count) return formatAddress(first + Math.floor(value / PORTS.length), PORTS[value % PORTS.length]!)
+    if (value < PORTS.length * count)
+      return formatAddress(first + Math.floor(value / PORTS.length), PORTS[value % PORTS.length]!)
     value -= PORTS.length * count
   }
   return null

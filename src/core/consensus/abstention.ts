@@ -41,8 +41,17 @@ export function forbidsVoteAt(abstention: AbstentionRange | null, height: number
  * covers, so advancing finality cannot prune it while it still applies. An `until` of 0 records
  * that the abstention has ended.
  */
-export function abstentionToRow(abstention: AbstentionRange, serial: number, genesis: Pick<Genesis, 'epochLength' | 'lookahead'>): VoteRow {
-  return { kind: 'rest', height: lastVoteHeight(abstention.from, genesis), hash: encodeAbstention(abstention, serial), parent: NO_PARENT }
+export function abstentionToRow(
+  abstention: AbstentionRange,
+  serial: number,
+  genesis: Pick<Genesis, 'epochLength' | 'lookahead'>
+): VoteRow {
+  return {
+    kind: 'rest',
+    height: lastVoteHeight(abstention.from, genesis),
+    hash: encodeAbstention(abstention, serial),
+    parent: NO_PARENT
+  }
 }
 
 /**

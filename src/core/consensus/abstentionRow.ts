@@ -23,6 +23,7 @@ export function encodeAbstention({ from, until }: AbstentionRange, serial: numbe
 }
 
 export function decodeAbstention(text: string): AbstentionRange & { serial: number } {
-  const field = (index: number): number => Number.parseInt(text.slice(index * FIELD_DIGITS, (index + 1) * FIELD_DIGITS), 16)
+  const field = (index: number): number =>
+    Number.parseInt(text.slice(index * FIELD_DIGITS, (index + 1) * FIELD_DIGITS), 16)
   return { from: field(0), until: field(1), serial: field(2) }
 }

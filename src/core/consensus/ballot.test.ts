@@ -15,7 +15,11 @@ it('Ballot behaves like a map keyed by voter, including for voters outside its i
       const vote = { voter: random.pick(keys).slice() }
       const voter = toHex(vote.voter)
       const known = model.get(voter)
-      expect([ballot.has(voter), ballot.get(voter), ballot.receivedAt(voter)], `seed ${seed}`).toEqual([known !== undefined, known?.vote, known?.now ?? null])
+      expect([ballot.has(voter), ballot.get(voter), ballot.receivedAt(voter)], `seed ${seed}`).toEqual([
+        known !== undefined,
+        known?.vote,
+        known?.now ?? null
+      ])
       if (known !== undefined) continue
       ballot.add(vote, voter, 3, now)
       model.set(voter, { vote, now })

@@ -9,7 +9,10 @@ import type { ValidatorSet } from '../state/worldState'
 import { byVoter } from './certificates'
 
 /** Numbers the members of a set by ascending public key, the order that a certificate requires. */
-const voterIndicesOf = memo((weights: ValidatorSet['weights']) => new Map([...weights.keys()].sort().map((voter, voterIndex) => [voter, voterIndex])))
+const voterIndicesOf = memo(
+  (weights: ValidatorSet['weights']) =>
+    new Map([...weights.keys()].sort().map((voter, voterIndex) => [voter, voterIndex]))
+)
 
 export class Ballot {
   /** The votes in order of arrival. */
@@ -47,7 +50,9 @@ export class Ballot {
    */
   #positionOf(voter: string): number {
     const voterIndex = this.#voterIndices.get(voter)
-    return voterIndex === undefined ? this.votes.findIndex(vote => cachedHex(vote.voter) === voter) : (this.#positions[voterIndex] ?? -1)
+    return voterIndex === undefined
+      ? this.votes.findIndex(vote => cachedHex(vote.voter) === voter)
+      : (this.#positions[voterIndex] ?? -1)
   }
 
   has(voter: string): boolean {

@@ -4,7 +4,13 @@ import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import { isQuorum, quorumWeight, validatorSet } from '../state/worldState'
 import { certificateFor, createNetwork, signerAt, voteFor } from '../testing/network'
 import { verifyZip215 } from '../crypto/ed25519'
-import { certificateChecks, certificateWeight, checkCertificate, inspectCertificate, makeCertificate } from './certificates'
+import {
+  certificateChecks,
+  certificateWeight,
+  checkCertificate,
+  inspectCertificate,
+  makeCertificate
+} from './certificates'
 import { MAX_HASHES_PER_VOTER, RoundRecord } from './roundRecord'
 
 const network = createNetwork(1)
@@ -26,14 +32,18 @@ describe('quorum threshold', () => {
     for (let weight = 0; weight <= n; weight++) expect(isQuorum(weight, n)).toBe(weight >= minQuorum)
     const set = setOf(n)
     expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum), block(1)), set)).toBeNull()
-    expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum - 1), block(1)), set)).toMatchObject({ code: 'certificate-weight' })
+    expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum - 1), block(1)), set)).toMatchObject({
+      code: 'certificate-weight'
+    })
   })
 
   it('counts weight rather than signers, measured against the total weight of the set', () => {
     const set = setOf(4, [7, 1, 1, 1])
     expect(set.total).toBe(10)
     expect(checkCertificate(certificateFor(network, [signers[0]!], block(1)), set)).toBeNull()
-    expect(checkCertificate(certificateFor(network, signers.slice(1, 4), block(1)), set)).toMatchObject({ code: 'certificate-weight' })
+    expect(checkCertificate(certificateFor(network, signers.slice(1, 4), block(1)), set)).toMatchObject({
+      code: 'certificate-weight'
+    })
   })
 
   it('makes any two quorums overlap in more than a third of the weight', () => {
@@ -45,7 +55,8 @@ describe('certificate validation (S3)', () => {
   const good = certificateFor(network, signers.slice(0, 3), block(1))
 
   it('sorts signers by key, and each signature covers the kind, height and hash', () => {
-    for (let i = 1; i < good.signatures.length; i++) expect(compareBytes(good.signatures[i - 1]!.voter, good.signatures[i]!.voter)).toBeLessThan(0)
+    for (let i = 1; i < good.signatures.length; i++)
+      expect(compareBytes(good.signatures[i - 1]!.voter, good.signatures[i]!.voter)).toBeLessThan(0)
     expect(certificateChecks(network.networkId, good).every(check => verifyZip215(check))).toBe(true)
     for (const wrong of [
       { ...good, height: 2 },
@@ -63,7 +74,11 @@ describe('certificate validation (S3)', () => {
   })
 
   it('rejects duplicate or unsorted signers', () => {
-    const [a, b, c] = good.signatures as [(typeof good.signatures)[0], (typeof good.signatures)[0], (typeof good.signatures)[0]]
+    const [a, b, c] = good.signatures as [
+      (typeof good.signatures)[0],
+      (typeof good.signatures)[0],
+      (typeof good.signatures)[0]
+    ]
     for (const signatures of [
       [a, a, b],
       [a, b, b],
@@ -75,7 +90,8 @@ describe('certificate validation (S3)', () => {
   })
 
   it('rejects unknown vote kinds and an empty signer list', () => {
-    for (const kind of [0, 3, 255]) expect(inspectCertificate({ ...good, kind })).toMatchObject({ code: 'bad-vote-kind' })
+    for (const kind of [0, 3, 255])
+      expect(inspectCertificate({ ...good, kind })).toMatchObject({ code: 'bad-vote-kind' })
     expect(checkCertificate({ ...good, signatures: [] }, setOf(1))).toMatchObject({ code: 'certificate-weight' })
   })
 })
@@ -83,11 +99,21 @@ describe('certificate validation (S3)', () => {
 describe('RoundRecord vote counting', () => {
   const set = setOf(4)
   const count = (record: RoundRecord, signer: number, fill: number, kind = VOTE_NOTARISE, isKnown = false) =>
-    record.count(voteFor(network, signers[signer]!, block(fill), kind), set, { get: () => (isKnown ? {} : undefined) }, 0)
+    record.count(
+      voteFor(network, signers[signer]!, block(fill), kind),
+      set,
+      { get: () => (isKnown ? {} : undefined) },
+      0
+    )
 
   it('counts votes per block hash, so a two-two split of four votes is not a quorum', () => {
     const record = new RoundRecord(1)
-    expect([count(record, 0, 1), count(record, 1, 1), count(record, 2, 2), count(record, 3, 2)]).toEqual([null, null, null, null])
+    expect([count(record, 0, 1), count(record, 1, 1), count(record, 2, 2), count(record, 3, 2)]).toEqual([
+      null,
+      null,
+      null,
+      null
+    ])
     expect(record.weightOf(VOTE_NOTARISE, toHex(block(1).hashBytes))).toBe(2)
     const certificate = count(record, 3, 1)
     expect(certificate).toMatchObject({ kind: VOTE_NOTARISE, height: 1 })
@@ -151,14 +177,17 @@ describe('RoundRecord vote counting', () => {
         0
       )
     const record = new RoundRecord(1)
-    for (let adversary = 0; adversary < 21; adversary++) for (let i = 0; i < MAX_HASHES_PER_VOTER; i++) cast(adversary, 1000 + adversary * MAX_HASHES_PER_VOTER + i)
+    for (let adversary = 0; adversary < 21; adversary++)
+      for (let i = 0; i < MAX_HASHES_PER_VOTER; i++) cast(adversary, 1000 + adversary * MAX_HASHES_PER_VOTER + i)
     let certificate: unknown = null
     for (let honest = 21; honest < 64; honest++) certificate ??= cast(honest, 7)
     expect(certificate).toMatchObject({ kind: VOTE_NOTARISE })
   })
 
   it('sorts votes by voter when it builds a certificate from a map', () => {
-    const votes = new Map([...signers.slice(0, 4)].reverse().map(signer => [toHex(signer.publicKey), voteFor(network, signer, block(1))]))
+    const votes = new Map(
+      [...signers.slice(0, 4)].reverse().map(signer => [toHex(signer.publicKey), voteFor(network, signer, block(1))])
+    )
     expect(inspectCertificate(makeCertificate(VOTE_NOTARISE, 1, block(1).hashBytes, votes))).toBeNull()
   })
 })

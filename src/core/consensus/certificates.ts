@@ -63,7 +63,9 @@ export function certificateWeight({ signatures }: Certificate, { weights }: Memb
 export function checkCertificate(certificate: Certificate, set: ValidatorSet): Failure | null {
   const weight = certificateWeight(certificate, set)
   if (weight === null) return fail('certificate-stranger', 'signed by someone outside the validator set of that height')
-  return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is not a quorum`)
+  return isQuorum(weight, set.total)
+    ? null
+    : fail('certificate-weight', `weight ${weight} of ${set.total} is not a quorum`)
 }
 
 export const byVoter = (votes: Iterable<Vote>): Vote[] => [...votes].sort((a, b) => compareBytes(a.voter, b.voter))
@@ -76,6 +78,11 @@ export function certificateOf(kind: number, height: number, hash: Uint8Array, vo
 }
 
 /** Like `certificateOf`, but accepts the votes in any order. */
-export function makeCertificate(kind: number, height: number, hash: Uint8Array, votes: ReadonlyMap<string, Vote>): Certificate {
+export function makeCertificate(
+  kind: number,
+  height: number,
+  hash: Uint8Array,
+  votes: ReadonlyMap<string, Vote>
+): Certificate {
   return certificateOf(kind, height, hash, byVoter(votes.values()))
 }

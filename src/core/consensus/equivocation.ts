@@ -42,6 +42,11 @@ export function disqualifyEquivocators(tree: BlockTree, record: RoundRecord): vo
   for (const hash of record.ownNotarisations) {
     const voted = tree.get(hash)
     if (voted?.transactions == null) continue
-    if (tree.proposedBy(voted.header).some(entry => isEquivocation(entry, voted) && entry.invalid === null && entry.transactions !== null)) disqualify(record, voted)
+    if (
+      tree
+        .proposedBy(voted.header)
+        .some(entry => isEquivocation(entry, voted) && entry.invalid === null && entry.transactions !== null)
+    )
+      disqualify(record, voted)
   }
 }

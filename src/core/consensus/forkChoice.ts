@@ -32,7 +32,8 @@ export class ForkChoice {
   /**
    * Compares blocks of one height by the family's order (R1), breaking ties by the smaller hash.
    */
-  readonly bestFirst = (a: BlockEntry, b: BlockEntry): number => familyAt(this.tree, a).compare(a.header, b.header) || (a.hash < b.hash ? -1 : 1)
+  readonly bestFirst = (a: BlockEntry, b: BlockEntry): number =>
+    familyAt(this.tree, a).compare(a.header, b.header) || (a.hash < b.hash ? -1 : 1)
 
   /**
    * Returns the tip of the deepest valid branch on this block. Between equally deep branches, the
@@ -42,7 +43,9 @@ export class ForkChoice {
     const depths = this.#depthsOn(from, isTimeReached)
     let head = from
     for (;;) {
-      const next = this.#validChildren(head, isTimeReached).sort((a, b) => depths.get(b.hash)! - depths.get(a.hash)! || this.bestFirst(a, b))[0]
+      const next = this.#validChildren(head, isTimeReached).sort(
+        (a, b) => depths.get(b.hash)! - depths.get(a.hash)! || this.bestFirst(a, b)
+      )[0]
       if (next === undefined) return head
       head = next
     }
@@ -58,7 +61,8 @@ export class ForkChoice {
     }
     newestFirst.sort((a, b) => b.height - a.height)
     const depths = new Map<string, number>()
-    for (const entry of newestFirst) depths.set(entry.hash, Math.max(0, ...entry.children.map(hash => (depths.get(hash) ?? -1) + 1)))
+    for (const entry of newestFirst)
+      depths.set(entry.hash, Math.max(0, ...entry.children.map(hash => (depths.get(hash) ?? -1) + 1)))
     return depths
   }
 

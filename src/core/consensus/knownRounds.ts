@@ -148,7 +148,8 @@ export class KnownRounds {
    * peers that are one block behind need it.
    */
   restoreCertificate(certificate: Certificate): void {
-    if (certificate.height === this.tree.final.height && toHex(certificate.hash) === this.tree.final.hash) this.recordCertificate(certificate)
+    if (certificate.height === this.tree.final.height && toHex(certificate.hash) === this.tree.final.hash)
+      this.recordCertificate(certificate)
     else this.addCertificate(certificate)
   }
 
@@ -161,7 +162,8 @@ export class KnownRounds {
     else record.ownFinalisation = row.hash
     // A vote at a height with no decided set was cast during an inactivity leak, so the node had
     // already abandoned all lower rounds (R12).
-    if (this.leak.after > 0 && row.kind !== 'propose' && this.sets.at(row.height) === null) this.leak.closeBelow(row.height)
+    if (this.leak.after > 0 && row.kind !== 'propose' && this.sets.at(row.height) === null)
+      this.leak.closeBelow(row.height)
   }
 
   // ------------------------------------------------------------------------------ certified blocks
@@ -172,7 +174,11 @@ export class KnownRounds {
    */
   isNotarised(entry: BlockEntry): boolean {
     if (entry === this.tree.final) return true
-    return entry.height > this.tree.final.height && (this.peek(entry.height)?.notarisations.has(entry.hash) ?? false) && this.tree.stateOf(entry) !== null
+    return (
+      entry.height > this.tree.final.height &&
+      (this.peek(entry.height)?.notarisations.has(entry.hash) ?? false) &&
+      this.tree.stateOf(entry) !== null
+    )
   }
 
   /**
@@ -216,7 +222,11 @@ export class KnownRounds {
     const set = this.setAt(entry.height)
     const record = this.peek(entry.height)
     if (set === null || record === undefined) return { notarised: 0, finalised: 0, total: set?.total ?? 0 }
-    return { notarised: record.weightOf(VOTE_NOTARISE, entry.hash), finalised: record.weightOf(VOTE_FINALISE, entry.hash), total: set.total }
+    return {
+      notarised: record.weightOf(VOTE_NOTARISE, entry.hash),
+      finalised: record.weightOf(VOTE_FINALISE, entry.hash),
+      total: set.total
+    }
   }
 }
 

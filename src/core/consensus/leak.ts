@@ -103,7 +103,9 @@ export class Leak {
     const set = state.currentSet
     const last = final.state!.currentSet
     const retainedWeight = [...set.weights.keys()].reduce((sum, member) => sum + (last.weights.get(member) ?? 0), 0)
-    const isEnough = state.knowsLeaving ? 2 * retainedWeight > last.total - leftWeight(state, last) : 3 * retainedWeight >= last.total
+    const isEnough = state.knowsLeaving
+      ? 2 * retainedWeight > last.total - leftWeight(state, last)
+      : 3 * retainedWeight >= last.total
     return isEnough ? set : null
   }
 

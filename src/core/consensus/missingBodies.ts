@@ -16,7 +16,10 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
   const hashes: string[] = []
   for (const record of records) {
     if (record.height <= tree.final.height) continue
-    const wanted = [...record.notarisations.keys(), ...(record.finalisation === null ? [] : [toHex(record.finalisation.hash)])]
+    const wanted = [
+      ...record.notarisations.keys(),
+      ...(record.finalisation === null ? [] : [toHex(record.finalisation.hash)])
+    ]
     if (record.height <= round) wanted.push(...bodiesNeededToVote(tree, record))
     for (const hash of wanted) if (tree.get(hash)?.transactions == null && !hashes.includes(hash)) hashes.push(hash)
   }

@@ -19,7 +19,11 @@ export class RankedBlocks {
    *   a block is removed.
    */
   among(source: readonly BlockEntry[], parents: readonly BlockEntry[], order: Order): readonly BlockEntry[] {
-    if (this.#source !== source || this.#parents.length !== parents.length || this.#parents.some((parent, i) => parent !== parents[i])) {
+    if (
+      this.#source !== source ||
+      this.#parents.length !== parents.length ||
+      this.#parents.some((parent, i) => parent !== parents[i])
+    ) {
       this.#source = source
       this.#parents = parents
       this.#scanned = 0

@@ -35,11 +35,19 @@ class TestNode {
   constructor(
     readonly number: number,
     size: number,
-    { taste, proposes = false, ...parameters }: Partial<Genesis> & { taste?: (header: Header) => number; proposes?: boolean } = {}
+    {
+      taste,
+      proposes = false,
+      ...parameters
+    }: Partial<Genesis> & { taste?: (header: Header) => number; proposes?: boolean } = {}
   ) {
     this.network = createNetwork(size, parameters)
     this.signer = this.network.signers[number]!
-    this.rounds = new RankedRounds(this.network.tree, taste === undefined ? { self: this.signer.publicKey } : { self: this.signer.publicKey, taste }, TEST_TIME)
+    this.rounds = new RankedRounds(
+      this.network.tree,
+      taste === undefined ? { self: this.signer.publicKey } : { self: this.signer.publicKey, taste },
+      TEST_TIME
+    )
     this.proposes = proposes
   }
   readonly proposes: boolean
@@ -63,7 +71,9 @@ class TestNode {
 
   #perform(action: ConsensusAction, now: number): void {
     if (action.do === 'propose' && this.proposes) {
-      const timestamp = this.network.rules.familyOf(action.parent.state!).timestamp(action.parent.state!, action.turn, now)
+      const timestamp = this.network.rules
+        .familyOf(action.parent.state!)
+        .timestamp(action.parent.state!, action.turn, now)
       const block = makeBlock(this.network, action.parent, { rank: action.turn.rank, timestamp })
       this.receive(block, now)
       this.blocks.push(block)
@@ -78,7 +88,12 @@ class TestNode {
       'the rules must not request a vote that the vote guard rejects (R6)'
     ).toEqual({ ok: true })
     this.rows.push(action.row)
-    const vote = voteFor(this.network, this.signer, action.entry, action.row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE)
+    const vote = voteFor(
+      this.network,
+      this.signer,
+      action.entry,
+      action.row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
+    )
     this.votes.push(vote)
     this.rounds.addVote(vote)
   }
@@ -92,7 +107,9 @@ class TestNode {
 
   /** Returns this validator's stored votes at a height, formatted as `kind:hash`. */
   storedVotes(height = 1): string[] {
-    return this.rows.filter(row => row.height === height && row.kind !== 'propose').map(row => `${row.kind}:${row.hash}`)
+    return this.rows
+      .filter(row => row.height === height && row.kind !== 'propose')
+      .map(row => `${row.kind}:${row.hash}`)
   }
 }
 
@@ -107,17 +124,21 @@ function setUpRound(options: ConstructorParameters<typeof TestNode>[2] = {}) {
     r1,
     r2,
     r3,
-    certificate: (block: BlockEntry, kind = VOTE_NOTARISE) => certificateFor(node.network, node.network.signers.slice(1), block, kind)
+    certificate: (block: BlockEntry, kind = VOTE_NOTARISE) =>
+      certificateFor(node.network, node.network.signers.slice(1), block, kind)
   }
 }
-const actionsOfKind = (actions: ConsensusAction[], kind: ConsensusAction['do']) => actions.filter(action => action.do === kind)
+const actionsOfKind = (actions: ConsensusAction[], kind: ConsensusAction['do']) =>
+  actions.filter(action => action.do === kind)
 const notarise = (block: BlockEntry) => `notarise:${block.hash}`
 const finalise = (block: BlockEntry) => `finalise:${block.hash}`
 
 describe('a sole validator (R3)', () => {
   const alone = (schemaVersion: number) => {
     const rules = { schemaVersion, minCommittee: 9 }
-    const node = Array.from({ length: 8 }, (_, number) => new TestNode(number, 8, rules)).find(({ rounds }) => rounds.isValidator(1))!
+    const node = Array.from({ length: 8 }, (_, number) => new TestNode(number, 8, rules)).find(({ rounds }) =>
+      rounds.isValidator(1)
+    )!
     expect(node.rounds.setAt(1)!.weights.size).toBe(1)
     return { node, last: node.receive(makeBlock(node.network, node.network.tree.final, { rank: 7 })) }
   }
@@ -171,7 +192,11 @@ describe('proposing (R2)', () => {
     const network = createNetwork(4)
     const rounds = new RankedRounds(network.tree, { self: signerAt(77).publicKey }, TEST_TIME)
     addBlock(network.tree, makeBlock(network, network.tree.final))
-    expect(rounds.advance(START + 100 * SLOT).actions.filter(action => action.do === 'store' || (action.do === 'propose' && !action.tentative))).toEqual([])
+    expect(
+      rounds
+        .advance(START + 100 * SLOT)
+        .actions.filter(action => action.do === 'store' || (action.do === 'propose' && !action.tentative))
+    ).toEqual([])
     expect(rounds.isValidator(1)).toBe(false)
   })
 })
@@ -240,7 +265,9 @@ describe('notarising (R3)', () => {
     node.receive(equivocation)
     node.receive(r1)
     const actions = node.advance(START + 5 * SLOT)
-    expect(actionsOfKind(actions, 'evidence')).toMatchObject([{ first: { hash: r0.hash }, second: { hash: equivocation.hash } }])
+    expect(actionsOfKind(actions, 'evidence')).toMatchObject([
+      { first: { hash: r0.hash }, second: { hash: equivocation.hash } }
+    ])
     expect(node.storedVotes()).not.toContain(notarise(equivocation))
     expect(node.rounds.record(1).disqualified.size).toBe(1)
     expect(node.storedVotes(), 'the next rank gets a vote').toEqual([notarise(r0), notarise(r1)])
@@ -282,7 +309,12 @@ describe('taste, the per-agent vote delay (R8)', () => {
 
   it('never causes a vote for an invalid block', () => {
     const { node, r0 } = setUpRound({ taste: () => 0 })
-    node.receive({ ...r0, header: { ...r0.header, rank: 1 }, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
+    node.receive({
+      ...r0,
+      header: { ...r0.header, rank: 1 },
+      hash: toHex(new Uint8Array(32).fill(9)),
+      hashBytes: new Uint8Array(32).fill(9)
+    })
     node.advance(START + 20 * SLOT)
     expect(node.storedVotes()).toEqual([])
   })
@@ -293,7 +325,8 @@ describe('ending a round (R4, R5)', () => {
     const { node, r0 } = setUpRound()
     node.receive(r0)
     node.advance(START)
-    for (const signer of node.network.signers.slice(1, 3)) expect(node.rounds.addVote(voteFor(node.network, signer, r0))).toBeNull()
+    for (const signer of node.network.signers.slice(1, 3))
+      expect(node.rounds.addVote(voteFor(node.network, signer, r0))).toBeNull()
     const actions = node.advance(START + 30)
     expect(actionsOfKind(actions, 'notarised')).toHaveLength(1)
     expect(node.rounds.round).toBe(2)
@@ -392,13 +425,21 @@ describe('validator set of a height (R9)', () => {
     const { node, r0, certificate } = setUpRound()
     const far = { height: 17, hashBytes: new Uint8Array(32) }
     expect(node.rounds.addVote(voteFor(node.network, signerAt(77), r0))).toMatchObject({ code: 'not-a-member' })
-    expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, far))).toMatchObject({ code: 'unknown-set' })
-    expect(node.rounds.addCertificate(certificateFor(node.network, node.network.signers, far))).toMatchObject({ code: 'unknown-set' })
-    expect(node.rounds.addCertificate(certificateFor(node.network, node.network.signers.slice(0, 2), r0))).toMatchObject({ code: 'certificate-weight' })
+    expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, far))).toMatchObject({
+      code: 'unknown-set'
+    })
+    expect(node.rounds.addCertificate(certificateFor(node.network, node.network.signers, far))).toMatchObject({
+      code: 'unknown-set'
+    })
+    expect(
+      node.rounds.addCertificate(certificateFor(node.network, node.network.signers.slice(0, 2), r0))
+    ).toMatchObject({ code: 'certificate-weight' })
     node.receive(r0)
     node.rounds.addCertificate(certificate(r0, VOTE_FINALISE))
     node.advance(START)
-    expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, r0))).toMatchObject({ code: 'below-final' })
+    expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, r0))).toMatchObject({
+      code: 'below-final'
+    })
     expect(node.rounds.addCertificate(certificate(r0))).toMatchObject({ code: 'below-final' })
   })
 })
@@ -420,7 +461,10 @@ describe('block timestamps (R10)', () => {
  * receive.
  */
 function createCluster(size: number, { mute = [] as number[], parameters = {} } = {}) {
-  const nodes = Array.from({ length: size }, (_, number) => new TestNode(number, size, { ...parameters, proposes: true }))
+  const nodes = Array.from(
+    { length: size },
+    (_, number) => new TestNode(number, size, { ...parameters, proposes: true })
+  )
   const online = nodes.filter(node => !mute.includes(node.number))
   const sent = new Map(online.map(node => [node, { blocks: 0, votes: 0 }]))
   const exchange = (now: number) => {
@@ -429,8 +473,10 @@ function createCluster(size: number, { mute = [] as number[], parameters = {} } 
       for (const node of online) node.advance(now)
       for (const node of online) {
         const at = sent.get(node)!
-        for (const block of node.blocks.slice(at.blocks)) for (const other of online) if (other !== node) other.receive(block, now)
-        for (const vote of node.votes.slice(at.votes)) for (const other of online) if (other !== node) other.rounds.addVote(vote)
+        for (const block of node.blocks.slice(at.blocks))
+          for (const other of online) if (other !== node) other.receive(block, now)
+        for (const vote of node.votes.slice(at.votes))
+          for (const other of online) if (other !== node) other.rounds.addVote(vote)
         if (at.blocks < node.blocks.length || at.votes < node.votes.length) quiet = false
         sent.set(node, { blocks: node.blocks.length, votes: node.votes.length })
       }
@@ -480,7 +526,8 @@ describe('a cluster of validators', () => {
       expect(finalsOf(node), 'all nodes finalise the same blocks').toEqual(finals)
       expect(actionsOfKind(node.actions, 'propose').length, 'every node proposes').toBeGreaterThanOrEqual(9)
     }
-    for (const [i, hash] of finals.entries()) expect(nodes[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
+    for (const [i, hash] of finals.entries())
+      expect(nodes[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
   })
 
   it('lets only the senior of two members vote below minCommittee, while the other follows', () => {
@@ -510,6 +557,8 @@ describe('a cluster of validators', () => {
       expect(node.rounds.head(TEST_TIME + 40_000).height).toBeGreaterThan(3)
       expect(node.rounds.stalledSince(TEST_TIME + 40_000)).toBe(START + TENTATIVE_AFTER_SLOTS * SLOT)
     }
-    expect(online[0]!.rounds.head(TEST_TIME + 40_000).hash, 'both nodes choose the same head').toBe(online[1]!.rounds.head(TEST_TIME + 40_000).hash)
+    expect(online[0]!.rounds.head(TEST_TIME + 40_000).hash, 'both nodes choose the same head').toBe(
+      online[1]!.rounds.head(TEST_TIME + 40_000).hash
+    )
   })
 })

@@ -158,12 +158,18 @@ export class RankedRounds extends KnownRounds {
    * checked that it descends from this node's final block.
    * @param isCarriedBy Returns whether a block contains the checkpoint's transaction.
    */
-  anchor(entry: BlockEntry, validators: readonly ValidatorEntry[], isCarriedBy: (entry: BlockEntry) => boolean, now: number): void {
+  anchor(
+    entry: BlockEntry,
+    validators: readonly ValidatorEntry[],
+    isCarriedBy: (entry: BlockEntry) => boolean,
+    now: number
+  ): void {
     this.dirty = true
     if (entry.height > this.tree.final.height) {
       // A node that is catching up may have missed earlier checkpoints and counted these votes
       // against sets that were replaced.
-      if (this.#hasLeavingRules) for (const record of this.records.open()) if (record.height <= entry.height) record.forgetVotes()
+      if (this.#hasLeavingRules)
+        for (const record of this.records.open()) if (record.height <= entry.height) record.forgetVotes()
       this.#makeFinal(entry, null)
     }
     this.pendingAnchor.take({ validators, isCarriedBy })
@@ -243,7 +249,11 @@ export class RankedRounds extends KnownRounds {
   }
 
   #mayVote(height: number): boolean {
-    return this.isValidator(height) && !this.leak.hasClosed(height) && !forbidsVoteAt(this.#abstention, height, this.tree.rules.genesis)
+    return (
+      this.isValidator(height) &&
+      !this.leak.hasClosed(height) &&
+      !forbidsVoteAt(this.#abstention, height, this.tree.rules.genesis)
+    )
   }
 
   // ------------------------------------------------------------------------------- rule evaluation
@@ -266,7 +276,14 @@ export class RankedRounds extends KnownRounds {
     const { dirty } = this
     super.noteBlock(entry)
     const parent = this.tree.get(entry.parent)
-    if (dirty || this.actions.length > 0 || entry.transactions !== null || entry.height !== this.#round || parent?.state == null) return
+    if (
+      dirty ||
+      this.actions.length > 0 ||
+      entry.transactions !== null ||
+      entry.height !== this.#round ||
+      parent?.state == null
+    )
+      return
     this.dirty = this.#wantedAt(entry, parent) < this.#wakeAt
   }
 
@@ -348,7 +365,11 @@ export class RankedRounds extends KnownRounds {
   /** Returns this node's timing for the round that builds on this parent. */
   clockOn(parent: BlockEntry): RoundClock {
     const anchor = this.dueAt(parent)
-    return { start: Math.max(this.peek(parent.height + 1)?.enteredAt ?? 0, anchor), anchor, slotMs: this.#slotOn(parent) }
+    return {
+      start: Math.max(this.peek(parent.height + 1)?.enteredAt ?? 0, anchor),
+      anchor,
+      slotMs: this.#slotOn(parent)
+    }
   }
 
   /** Returns when the round that builds on this parent starts for this node (R2). */
@@ -360,7 +381,9 @@ export class RankedRounds extends KnownRounds {
   timeOf(entry: BlockEntry, parent: BlockEntry): number {
     const clock = this.clockOn(parent)
     const family = this.#familyOn(parent)
-    const ranked = this.#votesByArrival(family) ? clock.start + this.#arrivalRank(entry) * clock.slotMs : family.voteTime(parent.state!, entry.header, clock)
+    const ranked = this.#votesByArrival(family)
+      ? clock.start + this.#arrivalRank(entry) * clock.slotMs
+      : family.voteTime(parent.state!, entry.header, clock)
     const time = Math.min(ranked, this.#soloDeadline(parent, clock))
     // The taste delay runs from when the block was first seen, so blocks that waited through a
     // stall do not delay the recovery again.
@@ -422,7 +445,8 @@ export class RankedRounds extends KnownRounds {
   turnOn(parent: BlockEntry): Turn | null {
     const { turns } = this.record(parent.height + 1)
     let turn = turns.get(parent.hash)
-    if (turn === undefined) turns.set(parent.hash, (turn = this.#familyOn(parent).turnOf(parent.state!, this.#self, this.clockOn(parent))))
+    if (turn === undefined)
+      turns.set(parent.hash, (turn = this.#familyOn(parent).turnOf(parent.state!, this.#self, this.clockOn(parent))))
     return turn
   }
 
@@ -465,9 +489,14 @@ export class RankedRounds extends KnownRounds {
     const enteredAt = this.record(this.#round).enteredAt ?? now
     const clock = this.clockOn(parent)
     const isLeftOver = ({ header, seenAt }: BlockEntry): boolean => header.rank < turn.rank && seenAt < enteredAt
-    const hasBetter = childrenOf(this.tree, parent).some(entry => isLeftOver(entry) && this.tree.stateOf(entry) !== null)
+    const hasBetter = childrenOf(this.tree, parent).some(
+      entry => isLeftOver(entry) && this.tree.stateOf(entry) !== null
+    )
     const deferralSlots = hasBetter ? Math.min(turn.rank, MAX_DEFERRAL_SLOTS) + 1 : 0
-    const time = Math.min(this.#familyOn(parent).proposalTime(parent.state!, turn, this.#self, clock), this.#soloDeadline(parent, clock))
+    const time = Math.min(
+      this.#familyOn(parent).proposalTime(parent.state!, turn, this.#self, clock),
+      this.#soloDeadline(parent, clock)
+    )
     return Math.max(time + deferralSlots * clock.slotMs, this.#afterRivals(parent, turn, clock))
   }
 
@@ -477,7 +506,8 @@ export class RankedRounds extends KnownRounds {
    */
   #afterRivals(parent: BlockEntry, turn: Turn, clock: RoundClock): number {
     const family = this.#familyOn(parent)
-    const isBetter = ({ header }: BlockEntry): boolean => header.rank === turn.rank && family.compare(header, { ...header, ...turn, proposer: this.#self }) < 0
+    const isBetter = ({ header }: BlockEntry): boolean =>
+      header.rank === turn.rank && family.compare(header, { ...header, ...turn, proposer: this.#self }) < 0
     const rival = childrenOf(this.tree, parent).find(entry => isBetter(entry) && this.tree.stateOf(entry) !== null)
     return rival === undefined ? 0 : family.voteTime(parent.state!, rival.header, clock) + clock.slotMs
   }
@@ -505,7 +535,13 @@ export class RankedRounds extends KnownRounds {
     let best: BlockEntry | null = null
     for (const entry of this.#ranked(record)) {
       if (best !== null && this.compare(best, entry) < 0 && !this.#votesByArrival(familyAt(this.tree, entry))) break
-      if (entry.invalid !== null || entry.transactions === null || isDisqualified(record, entry) || !this.followsAnchor(entry)) continue
+      if (
+        entry.invalid !== null ||
+        entry.transactions === null ||
+        isDisqualified(record, entry) ||
+        !this.followsAnchor(entry)
+      )
+        continue
       if (!this.#isTimeReached(this.timeOf(entry, this.tree.get(entry.parent)!), now)) continue
       if (this.tree.stateOf(entry) === null) continue
       if (hasVotedForEquivocation(this.tree, record, entry)) {
@@ -525,7 +561,11 @@ export class RankedRounds extends KnownRounds {
 
   /** Returns the round's blocks that have a notarised parent, best first. */
   #ranked(record: RoundRecord): readonly BlockEntry[] {
-    return record.ranked.among(this.tree.at(record.height), this.notarisedAt(record.height - 1), (a, b) => this.compare(a, b) || this.forks.bestFirst(a, b))
+    return record.ranked.among(
+      this.tree.at(record.height),
+      this.notarisedAt(record.height - 1),
+      (a, b) => this.compare(a, b) || this.forks.bestFirst(a, b)
+    )
   }
 
   /**
@@ -553,7 +593,11 @@ export class RankedRounds extends KnownRounds {
    * (R6).
    */
   #store(kind: VoteRow['kind'], entry: BlockEntry): void {
-    this.actions.push({ do: 'store', row: { kind, height: entry.height, hash: entry.hash, parent: entry.parent }, entry })
+    this.actions.push({
+      do: 'store',
+      row: { kind, height: entry.height, hash: entry.hash, parent: entry.parent },
+      entry
+    })
   }
 
   #resendVotes({ height, ownNotarisations, ownFinalisation }: RoundRecord): void {
@@ -572,10 +616,13 @@ export class RankedRounds extends KnownRounds {
    */
   #enterNewest(now: number, isActive: boolean): void {
     let newest = Math.max(this.tree.final.height, this.#round - 1)
-    if (isActive) for (const { height } of this.records.open()) if (height > newest && this.notarisedAt(height).length > 0) newest = height
+    if (isActive)
+      for (const { height } of this.records.open())
+        if (height > newest && this.notarisedAt(height).length > 0) newest = height
     // Start within the retention window, because a jump over many final heights discards the older
     // records.
-    for (let height = Math.max(this.#round, this.tree.final.height - RETAINED_FINAL_BLOCKS); height <= newest; height++) this.#leave(this.record(height))
+    for (let height = Math.max(this.#round, this.tree.final.height - RETAINED_FINAL_BLOCKS); height <= newest; height++)
+      this.#leave(this.record(height))
     if (newest >= this.#round) this.#enter(newest + 1, now)
   }
 
@@ -586,7 +633,9 @@ export class RankedRounds extends KnownRounds {
 
   #leave(record: RoundRecord): void {
     record.left = true
-    const winner = [...record.notarisations.keys()].map(hash => this.tree.get(hash)).find(entry => entry !== undefined && this.tree.stateOf(entry) !== null)
+    const winner = [...record.notarisations.keys()]
+      .map(hash => this.tree.get(hash))
+      .find(entry => entry !== undefined && this.tree.stateOf(entry) !== null)
     if (winner === undefined) return
     this.actions.push({ do: 'notarised', entry: winner, certificate: record.notarisations.get(winner.hash)! })
     this.#finalise(record, winner)
@@ -623,7 +672,9 @@ export class RankedRounds extends KnownRounds {
    * (R5).
    */
   #finaliseKnown(): void {
-    const known = [...this.records.open()].filter(({ finalisation, height }) => finalisation !== null && height > this.tree.final.height)
+    const known = [...this.records.open()].filter(
+      ({ finalisation, height }) => finalisation !== null && height > this.tree.final.height
+    )
     for (const { finalisation } of known.sort((a, b) => b.height - a.height)) {
       const entry = this.tree.get(cachedHex(finalisation!.hash))
       if (entry === undefined || this.tree.stateOf(entry) === null) continue
@@ -649,7 +700,8 @@ export class RankedRounds extends KnownRounds {
   stalledSince(now: number): number | null {
     const parent = this.notarisedAt(this.#round - 1)[0]
     if (parent === undefined) return null
-    const since = this.startOf(parent) + (TENTATIVE_AFTER_SLOTS + this.#familyOn(parent).graceSlots) * this.#slotOn(parent)
+    const since =
+      this.startOf(parent) + (TENTATIVE_AFTER_SLOTS + this.#familyOn(parent).graceSlots) * this.#slotOn(parent)
     return this.#isTimeReached(since, now) ? since : null
   }
 
@@ -659,7 +711,9 @@ export class RankedRounds extends KnownRounds {
    */
   head(now: number): BlockEntry {
     const notarised = this.notarisedAt(this.#round - 1)[0] ?? this.tree.final
-    return this.stalledSince(now) === null ? notarised : this.forks.deepestOn(notarised, time => this.#isTimeReached(time, now))
+    return this.stalledSince(now) === null
+      ? notarised
+      : this.forks.deepestOn(notarised, time => this.#isTimeReached(time, now))
   }
 
   /**
@@ -672,7 +726,12 @@ export class RankedRounds extends KnownRounds {
     const parent = this.head(now)
     const height = parent.height + 1
     const maxDepth = this.leak.after > 0 ? HEIGHT_WINDOW : MAX_TENTATIVE_HEIGHTS
-    if (height === this.#round || height > this.tree.final.height + maxDepth || this.record(height).proposedOn.has(parent.hash)) return
+    if (
+      height === this.#round ||
+      height > this.tree.final.height + maxDepth ||
+      this.record(height).proposedOn.has(parent.hash)
+    )
+      return
     // No node has entered this round, so its turns are timed from when this node could first have
     // built the block. Turns that passed while the node was offline are not caught up, because the
     // parent may have only just arrived.

@@ -13,7 +13,11 @@ export type RecoveryMode = (typeof RECOVERY_MODES)[number]
  * Only open rooms are crash-safe: there, one user can register a third of the keys anyway.
  * @param limit the operator's choice, which can only make the mode stricter
  */
-export function recoveryModeOf({ authority, membership }: Genesis, rulesVersion: number, limit: RecoveryMode = 'crash-safe'): RecoveryMode {
+export function recoveryModeOf(
+  { authority, membership }: Genesis,
+  rulesVersion: number,
+  limit: RecoveryMode = 'crash-safe'
+): RecoveryMode {
   if (isZeroKey(authority) || rulesVersion < LEAVING_RULES) return 'none'
   return limit === 'crash-safe' && membership !== MEMBERSHIP_OPEN ? 'proven' : limit
 }

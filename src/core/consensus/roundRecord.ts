@@ -74,7 +74,12 @@ export class RoundRecord {
    * @returns The certificate that the vote completes, null if it was counted without completing
    *   one, or the reason it was not counted.
    */
-  count(vote: Vote, set: ValidatorSet, tree: Pick<BlockTree, 'get'>, now: number): Certificate | null | 'duplicate' | 'too-many' {
+  count(
+    vote: Vote,
+    set: ValidatorSet,
+    tree: Pick<BlockTree, 'get'>,
+    now: number
+  ): Certificate | null | 'duplicate' | 'too-many' {
     const votes = vote.kind === VOTE_NOTARISE ? this.notarise : this.finalise
     const hash = cachedHex(vote.hash)
     const voter = cachedHex(vote.voter)
@@ -124,7 +129,9 @@ export class RoundRecord {
     const second = voteOf(this.finalise, voter, first) ?? voteOf(this.notarise, voter, first)
     if (second === null) return null
     this.#reportedVoters.add(voter)
-    return second.kind === VOTE_FINALISE && toHex(first.hash) > toHex(second.hash) ? { first: second, second: first } : { first, second }
+    return second.kind === VOTE_FINALISE && toHex(first.hash) > toHex(second.hash)
+      ? { first: second, second: first }
+      : { first, second }
   }
 
   /**
@@ -148,7 +155,8 @@ export class RoundRecord {
   }
 }
 
-const countHashesVotedBy = (votes: Votes, voter: string): number => [...votes.values()].filter(others => others.has(voter)).length
+const countHashesVotedBy = (votes: Votes, voter: string): number =>
+  [...votes.values()].filter(others => others.has(voter)).length
 
 /**
  * Returns a vote by this voter for a different block than `other`, or for any block if `other` is

@@ -20,16 +20,25 @@ import {
 } from './validatorSet'
 import { agentRecord } from '../testing/agents'
 
-const agent = (number: number, change: Partial<AgentRecord> = {}): AgentRecord => agentRecord(new Uint8Array(32).fill(number), change)
+const agent = (number: number, change: Partial<AgentRecord> = {}): AgentRecord =>
+  agentRecord(new Uint8Array(32).fill(number), change)
 const rules = { minCommittee: 4, membership: MEMBERSHIP_OPEN }
 const TTL = 16
 const alive = (agents: AgentRecord[], height: number) => agents.filter(each => isAlive(each, height, TTL))
-const numbers = (agents: AgentRecord[], height = 1, limits = rules) => selectCommittee(alive(agents, height), [], height, limits).map(member => member.publicKey[0])
+const numbers = (agents: AgentRecord[], height = 1, limits = rules) =>
+  selectCommittee(alive(agents, height), [], height, limits).map(member => member.publicKey[0])
 
 describe('epochs', () => {
   it('assigns heights 1 to E to epoch 0 and heights E + 1 to 2E to epoch 1', () => {
     expect([0, 1, 8, 9, 16, 17].map(height => epochOf(height, 8))).toEqual([0, 0, 0, 1, 1, 2])
-    expect([0, 1, 7, 8, 9, 16].map(height => isLastOfEpoch(height, 8))).toEqual([false, false, false, true, false, true])
+    expect([0, 1, 7, 8, 9, 16].map(height => isLastOfEpoch(height, 8))).toEqual([
+      false,
+      false,
+      false,
+      true,
+      false,
+      true
+    ])
   })
 
   it('advances the epoch by one exactly after the last height of an epoch', () => {
@@ -58,7 +67,9 @@ describe('selectCommittee', () => {
         rules,
         last.map(number => ({ publicKey: agent(number).publicKey, weight: 1 }))
       ).map(({ publicKey }) => publicKey[0])
-    expect(members([1, 2, 3], [1, 2, 3, 4]), 'the senior member does not become the sole validator').toEqual([1, 2, 3, 4])
+    expect(members([1, 2, 3], [1, 2, 3, 4]), 'the senior member does not become the sole validator').toEqual([
+      1, 2, 3, 4
+    ])
     expect(members([1, 2, 3], [2]), 'the senior member does not replace a present validator').toEqual([2])
     expect(members([2, 3], [1]), 'the senior member takes over when no validator is present').toEqual([2])
     expect(members([1, 2, 3, 4], [2])).toEqual([1, 2, 3, 4])
@@ -121,7 +132,7 @@ describe('voting weight by registered space', () => {
   const agents = [1, 2, 3, 4].map(number => agent(number))
   const bySpace = (plots: Plot[], height = 1) => weights(agents, plots, height, MEMBERSHIP_SPACE)
 
-  it('gives one unit per 64 leaves across an owner\'s plots, and no vote for fewer', () => {
+  it("gives one unit per 64 leaves across an owner's plots, and no vote for fewer", () => {
     const plots = [plot(1, 256), plot(2, 256), plot(2, 128), plot(3, LEAVES_PER_WEIGHT / 2)]
     expect(bySpace(plots)).toEqual([
       [1, 4],
@@ -154,7 +165,11 @@ describe('voting weight by registered space', () => {
   })
 
   it('ignores deposits and the plots of departed, penalised or unregistered owners', () => {
-    const some = [agent(1, { deposit: 1_000_000n }), agent(2, { status: AGENT_LEFT }), agent(3, { status: AGENT_PENALISED })]
+    const some = [
+      agent(1, { deposit: 1_000_000n }),
+      agent(2, { status: AGENT_LEFT }),
+      agent(3, { status: AGENT_PENALISED })
+    ]
     expect(weights(some, [plot(2, 640), plot(3, 640), plot(9, 640)], 1, MEMBERSHIP_SPACE)).toEqual([])
   })
 })
@@ -163,8 +178,11 @@ describe('voting weight by stake', () => {
   const BRONZE = TIERS[1]!.deposit
   const byStake = (agents: AgentRecord[], height = 1) => weights(agents, [], height, MEMBERSHIP_STAKE)
 
-  it('uses the tier of the deposit, starting exactly at each tier\'s threshold', () => {
-    const agents = TIERS.flatMap(({ deposit }, i) => [agent(10 * i + 1, { deposit }), agent(10 * i + 2, { deposit: deposit === 0n ? 0n : deposit - 1n })])
+  it("uses the tier of the deposit, starting exactly at each tier's threshold", () => {
+    const agents = TIERS.flatMap(({ deposit }, i) => [
+      agent(10 * i + 1, { deposit }),
+      agent(10 * i + 2, { deposit: deposit === 0n ? 0n : deposit - 1n })
+    ])
     expect(new Map(byStake(agents) as [number, number][])).toEqual(
       new Map([
         [11, 1],
@@ -240,7 +258,9 @@ describe('validator set look-ahead (R9)', () => {
     for (let height = 1; height <= 9; height++) {
       const transactions = height === 2 ? [compose.register(network.networkId, signerAt(50), 'Nina')] : []
       const family = network.rules.familyOf(parent.state!)
-      const rank = family.ranking(parent.state!).findIndex(({ publicKey }) => toHex(publicKey) === toHex(network.signers[0]!.publicKey))
+      const rank = family
+        .ranking(parent.state!)
+        .findIndex(({ publicKey }) => toHex(publicKey) === toHex(network.signers[0]!.publicKey))
       parent = addBlock(network.tree, makeBlock(network, parent, { rank, transactions }))
       expect(network.tree.stateOf(parent)).not.toBeNull()
       expect(parent.state!.sets.map(({ epoch }) => epoch)).toEqual([0, 1, 2, 3].map(i => epochOf(height + 1, 2) + i))

@@ -58,7 +58,10 @@ export function isLastOfEpoch(height: number, epochLength: number): boolean {
  * Returns the last height at which an agent that left at `leftAt` may still vote, because the sets
  * up to that height were already decided (R9).
  */
-export function lastVoteHeight(leftAt: number, { epochLength, lookahead }: Pick<Genesis, 'epochLength' | 'lookahead'>): number {
+export function lastVoteHeight(
+  leftAt: number,
+  { epochLength, lookahead }: Pick<Genesis, 'epochLength' | 'lookahead'>
+): number {
   return (epochOf(leftAt, epochLength) + lookahead + 1) * epochLength
 }
 
@@ -78,7 +81,8 @@ export function hasMatured(since: number, height: number): boolean {
 function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<string, number> {
   const leaves = new Map<string, number>()
   for (const plot of plots) {
-    if (hasMatured(plot.registeredAt, height)) leaves.set(toHex(plot.owner), (leaves.get(toHex(plot.owner)) ?? 0) + plot.leaves)
+    if (hasMatured(plot.registeredAt, height))
+      leaves.set(toHex(plot.owner), (leaves.get(toHex(plot.owner)) ?? 0) + plot.leaves)
   }
   return new Map([...leaves].map(([owner, count]) => [owner, Math.floor(count / LEAVES_PER_WEIGHT)]))
 }
@@ -88,12 +92,15 @@ function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<strin
  * means no vote.
  */
 function weightFunction(space: Space, height: number, membership: number): (agent: AgentRecord) => number {
-  if (membership === MEMBERSHIP_STAKE) return agent => (hasMatured(agent.depositedAt, height) ? votingPower(agent.deposit) : 0)
+  if (membership === MEMBERSHIP_STAKE)
+    return agent => (hasMatured(agent.depositedAt, height) ? votingPower(agent.deposit) : 0)
   if (membership !== MEMBERSHIP_SPACE) return () => 1
   if (isProved(space)) {
     const { proved } = space
     // Until enough space has been proved, the founders vote with equal weight.
-    return proved === null ? agent => Number(agent.registeredAt === 0) : agent => proved.get(toHex(agent.publicKey)) ?? 0
+    return proved === null
+      ? agent => Number(agent.registeredAt === 0)
+      : agent => proved.get(toHex(agent.publicKey)) ?? 0
   }
   const weights = spaceWeights(space, height)
   return agent => weights.get(toHex(agent.publicKey)) ?? 0
@@ -104,7 +111,12 @@ function weightFunction(space: Space, height: number, membership: number): (agen
  * live.
  * @param height The height of the block whose registry is being read.
  */
-export function agentsWithWeight(agents: readonly AgentRecord[], space: Space, height: number, membership: number): { agent: AgentRecord; weight: number }[] {
+export function agentsWithWeight(
+  agents: readonly AgentRecord[],
+  space: Space,
+  height: number,
+  membership: number
+): { agent: AgentRecord; weight: number }[] {
   const weightOf = weightFunction(space, height, membership)
   const members = agents.map(agent => ({ agent, weight: weightOf(agent) })).filter(({ weight }) => weight > 0)
   if (membership !== MEMBERSHIP_SPACE || isProved(space)) return members
@@ -132,9 +144,12 @@ export function selectCommittee(
 ): readonly ValidatorEntry[] {
   // Sort proved space by size, so that small early plots cannot keep large ones out of a full set.
   const isBySize = rules.membership === MEMBERSHIP_SPACE && isProved(space)
-  const alive = agentsWithWeight(present, space, height, rules.membership).sort((a, b) => (isBySize ? b.weight - a.weight : 0) || bySeniority(a.agent, b.agent))
+  const alive = agentsWithWeight(present, space, height, rules.membership).sort(
+    (a, b) => (isBySize ? b.weight - a.weight : 0) || bySeniority(a.agent, b.agent)
+  )
   const members = alive.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
   if (members.length >= rules.minCommittee) return members.slice(0, MAX_VALIDATORS)
-  const hasPresentMember = last?.some(({ publicKey }) => present.some(agent => equalBytes(agent.publicKey, publicKey))) === true
+  const hasPresentMember =
+    last?.some(({ publicKey }) => present.some(agent => equalBytes(agent.publicKey, publicKey))) === true
   return hasPresentMember ? last : members.slice(0, 1)
 }

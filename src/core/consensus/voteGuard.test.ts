@@ -17,13 +17,38 @@ describe('admitVote (R5, R6)', () => {
     ['admits a repeated notarisation', [row('notarise', 'A')], row('notarise', 'A'), 'ok'],
     ['admits a finalisation of the only notarised block', [row('notarise', 'A')], row('finalise', 'A'), 'ok'],
     ['admits a finalisation without any notarisation', [], row('finalise', 'A'), 'ok'],
-    ['rejects a finalisation when a second block was notarised', [row('notarise', 'A'), row('notarise', 'B')], row('finalise', 'A'), 'notarised-another'],
-    ['rejects a finalisation of a block other than the notarised one', [row('notarise', 'A')], row('finalise', 'B'), 'notarised-another'],
+    [
+      'rejects a finalisation when a second block was notarised',
+      [row('notarise', 'A'), row('notarise', 'B')],
+      row('finalise', 'A'),
+      'notarised-another'
+    ],
+    [
+      'rejects a finalisation of a block other than the notarised one',
+      [row('notarise', 'A')],
+      row('finalise', 'B'),
+      'notarised-another'
+    ],
     ['admits a repeated finalisation', [row('notarise', 'A'), row('finalise', 'A')], row('finalise', 'A'), 'ok'],
     ['rejects a finalisation of a second block', [row('finalise', 'A')], row('finalise', 'B'), 'already-finalised'],
-    ['rejects a notarisation of another block after a finalisation', [row('finalise', 'A')], row('notarise', 'B'), 'already-finalised'],
-    ['rejects a first notarisation of a block after its finalisation', [row('finalise', 'A')], row('notarise', 'A'), 'already-finalised'],
-    ['admits a repeated notarisation after a finalisation', [row('notarise', 'A'), row('finalise', 'A')], row('notarise', 'A'), 'ok'],
+    [
+      'rejects a notarisation of another block after a finalisation',
+      [row('finalise', 'A')],
+      row('notarise', 'B'),
+      'already-finalised'
+    ],
+    [
+      'rejects a first notarisation of a block after its finalisation',
+      [row('finalise', 'A')],
+      row('notarise', 'A'),
+      'already-finalised'
+    ],
+    [
+      'admits a repeated notarisation after a finalisation',
+      [row('notarise', 'A'), row('finalise', 'A')],
+      row('notarise', 'A'),
+      'ok'
+    ],
     ['admits a first proposal', [], row('propose', 'A'), 'ok'],
     ['admits a repeated proposal', [row('propose', 'A')], row('propose', 'A'), 'ok'],
     ['rejects a second proposal on the same parent', [row('propose', 'A')], row('propose', 'B'), 'proposed-another'],
@@ -36,7 +61,8 @@ describe('admitVote (R5, R6)', () => {
   })
 
   it('rejects an abstention from a closed height unless it extends one that is in force (R13)', () => {
-    const abstention = (from: number, until: number, serial: number): VoteRow => row('rest', encodeAbstention({ from, until }, serial), 9)
+    const abstention = (from: number, until: number, serial: number): VoteRow =>
+      row('rest', encodeAbstention({ from, until }, serial), 9)
     const [original, longer, ended] = [abstention(5, 5, 1), abstention(5, 7, 2), abstention(5, 0, 2)]
     expect(codeOf([], original, 4)).toBe('ok')
     expect(codeOf([], original, 5)).toBe('below-watermark')

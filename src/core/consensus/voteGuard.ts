@@ -31,7 +31,11 @@ export interface VoteRow {
 export type VoteOutcome =
   | { ok: true }
   | { ok: false; code: 'below-watermark'; existing: null; closedUpTo: number }
-  | { ok: false; code: 'already-finalised' | 'notarised-another' | 'proposed-another' | 'key-in-use'; existing: VoteRow | null }
+  | {
+      ok: false
+      code: 'already-finalised' | 'notarised-another' | 'proposed-another' | 'key-in-use'
+      existing: VoteRow | null
+    }
 
 /**
  * The row was written, but another database has used this key in the meantime, so the message must
@@ -51,15 +55,18 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
   if (row.height <= watermark) return belowWatermark(watermark)
   for (const old of rows) {
     if (row.kind === 'propose') {
-      if (old.kind === 'propose' && old.parent === row.parent && old.hash !== row.hash) return { ok: false, code: 'proposed-another', existing: old }
+      if (old.kind === 'propose' && old.parent === row.parent && old.hash !== row.hash)
+        return { ok: false, code: 'proposed-another', existing: old }
     } else if (row.kind === 'notarise') {
       // After a finalisation, only an identical earlier notarisation may be repeated at this height
       // (R5).
       if (old.kind === 'finalise' && !rows.some(r => r.kind === 'notarise' && r.hash === row.hash))
         return { ok: false, code: 'already-finalised', existing: old }
     } else {
-      if (old.kind === 'finalise' && old.hash !== row.hash) return { ok: false, code: 'already-finalised', existing: old }
-      if (old.kind === 'notarise' && old.hash !== row.hash) return { ok: false, code: 'notarised-another', existing: old }
+      if (old.kind === 'finalise' && old.hash !== row.hash)
+        return { ok: false, code: 'already-finalised', existing: old }
+      if (old.kind === 'notarise' && old.hash !== row.hash)
+        return { ok: false, code: 'notarised-another', existing: old }
     }
   }
   return { ok: true }

@@ -94,7 +94,8 @@ export function createComputeThread(start: (events: ThreadEvents) => Thread, wai
     },
     verifyBatch(checks) {
       const started = hasFailed ? null : ensureStarted()
-      if (started === null || pending.length >= MAX_BATCHES) return Promise.reject(new Error('The verification thread is unavailable or busy.'))
+      if (started === null || pending.length >= MAX_BATCHES)
+        return Promise.reject(new Error('The verification thread is unavailable or busy.'))
       if (!isReady && !waitsForStartup) return Promise.reject(new Error('The verification thread is not ready yet.'))
       return new Promise((resolve, reject) => {
         pending.push({ count: checks.length, resolve, reject })

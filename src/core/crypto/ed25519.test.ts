@@ -3,7 +3,16 @@ import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fromHex, toHex, utf8 } from '../encoding/bytes'
-import { createSigner, isAcceptableKey, isWellFormed, KEY_BYTES, publicKeyOf, sign, SIGNATURE_BYTES, verifyZip215 } from './ed25519'
+import {
+  createSigner,
+  isAcceptableKey,
+  isWellFormed,
+  KEY_BYTES,
+  publicKeyOf,
+  sign,
+  SIGNATURE_BYTES,
+  verifyZip215
+} from './ed25519'
 
 const hex = (text: string) => fromHex(text) as Uint8Array
 
@@ -14,28 +23,32 @@ const RFC_8032 = [
     secret: '9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60',
     publicKey: 'd75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a',
     message: '',
-    signature: 'e5564300c360ac729086e2cc806e828a84877f1eb8e5d974d873e065224901555fb8821590a33bacc61e39701cf9b46bd25bf5f0595bbe24655141438e7a100b'
+    signature:
+      'e5564300c360ac729086e2cc806e828a84877f1eb8e5d974d873e065224901555fb8821590a33bacc61e39701cf9b46bd25bf5f0595bbe24655141438e7a100b'
   },
   {
     name: 'TEST 2',
     secret: '4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb',
     publicKey: '3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c',
     message: '72',
-    signature: '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00'
+    signature:
+      '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00'
   },
   {
     name: 'TEST 3',
     secret: 'c5aa8df43f9f837bedb7442f31dcb7b166d38535076f094b85ce3a2e0b4458f7',
     publicKey: 'fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025',
     message: 'af82',
-    signature: '6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a'
+    signature:
+      '6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a'
   },
   {
     name: 'TEST SHA(abc)',
     secret: '833fe62409237b9d62ec77587520911e9a759cec1d19755b7da901b96dca3d42',
     publicKey: 'ec172b93ad5e563bf4932c70e1245034c35467ef2efd4d64ebf819683467e2bf',
     message: createHash('sha512').update('abc').digest('hex'),
-    signature: 'dc2a4459e7369633a52b1bf277839a00201009a3efbf3ecb69bea2186c26b58909351fc9ac90b3ecfdfbc7c66431e0303dca179c138ac17ad9bef1177331a704'
+    signature:
+      'dc2a4459e7369633a52b1bf277839a00201009a3efbf3ecb69bea2186c26b58909351fc9ac90b3ecfdfbc7c66431e0303dca179c138ac17ad9bef1177331a704'
   }
 ]
 
@@ -108,7 +121,9 @@ describe('isWellFormed', () => {
     const scalar = fc.oneof(
       fc.bigInt(0n, 2n ** 256n - 1n),
       fc.bigInt(-300n, 300n).map(offset => L + offset),
-      fc.tuple(fc.nat(253), fc.boolean()).map(([bit, up]) => (up ? L + (1n << BigInt(bit)) : L - (1n << BigInt(bit % 252))))
+      fc
+        .tuple(fc.nat(253), fc.boolean())
+        .map(([bit, up]) => (up ? L + (1n << BigInt(bit)) : L - (1n << BigInt(bit % 252))))
     )
     fc.assert(
       fc.property(scalar, value => {
@@ -158,11 +173,13 @@ describe('isAcceptableKey (PROTOCOL §6)', () => {
   it('rejects keys of the wrong length', () => {
     const key = publicKeyOf(new Uint8Array(KEY_BYTES))
     expect(isAcceptableKey(key)).toBe(true)
-    for (const other of [key.slice(0, 31), Uint8Array.of(...key, 0), new Uint8Array()]) expect(isAcceptableKey(other)).toBe(false)
+    for (const other of [key.slice(0, 31), Uint8Array.of(...key, 0), new Uint8Array()])
+      expect(isAcceptableKey(other)).toBe(false)
   })
 
   it('rejects the small-order points with y = 0, 1 or −1 and the four points of order 8', () => {
-    for (const y of [0n, 1n, P - 1n]) for (const bit of [0, 1] as const) expect(isAcceptableKey(encode(y, bit))).toBe(false)
+    for (const y of [0n, 1n, P - 1n])
+      for (const bit of [0, 1] as const) expect(isAcceptableKey(encode(y, bit))).toBe(false)
     for (const key of [
       'c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a',
       '26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05'

@@ -87,7 +87,11 @@ export const isAcceptableKey = (publicKey: Uint8Array): boolean => curve.isAccep
  */
 export function createSigner(secret: Uint8Array, fastSign?: FastSign, vrf: VrfScheme = ECVRF): Signer {
   const seed = secret.slice()
-  return { publicKey: publicKeyOf(seed), sign: fastSign ? fastSign(seed) : message => sign(message, seed), prove: vrf.prover(seed) }
+  return {
+    publicKey: publicKeyOf(seed),
+    sign: fastSign ? fastSign(seed) : message => sign(message, seed),
+    prove: vrf.prover(seed)
+  }
 }
 
 /**
@@ -113,7 +117,11 @@ function isScalarReduced(signature: Uint8Array): boolean {
  * running any verifier.
  */
 export function isWellFormed(check: SignatureCheck): boolean {
-  return check.publicKey.length === KEY_BYTES && check.signature.length === SIGNATURE_BYTES && isScalarReduced(check.signature)
+  return (
+    check.publicKey.length === KEY_BYTES &&
+    check.signature.length === SIGNATURE_BYTES &&
+    isScalarReduced(check.signature)
+  )
 }
 
 /**
@@ -123,7 +131,11 @@ export function isWellFormed(check: SignatureCheck): boolean {
  */
 export function verifyCofactorless({ publicKey, message, signature }: SignatureCheck): boolean {
   const r = signature.slice(0, KEY_BYTES)
-  const expected = curve.keyCommitment(signature.slice(KEY_BYTES), bigIntToBytes(hashToScalar(r, publicKey, message)), publicKey)
+  const expected = curve.keyCommitment(
+    signature.slice(KEY_BYTES),
+    bigIntToBytes(hashToScalar(r, publicKey, message)),
+    publicKey
+  )
   return expected !== null && equalBytes(r, expected)
 }
 
@@ -133,5 +145,8 @@ export function verifyCofactorless({ publicKey, message, signature }: SignatureC
  * throws; wrong lengths and undecodable points return false.
  */
 export function verifyZip215(check: SignatureCheck): boolean {
-  return isWellFormed(check) && (verifyCofactorless(check) || nobleVerify(check.signature, check.message, check.publicKey, { zip215: true }))
+  return (
+    isWellFormed(check) &&
+    (verifyCofactorless(check) || nobleVerify(check.signature, check.message, check.publicKey, { zip215: true }))
+  )
 }

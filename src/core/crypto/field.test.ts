@@ -41,7 +41,8 @@ function expectMatchesBigInt(first, j, second, k) {
 }
 
 it('matches BigInt arithmetic for operands up to the largest allowed size', () => {
-  for (const x of EDGES) for (const y of EDGES) for (const j of [-4, -1, 1, 4]) expectMatchesBigInt(x, j, y, Math.abs(j))
+  for (const x of EDGES)
+    for (const y of EDGES) for (const j of [-4, -1, 1, 4]) expectMatchesBigInt(x, j, y, Math.abs(j))
   const times = fc.integer({ min: -4, max: 4 })
   fc.assert(fc.property(numbers, times, numbers, times, expectMatchesBigInt), { seed: 1, numRuns: 2000 })
 })

@@ -70,7 +70,8 @@ const stagedView = new DataView(staged.buffer)
 /** Sets `out` to the low 255 bits of 32 little-endian bytes. */
 export function unpack(out: number, bytes: Uint8Array): void {
   staged.set(bytes)
-  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) limbs[(out >> 2) + i] = (stagedView.getInt32(bit >> 3, true) >> (bit & 7)) & ((1 << widthOf(i)) - 1)
+  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++))
+    limbs[(out >> 2) + i] = (stagedView.getInt32(bit >> 3, true) >> (bit & 7)) & ((1 << widthOf(i)) - 1)
 }
 
 /**
@@ -93,7 +94,8 @@ export function pack(a: number): Uint8Array {
   // The value is now in [0, 2²⁵⁵). It is at least p exactly if adding 19 overflows.
   carryThrough(scratch, scratch, 19 * carryThrough(shifted, scratch, 19))
   staged.fill(0)
-  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) stagedView.setInt32(bit >> 3, staged[bit >> 3]! | (limbs[(scratch >> 2) + i]! << (bit & 7)), true)
+  for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++))
+    stagedView.setInt32(bit >> 3, staged[bit >> 3]! | (limbs[(scratch >> 2) + i]! << (bit & 7)), true)
   return staged.slice()
 }
 

@@ -42,7 +42,16 @@ function product(isSquare: boolean): FunctionCode {
   const carry = (i: number): Code => {
     const next = h + ((i + 1) % LIMBS)
     const overflow = [...get(h + i), ...constant(widthOf(i), I64), I64_SHR_S, ...times(next === h ? 19 : 1)]
-    return [...overflow, ...get(next), I64_ADD, ...set(next), ...get(h + i), ...constant((1 << widthOf(i)) - 1, I64), I64_AND, ...set(h + i)]
+    return [
+      ...overflow,
+      ...get(next),
+      I64_ADD,
+      ...set(next),
+      ...get(h + i),
+      ...constant((1 << widthOf(i)) - 1, I64),
+      I64_AND,
+      ...set(h + i)
+    ]
   }
   return {
     parameters: isSquare ? 2 : 3,
@@ -61,7 +70,21 @@ function product(isSquare: boolean): FunctionCode {
 const limbByLimb = (operation: Code): FunctionCode => ({
   parameters: 3,
   locals: [],
-  body: each(LIMBS, i => [...get(0), ...get(1), 0x28, 2, 4 * i, ...get(2), 0x28, 2, 4 * i, ...operation, 0x36, 2, 4 * i])
+  body: each(LIMBS, i => [
+    ...get(0),
+    ...get(1),
+    0x28,
+    2,
+    4 * i,
+    ...get(2),
+    0x28,
+    2,
+    4 * i,
+    ...operation,
+    0x36,
+    2,
+    4 * i
+  ])
 })
 
 /** The module's exports. All arguments are addresses of elements. */
@@ -70,4 +93,7 @@ export type FieldFunctions = Record<'multiply' | 'add' | 'subtract', (out: numbe
 }
 
 export const fieldCode = (memoryPages: number): Uint8Array =>
-  assemble({ multiply: product(false), square: product(true), add: limbByLimb(ADD), subtract: limbByLimb([0x6b]) }, memoryPages)
+  assemble(
+    { multiply: product(false), square: product(true), add: limbByLimb(ADD), subtract: limbByLimb([0x6b]) },
+    memoryPages
+  )

@@ -10,14 +10,18 @@ describe('sha256', () => {
   it.each([
     ['', 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'],
     ['abc', 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'],
-    ['abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq', '248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1']
+    [
+      'abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq',
+      '248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1'
+    ]
   ])('matches the FIPS 180-4 example %j', (text, digest) => {
     expect(toHex(sha256(utf8(text)))).toBe(digest)
   })
 
   it('matches Node’s SHA-256 at every length around the block and buffer sizes', () => {
     const data = Uint8Array.from({ length: 1_200 }, (_, i) => (i * 131) & 0xff)
-    for (let length = 0; length <= data.length; length++) expect(sha256(data.subarray(0, length))).toEqual(nodeSha256(data.subarray(0, length)))
+    for (let length = 0; length <= data.length; length++)
+      expect(sha256(data.subarray(0, length))).toEqual(nodeSha256(data.subarray(0, length)))
     const bulk = new Uint8Array(300_001).fill(7)
     expect(sha256(bulk)).toEqual(nodeSha256(bulk))
   })
@@ -37,7 +41,9 @@ describe('taggedHash', () => {
 
   it('matches a golden vector, because a change of framing would fork the chain', () => {
     // Preimage 0e 71756f72756d626c652f74657374 00ff, hashed with coreutils' sha256sum.
-    expect(toHex(taggedHash('quorumble/test', Uint8Array.of(0, 0xff)))).toBe('3a9961b54faccaed4907088b855cd53b87252b4d64fa301a905ad00236a83bf2')
+    expect(toHex(taggedHash('quorumble/test', Uint8Array.of(0, 0xff)))).toBe(
+      '3a9961b54faccaed4907088b855cd53b87252b4d64fa301a905ad00236a83bf2'
+    )
   })
 
   it('gives different hashes when bytes move between the tag and the parts', () => {

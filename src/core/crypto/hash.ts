@@ -43,8 +43,12 @@ function tagPrefix(tag: string): Uint8Array {
   const cached = tagPrefixes.get(tag)
   if (cached) return cached
   const text = utf8(tag)
-  if (text.length > MAX_TAG_BYTES) throw new RangeError(`A hash tag must have at most ${MAX_TAG_BYTES} bytes (got ${text.length}).`)
-  if (tagPrefixes.size >= MAX_TAGS) throw new RangeError(`More than ${MAX_TAGS} hash tags are in use. Use a constant tag and pass variable data as parts.`)
+  if (text.length > MAX_TAG_BYTES)
+    throw new RangeError(`A hash tag must have at most ${MAX_TAG_BYTES} bytes (got ${text.length}).`)
+  if (tagPrefixes.size >= MAX_TAGS)
+    throw new RangeError(
+      `More than ${MAX_TAGS} hash tags are in use. Use a constant tag and pass variable data as parts.`
+    )
   const prefix = concat(Uint8Array.of(text.length), text)
   tagPrefixes.set(tag, prefix)
   return prefix

@@ -21,7 +21,8 @@ if (HAS_WASM_FIELD) baseTable.fill(decodeBasePoint(point))
 /** A VRF proof multiplies H twice, which makes a table with a few rows worthwhile. */
 const hTable = new MultiplesTable(4)
 
-const multiply = (table: MultiplesTable, scalar: bigint): Uint8Array => encodePoint(table.times(point, bigIntToBytes(scalar)))
+const multiply = (table: MultiplesTable, scalar: bigint): Uint8Array =>
+  encodePoint(table.times(point, bigIntToBytes(scalar)))
 
 /** Derives the scalar, nonce prefix and public key from a secret key (RFC 8032 §5.1.5). */
 function expand(seed: Uint8Array): { scalar: bigint; prefix: Uint8Array; publicKey: Uint8Array } {
@@ -35,7 +36,8 @@ function expand(seed: Uint8Array): { scalar: bigint; prefix: Uint8Array; publicK
 
 function wasmSigner(seed: Uint8Array): Signer {
   const { scalar, prefix, publicKey } = expand(seed)
-  const response = (nonce: bigint, challenge: bigint): Uint8Array => bigIntToBytes((nonce + challenge * scalar) % GROUP_ORDER)
+  const response = (nonce: bigint, challenge: bigint): Uint8Array =>
+    bigIntToBytes((nonce + challenge * scalar) % GROUP_ORDER)
   return {
     publicKey,
     sign(message) {

@@ -16,7 +16,9 @@ function byLibrary(bytes) {
 }
 
 it('accepts the same encodings as the library and decodes them to the same points', () => {
-  const aroundP = Array.from({ length: 80 }, (_, i) => toLittleEndian(2n ** BigInt(255 + (i & 1)) - 1n - BigInt(i >> 1)))
+  const aroundP = Array.from({ length: 80 }, (_, i) =>
+    toLittleEndian(2n ** BigInt(255 + (i & 1)) - 1n - BigInt(i >> 1))
+  )
   const any = fc.sample(fc.uint8Array({ minLength: 32, maxLength: 32 }), { seed: 1, numRuns: 500 })
   for (const bytes of [...SMALL_ORDER.flatMap(encodings), ...aroundP, ...any, new Uint8Array(31), new Uint8Array(33)])
     expect(decodePoint(p, bytes) ? [encodePoint(p), clearCofactor(p), encodePoint(p)] : null).toEqual(byLibrary(bytes))
@@ -28,16 +30,25 @@ it.each([
   [16, 4],
   [32, 4],
   [16, 8]
-])('matches reference multiplication with %i rows and %i-bit digits, including for mixed-order points', (rows, width) => {
-  const table = new MultiplesTable(rows, width)
-  const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))
-  const scalars = [0n, 1n, L - 1n, ...carries, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: rows, numRuns: 15 })]
-  scalars.forEach((scalar, i) => {
-    const point = add(multiply(BASE, BigInt(i)), SMALL_ORDER[i % 8])
-    decodePoint(p, encode(point))
-    table.fill(p)
-    const bytes = toLittleEndian(scalar).subarray(0, scalar < 2n ** 128n ? 16 : 32)
-    const expected = encode(multiply(point, scalar))
-    expect(encodePoint(table.times(out, bytes))).toEqual(expected)
-  })
-})
+])(
+  'matches reference multiplication with %i rows and %i-bit digits, including for mixed-order points',
+  (rows, width) => {
+    const table = new MultiplesTable(rows, width)
+    const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))
+    const scalars = [
+      0n,
+      1n,
+      L - 1n,
+      ...carries,
+      ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: rows, numRuns: 15 })
+    ]
+    scalars.forEach((scalar, i) => {
+      const point = add(multiply(BASE, BigInt(i)), SMALL_ORDER[i % 8])
+      decodePoint(p, encode(point))
+      table.fill(p)
+      const bytes = toLittleEndian(scalar).subarray(0, scalar < 2n ** 128n ? 16 : 32)
+      const expected = encode(multiply(point, scalar))
+      expect(encodePoint(table.times(out, bytes))).toEqual(expected)
+    })
+  }
+)

@@ -5,7 +5,24 @@
  * precomputed for addition as Y + X, Y − X, 2Z, 2dT.
  */
 import { equalBytes } from '../encoding/bytes'
-import { add, copy, HAS_WASM_FIELD, invert, isZero, multiply, ONE, pack, reserve, sqrtRatio, signOf, smallElement, square, subtract, unpack, ZERO } from './field'
+import {
+  add,
+  copy,
+  HAS_WASM_FIELD,
+  invert,
+  isZero,
+  multiply,
+  ONE,
+  pack,
+  reserve,
+  sqrtRatio,
+  signOf,
+  smallElement,
+  square,
+  subtract,
+  unpack,
+  ZERO
+} from './field'
 import { ELEMENT_BYTES, POINT_MEMORY_BYTES } from './fieldCode'
 
 /** Length of an encoded point and of an encoded scalar, in bytes. */
@@ -211,7 +228,11 @@ export class MultiplesTable {
       for (let row = 0; row < this.rows; row++) {
         const first = this.#table + row * this.#pointsPerRow * POINT_MEMORY_BYTES
         const digit = digits[row * this.#digitsPerRow + position]!
-        if (digit !== 0) addAddend(out, digit > 0 ? first + digit * POINT_MEMORY_BYTES : negateAddend(negated, first - digit * POINT_MEMORY_BYTES))
+        if (digit !== 0)
+          addAddend(
+            out,
+            digit > 0 ? first + digit * POINT_MEMORY_BYTES : negateAddend(negated, first - digit * POINT_MEMORY_BYTES)
+          )
       }
       if (position > 0) double(out, this.width)
     }

@@ -25,7 +25,8 @@ function readStaged(length: number): bigint {
 
 /** Encodes a number below 2²⁵⁶ as 32 little-endian bytes. */
 export function bigIntToBytes(number: bigint): Uint8Array {
-  for (let at = 0, remaining = number; at < SCALAR_BYTES; at += 8, remaining >>= 64n) stagedView.setBigUint64(at, remaining, true)
+  for (let at = 0, remaining = number; at < SCALAR_BYTES; at += 8, remaining >>= 64n)
+    stagedView.setBigUint64(at, remaining, true)
   return staged.slice(0, SCALAR_BYTES)
 }
 

@@ -33,7 +33,10 @@ const MIN_PASSPHRASE_LENGTH = 8
 export function checkPassphrase(passphrase: string): Failure | null {
   return passphrase.length >= MIN_PASSPHRASE_LENGTH
     ? null
-    : fail('weak-passphrase', `A passphrase needs at least ${MIN_PASSPHRASE_LENGTH} characters. Several words are better.`)
+    : fail(
+        'weak-passphrase',
+        `A passphrase needs at least ${MIN_PASSPHRASE_LENGTH} characters. Several words are better.`
+      )
 }
 
 /**
@@ -53,7 +56,11 @@ export function unseal(sealed: Uint8Array, passphrase: string): Result<Uint8Arra
   const headerBytes = SEAL_RANDOM_BYTES
   if (sealed.length < headerBytes + TAG_BYTES) return fail('malformed', 'the encrypted data is truncated')
   try {
-    return ok(gcm(deriveKey(passphrase, sealed.slice(0, SEAL_SALT_BYTES)), sealed.slice(SEAL_SALT_BYTES, headerBytes)).decrypt(sealed.slice(headerBytes)))
+    return ok(
+      gcm(deriveKey(passphrase, sealed.slice(0, SEAL_SALT_BYTES)), sealed.slice(SEAL_SALT_BYTES, headerBytes)).decrypt(
+        sealed.slice(headerBytes)
+      )
+    )
   } catch {
     return fail('wrong-passphrase', 'The passphrase is wrong, or the file has been modified.')
   }

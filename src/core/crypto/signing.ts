@@ -9,7 +9,16 @@ import { sha256, taggedHash } from './hash'
 import type { Signer } from './ed25519'
 import { encode } from '../encoding/codec'
 import { memo } from '../memo'
-import { ChainConfig, Genesis, Header, Opinion, Presence, AbstentionMessage, Transaction, UnsignedTransaction } from '../schema'
+import {
+  ChainConfig,
+  Genesis,
+  Header,
+  Opinion,
+  Presence,
+  AbstentionMessage,
+  Transaction,
+  UnsignedTransaction
+} from '../schema'
 import type { RecordClaim, Vote } from '../schema'
 
 const TAG_PROPOSAL = utf8('quorumble/proposal/1')
@@ -78,7 +87,10 @@ export function abstentionBytes(networkId: Uint8Array, abstention: Omit<Abstenti
 }
 
 /** Returns the bytes that an agent signs to make a claim about its own record. */
-export function claimBytes(networkId: Uint8Array, { agent, height, record }: Omit<RecordClaim, 'signature'>): Uint8Array {
+export function claimBytes(
+  networkId: Uint8Array,
+  { agent, height, record }: Omit<RecordClaim, 'signature'>
+): Uint8Array {
   return concat(TAG_CLAIM, networkId, agent, u32le(height), record)
 }
 
@@ -90,12 +102,20 @@ export function signVote(networkId: Uint8Array, vote: Pick<Vote, 'kind' | 'heigh
   return { ...vote, voter: signer.publicKey, signature: signer.sign(voteBytes(networkId, vote)) }
 }
 
-export function signOpinion(networkId: Uint8Array, opinion: Omit<Opinion, 'agent' | 'signature'>, signer: Signer): Opinion {
+export function signOpinion(
+  networkId: Uint8Array,
+  opinion: Omit<Opinion, 'agent' | 'signature'>,
+  signer: Signer
+): Opinion {
   const own = { ...opinion, agent: signer.publicKey }
   return { ...own, signature: signer.sign(opinionBytes(networkId, own)) }
 }
 
-export function signAbstention(networkId: Uint8Array, abstention: Omit<AbstentionMessage, 'signer' | 'signature'>, signer: Signer): AbstentionMessage {
+export function signAbstention(
+  networkId: Uint8Array,
+  abstention: Omit<AbstentionMessage, 'signer' | 'signature'>,
+  signer: Signer
+): AbstentionMessage {
   const own = { ...abstention, signer: signer.publicKey }
   return { ...own, signature: signer.sign(abstentionBytes(networkId, own)) }
 }

@@ -30,13 +30,19 @@ describe('VerificationCache', () => {
               verify: check =>
                 cases.some(
                   ({ check: other, truth }) =>
-                    truth && other.signature === check.signature && other.publicKey === check.publicKey && other.message === check.message
+                    truth &&
+                    other.signature === check.signature &&
+                    other.publicKey === check.publicKey &&
+                    other.message === check.message
                 )
             }
           : null
         const shared = new VerificationCache()
         const sync = createSyncVerifier({ cache: shared, fast })
-        const async = createAsyncVerifier({ cache: shared, fast: fast && { verify: check => Promise.resolve(fast.verify(check)) } })
+        const async = createAsyncVerifier({
+          cache: shared,
+          fast: fast && { verify: check => Promise.resolve(fast.verify(check)) }
+        })
         const alone = createAsyncVerifier({ cache: new VerificationCache(), fast: null })
         const checks = cases.map(({ check }) => check)
         const truths = cases.map(({ truth }) => truth)
@@ -71,8 +77,13 @@ describe('VerificationCache', () => {
   it('gives two checks the same cache key only if their key, signature and message are equal', () => {
     const cache = new VerificationCache()
     const fixed = (length: number) => fc.uint8Array({ minLength: length, maxLength: length, max: 1 })
-    const check = fc.record({ publicKey: fixed(32), signature: fixed(64), message: fc.uint8Array({ maxLength: 3, max: 1 }) })
-    const flat = (c: { publicKey: Uint8Array; signature: Uint8Array; message: Uint8Array }) => [c.publicKey, c.signature, c.message].join('|')
+    const check = fc.record({
+      publicKey: fixed(32),
+      signature: fixed(64),
+      message: fc.uint8Array({ maxLength: 3, max: 1 })
+    })
+    const flat = (c: { publicKey: Uint8Array; signature: Uint8Array; message: Uint8Array }) =>
+      [c.publicKey, c.signature, c.message].join('|')
     fc.assert(
       fc.property(check, check, (a, b) => {
         expect(cache.keyOf(a) === cache.keyOf(b)).toBe(flat(a) === flat(b))
@@ -88,7 +99,8 @@ describe('VerificationCache', () => {
       signature: new Uint8Array(64).fill(2),
       message: new Uint8Array(length).fill(3)
     })
-    for (const length of [900, 0, 928, 929, 5_000, 1]) expect(used.keyOf(check(length))).toBe(new VerificationCache().keyOf(check(length)))
+    for (const length of [900, 0, 928, 929, 5_000, 1])
+      expect(used.keyOf(check(length))).toBe(new VerificationCache().keyOf(check(length)))
     expect(used.keyOf(check(0))).toBe(fresh.keyOf(check(0)))
   })
 

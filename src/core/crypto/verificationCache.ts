@@ -99,7 +99,41 @@ const u = new Uint16Array(staged.buffer) as unknown as SixteenCodeUnits
  */
 function digestToString(digest: Uint8Array): string {
   staged.set(digest)
-  return String.fromCharCode(u[0], u[1], u[2], u[3], u[4], u[5], u[6], u[7], u[8], u[9], u[10], u[11], u[12], u[13], u[14], u[15])
+  return String.fromCharCode(
+    u[0],
+    u[1],
+    u[2],
+    u[3],
+    u[4],
+    u[5],
+    u[6],
+    u[7],
+    u[8],
+    u[9],
+    u[10],
+    u[11],
+    u[12],
+    u[13],
+    u[14],
+    u[15]
+  )
 }
 
-type SixteenCodeUnits = readonly [number, number, number, number, number, number, number, number, number, number, number, number, number, number, number, number]
+type SixteenCodeUnits = readonly [
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number,
+  number
+]

@@ -117,7 +117,15 @@ export interface BatchVerifier {
  * one block while the signatures of the next are verified. Both threads give the same verdicts. If
  * the other thread fails, the batch is verified locally.
  */
-export function createOffloadingVerifier({ cache, here, elsewhere }: { cache: VerificationCache; here: AsyncVerifier; elsewhere: BatchVerifier }): AsyncVerifier {
+export function createOffloadingVerifier({
+  cache,
+  here,
+  elsewhere
+}: {
+  cache: VerificationCache
+  here: AsyncVerifier
+  elsewhere: BatchVerifier
+}): AsyncVerifier {
   return {
     async verifyAll(checks) {
       if (checks.length < MIN_OFFLOADED_CHECKS) return here.verifyAll(checks)
@@ -145,7 +153,9 @@ export function createOffloadingVerifier({ cache, here, elsewhere }: { cache: Ve
  * @returns a function that resolves once all given checks are verified; it never rejects and never
  *   verifies a signature twice
  */
-export function createPrefetch(options: VerifierOptions<AsyncFastVerifier>): (checks: readonly SignatureCheck[]) => Promise<void> {
+export function createPrefetch(
+  options: VerifierOptions<AsyncFastVerifier>
+): (checks: readonly SignatureCheck[]) => Promise<void> {
   const { cache } = options
   const verifier = createAsyncVerifier(options)
   return async checks => {
@@ -156,6 +166,7 @@ export function createPrefetch(options: VerifierOptions<AsyncFastVerifier>): (ch
       if (!cache.has(key)) uncached.set(key, check)
     }
     const distinct = [...uncached.values()]
-    for (let i = 0; i < distinct.length; i += PREFETCH_BATCH_SIZE) await verifier.verifyAll(distinct.slice(i, i + PREFETCH_BATCH_SIZE))
+    for (let i = 0; i < distinct.length; i += PREFETCH_BATCH_SIZE)
+      await verifier.verifyAll(distinct.slice(i, i + PREFETCH_BATCH_SIZE))
   }
 }

@@ -78,7 +78,8 @@ function slowHashToCurve(publicKey: Uint8Array, alpha: Uint8Array): { h: Point; 
   }
 }
 
-const slowChallenge = (publicKey: Uint8Array, points: Point[]) => frame(2, publicKey, ...points.map(point => point.toBytes())).slice(0, 16)
+const slowChallenge = (publicKey: Uint8Array, points: Point[]) =>
+  frame(2, publicKey, ...points.map(point => point.toBytes())).slice(0, 16)
 
 /** Checks only the verification equations, for a key of any order and any encoding. */
 function slowEquationsHold(publicKey: Uint8Array, alpha: Uint8Array, proof: Uint8Array): boolean {
@@ -111,12 +112,16 @@ interface CraftedProofOptions {
 /**
  * Creates a proof as a malicious key holder would, deviating from the RFC as the options specify.
  */
-function craftProof(alpha: Uint8Array, { publicKey, scalar, extra = Point.ZERO, nonce = 1n, challengeDivisor = 1n }: CraftedProofOptions): Uint8Array {
+function craftProof(
+  alpha: Uint8Array,
+  { publicKey, scalar, extra = Point.ZERO, nonce = 1n, challengeDivisor = 1n }: CraftedProofOptions
+): Uint8Array {
   const { h } = slowHashToCurve(publicKey, alpha)
   const gamma = h.multiply(scalar, false).add(extra)
   for (let k = nonce; ; k++) {
     const c = slowChallenge(publicKey, [h, gamma, Point.BASE.multiply(k, false), h.multiply(k, false)])
-    if (number(c) % challengeDivisor === 0n) return concat(gamma.toBytes(), c, littleEndian((k + number(c) * scalar) % L, 32))
+    if (number(c) % challengeDivisor === 0n)
+      return concat(gamma.toBytes(), c, littleEndian((k + number(c) * scalar) % L, 32))
   }
 }
 
@@ -166,7 +171,12 @@ const OWNER = { publicKey: KEY, scalar: utils.getExtendedPublicKey(SECRET).scala
 
 describe('ECVRF test vectors from RFC 9381 Appendix B.3', () => {
   it.each(RFC_9381)('reproduces the proof and output of $name', vector => {
-    const [secret, publicKey, alpha, pi] = [hex(vector.secret), hex(vector.publicKey), hex(vector.alpha), hex(vector.pi)]
+    const [secret, publicKey, alpha, pi] = [
+      hex(vector.secret),
+      hex(vector.publicKey),
+      hex(vector.alpha),
+      hex(vector.pi)
+    ]
     expect(toHex(publicKeyOf(secret))).toBe(vector.publicKey)
     expect(toHex(proveVrf(secret, alpha))).toBe(vector.pi)
     expect(toHex(verifyVrf(publicKey, alpha, pi)!)).toBe(vector.beta)
@@ -198,7 +208,9 @@ describe('VRF proving and verification', () => {
 
   it('is deterministic and gives different outputs for different keys or inputs', () => {
     expect(proveVrf(SECRET, ALPHA)).toEqual(PROOF)
-    const outputs = [0, 1, 2].flatMap(seed => ['', 'a', 'b'].map(alpha => toHex(vrfOutput(proveVrf(new Uint8Array(KEY_BYTES).fill(seed), utf8(alpha)))!)))
+    const outputs = [0, 1, 2].flatMap(seed =>
+      ['', 'a', 'b'].map(alpha => toHex(vrfOutput(proveVrf(new Uint8Array(KEY_BYTES).fill(seed), utf8(alpha)))!))
+    )
     expect(new Set(outputs).size).toBe(9)
   })
 
@@ -223,7 +235,9 @@ describe('VRF proving and verification', () => {
 
 describe('VRF verification of corrupted data', () => {
   it('rejects a proof with any one of its 640 bits flipped', () => {
-    const accepted = Array.from({ length: 8 * VRF_PROOF_BYTES }, (_, bit) => bit).filter(bit => verifyVrf(KEY, ALPHA, flipBit(PROOF, bit)) !== null)
+    const accepted = Array.from({ length: 8 * VRF_PROOF_BYTES }, (_, bit) => bit).filter(
+      bit => verifyVrf(KEY, ALPHA, flipBit(PROOF, bit)) !== null
+    )
     expect(accepted).toEqual([])
   })
 
@@ -238,7 +252,11 @@ describe('VRF verification of corrupted data', () => {
       fc.property(secrets, fc.uint8Array({ minLength: 1, maxLength: 50 }), fc.nat(), (secret, alpha, at) => {
         const [key, proof] = [publicKeyOf(secret), proveVrf(secret, alpha)]
         const flip = (bytes: Uint8Array) => flipBit(bytes, at % (8 * bytes.length))
-        expect([verifyVrf(flip(key), alpha, proof), verifyVrf(key, flip(alpha), proof), verifyVrf(key, alpha, flip(proof))]).toEqual([null, null, null])
+        expect([
+          verifyVrf(flip(key), alpha, proof),
+          verifyVrf(key, flip(alpha), proof),
+          verifyVrf(key, alpha, flip(proof))
+        ]).toEqual([null, null, null])
       }),
       { numRuns: 40 }
     )
@@ -250,7 +268,9 @@ describe('VRF verification of corrupted data', () => {
     const proof = fc.oneof(
       anything,
       fc.uint8Array({ minLength: VRF_PROOF_BYTES, maxLength: VRF_PROOF_BYTES }),
-      fc.uint8Array({ minLength: 47, maxLength: 47 }).map(part => concat(PROOF.subarray(0, 32), part, Uint8Array.of(0))),
+      fc
+        .uint8Array({ minLength: 47, maxLength: 47 })
+        .map(part => concat(PROOF.subarray(0, 32), part, Uint8Array.of(0))),
       fc.nat(VRF_PROOF_BYTES - 1).map(length => PROOF.subarray(0, length)),
       anything.filter(part => part.length > 0).map(part => concat(PROOF, part))
     )
@@ -289,7 +309,9 @@ describe('VRF output uniqueness', () => {
   it('does not let the holder of a mixed-order key choose between outputs', () => {
     const mixed = Point.fromBytes(KEY, false).add(SMALL_ORDER[1]!).toBytes()
     expect(isAcceptableKey(mixed)).toBe(true)
-    const proofs = SMALL_ORDER.map(extra => craftProof(ALPHA, { ...OWNER, publicKey: mixed, extra, challengeDivisor: 8n }))
+    const proofs = SMALL_ORDER.map(extra =>
+      craftProof(ALPHA, { ...OWNER, publicKey: mixed, extra, challengeDivisor: 8n })
+    )
     expect(new Set(proofs.map(toHex)).size).toBe(8)
     const outputs = proofs.map(proof => verifyVrf(mixed, ALPHA, proof))
     expect(outputs).not.toContain(null)
@@ -321,7 +343,14 @@ describe('VRF rejections required by RFC 9381', () => {
 
   it('rejects a proof with missing or extra bytes, including zeros that leave s unchanged', () => {
     const [zero, part] = [Uint8Array.of(0), PROOF.subarray(0, 79)]
-    for (const bytes of [concat(PROOF, zero), concat(PROOF, new Uint8Array(32)), concat(zero, PROOF), concat(zero, part), part, new Uint8Array()]) {
+    for (const bytes of [
+      concat(PROOF, zero),
+      concat(PROOF, new Uint8Array(32)),
+      concat(zero, PROOF),
+      concat(zero, part),
+      part,
+      new Uint8Array()
+    ]) {
       expect(verifyVrf(KEY, ALPHA, bytes)).toBeNull()
       if (bytes.length !== VRF_PROOF_BYTES) expect(vrfOutput(bytes)).toBeNull()
     }
@@ -348,7 +377,10 @@ describe('VRF rejections required by RFC 9381', () => {
   })
 
   it('rejects a non-canonical Gamma with y ≥ p or with the sign bit set for x = 0', () => {
-    const tooLarge = Array.from({ length: 19 }, (_, y) => P + BigInt(y)).flatMap(y => [littleEndian(y, 32), littleEndian(y + 2n ** 255n, 32)])
+    const tooLarge = Array.from({ length: 19 }, (_, y) => P + BigInt(y)).flatMap(y => [
+      littleEndian(y, 32),
+      littleEndian(y + 2n ** 255n, 32)
+    ])
     const signed = [1n, P - 1n].map(y => littleEndian(y + 2n ** 255n, 32))
     const wide = [...tooLarge, ...signed].filter(bytes => decodes(bytes, true))
     expect(wide.length).toBeGreaterThan(10)
@@ -360,7 +392,9 @@ describe('VRF rejections required by RFC 9381', () => {
   })
 
   it('rejects a Gamma that is not a curve point', () => {
-    const noPoint = Array.from({ length: 40 }, (_, y) => littleEndian(BigInt(y + 2), 32)).find(bytes => !decodes(bytes, true))!
+    const noPoint = Array.from({ length: 40 }, (_, y) => littleEndian(BigInt(y + 2), 32)).find(
+      bytes => !decodes(bytes, true)
+    )!
     expect(vrfOutput(concat(noPoint, PROOF.subarray(32)))).toBeNull()
   })
 })

@@ -29,7 +29,9 @@ export function hashToCurve(curve: PublicCurve, publicKey: Uint8Array, alpha: Ui
 }
 
 /** RFC 9381 §5.4.3: the challenge over the encoded points Y, H, Gamma, U and V. */
-export function challengeOf(...points: [y: Uint8Array, h: Uint8Array, gamma: Uint8Array, u: Uint8Array, v: Uint8Array]): Uint8Array {
+export function challengeOf(
+  ...points: [y: Uint8Array, h: Uint8Array, gamma: Uint8Array, u: Uint8Array, v: Uint8Array]
+): Uint8Array {
   return suiteHash(2, ...points).subarray(0, CHALLENGE_BYTES)
 }
 

@@ -1,6 +1,14 @@
 /** `PublicCurve` on our own WebAssembly field arithmetic, with cached tables for known keys. */
 import { toHex } from '../encoding/bytes'
-import { clearCofactor, decodeBasePoint, decodePoint, encodePoint, MultiplesTable, newPoint, subtractPoint } from './points'
+import {
+  clearCofactor,
+  decodeBasePoint,
+  decodePoint,
+  encodePoint,
+  MultiplesTable,
+  newPoint,
+  subtractPoint
+} from './points'
 import type { PublicCurve } from './publicCurve'
 
 /**
@@ -59,6 +67,7 @@ export function createWasmCurve(): PublicCurve {
       const key = tableOfKey(publicKey)
       return key && difference(s, base, c, key)
     },
-    commitment: (s, p, c, q) => (decodePoint(left, p) && decodePoint(right, q) ? difference(s, first.fill(left), c, second.fill(right)) : null)
+    commitment: (s, p, c, q) =>
+      decodePoint(left, p) && decodePoint(right, q) ? difference(s, first.fill(left), c, second.fill(right)) : null
   }
 }

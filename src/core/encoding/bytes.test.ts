@@ -69,7 +69,10 @@ describe('UTF-8 encoding', () => {
     }
     // Uniformly random bytes rarely form multi-byte sequences, so favour lead and continuation
     // bytes.
-    const tricky = fc.array(fc.constantFrom(0x25, 0x41, 0x80, 0xbf, 0xc0, 0xc2, 0xe0, 0xed, 0xa0, 0xef, 0xbb, 0xf0, 0x90, 0xf4, 0xf5, 0xff), { maxLength: 6 })
+    const tricky = fc.array(
+      fc.constantFrom(0x25, 0x41, 0x80, 0xbf, 0xc0, 0xc2, 0xe0, 0xed, 0xa0, 0xef, 0xbb, 0xf0, 0x90, 0xf4, 0xf5, 0xff),
+      { maxLength: 6 }
+    )
     fc.assert(
       fc.property(
         fc.oneof(
@@ -115,6 +118,7 @@ describe('little-endian integer encoding', () => {
 
   it('throws for values that are out of range or not integers', () => {
     for (const value of [-1, 2 ** 32, 0.5, NaN, Infinity]) expect(() => u32le(value)).toThrow(RangeError)
-    for (const value of [-1, -1n, 2n ** 64n, 2 ** 53, 0.5, NaN, Infinity]) expect(() => u64le(value)).toThrow(RangeError)
+    for (const value of [-1, -1n, 2n ** 64n, 2 ** 53, 0.5, NaN, Infinity])
+      expect(() => u64le(value)).toThrow(RangeError)
   })
 })

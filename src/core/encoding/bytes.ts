@@ -86,7 +86,8 @@ const PERCENT = 0x25
  */
 export function fromUtf8(bytes: Uint8Array): string | null {
   let text = ''
-  for (const byte of bytes) text += byte < 0x80 && byte !== PERCENT ? String.fromCharCode(byte) : `%${byte.toString(16).padStart(2, '0')}`
+  for (const byte of bytes)
+    text += byte < 0x80 && byte !== PERCENT ? String.fromCharCode(byte) : `%${byte.toString(16).padStart(2, '0')}`
   try {
     return decodeURIComponent(text)
   } catch {
@@ -99,7 +100,8 @@ export function fromUtf8(bytes: Uint8Array): string | null {
  * @throws RangeError unless the value is an integer in [0, 2³²)
  */
 export function u32le(value: number): Uint8Array {
-  if (!Number.isInteger(value) || value < 0 || value > 0xffff_ffff) throw new RangeError(`Expected an unsigned 32-bit integer (got ${value}).`)
+  if (!Number.isInteger(value) || value < 0 || value > 0xffff_ffff)
+    throw new RangeError(`Expected an unsigned 32-bit integer (got ${value}).`)
   return Uint8Array.of(value, value >> 8, value >> 16, value >> 24)
 }
 
@@ -108,9 +110,11 @@ export function u32le(value: number): Uint8Array {
  * @throws RangeError if the value is outside [0, 2⁶⁴) or is a number that is not a safe integer
  */
 export function u64le(value: bigint | number): Uint8Array {
-  if (typeof value === 'number' && !Number.isSafeInteger(value)) throw new RangeError(`Expected a safe integer or a bigint (got ${value}).`)
+  if (typeof value === 'number' && !Number.isSafeInteger(value))
+    throw new RangeError(`Expected a safe integer or a bigint (got ${value}).`)
   const wide = BigInt(value)
-  if (wide < 0n || wide > 0xffff_ffff_ffff_ffffn) throw new RangeError(`Expected an unsigned 64-bit integer (got ${value}).`)
+  if (wide < 0n || wide > 0xffff_ffff_ffff_ffffn)
+    throw new RangeError(`Expected an unsigned 64-bit integer (got ${value}).`)
   const bytes = new Uint8Array(8)
   new DataView(bytes.buffer).setBigUint64(0, wide, true)
   return bytes

@@ -78,7 +78,8 @@ function read<T>(schema: Schema<T>, bytes: Uint8Array): T {
  *   `not-canonical`
  */
 export function decode<T>(schema: Schema<T>, bytes: Uint8Array, maxBytes: number = MAX_MESSAGE_BYTES): Result<T> {
-  if (bytes.length > maxBytes) return fail('too-large', `the data has ${bytes.length} bytes, but the limit is ${maxBytes}`)
+  if (bytes.length > maxBytes)
+    return fail('too-large', `the data has ${bytes.length} bytes, but the limit is ${maxBytes}`)
   try {
     const value = read(schema, bytes)
     return encodesTo(schema, value, bytes) ? ok(value) : fail('not-canonical')

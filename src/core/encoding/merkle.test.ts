@@ -29,11 +29,14 @@ describe('Merkle trees', () => {
     ])
   })
 
-  it.each([1, 2, 4, 8, 64, 512])('computes the same root for %i values by tree, by streaming and by naive recursion', count => {
-    const values = valuesOf(count)
-    expect(toHex(rootOf(treeOf(values)))).toBe(referenceRoot(values).toString('hex'))
-    expect(merkleRoot(count, index => values[index]!)).toEqual(rootOf(treeOf(values)))
-  })
+  it.each([1, 2, 4, 8, 64, 512])(
+    'computes the same root for %i values by tree, by streaming and by naive recursion',
+    count => {
+      const values = valuesOf(count)
+      expect(toHex(rootOf(treeOf(values)))).toBe(referenceRoot(values).toString('hex'))
+      expect(merkleRoot(count, index => values[index]!)).toEqual(rootOf(treeOf(values)))
+    }
+  )
 
   it('verifies a path only for its own value and index', () => {
     fc.assert(
@@ -70,12 +73,18 @@ describe('Merkle trees', () => {
     const [sibling, uncle] = merklePath(tree, 0) as [Uint8Array, Uint8Array]
     const inner = new Uint8Array([...taggedHash('merkle-leaf', values[0]!), ...sibling])
     expect(rootFromPath(inner, 0, [uncle]), 'the two children presented as one value').not.toEqual(rootOf(tree))
-    expect(rootFromPath(taggedHash('merkle-node', inner), 0, [uncle]), 'the node hash presented as a value').not.toEqual(rootOf(tree))
-    expect(toHex(taggedHash('merkle-node', inner)), 'the forged input matches a real inner node').toBe(toHex(tree.nodes.slice(2 * 32, 3 * 32)))
+    expect(
+      rootFromPath(taggedHash('merkle-node', inner), 0, [uncle]),
+      'the node hash presented as a value'
+    ).not.toEqual(rootOf(tree))
+    expect(toHex(taggedHash('merkle-node', inner)), 'the forged input matches a real inner node').toBe(
+      toHex(tree.nodes.slice(2 * 32, 3 * 32))
+    )
   })
 
   it('throws if the count is not a power of two or the index is out of range', () => {
-    for (const count of [0, 3, 6, -2, 1.5]) expect(() => merkleTree(count, () => new Uint8Array(1))).toThrow('power of two')
+    for (const count of [0, 3, 6, -2, 1.5])
+      expect(() => merkleTree(count, () => new Uint8Array(1))).toThrow('power of two')
     expect(() => merkleRoot(3, () => new Uint8Array(1))).toThrow('power of two')
     expect(() => merklePath(treeOf(valuesOf(4)), 4)).toThrow('must be within the Merkle tree')
   })

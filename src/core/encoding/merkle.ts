@@ -61,7 +61,8 @@ export function merkleTree(count: number, valueAt: (index: number) => Uint8Array
 
 /** Computes all nodes above the bottom row, which the caller has filled. */
 function buildInnerNodes(nodes: Uint8Array, count: number): MerkleTree {
-  for (let number = count - 1; number >= 1; number--) nodes.set(pairHash(nodeAt(nodes, 2 * number), nodeAt(nodes, 2 * number + 1)), number * HASH_BYTES)
+  for (let number = count - 1; number >= 1; number--)
+    nodes.set(pairHash(nodeAt(nodes, 2 * number), nodeAt(nodes, 2 * number + 1)), number * HASH_BYTES)
   return { nodes, count }
 }
 

@@ -30,8 +30,13 @@ describe('extractPastedJson', () => {
     ['with curly quotes from a word processor', TEXT.replaceAll('“Z”', 'Z').replaceAll('"', '”')],
     ['with a line break inside the secret key', TEXT.replace(HASH, `${HASH.slice(0, 20)}\r\n${HASH.slice(20)}`)],
     ['followed by a full stop', `${TEXT}.`]
-  ])('extracts an object %s', (_, text) => expect(JSON.parse(extractPastedJson(text))).toEqual(text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }))
-  it('returns the input unchanged if it contains no object', () => expect(extractPastedJson('> hello {')).toBe('> hello {'))
+  ])('extracts an object %s', (_, text) =>
+    expect(JSON.parse(extractPastedJson(text))).toEqual(
+      text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }
+    )
+  )
+  it('returns the input unchanged if it contains no object', () =>
+    expect(extractPastedJson('> hello {')).toBe('> hello {'))
 })
 
 describe('parsePastedBlock', () => {

@@ -14,7 +14,8 @@ const SENTENCE_END = /[.,;:!?…]+$/
  * Reduces a pasted key, hash or id to bare lower-case hex digits. Other characters stay in the
  * result, so the caller must still validate it.
  */
-export const cleanPastedHex = (text: string): string => text.replace(DECORATION, '').replace(SENTENCE_END, '').replace(/^0x/i, '').toLowerCase()
+export const cleanPastedHex = (text: string): string =>
+  text.replace(DECORATION, '').replace(SENTENCE_END, '').replace(/^0x/i, '').toLowerCase()
 
 const isJson = (text: string): boolean => {
   try {

@@ -8,7 +8,13 @@
 import './bufferShim'
 import './hasher'
 
-import { BranchNodeStruct, ByteVectorType, ContainerNodeStructType, ContainerType, ListCompositeType } from '@chainsafe/ssz'
+import {
+  BranchNodeStruct,
+  ByteVectorType,
+  ContainerNodeStructType,
+  ContainerType,
+  ListCompositeType
+} from '@chainsafe/ssz'
 import type { CompositeType, Type, ValueOfFields } from '@chainsafe/ssz'
 import type { Node } from '@chainsafe/persistent-merkle-tree'
 import { byteArrayIntoHashObject } from '@chainsafe/as-sha256'
@@ -86,15 +92,21 @@ class RecordNode<T> extends BranchNodeStruct<T> {
  */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the library's own bound for field types
 export class RecordType<Fields extends Record<string, Type<any>>> extends ContainerNodeStructType<Fields> {
-  readonly #chunks = { uint8Array: this.blocksBuffer, dataView: new DataView(this.blocksBuffer.buffer, this.blocksBuffer.byteOffset) }
+  readonly #chunks = {
+    uint8Array: this.blocksBuffer,
+    dataView: new DataView(this.blocksBuffer.buffer, this.blocksBuffer.byteOffset)
+  }
 
-  readonly #toTree = (value: ValueOfFields<Fields>): Node => (this as unknown as SubtreeBuilder<ValueOfFields<Fields>>).valueToTree(value)
+  readonly #toTree = (value: ValueOfFields<Fields>): Node =>
+    (this as unknown as SubtreeBuilder<ValueOfFields<Fields>>).valueToTree(value)
 
   override value_toTree(value: ValueOfFields<Fields>): Node {
     return new RecordNode(this, this.#toTree, value)
   }
 
-  override tree_deserializeFromBytes(...bytes: Parameters<ContainerNodeStructType<Fields>['tree_deserializeFromBytes']>): Node {
+  override tree_deserializeFromBytes(
+    ...bytes: Parameters<ContainerNodeStructType<Fields>['tree_deserializeFromBytes']>
+  ): Node {
     return this.value_toTree(this.value_deserializeFromBytes(...bytes))
   }
 

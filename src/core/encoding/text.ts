@@ -32,5 +32,9 @@ export function isValidText(bytes: Uint8Array, maxCharacters: number, allowsNewl
   if (text === null || text.length === 0) return false
   const codePoints = Array.from(text, character => character.codePointAt(0)!)
   if (codePoints.length > maxCharacters) return false
-  return codePoints.every(codePoint => (allowsNewlines && codePoint === NEW_LINE) || !HIDDEN_RANGES.some(([from, to]) => codePoint >= from && codePoint <= to))
+  return codePoints.every(
+    codePoint =>
+      (allowsNewlines && codePoint === NEW_LINE) ||
+      !HIDDEN_RANGES.some(([from, to]) => codePoint >= from && codePoint <= to)
+  )
 }

@@ -59,16 +59,19 @@ describe('canonical message encoding', () => {
     )
   })
 
-  it.each(Object.entries(SCHEMAS))('decodes arbitrary bytes as %s to a failure or a canonical value, and never throws', (_, schema) => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
-        const decoded = decode(schema as unknown as Schema<unknown>, bytes)
-        if (decoded.ok) expect(toHex(encode(schema as unknown as Schema<unknown>, decoded.value))).toBe(toHex(bytes))
-        else expect(['malformed', 'not-canonical']).toContain(decoded.code)
-      }),
-      { numRuns: 300 }
-    )
-  })
+  it.each(Object.entries(SCHEMAS))(
+    'decodes arbitrary bytes as %s to a failure or a canonical value, and never throws',
+    (_, schema) => {
+      fc.assert(
+        fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
+          const decoded = decode(schema as unknown as Schema<unknown>, bytes)
+          if (decoded.ok) expect(toHex(encode(schema as unknown as Schema<unknown>, decoded.value))).toBe(toHex(bytes))
+          else expect(['malformed', 'not-canonical']).toContain(decoded.code)
+        }),
+        { numRuns: 300 }
+      )
+    }
+  )
 
   it('decodes a message with one flipped bit to a failure or a canonical value', { tags: 'slow' }, () => {
     fc.assert(
@@ -87,7 +90,13 @@ describe('canonical message encoding', () => {
 
 describe('buffer ownership', () => {
   it('does not share memory between a decoded value and its input array, Buffer or subarray', () => {
-    const vote = { kind: 1, height: 3, hash: new Uint8Array(32).fill(4), voter: new Uint8Array(32).fill(5), signature: new Uint8Array(64).fill(6) }
+    const vote = {
+      kind: 1,
+      height: 3,
+      hash: new Uint8Array(32).fill(4),
+      voter: new Uint8Array(32).fill(5),
+      signature: new Uint8Array(64).fill(6)
+    }
     const plain = encodeMessage('vote', vote)
     const padded = new Uint8Array(plain.length + 20)
     padded.set(plain, 10)
@@ -104,7 +113,9 @@ describe('message kinds', () => {
     expect(decodeMessage(new Uint8Array(0), NAMES)).toMatchObject({ ok: false, code: 'empty' })
     const used = new Set<number>(NAMES.map(name => MESSAGES[name].id))
     expect(used.size).toBe(NAMES.length)
-    for (let kind = 0; kind < 256; kind++) if (!used.has(kind)) expect(decodeMessage(Uint8Array.of(kind, 1, 2), NAMES)).toMatchObject({ code: 'unknown-kind' })
+    for (let kind = 0; kind < 256; kind++)
+      if (!used.has(kind))
+        expect(decodeMessage(Uint8Array.of(kind, 1, 2), NAMES)).toMatchObject({ code: 'unknown-kind' })
   })
 
   it('rejects a message on the wrong channel by its first byte', () => {
@@ -130,10 +141,22 @@ describe('message size limits', () => {
 
   const hash = new Uint8Array(32)
   const signature = new Uint8Array(64)
-  const largestCertificate = { kind: 1, height: 1, hash, signatures: Array.from({ length: MAX_VALIDATORS }, () => ({ voter: hash, signature })) }
+  const largestCertificate = {
+    kind: 1,
+    height: 1,
+    hash,
+    signatures: Array.from({ length: MAX_VALIDATORS }, () => ({ voter: hash, signature }))
+  }
 
   it('accepts a certificate from all validators and transactions with the largest payload, alone and inside other messages', () => {
-    const transaction = { kind: 1, sender: hash, nonce: 1, fee: 1n, payload: new Uint8Array(MAX_PAYLOAD_BYTES), signature }
+    const transaction = {
+      kind: 1,
+      sender: hash,
+      nonce: 1,
+      fee: 1n,
+      payload: new Uint8Array(MAX_PAYLOAD_BYTES),
+      signature
+    }
     const perBody = Math.floor(INLINE_BODY_BYTES / (Transaction.value_serializedSize(transaction) + 4))
     const header = {
       height: 1,
@@ -150,8 +173,17 @@ describe('message size limits', () => {
     const body = Array.from({ length: perBody }, () => transaction)
     expect(decodeMessage(encodeMessage('certificate', largestCertificate), ['certificate']).ok).toBe(true)
     expect(decodeMessage(encodeMessage('transaction', transaction), ['transaction']).ok).toBe(true)
-    expect(decodeMessage(encodeMessage('announce', { header, signature, parentCertificate: [largestCertificate], body: [body] }), ['announce']).ok).toBe(true)
-    expect(decodeMessage(encodeMessage('submitRequest', { transactions: Array.from({ length: 16 }, () => transaction) }), ['submitRequest']).ok).toBe(true)
+    expect(
+      decodeMessage(
+        encodeMessage('announce', { header, signature, parentCertificate: [largestCertificate], body: [body] }),
+        ['announce']
+      ).ok
+    ).toBe(true)
+    expect(
+      decodeMessage(encodeMessage('submitRequest', { transactions: Array.from({ length: 16 }, () => transaction) }), [
+        'submitRequest'
+      ]).ok
+    ).toBe(true)
   })
 
   it('rejects a certificate with more signers than the largest set as malformed', () => {
@@ -162,7 +194,14 @@ describe('message size limits', () => {
 })
 
 describe('integer encoding', () => {
-  const presence = { sender: new Uint8Array(32), time: 0, height: 0, finalHeight: 0, finalHash: new Uint8Array(32), signature: new Uint8Array(64) }
+  const presence = {
+    sender: new Uint8Array(32),
+    time: 0,
+    height: 0,
+    finalHeight: 0,
+    finalHash: new Uint8Array(32),
+    signature: new Uint8Array(64)
+  }
   const withTime = (time: bigint): Uint8Array => {
     const bytes = encode(Presence, presence)
     new DataView(bytes.buffer, bytes.byteOffset).setBigUint64(32, time, true)
@@ -188,7 +227,8 @@ describe('integer encoding', () => {
   })
 
   it('rejects every time from 2⁵³ upwards, even one that a number can hold exactly', () => {
-    for (const time of [2n ** 53n, 2n ** 53n + 2n, 2n ** 60n, 2n ** 63n, 2n ** 64n - 1n]) expect(decode(Presence, withTime(time)).ok, String(time)).toBe(false)
+    for (const time of [2n ** 53n, 2n ** 53n + 2n, 2n ** 60n, 2n ** 63n, 2n ** 64n - 1n])
+      expect(decode(Presence, withTime(time)).ok, String(time)).toBe(false)
   })
 
   it('preserves the top bit of amounts and nonces', () => {
@@ -206,7 +246,18 @@ describe('integer encoding', () => {
 
 describe('message fields', () => {
   it('defines the fields of headers and votes in protocol order', () => {
-    expect(Object.keys(Header.fields)).toEqual(['height', 'parent', 'timestamp', 'proposer', 'rank', 'txRoot', 'stateRoot', 'vrf', 'seed', 'claim'])
+    expect(Object.keys(Header.fields)).toEqual([
+      'height',
+      'parent',
+      'timestamp',
+      'proposer',
+      'rank',
+      'txRoot',
+      'stateRoot',
+      'vrf',
+      'seed',
+      'claim'
+    ])
     expect(Object.keys(Vote.fields)).toEqual(['kind', 'height', 'hash', 'voter', 'signature'])
   })
 })

@@ -85,10 +85,14 @@ interface Sized {
 
 type ValueOfSchema<S> = S extends { deserialize(bytes: Uint8Array): infer T } ? T : never
 /** A decoded message. `kind` determines the type of `value`. */
-export type Message = { [N in MessageName]: { kind: N; value: ValueOfSchema<(typeof MESSAGES)[N]['schema']> } }[MessageName]
+export type Message = {
+  [N in MessageName]: { kind: N; value: ValueOfSchema<(typeof MESSAGES)[N]['schema']> }
+}[MessageName]
 export type MessageOf<N extends MessageName> = Extract<Message, { kind: N }>
 
-const namesById = new Map<number, MessageName>(Object.entries(MESSAGES).map(([name, { id }]) => [id, name as MessageName]))
+const namesById = new Map<number, MessageName>(
+  Object.entries(MESSAGES).map(([name, { id }]) => [id, name as MessageName])
+)
 
 export function encodeMessage<N extends MessageName>(kind: N, value: MessageOf<N>['value']): Uint8Array {
   const { id, schema } = MESSAGES[kind]

@@ -39,17 +39,26 @@ describe('createRankLookup (R1)', () => {
 
   it('assigns each rank to exactly one agent and returns each agent’s next rank from a given start', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: keys.length }), fc.nat(50), fc.oneof(fc.nat(100), fc.constant(MAX_RANK)), (ranked, from, minRank) => {
-        const lookup = createRankLookup(state, lowestTicketFirst(state.chain.previousSeed, keys.slice(0, ranked)), from)
-        const first = Math.max(from, Math.min(minRank, MAX_RANK - 4 * keys.length))
-        const next = new Map<Uint8Array, number>()
-        for (let rank = first; rank < first + 4 * keys.length; rank++) {
-          const holders = keys.filter(key => lookup(key, rank) === rank)
-          if (rank <= MAX_RANK - 4 * keys.length) expect(holders).toHaveLength(1)
-          for (const key of holders) if (!next.has(key)) next.set(key, rank)
+      fc.property(
+        fc.integer({ min: 1, max: keys.length }),
+        fc.nat(50),
+        fc.oneof(fc.nat(100), fc.constant(MAX_RANK)),
+        (ranked, from, minRank) => {
+          const lookup = createRankLookup(
+            state,
+            lowestTicketFirst(state.chain.previousSeed, keys.slice(0, ranked)),
+            from
+          )
+          const first = Math.max(from, Math.min(minRank, MAX_RANK - 4 * keys.length))
+          const next = new Map<Uint8Array, number>()
+          for (let rank = first; rank < first + 4 * keys.length; rank++) {
+            const holders = keys.filter(key => lookup(key, rank) === rank)
+            if (rank <= MAX_RANK - 4 * keys.length) expect(holders).toHaveLength(1)
+            for (const key of holders) if (!next.has(key)) next.set(key, rank)
+          }
+          expect(keys.map(key => lookup(key, minRank))).toEqual(keys.map(key => next.get(key)))
         }
-        expect(keys.map(key => lookup(key, minRank))).toEqual(keys.map(key => next.get(key)))
-      })
+      )
     )
   })
 })

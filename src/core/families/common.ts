@@ -107,7 +107,9 @@ function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): Last
  */
 function lastResortByRegistryIndex(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
   const validators = (parent.decidedSets().sets[0] ?? []).map(({ publicKey }) => publicKey)
-  const unranked = validators.filter(key => rankIn(ranked, key) === null && parent.agent(key)?.status !== AGENT_PENALISED)
+  const unranked = validators.filter(
+    key => rankIn(ranked, key) === null && parent.agent(key)?.status !== AGENT_PENALISED
+  )
   const first = lowestTicketFirst(parent.chain.previousSeed, unranked)
   return {
     count: first.length + parent.agentCount,
@@ -129,7 +131,10 @@ function lastResortByFullScan(parent: WorldState, ranked: readonly RankedPropose
     const key = cachedHex(publicKey)
     if (status !== AGENT_PENALISED && !rankedKeys.has(key)) (weights.has(key) ? validators : others).push(publicKey)
   }
-  const keys = [...lowestTicketFirst(parent.chain.previousSeed, validators).map(({ publicKey }) => publicKey), ...others]
+  const keys = [
+    ...lowestTicketFirst(parent.chain.previousSeed, validators).map(({ publicKey }) => publicKey),
+    ...others
+  ]
   return { count: keys.length, positionOf: publicKey => keys.findIndex(key => equalBytes(key, publicKey)) }
 }
 
@@ -159,7 +164,8 @@ type RankLookup = (publicKey: Uint8Array, minRank?: number) => number | null
 export function createRankLookup(parent: WorldState, ranked: readonly RankedProposer[], from = 0): RankLookup {
   let others: LastResort | null = null
   // An agent's next turn is at most four ranks per agent away, so this keeps it within MAX_RANK.
-  const maxStartRank = MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
+  const maxStartRank =
+    MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
   return (publicKey, minRank = 0) => {
     const min = Math.max(0, Math.min(minRank, maxStartRank) - from)
     const position = rankIn(ranked, publicKey)
@@ -182,7 +188,9 @@ export function createRankLookup(parent: WorldState, ranked: readonly RankedProp
  */
 export function checkKnownRank(rank: number | null, header: Header): Failure | null {
   if (rank !== header.rank) return fail('bad-rank', 'the proposer does not hold this rank')
-  return header.claim.length === 0 ? null : fail('bad-claim', 'the header carries a claim, but this family does not use claims')
+  return header.claim.length === 0
+    ? null
+    : fail('bad-claim', 'the header carries a claim, but this family does not use claims')
 }
 
 /** Wraps `compute` so that it runs once per parent state. */
@@ -243,7 +251,8 @@ export function familyDefaults(config: ChainConfig, genesis: Genesis) {
     compare: (a: Header, b: Header): number => a.rank - b.rank,
     voteTime: (_parent: WorldState, header: Header, clock: RoundClock): number => slotAfterStart(header.rank, clock),
     dueAt: (parent: WorldState): number => parent.timestamp + blockIntervalMs,
-    timestamp: (parent: WorldState, _turn: Turn, now: number): number => gridTimestamp(genesis.time, blockIntervalMs, parent, now),
+    timestamp: (parent: WorldState, _turn: Turn, now: number): number =>
+      gridTimestamp(genesis.time, blockIntervalMs, parent, now),
     payouts: (_parent: WorldState, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[] =>
       allToProposer(genesis.blockReward, proposer, fees, treasury),
     missed: (): readonly Uint8Array[] => [],

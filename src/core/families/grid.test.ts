@@ -8,7 +8,9 @@ import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from './grid'
 
 const SLOT_MS = 1200
 const DAY_MS = 86_400_000
-const networks = new Map([PACE_RULES - 1, PACE_RULES].map(schemaVersion => [schemaVersion, createNetwork(1, { schemaVersion })]))
+const networks = new Map(
+  [PACE_RULES - 1, PACE_RULES].map(schemaVersion => [schemaVersion, createNetwork(1, { schemaVersion })])
+)
 
 /** @param scheduledMs the block interval of a scheduled change whose epoch has not started yet */
 function stateAt(timestamp: number, version: number, scheduledMs: number | null = null): WorldState {
@@ -22,7 +24,8 @@ function stateAt(timestamp: number, version: number, scheduledMs: number | null 
 
 /** Returns the timestamp `hours` after 00:00 UTC on the day of TEST_TIME. */
 const day = (hours: number): number => Math.floor(TEST_TIME / DAY_MS) * DAY_MS + hours * 3_600_000
-const nextDaily = (hours: number, version: number) => (firstGridTimestamp(0, DAY_MS, stateAt(day(hours), version)) - day(0)) / DAY_MS
+const nextDaily = (hours: number, version: number) =>
+  (firstGridTimestamp(0, DAY_MS, stateAt(day(hours), version)) - day(0)) / DAY_MS
 
 describe('firstGridTimestamp (R10)', () => {
   it('returns the next grid point after an off-grid parent, or the first one a full interval later before rules version 5', () => {
@@ -37,7 +40,8 @@ describe('firstGridTimestamp (R10)', () => {
   })
 
   it('applies a scheduled faster pace immediately, but not a slower one', () => {
-    const after = (scheduledMs: number, version: number) => firstGridTimestamp(0, DAY_MS, stateAt(day(24), version, scheduledMs)) - day(24)
+    const after = (scheduledMs: number, version: number) =>
+      firstGridTimestamp(0, DAY_MS, stateAt(day(24), version, scheduledMs)) - day(24)
     expect(after(2000, PACE_RULES)).toBe(2000)
     expect(after(2000, PACE_RULES - 1)).toBe(DAY_MS)
     expect(firstGridTimestamp(TEST_TIME, 2000, stateAt(TEST_TIME + 4000, PACE_RULES, DAY_MS))).toBe(TEST_TIME + 6000)
@@ -54,11 +58,15 @@ describe('firstGridTimestamp (R10)', () => {
     fc.assert(
       fc.property(moment, fc.nat(3 * DAY_MS), ({ intervalMs, decided: scheduledMs, parentAt, version }, lateMs) => {
         const parent = stateAt(parentAt, version, scheduledMs)
-        const accepts = (timestamp: number) => checkGridTimestamp(TEST_TIME, intervalMs, parent, { timestamp } as Header) === null
+        const accepts = (timestamp: number) =>
+          checkGridTimestamp(TEST_TIME, intervalMs, parent, { timestamp } as Header) === null
         const first = firstGridTimestamp(TEST_TIME, intervalMs, parent)
         const periodMs = version >= PACE_RULES ? Math.min(intervalMs, scheduledMs ?? intervalMs) : intervalMs
         expect(first).toBeGreaterThan(parentAt)
-        expect(gridTimestamp(TEST_TIME, intervalMs, parent, first), 'a proposer at the start of the round uses the first grid point').toBe(first)
+        expect(
+          gridTimestamp(TEST_TIME, intervalMs, parent, first),
+          'a proposer at the start of the round uses the first grid point'
+        ).toBe(first)
         expect(accepts(first)).toBe(true)
         expect(accepts(first - periodMs)).toBe(false)
         expect(accepts(first + 1)).toBe(false)

@@ -47,11 +47,22 @@ export function firstGridTimestamp(origin: number, intervalMs: number, parent: W
  * parent, or the current grid point if the chain has been idle.
  */
 export function gridTimestamp(origin: number, intervalMs: number, parent: WorldState, now: number): number {
-  return Math.max(firstGridTimestamp(origin, intervalMs, parent), gridFloor(origin, effectivePeriodMs(parent, intervalMs), now))
+  return Math.max(
+    firstGridTimestamp(origin, intervalMs, parent),
+    gridFloor(origin, effectivePeriodMs(parent, intervalMs), now)
+  )
 }
 
-export function checkGridTimestamp(origin: number, intervalMs: number, parent: WorldState, header: Header): Failure | null {
+export function checkGridTimestamp(
+  origin: number,
+  intervalMs: number,
+  parent: WorldState,
+  header: Header
+): Failure | null {
   const periodMs = effectivePeriodMs(parent, intervalMs)
-  if (header.timestamp < parent.timestamp + minGapMs(parent, periodMs)) return fail('too-early', 'the block’s timestamp is too soon after its parent’s')
-  return (header.timestamp - origin) % periodMs === 0 ? null : fail('off-grid', 'the block’s timestamp is not at the start of a period')
+  if (header.timestamp < parent.timestamp + minGapMs(parent, periodMs))
+    return fail('too-early', 'the block’s timestamp is too soon after its parent’s')
+  return (header.timestamp - origin) % periodMs === 0
+    ? null
+    : fail('off-grid', 'the block’s timestamp is not at the start of a period')
 }

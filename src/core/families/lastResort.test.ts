@@ -40,7 +40,13 @@ function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8
   const clock: RoundClock = { anchor, start: anchor + lateMs, slotMs: state.config.slotMs }
   const turn = family.turnOf(state, proposer, clock)
   if (turn === null) return null
-  const header: Header = { ...tree.final.header, ...turn, height: state.height + 1, proposer, timestamp: family.timestamp(state, turn, clock.start) }
+  const header: Header = {
+    ...tree.final.header,
+    ...turn,
+    height: state.height + 1,
+    proposer,
+    timestamp: family.timestamp(state, turn, clock.start)
+  }
   expect(family.checkTurn(state, header), 'other nodes accept the turn').toBeNull()
   const time = family.proposalTime(state, turn, proposer, clock)
   // Only spacetime proposes before the round starts, and only if the node entered the round on
@@ -58,7 +64,15 @@ const history = fc.record({
   lateMs: fc.oneof(fc.constant(0), fc.nat(100_000_000)),
   agents: fc.array(
     fc.record({
-      status: fc.constantFrom(AGENT_ACTIVE, AGENT_ACTIVE, AGENT_ACTIVE, AGENT_INACTIVE, AGENT_MAINTENANCE, AGENT_LEFT, AGENT_PENALISED),
+      status: fc.constantFrom(
+        AGENT_ACTIVE,
+        AGENT_ACTIVE,
+        AGENT_ACTIVE,
+        AGENT_INACTIVE,
+        AGENT_MAINTENANCE,
+        AGENT_LEFT,
+        AGENT_PENALISED
+      ),
       lastHeartbeat: fc.nat(40),
       registeredAt: fc.constantFrom(0, 0, 10, 38, 39, 40),
       producer: fc.nat(1),
@@ -85,12 +99,17 @@ describe('turns of unpenalised agents (R1)', () => {
           if (turn !== null) headers.push(turn.header)
         }
         headers.sort((a, b) => family.compare(a, b))
-        for (const [i, header] of headers.entries()) if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two turns compare as equal').toBeLessThan(0)
+        for (const [i, header] of headers.entries())
+          if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two turns compare as equal').toBeLessThan(0)
         // Last-resort agents come after all ranked agents and are never charged for a missed turn.
         const ranked = family.ranking(state).map(({ publicKey }) => toHex(publicKey))
         const accountable = family.pool?.(state).map(toHex) ?? ranked
-        for (const header of headers) expect(accountable).toEqual(expect.arrayContaining(family.missed(state, header).map(toHex)))
-        if (lateMs === 0) expect(headers.slice(0, ranked.length).map(({ proposer }) => toHex(proposer))).toEqual(headers.length === 0 ? [] : ranked)
+        for (const header of headers)
+          expect(accountable).toEqual(expect.arrayContaining(family.missed(state, header).map(toHex)))
+        if (lateMs === 0)
+          expect(headers.slice(0, ranked.length).map(({ proposer }) => toHex(proposer))).toEqual(
+            headers.length === 0 ? [] : ranked
+          )
       }),
       { numRuns: 60 }
     )
@@ -107,7 +126,12 @@ describe('situations that could halt a room permanently', () => {
   }
 
   it('chaos: lets other agents propose when the only registered producer is offline', () => {
-    const [first, ...others] = waitsIn(createRoom('chaos'), [{ producer: 1 }, { producer: 0 }, { producer: 0 }, { producer: 0 }])
+    const [first, ...others] = waitsIn(createRoom('chaos'), [
+      { producer: 1 },
+      { producer: 0 },
+      { producer: 0 },
+      { producer: 0 }
+    ])
     expect(first).toBe(0)
     // Seven slots are reserved for validators that delay their vote on the producer's blocks.
     expect(Math.min(...others)).toBe(1 + 7)
@@ -133,7 +157,11 @@ describe('situations that could halt a room permanently', () => {
     ['without plots', []]
   ])('spacetime %s: lets agents with expired heartbeats propose when the only live agent is offline', (_, plotters) => {
     const network = createRoom('spacetime', 0, plotters)
-    const waits = waitsIn(network, [{ lastHeartbeat: 17 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }], 17)
+    const waits = waitsIn(
+      network,
+      [{ lastHeartbeat: 17 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }],
+      17
+    )
     expect(Math.max(...waits)).toBeLessThan(16 * 9 + 8)
   })
 

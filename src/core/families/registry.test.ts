@@ -4,18 +4,25 @@ import { checkConfig, configWith, FAMILIES, familyModule, parametersOf } from '.
 describe('configWith', () => {
   const vision = familyModule('vision')!
 
-  it.each(FAMILIES.map(module => [module.name, module] as const))('%s: returns the defaults when nothing is overridden, and the defaults are valid', (_, module) => {
-    for (const mode of module.modes.keys()) {
-      expect(configWith(module, mode, {})).toEqual({ ok: true, value: module.defaultConfig(mode) })
-      const same = configWith(module, mode, parametersOf(module, module.defaultConfig(mode)))
-      expect(same.ok && checkConfig(same.value)).toBeNull()
+  it.each(FAMILIES.map(module => [module.name, module] as const))(
+    '%s: returns the defaults when nothing is overridden, and the defaults are valid',
+    (_, module) => {
+      for (const mode of module.modes.keys()) {
+        expect(configWith(module, mode, {})).toEqual({ ok: true, value: module.defaultConfig(mode) })
+        const same = configWith(module, mode, parametersOf(module, module.defaultConfig(mode)))
+        expect(same.ok && checkConfig(same.value)).toBeNull()
+      }
     }
-  })
+  )
 
   it('overrides parameters by name and leaves the others unchanged', () => {
     const set = configWith(vision, 0, { backups: 3, jitterMaxMs: 200 })
     if (!set.ok) throw new Error(set.detail)
-    expect(vision.parameters.deserialize(set.value.parameters)).toEqual({ ...parametersOf(vision, vision.defaultConfig(0)), backups: 3, jitterMaxMs: 200 })
+    expect(vision.parameters.deserialize(set.value.parameters)).toEqual({
+      ...parametersOf(vision, vision.defaultConfig(0)),
+      backups: 3,
+      jitterMaxMs: 200
+    })
     expect(checkConfig(set.value)).toBeNull()
   })
 

@@ -33,7 +33,10 @@ export function familyModule(name: string): FamilyModule | null {
  * Decodes a family's parameters.
  * @param config an active or default configuration of this family
  */
-export function parametersOf(module: FamilyModule, { parameters }: Pick<ChainConfig, 'parameters'>): Record<string, number> {
+export function parametersOf(
+  module: FamilyModule,
+  { parameters }: Pick<ChainConfig, 'parameters'>
+): Record<string, number> {
   return decodeTrusted(module.parameters, parameters)
 }
 
@@ -43,10 +46,18 @@ export function parametersOf(module: FamilyModule, { parameters }: Pick<ChainCon
  * @returns `bad-config` if a name is unknown or a value does not fit its field. Use `checkConfig`
  *   to check the family's own ranges.
  */
-export function configWith(module: FamilyModule, mode: number, changes: Readonly<Record<string, number>>): Result<ChainConfig> {
+export function configWith(
+  module: FamilyModule,
+  mode: number,
+  changes: Readonly<Record<string, number>>
+): Result<ChainConfig> {
   const parameters = parametersOf(module, module.defaultConfig(mode))
   for (const [name, value] of Object.entries(changes)) {
-    if (!Object.hasOwn(parameters, name)) return fail('bad-config', `${module.name} has no parameter "${name}"; known: ${Object.keys(parameters).join(', ')}`)
+    if (!Object.hasOwn(parameters, name))
+      return fail(
+        'bad-config',
+        `${module.name} has no parameter "${name}"; known: ${Object.keys(parameters).join(', ')}`
+      )
     const size = module.parameters.fields[name]!.byteLength
     if (!Number.isSafeInteger(value) || value < 0 || value >= 2 ** (8 * size))
       return fail('bad-config', `${name} must be a whole number from 0 to ${2 ** (8 * size) - 1} (got ${value})`)
@@ -60,8 +71,10 @@ export function configWith(module: FamilyModule, mode: number, changes: Readonly
  * @returns `bad-config` with the reason, or null if it is valid
  */
 export function checkConfig(config: ChainConfig): Failure | null {
-  if (config.blockIntervalMs < 100 || config.blockIntervalMs > 86_400_000) return fail('bad-config', `the block interval must be from 100 ms to one day (got ${config.blockIntervalMs} ms)`)
-  if (config.slotMs < 20 || config.slotMs > 600_000) return fail('bad-config', `the slot length must be from 20 ms to ten minutes (got ${config.slotMs} ms)`)
+  if (config.blockIntervalMs < 100 || config.blockIntervalMs > 86_400_000)
+    return fail('bad-config', `the block interval must be from 100 ms to one day (got ${config.blockIntervalMs} ms)`)
+  if (config.slotMs < 20 || config.slotMs > 600_000)
+    return fail('bad-config', `the slot length must be from 20 ms to ten minutes (got ${config.slotMs} ms)`)
   const module = FAMILIES.find(({ id }) => id === config.family)
   if (module === undefined) return fail('bad-config', `unknown family ${config.family}`)
   if (module.modes[config.mode] === undefined) return fail('bad-config', `${module.name} has no mode ${config.mode}`)

@@ -63,7 +63,10 @@ export class HeaderSync {
     if (this.#done) return null
     const above = this.#trusted.height
     const nearest = this.#pivots.at(-1)
-    return { above, height: nearest === undefined ? MAX_HEIGHT : above + Math.floor((nearest.state.height - above) / 2) }
+    return {
+      above,
+      height: nearest === undefined ? MAX_HEIGHT : above + Math.floor((nearest.state.height - above) / 2)
+    }
   }
 
   /** The progress so far. It remains valid even if the session later fails. */
@@ -86,15 +89,19 @@ export class HeaderSync {
 
   #handleAnswer(answer: StateHeader | null): Result<'more' | 'done'> {
     const nearest = this.#pivots.at(-1)
-    if (answer === null) return nearest === undefined ? ok('done') : fail('unlinked', 'the peer has no intermediate header')
+    if (answer === null)
+      return nearest === undefined ? ok('done') : fail('unlinked', 'the peer has no intermediate header')
     if (++this.#answers > MAX_ANSWERS) return fail('useless-answer', 'too many answers')
     const inspected = inspectStateHeader(this.#network, answer)
     if (!inspected.ok) return inspected
     const { state } = inspected.value
-    if (nearest === undefined && state.height === this.#trusted.height && equalBytes(state.hash, this.#trusted.hash)) return ok('done')
+    if (nearest === undefined && state.height === this.#trusted.height && equalBytes(state.hash, this.#trusted.hash))
+      return ok('done')
     if (state.height <= this.#trusted.height) return fail('useless-answer', `height ${state.height} was not requested`)
-    if (nearest !== undefined && state.height >= nearest.state.height) return fail('unlinked', 'the peer has no intermediate header')
-    if (this.#pivots.push(inspected.value) > MAX_PIVOTS) return fail('useless-answer', 'too many headers that do not link')
+    if (nearest !== undefined && state.height >= nearest.state.height)
+      return fail('unlinked', 'the peer has no intermediate header')
+    if (this.#pivots.push(inspected.value) > MAX_PIVOTS)
+      return fail('useless-answer', 'too many headers that do not link')
     return this.#advance()
   }
 

@@ -11,7 +11,15 @@ import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '..
 import { HeaderSync } from './headerSync'
 import type { HeaderQuery } from './headerSync'
 import { StateHeader } from './schema'
-import { genesisTrust, inspectStateHeader, lightNetwork, linkStateHeader, makeStateHeader, trustCheckpoint, verifyStateHeader } from './stateHeader'
+import {
+  genesisTrust,
+  inspectStateHeader,
+  lightNetwork,
+  linkStateHeader,
+  makeStateHeader,
+  trustCheckpoint,
+  verifyStateHeader
+} from './stateHeader'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
@@ -41,46 +49,77 @@ describe('state header verification', () => {
   const trusted = genesisTrust(network.genesis)
   const first = addBlock(network.tree, makeBlock(network, network.tree.final))
   network.tree.stateOf(first)
-  const good = makeStateHeader(first.header, first.state!, certificateFor(network, network.signers.slice(0, 3), first, VOTE_FINALISE))
+  const good = makeStateHeader(
+    first.header,
+    first.state!,
+    certificateFor(network, network.signers.slice(0, 3), first, VOTE_FINALISE)
+  )
 
   it('accepts a valid header from genesis and round-trips its encoding', () => {
-    expect(verifyStateHeader(light, trusted, good, verifier)).toMatchObject({ ok: true, value: { height: 1, stateRoot: first.header.stateRoot } })
+    expect(verifyStateHeader(light, trusted, good, verifier)).toMatchObject({
+      ok: true,
+      value: { height: 1, stateRoot: first.header.stateRoot }
+    })
     const bytes = encode(StateHeader, good)
     expect(decode(StateHeader, bytes)).toEqual({ ok: true, value: good })
   })
 
-  it('requires a descendant\'s certificate at the end of an epoch, where the state names only later sets', () => {
+  it("requires a descendant's certificate at the end of an epoch, where the state names only later sets", () => {
     let block = first
     while (block.height < network.genesis.epochLength) {
       block = addBlock(network.tree, makeBlock(network, block))
       network.tree.stateOf(block)
     }
-    const alone = makeStateHeader(block.header, block.state!, certificateFor(network, network.signers.slice(0, 3), block, VOTE_FINALISE))
+    const alone = makeStateHeader(
+      block.header,
+      block.state!,
+      certificateFor(network, network.signers.slice(0, 3), block, VOTE_FINALISE)
+    )
     expect(inspectStateHeader(light, alone)).toMatchObject({ ok: false, code: 'unknown-set' })
     const child = addBlock(network.tree, makeBlock(network, block))
     const certificate = certificateFor(network, network.signers.slice(0, 3), child, VOTE_FINALISE)
     const both = makeStateHeader(block.header, block.state!, certificate, [child.header])
-    expect(verifyStateHeader(light, trusted, both, verifier)).toMatchObject({ ok: true, value: { height: block.height } })
-    const stranger = makeStateHeader(block.header, block.state!, certificate, [{ ...child.header, parent: new Uint8Array(32) }])
+    expect(verifyStateHeader(light, trusted, both, verifier)).toMatchObject({
+      ok: true,
+      value: { height: block.height }
+    })
+    const stranger = makeStateHeader(block.header, block.state!, certificate, [
+      { ...child.header, parent: new Uint8Array(32) }
+    ])
     expect(inspectStateHeader(light, stranger)).toMatchObject({ ok: false, code: 'bad-descendants' })
   })
 
   it('rejects each kind of invalid certificate or validator set with its own error code (S3)', () => {
     const { certificate } = good
     const verify = (header: StateHeader) => verifyStateHeader(light, trusted, header, verifier)
-    const sign = (signers: Parameters<typeof certificateFor>[1], kind?: number) => certificateFor(network, signers, first, kind ?? VOTE_FINALISE)
-    expect(verify({ ...good, certificate: sign(network.signers.slice(0, 2)) })).toMatchObject({ code: 'certificate-weight' })
-    expect(verify({ ...good, certificate: sign([...network.signers, signerAt(77)]) })).toMatchObject({ code: 'certificate-stranger' })
+    const sign = (signers: Parameters<typeof certificateFor>[1], kind?: number) =>
+      certificateFor(network, signers, first, kind ?? VOTE_FINALISE)
+    expect(verify({ ...good, certificate: sign(network.signers.slice(0, 2)) })).toMatchObject({
+      code: 'certificate-weight'
+    })
+    expect(verify({ ...good, certificate: sign([...network.signers, signerAt(77)]) })).toMatchObject({
+      code: 'certificate-stranger'
+    })
     expect(verify({ ...good, certificate: sign(network.signers, 1) })).toMatchObject({ code: 'bad-vote-kind' })
-    expect(verify({ ...good, certificate: { ...certificate, hash: new Uint8Array(32) } })).toMatchObject({ code: 'certificate-block' })
+    expect(verify({ ...good, certificate: { ...certificate, hash: new Uint8Array(32) } })).toMatchObject({
+      code: 'certificate-block'
+    })
     const other = { ...good.validators, lists: [good.validators.lists[0]!.map(entry => ({ ...entry, weight: 2 }))] }
     expect(verify({ ...good, validators: other })).toMatchObject({ code: 'bad-branch' })
-    const forged = certificate.signatures.map(({ voter, signature }) => ({ voter, signature: signature.with(3, signature[3]! ^ 1) }))
-    expect(verify({ ...good, certificate: { ...certificate, signatures: forged } })).toMatchObject({ code: 'bad-signature' })
+    const forged = certificate.signatures.map(({ voter, signature }) => ({
+      voter,
+      signature: signature.with(3, signature[3]! ^ 1)
+    }))
+    expect(verify({ ...good, certificate: { ...certificate, signatures: forged } })).toMatchObject({
+      code: 'bad-signature'
+    })
   })
 
   it('trusts a header only if its block hash matches the trusted checkpoint', () => {
-    expect(trustCheckpoint(light, { height: 1, hash: first.hashBytes }, good)).toMatchObject({ ok: true, value: { height: 1 } })
+    expect(trustCheckpoint(light, { height: 1, hash: first.hashBytes }, good)).toMatchObject({
+      ok: true,
+      value: { height: 1 }
+    })
     expect(trustCheckpoint(light, { height: 1, hash: new Uint8Array(32) }, good)).toMatchObject({ code: 'other-block' })
   })
 })
@@ -147,7 +186,10 @@ describe('HeaderSync', () => {
       const chain = createLightChain({ founders: 6, blocks: 400, changes: 1, replaced })
       const far = inspectStateHeader(chain.network, chain.headers.at(-1)!)
       if (!far.ok) throw new Error(far.code)
-      return { direct: linkStateHeader(genesisTrust(chain.genesis), far.value), steps: synchronise(chain).sync.outcome.steps.length }
+      return {
+        direct: linkStateHeader(genesisTrust(chain.genesis), far.value),
+        steps: synchronise(chain).sync.outcome.steps.length
+      }
     })
     expect(linked[0]).toMatchObject({ direct: { ok: true, value: { kind: 'third' } }, steps: 1 })
     expect(linked[1]).toMatchObject({ direct: { code: 'not-linked' }, steps: 2 })
@@ -173,6 +215,8 @@ describe('HeaderSync', () => {
       [...founders.weights].map(([key, weight]) => ({ publicKey: fromHex(key)!, weight })),
       chain.signers
     )
-    expect(inspectStateHeader(chain.network, { ...newest, certificate: votes })).toMatchObject({ code: 'certificate-stranger' })
+    expect(inspectStateHeader(chain.network, { ...newest, certificate: votes })).toMatchObject({
+      code: 'certificate-stranger'
+    })
   })
 })

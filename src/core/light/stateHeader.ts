@@ -119,7 +119,12 @@ const setsProofOf = memo(({ view: { node } }: WorldState) => ({
 
 const unpackedSetsOf = memo((packed: StateHeader['validators']) => {
   const sets = unpackSets(packed)
-  return sets && { root: ValidatorSets.hashTreeRoot(sets), sets: sets.sets.map((entries, i) => validatorSet(sets.epoch + i, entries)) }
+  return (
+    sets && {
+      root: ValidatorSets.hashTreeRoot(sets),
+      sets: sets.sets.map((entries, i) => validatorSet(sets.epoch + i, entries))
+    }
+  )
 })
 
 /**
@@ -155,7 +160,8 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
   }
   const last = blocks.at(-1)!
   const { certificate } = header
-  if (certificate.kind !== VOTE_FINALISE) return fail('bad-vote-kind', 'the certificate is not a finalisation certificate')
+  if (certificate.kind !== VOTE_FINALISE)
+    return fail('bad-vote-kind', 'the certificate is not a finalisation certificate')
   if (certificate.height !== last.height || !equalBytes(certificate.hash, blockHash(network.networkId, last)))
     return fail('certificate-block', 'the certificate is for another block')
   const order = inspectCertificate(certificate)
@@ -163,7 +169,8 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
   const sets = unpackedSetsOf(header.validators)
   if (sets === null) return fail('bad-sets', 'the validator sets are not packed canonically')
   const root = rootOfBranch(sets.root, SETS_GINDEX, header.branch)
-  if (root === null || !equalBytes(root, header.header.stateRoot)) return fail('bad-branch', 'the Merkle branch of the validator sets does not match the state root')
+  if (root === null || !equalBytes(root, header.header.stateRoot))
+    return fail('bad-branch', 'the Merkle branch of the validator sets does not match the state root')
   const state: TrustedState = {
     height: header.header.height,
     hash: blockHash(network.networkId, header.header),
@@ -187,17 +194,28 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
   })
 }
 
-function inspectAnchor(network: LightNetwork, header: StateHeader): Result<{ anchor: InspectedHeader['anchor']; checks: SignatureCheck[] } | null> {
+function inspectAnchor(
+  network: LightNetwork,
+  header: StateHeader
+): Result<{ anchor: InspectedHeader['anchor']; checks: SignatureCheck[] } | null> {
   const [transaction] = header.anchor
   if (transaction === undefined) return ok(null)
-  if (transaction.kind !== TX_REANCHOR || network.authority === null || !equalBytes(transaction.sender, network.authority))
+  if (
+    transaction.kind !== TX_REANCHOR ||
+    network.authority === null ||
+    !equalBytes(transaction.sender, network.authority)
+  )
     return fail('not-authority', 'the recovery checkpoint is not from the authority of this network')
   const payload = decode(ReanchorPayload, transaction.payload)
   const checks = inspectTransaction(network.networkId, transaction)
   if (!payload.ok || !checks.ok) return fail('bad-anchor', 'the recovery checkpoint is malformed')
   const { height, validators } = payload.value
-  if (height >= header.header.height) return fail('bad-anchor', `the recovery checkpoint at height ${height} is not below the block`)
-  return ok({ anchor: { height, set: validatorSet(epochOf(height + 1, network.epochLength), validators) }, checks: checks.value })
+  if (height >= header.header.height)
+    return fail('bad-anchor', `the recovery checkpoint at height ${height} is not below the block`)
+  return ok({
+    anchor: { height, set: validatorSet(epochOf(height + 1, network.epochLength), validators) },
+    checks: checks.value
+  })
 }
 
 function setOf({ sets }: Pick<TrustedState, 'sets'>, epoch: number): ValidatorSet | null {
@@ -205,7 +223,10 @@ function setOf({ sets }: Pick<TrustedState, 'sets'>, epoch: number): ValidatorSe
 }
 
 const comparedWith = memo((a: ValidatorSet) =>
-  memo((b: ValidatorSet) => a.weights.size === b.weights.size && [...a.weights].every(([key, weight]) => b.weights.get(key) === weight))
+  memo(
+    (b: ValidatorSet) =>
+      a.weights.size === b.weights.size && [...a.weights].every(([key, weight]) => b.weights.get(key) === weight)
+  )
 )
 
 /** Returns whether two sets have the same members and weights. */
@@ -241,11 +262,17 @@ export interface Link {
  * or just too far ahead, so that code does not prove misbehaviour.
  */
 export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): Result<Link> {
-  if (next.state.height <= trusted.height) return fail('not-later', `height ${next.state.height} is not above ${trusted.height}`)
+  if (next.state.height <= trusted.height)
+    return fail('not-later', `height ${next.state.height} is not above ${trusted.height}`)
   const known = setOf(trusted, next.signedBy.epoch)
-  if (known !== null && equalSets(known, next.signedBy)) return ok({ kind: 'known-set', set: known, weight: weightIn(known, next.signers) })
+  if (known !== null && equalSets(known, next.signedBy))
+    return ok({ kind: 'known-set', set: known, weight: weightIn(known, next.signers) })
   const { anchor } = next
-  if (anchor !== null && anchor.height >= trusted.height && holdsThird(weightIn(anchor.set, next.signers), anchor.set.total))
+  if (
+    anchor !== null &&
+    anchor.height >= trusted.height &&
+    holdsThird(weightIn(anchor.set, next.signers), anchor.set.total)
+  )
     return ok({ kind: 'anchor', set: anchor.set, weight: weightIn(anchor.set, next.signers) })
   // A header that contradicts a known set must not fall back to the weaker one-third rule.
   if (known !== null) return fail('different-set', `the trusted state names a different set for epoch ${known.epoch}`)
@@ -260,7 +287,12 @@ export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): R
  * Inspects a header, links it and verifies its signatures synchronously.
  * @returns The new trusted state.
  */
-export function verifyStateHeader(network: LightNetwork, trusted: TrustedState, header: StateHeader, verifier: SyncVerifier): Result<TrustedState> {
+export function verifyStateHeader(
+  network: LightNetwork,
+  trusted: TrustedState,
+  header: StateHeader,
+  verifier: SyncVerifier
+): Result<TrustedState> {
   const inspected = inspectStateHeader(network, header)
   if (!inspected.ok) return inspected
   const link = linkStateHeader(trusted, inspected.value)
@@ -277,7 +309,11 @@ function findBadSignature({ checks }: InspectedHeader, verifier: SyncVerifier): 
  * Trusts a header that matches a trusted checkpoint. Signatures are not verified, because the block
  * hash already covers the state root.
  */
-export function trustCheckpoint(network: LightNetwork, checkpoint: Checkpoint, header: StateHeader): Result<TrustedState> {
+export function trustCheckpoint(
+  network: LightNetwork,
+  checkpoint: Checkpoint,
+  header: StateHeader
+): Result<TrustedState> {
   const inspected = inspectStateHeader(network, header)
   if (!inspected.ok) return inspected
   const { state } = inspected.value

@@ -40,7 +40,10 @@ export function leavesPerValue(leafFunction: number): number {
 /**
  * Computes a leaf and the Merkle tree value that contains it, which is its page or the leaf itself.
  */
-export function leafWithTreeValue({ owner, seed, leafFunction }: Pick<Plot, 'owner' | 'seed' | 'leafFunction'>, leaf: number): { value: Uint8Array; leaf: Uint8Array } {
+export function leafWithTreeValue(
+  { owner, seed, leafFunction }: Pick<Plot, 'owner' | 'seed' | 'leafFunction'>,
+  leaf: number
+): { value: Uint8Array; leaf: Uint8Array } {
   if (leafFunction !== PAGE_FUNCTION) {
     const value = plotLeaf(owner, seed, leaf)
     return { value, leaf: value }

@@ -38,6 +38,11 @@ function trySimdScorer(): BatchScorer | undefined {
   }
 }
 
-export function scanLeavesFast(challenge: Uint8Array, leaves: Uint8Array, below: Uint8Array | null, difficulty = 0): ScanResult {
+export function scanLeavesFast(
+  challenge: Uint8Array,
+  leaves: Uint8Array,
+  below: Uint8Array | null,
+  difficulty = 0
+): ScanResult {
   return scanLeaves(challenge, leaves, below, difficulty, (cached ??= { scorer: trySimdScorer() }).scorer)
 }

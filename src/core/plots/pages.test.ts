@@ -25,8 +25,15 @@ const CURRENT_RULES = { schemaVersion: RULES_VERSION }
 describe('plot pages', () => {
   it('computes the same page alone and in a batch, and binds it to the owner, seed and page number', () => {
     const pages = plotPages(owner, seed, 3, 5)
-    for (const number of [0, 1, 2, 3, 4]) expect(plotPage(owner, seed, 3 + number)).toEqual(pages.slice(256 * number, 256 * (number + 1)))
-    expect(new Set([plotPage(owner, seed, 0), plotPage(seed, owner, 0), plotPage(owner, owner, 0), plotPage(owner, seed, 1)].map(toHex)).size).toBe(4)
+    for (const number of [0, 1, 2, 3, 4])
+      expect(plotPage(owner, seed, 3 + number)).toEqual(pages.slice(256 * number, 256 * (number + 1)))
+    expect(
+      new Set(
+        [plotPage(owner, seed, 0), plotPage(seed, owner, 0), plotPage(owner, owner, 0), plotPage(owner, seed, 1)].map(
+          toHex
+        )
+      ).size
+    ).toBe(4)
     expect(leafRange(owner, seed, 8, 2)).toEqual(concat(plotLeaf(owner, seed, 8), plotLeaf(owner, seed, 9)))
   })
 })
@@ -42,11 +49,15 @@ describe('a plot made of pages', () => {
         const challenge = challengeOf(seed, number, 0)
         const column = columnOf(challenge, plot.root)
         columns.add(column)
-        const scores = Array.from({ length: 32 }, (_, page) => toHex(scoreOf(challenge, plotPage(owner, seed, page).subarray(32 * column, 32 * column + 32))))
+        const scores = Array.from({ length: 32 }, (_, page) =>
+          toHex(scoreOf(challenge, plotPage(owner, seed, page).subarray(32 * column, 32 * column + 32)))
+        )
         const { leaf, score, siblings } = bestProof(plot, challenge, undefined, column)
         expect(toHex(score)).toBe([...scores].sort()[0])
         expect(leaf).toBe(scores.indexOf(toHex(score)) * PAGE_LEAVES + column)
-        expect(rootFromPath(plotPage(owner, seed, Math.floor(leaf / 8)), Math.floor(leaf / 8), siblings)).toEqual(plot.root)
+        expect(rootFromPath(plotPage(owner, seed, Math.floor(leaf / 8)), Math.floor(leaf / 8), siblings)).toEqual(
+          plot.root
+        )
       }),
       { numRuns: 60 }
     )
@@ -60,7 +71,9 @@ describe('a network that requires plots made of pages', () => {
   const { header } = makeBlock(network, parent)
   const claim = decodeSpaceClaim(header.claim)
   const check = change =>
-    network.rules.familyOf(parent.state).checkTurn(parent.state, { ...header, claim: encode(SpaceClaim, { ...claim, ...change }) })?.code ?? 'ok'
+    network.rules
+      .familyOf(parent.state)
+      .checkTurn(parent.state, { ...header, claim: encode(SpaceClaim, { ...claim, ...change }) })?.code ?? 'ok'
 
   it('accepts a valid proof and returns a specific code for each kind of invalid proof', () => {
     expect(parent.state.plots().map(({ leafFunction }) => leafFunction)).toEqual([PAGE_FUNCTION, PAGE_FUNCTION])
@@ -78,7 +91,11 @@ describe('a network that requires plots made of pages', () => {
     for (let on = parent, i = 0; i < 20; i++) {
       on = grow(network, 1, on)
       const { height, timestamp, config } = on.state as WorldState
-      const late = { ...header, height: height + 1, timestamp: timestamp + config.blockIntervalMs + header.rank * config.slotMs }
+      const late = {
+        ...header,
+        height: height + 1,
+        timestamp: timestamp + config.blockIntervalMs + header.rank * config.slotMs
+      }
       codes.add(network.rules.familyOf(on.state).checkTurn(on.state, late)?.code)
     }
     // One challenge in eight selects the same column, and the proof then fails on its score.
@@ -91,12 +108,19 @@ describe('a network that requires plots made of pages', () => {
    */
   const winsOf = (owners, challenges) => {
     const trees = owners.map((sizes, i) =>
-      sizes.map((leaves, number) => createPlot(signerAt(i).publicKey, taggedHash('test-plot', u32le(number)), leaves, PAGE_FUNCTION))
+      sizes.map((leaves, number) =>
+        createPlot(signerAt(i).publicKey, taggedHash('test-plot', u32le(number)), leaves, PAGE_FUNCTION)
+      )
     )
     const wins = owners.map(() => 0)
     for (let i = 0; i < challenges; i++) {
       const challenge = taggedHash('test-challenge', u32le(i))
-      const scores = trees.map(plots => plots.map(tree => toHex(bestProof(tree, challenge, undefined, columnOf(challenge, tree.root)).score)).sort()[0])
+      const scores = trees.map(
+        plots =>
+          plots
+            .map(tree => toHex(bestProof(tree, challenge, undefined, columnOf(challenge, tree.root)).score))
+            .sort()[0]
+      )
       wins[scores.indexOf([...scores].sort()[0])]++
     }
     return wins
@@ -121,8 +145,14 @@ describe('a network that requires plots made of pages', () => {
       const { networkId, genesis, tree } = createSpaceNetwork([0], { schemaVersion: rules })
       const signer = signerAt(0)
       const payload = encode(PlotPayload, { seed, leaves, leafFunction, root: seed })
-      const transaction = signTransaction(networkId, { kind: TX_PLOT, sender: signer.publicKey, nonce: 0, fee: 0n, payload }, signer)
-      return checkTransaction({ state: tree.final.state.edit(), height: 1, genesis, networkId }, transaction)?.code ?? 'ok'
+      const transaction = signTransaction(
+        networkId,
+        { kind: TX_PLOT, sender: signer.publicKey, nonce: 0, fee: 0n, payload },
+        signer
+      )
+      return (
+        checkTransaction({ state: tree.final.state.edit(), height: 1, genesis, networkId }, transaction)?.code ?? 'ok'
+      )
     }
     expect(codeOf(PAGE_RULES, PAGE_FUNCTION)).toBe('ok')
     expect(codeOf(PAGE_RULES, PAGE_FUNCTION, 4), 'a plot smaller than one page').toBe('bad-plot')
@@ -130,7 +160,9 @@ describe('a network that requires plots made of pages', () => {
     expect(codeOf(PAGE_RULES - 1, LEAF_FUNCTION)).toBe('ok')
     expect(codeOf(PAGE_RULES - 1, PAGE_FUNCTION)).toBe('bad-plot')
     // The maximum plot size is 64 MiB, or 512 MiB under the rules that count only proved space.
-    const sizes = [21, 22, 24, 25].map(power => [PAGE_RULES, SHARE_RULES].map(rules => codeOf(rules, PAGE_FUNCTION, 2 ** power)))
+    const sizes = [21, 22, 24, 25].map(power =>
+      [PAGE_RULES, SHARE_RULES].map(rules => codeOf(rules, PAGE_FUNCTION, 2 ** power))
+    )
     expect(sizes).toEqual([
       ['ok', 'ok'],
       ['bad-plot', 'ok'],

@@ -17,7 +17,9 @@ describe.each([1, 4])('ROMix on %i pages at a time', lanes => {
   it.each([2, 16, 512])('matches scrypt with a table of %i rows', cost => {
     const romix = createRomix(lanes, cost)
     for (const salt of ['a', 'b'])
-      expect(scryptWith(romix, utf8('password'), utf8(salt), cost)).toEqual(scrypt(utf8('password'), utf8(salt), { N: cost, r, p: 1, dkLen: 64 }))
+      expect(scryptWith(romix, utf8('password'), utf8(salt), cost)).toEqual(
+        scrypt(utf8('password'), utf8(salt), { N: cost, r, p: 1, dkLen: 64 })
+      )
   })
 
   it('gives the same result for a page in a batch as for that page alone', () => {

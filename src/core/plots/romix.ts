@@ -28,10 +28,12 @@ export function createRomix(lanes: 1 | 4, maxCost: number): Romix {
     for (let first = 0; first < words.length; first += workArea.length) {
       const activeLanes = Math.min(lanes, (words.length - first) / PAGE_WORDS)
       for (let lane = 0; lane < activeLanes; lane++)
-        for (let word = 0; word < PAGE_WORDS; word++) workArea[word * lanes + lane] = words[first + lane * PAGE_WORDS + word]!
+        for (let word = 0; word < PAGE_WORDS; word++)
+          workArea[word * lanes + lane] = words[first + lane * PAGE_WORDS + word]!
       run(cost)
       for (let lane = 0; lane < activeLanes; lane++)
-        for (let word = 0; word < PAGE_WORDS; word++) words[first + lane * PAGE_WORDS + word] = workArea[word * lanes + lane]!
+        for (let word = 0; word < PAGE_WORDS; word++)
+          words[first + lane * PAGE_WORDS + word] = workArea[word * lanes + lane]!
     }
   }
 }

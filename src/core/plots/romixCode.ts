@@ -4,7 +4,21 @@
  * vector lane. A page has 64 words; in the SIMD variant each word is a vector, and the code is
  * otherwise the same. The page is mixed in place, and the table follows it in memory.
  */
-import { ADD, AND, assemble, call, constant, get, I32, MULTIPLY, repeat, set, tee, V128, vector } from '../crypto/wasm/assembler'
+import {
+  ADD,
+  AND,
+  assemble,
+  call,
+  constant,
+  get,
+  I32,
+  MULTIPLY,
+  repeat,
+  set,
+  tee,
+  V128,
+  vector
+} from '../crypto/wasm/assembler'
 import type { Code } from '../crypto/wasm/assembler'
 
 /** The number of 32-bit words in a page. */
@@ -89,14 +103,22 @@ const VECTOR: WordOps = {
   store: offset => vector(11, 4, ...offsetOf(offset)),
   add: vector(174),
   xor: vector(81),
-  rotate: (local, bits) => [...[...get(local), ...constant(bits), ...vector(171)], ...[...get(local), ...constant(32 - bits), ...vector(173)], ...vector(80)]
+  rotate: (local, bits) => [
+    ...[...get(local), ...constant(bits), ...vector(171)],
+    ...[...get(local), ...constant(32 - bits), ...vector(173)],
+    ...vector(80)
+  ]
 }
 
 /**
  * Generates BlockMix (RFC 7914, section 4) as a function `(from, to)`. The output starts with the
  * first and third of the four chunks.
  */
-function blockMix({ bytes, type, load, store, add, xor, rotate }: WordOps): { parameters: number; locals: [number, number][]; body: Code } {
+function blockMix({ bytes, type, load, store, add, xor, rotate }: WordOps): {
+  parameters: number
+  locals: [number, number][]
+  body: Code
+} {
   const [from, to, round, first] = [0, 1, 2, 3]
   const temp = first + CHUNK_WORDS
   const words = Array.from({ length: CHUNK_WORDS }, (_, word) => word)
@@ -155,7 +177,15 @@ function xorSelectedRow(word: WordOps): { parameters: number; locals: [number, n
   const choice = (PAGE_WORDS - CHUNK_WORDS) * word.bytes
   const chosen = Array.from({ length: lanes }, (_, lane) => [
     ...[...get(page), 0x28, 2, ...offsetOf(choice + 4 * lane), ...get(cost), ...constant(1), 0x6b, ...AND],
-    ...[...constant(rowBytes), ...MULTIPLY, ...get(page), ...ADD, ...constant(rowBytes + 4 * lane), ...ADD, ...set(rows + lane)]
+    ...[
+      ...constant(rowBytes),
+      ...MULTIPLY,
+      ...get(page),
+      ...ADD,
+      ...constant(rowBytes + 4 * lane),
+      ...ADD,
+      ...set(rows + lane)
+    ]
   ]).flat()
   const mixed = (offset: number): Code => [
     ...[...get(out), ...get(page), ...word.load(offset)],
@@ -170,7 +200,11 @@ function xorSelectedRow(word: WordOps): { parameters: number; locals: [number, n
     ...set(local)
   ])
   const words = Array.from({ length: UNROLLED_WORDS }, (_, number) => mixed(number * word.bytes)).flat()
-  return { parameters: 3, locals: [[1 + lanes, I32]], body: [...chosen, ...repeat(at, step, constant(rowBytes), [...words, ...advance])] }
+  return {
+    parameters: 3,
+    locals: [[1 + lanes, I32]],
+    body: [...chosen, ...repeat(at, step, constant(rowBytes), [...words, ...advance])]
+  }
 }
 
 /**
@@ -203,10 +237,33 @@ function romixMain(word: WordOps): { parameters: number; locals: [number, number
       // Fill the table. Row i is the page after i BlockMix steps, so each step reads one row and
       // writes the next.
       ...repeat(row, word.bytes, table, [...get(row), ...get(row), ...word.load(0), ...word.store(rowBytes)]),
-      ...repeat(step, 1, get(cost), [...rowAt, ...table, ...ADD, ...rowAt, ...constant(2 * rowBytes), ...ADD, ...call(0)]),
+      ...repeat(step, 1, get(cost), [
+        ...rowAt,
+        ...table,
+        ...ADD,
+        ...rowAt,
+        ...constant(2 * rowBytes),
+        ...ADD,
+        ...call(0)
+      ]),
       // The last step wrote to the spare row. Copy that row back as the page for the second phase.
-      ...repeat(row, word.bytes, table, [...get(row), ...spare, ...get(row), ...ADD, ...word.load(0), ...word.store(0)]),
-      ...repeat(step, 1, get(cost), [...constant(0), ...get(cost), ...spare, ...call(1), ...spare, ...constant(0), ...call(0)])
+      ...repeat(row, word.bytes, table, [
+        ...get(row),
+        ...spare,
+        ...get(row),
+        ...ADD,
+        ...word.load(0),
+        ...word.store(0)
+      ]),
+      ...repeat(step, 1, get(cost), [
+        ...constant(0),
+        ...get(cost),
+        ...spare,
+        ...call(1),
+        ...spare,
+        ...constant(0),
+        ...call(0)
+      ])
     ]
   }
 }
@@ -219,5 +276,8 @@ function romixMain(word: WordOps): { parameters: number; locals: [number, number
 export function romixModule(lanes: 1 | 4, cost: number): Uint8Array {
   const word = lanes === 1 ? SCALAR : VECTOR
   const bytes = (cost + 2) * PAGE_WORDS * word.bytes
-  return assemble({ mix: blockMix(word), pick: xorSelectedRow(word), run: romixMain(word) }, Math.ceil(bytes / WASM_PAGE_BYTES))
+  return assemble(
+    { mix: blockMix(word), pick: xorSelectedRow(word), run: romixMain(word) },
+    Math.ceil(bytes / WASM_PAGE_BYTES)
+  )
 }

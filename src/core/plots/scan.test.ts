@@ -65,7 +65,9 @@ describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
     for (const difficulty of [256, 300, 2560, 25_600]) {
       const challenge = taggedHash('test-challenge', u32le(difficulty))
       const leaves = Uint8Array.from({ length: 32 * 999 }, (_, i) => (i * 7919) >> (i % 5))
-      const all = Array.from({ length: 999 }, (_, i) => i).filter(i => isShare(scoreOf(challenge, leafAt(leaves, i)), difficulty))
+      const all = Array.from({ length: 999 }, (_, i) => i).filter(i =>
+        isShare(scoreOf(challenge, leafAt(leaves, i)), difficulty)
+      )
       const shares = all.slice(0, MAX_SHARES)
       const { best } = scan(challenge, leaves, null)
       expect(scan(challenge, leaves, null, difficulty)).toEqual({ best, shares })
@@ -83,5 +85,7 @@ it('finds the best leaf when it comes after the first batch', async () => {
   const bound = bestByBruteForce(challenge, makeLeaves(64)).score
   while (Buffer.compare(scoreOf(challenge, plotLeaf(owner, challenge, winner)), bound) >= 0) winner++
   const winnerIndex = RUN_LEAVES + 5
-  expect(scan(challenge, makeLeaves(RUN_LEAVES + 9, { [winnerIndex]: plotLeaf(owner, challenge, winner) }), null).best).toMatchObject({ index: winnerIndex })
+  expect(
+    scan(challenge, makeLeaves(RUN_LEAVES + 9, { [winnerIndex]: plotLeaf(owner, challenge, winner) }), null).best
+  ).toMatchObject({ index: winnerIndex })
 })

@@ -62,7 +62,13 @@ const scoreAt = (challenge: Uint8Array, leaves: Uint8Array, index: number): Uint
  * @param difficulty the space per share, in 1/256 pages; 0 disables the search for shares
  * @param scorer computes the first word of each score
  */
-export function scanLeaves(challenge: Uint8Array, leaves: Uint8Array, below: Uint8Array | null, difficulty = 0, scorer = libraryScorer): ScanResult {
+export function scanLeaves(
+  challenge: Uint8Array,
+  leaves: Uint8Array,
+  below: Uint8Array | null,
+  difficulty = 0,
+  scorer = libraryScorer
+): ScanResult {
   const result: ScanResult = { best: null, shares: [] }
   let shareWord = difficulty === 0 ? -1 : maxShareFirstWord(difficulty)
   let bound = below === null ? 0xffff_ffff : wordAt(below, 0)

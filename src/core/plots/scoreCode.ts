@@ -48,7 +48,13 @@ const XOR = vector(81)
 const SELECT = vector(82)
 
 const shiftRight = (local: number, bits: number): Code => [...get(local), ...constant(bits), ...vector(173)]
-const rotateRight = (local: number, bits: number): Code => [...get(local), ...constant(32 - bits), ...vector(171), ...shiftRight(local, bits), ...vector(80)]
+const rotateRight = (local: number, bits: number): Code => [
+  ...get(local),
+  ...constant(32 - bits),
+  ...vector(171),
+  ...shiftRight(local, bits),
+  ...vector(80)
+]
 const bigSigma = (local: number, [a, b, c]: readonly [number, number, number]): Code => [
   ...rotateRight(local, a),
   ...rotateRight(local, b),
@@ -92,7 +98,18 @@ function eightRounds(constants: number, message: (round: number) => Code): Code 
     ]
     return [
       ...[...get(ROUND), ...constant(4), ...MULTIPLY, ...splat(constants + 4 * round), ...message(round)],
-      ...[...get(h), ...SUM, ...bigSigma(e, [6, 11, 25]), ...SUM, ...get(f), ...get(g), ...get(e), ...SELECT, ...SUM, ...set(TEMP)],
+      ...[
+        ...get(h),
+        ...SUM,
+        ...bigSigma(e, [6, 11, 25]),
+        ...SUM,
+        ...get(f),
+        ...get(g),
+        ...get(e),
+        ...SELECT,
+        ...SUM,
+        ...set(TEMP)
+      ],
       ...[...get(d), ...get(TEMP), ...SUM, ...set(d)],
       ...[...get(TEMP), ...bigSigma(a, [2, 13, 22]), ...SUM],
       ...[...get(c), ...get(a), ...get(a), ...get(b), ...XOR, ...SELECT, ...SUM, ...set(h)]
@@ -107,7 +124,12 @@ function eightRounds(constants: number, message: (round: number) => Code): Code 
 function readLeaves(): Code {
   const bytesOf = (word: number): number[] => [3, 2, 1, 0].map(byte => 4 * word + byte)
   const pair = (half: number, first: number, words: readonly [number, number]): Code => [
-    ...[...get(AT), ...load(SCORE_OFFSETS.leaves + first * LEAF_BYTES + 16 * half), ...get(AT), ...load(SCORE_OFFSETS.leaves + (first + 1) * LEAF_BYTES + 16 * half)],
+    ...[
+      ...get(AT),
+      ...load(SCORE_OFFSETS.leaves + first * LEAF_BYTES + 16 * half),
+      ...get(AT),
+      ...load(SCORE_OFFSETS.leaves + (first + 1) * LEAF_BYTES + 16 * half)
+    ],
     ...vector(13, ...words.flatMap(word => [...bytesOf(word), ...bytesOf(word + 4)]))
   ]
   return [0, 1].flatMap(half =>
@@ -120,7 +142,11 @@ function readLeaves(): Code {
       ...[...pair(half, 0, words), ...set(FIRST), ...pair(half, 2, words), ...set(FIRST + 1)],
       ...words.flatMap((word, i) => [
         ...[...constant(0), ...get(FIRST), ...get(FIRST + 1)],
-        ...vector(13, ...Array.from({ length: 8 }, (_, byte) => 8 * i + byte), ...Array.from({ length: 8 }, (_, byte) => 16 + 8 * i + byte)),
+        ...vector(
+          13,
+          ...Array.from({ length: 8 }, (_, byte) => 8 * i + byte),
+          ...Array.from({ length: 8 }, (_, byte) => 16 + 8 * i + byte)
+        ),
         ...store(SCORE_OFFSETS.schedule + 16 * (STATE_WORDS + 4 * half + word))
       ])
     ])
@@ -133,7 +159,15 @@ function extendSchedule(): Code {
   return repeat(ROUND, 16, constant(16 * (ROUNDS - BLOCK_WORDS)), [
     ...get(ROUND),
     ...[...earlier(15), ...set(FIRST), ...earlier(2), ...set(FIRST + 1)],
-    ...[...earlier(16), ...smallSigma(FIRST, [7, 18, 3]), ...SUM, ...earlier(7), ...SUM, ...smallSigma(FIRST + 1, [17, 19, 10]), ...SUM],
+    ...[
+      ...earlier(16),
+      ...smallSigma(FIRST, [7, 18, 3]),
+      ...SUM,
+      ...earlier(7),
+      ...SUM,
+      ...smallSigma(FIRST + 1, [17, 19, 10]),
+      ...SUM
+    ],
     ...store(SCORE_OFFSETS.schedule + 16 * BLOCK_WORDS)
   ])
 }
@@ -145,25 +179,53 @@ const forEachStateWord = (code: (word: number) => Code): Code => state.flatMap((
  * leaves in groups of four.
  */
 export function scoreModule(): Uint8Array {
-  const rounds = (constants: number, message: (round: number) => Code): Code => repeat(ROUND, STATE_WORDS, constant(ROUNDS), eightRounds(constants, message))
-  const word = (round: number): Code => [...get(ROUND), ...constant(16), ...MULTIPLY, ...load(SCORE_OFFSETS.schedule + 16 * round), ...SUM]
+  const rounds = (constants: number, message: (round: number) => Code): Code =>
+    repeat(ROUND, STATE_WORDS, constant(ROUNDS), eightRounds(constants, message))
+  const word = (round: number): Code => [
+    ...get(ROUND),
+    ...constant(16),
+    ...MULTIPLY,
+    ...load(SCORE_OFFSETS.schedule + 16 * round),
+    ...SUM
+  ]
   const body = repeat(
     AT,
     LANES * LEAF_BYTES,
     [...get(COUNT), ...constant(LEAF_BYTES), ...MULTIPLY],
     [
-      ...forEachStateWord(i => [...constant(0), ...constant(0), ...splat(SCORE_OFFSETS.challenge + 4 * i), ...store(SCORE_OFFSETS.schedule + 16 * i)]),
+      ...forEachStateWord(i => [
+        ...constant(0),
+        ...constant(0),
+        ...splat(SCORE_OFFSETS.challenge + 4 * i),
+        ...store(SCORE_OFFSETS.schedule + 16 * i)
+      ]),
       ...[...readLeaves(), ...extendSchedule()],
       ...forEachStateWord(i => [...constant(0), ...splat(SCORE_OFFSETS.start + 4 * i), ...set(FIRST + i)]),
       ...rounds(SCORE_OFFSETS.constants, word),
       ...forEachStateWord(i => [
-        ...[...constant(0), ...constant(0), ...splat(SCORE_OFFSETS.start + 4 * i), ...get(FIRST + i), ...SUM, ...tee(FIRST + i)],
+        ...[
+          ...constant(0),
+          ...constant(0),
+          ...splat(SCORE_OFFSETS.start + 4 * i),
+          ...get(FIRST + i),
+          ...SUM,
+          ...tee(FIRST + i)
+        ],
         ...store(SCORE_OFFSETS.between + 16 * i)
       ]),
       ...rounds(SCORE_OFFSETS.padding, () => []),
       // Each 32-byte leaf yields a 4-byte word, so the output offset is the leaf offset divided by
       // 8.
-      ...[...get(AT), ...constant(3), 0x76, ...constant(0), ...load(SCORE_OFFSETS.between), ...get(FIRST), ...SUM, ...store(SCORE_OFFSETS.scores)]
+      ...[
+        ...get(AT),
+        ...constant(3),
+        0x76,
+        ...constant(0),
+        ...load(SCORE_OFFSETS.between),
+        ...get(FIRST),
+        ...SUM,
+        ...store(SCORE_OFFSETS.scores)
+      ]
     ]
   )
   return assemble(
@@ -208,7 +270,11 @@ export function fillConstants(memory: ArrayBuffer): void {
   const rotate = (value: number, bits: number): number => (value >>> bits) | (value << (32 - bits))
   for (let i = BLOCK_WORDS; i < ROUNDS; i++) {
     const [early, late] = [words[i - 15]!, words[i - 2]!]
-    words[i] = words[i - 16]! + (rotate(early, 7) ^ rotate(early, 18) ^ (early >>> 3)) + words[i - 7]! + (rotate(late, 17) ^ rotate(late, 19) ^ (late >>> 10))
+    words[i] =
+      words[i - 16]! +
+      (rotate(early, 7) ^ rotate(early, 18) ^ (early >>> 3)) +
+      words[i - 7]! +
+      (rotate(late, 17) ^ rotate(late, 19) ^ (late >>> 10))
   }
   new Uint32Array(memory, SCORE_OFFSETS.padding, ROUNDS).set(words.map((each, i) => each + constants[i]!))
 }

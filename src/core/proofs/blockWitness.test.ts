@@ -34,17 +34,28 @@ describe('block witnesses', () => {
   function witnessOf({ parent, block }: Step): BlockWitness {
     const { networkId, rules } = room.network
     const { tip } = room
-    const vote = (signer: Room['signers'][number]) => signVote(networkId, { kind: VOTE_FINALISE, height: tip.height, hash: tip.hashBytes }, signer)
+    const vote = (signer: Room['signers'][number]) =>
+      signVote(networkId, { kind: VOTE_FINALISE, height: tip.height, hash: tip.hashBytes }, signer)
     const votes = new Map(room.signers.slice(0, 6).map(signer => [toHex(signer.publicKey), vote(signer)] as const))
-    const stateHeader = makeStateHeader(tip.header, tip.state!, makeCertificate(VOTE_FINALISE, tip.height, tip.hashBytes, votes))
+    const stateHeader = makeStateHeader(
+      tip.header,
+      tip.state!,
+      makeCertificate(VOTE_FINALISE, tip.height, tip.hashBytes, votes)
+    )
     const proof = prove(networkId, stateHeader, tip.state!, blockHashSubject(block.height, block === tip), () => null)
     const body: Block = { header: block.header, signature: block.signature, transactions: block.transactions! }
     const witness = makeWitness(rules, parent.state!, body)
     if (!proof.ok || !witness.ok) throw new Error(proof.ok ? 'could not build the witness' : proof.code)
-    return { proof: proof.value, parent: parent.height === 0 ? [] : [parent.header], block: body, witness: witness.value }
+    return {
+      proof: proof.value,
+      parent: parent.height === 0 ? [] : [parent.header],
+      block: body,
+      witness: witness.value
+    }
   }
   const byHash = ({ block }: BlockWitness) => ({ hash: [blockHash(room.network.networkId, block.header)], height: 0 })
-  const open = (witness: BlockWitness, request = byHash(witness)) => openBlockWitness(room.network.rules, request, witness)
+  const open = (witness: BlockWitness, request = byHash(witness)) =>
+    openBlockWitness(room.network.rules, request, witness)
   const reexecute = (witness: BlockWitness) => reexecuteBlock(room.network.rules, witness, check => verifyZip215(check))
 
   it('re-executes every kind of transition, and the head block, from the old root to the new root', () => {
@@ -68,14 +79,28 @@ describe('block witnesses', () => {
     expect(open(witness, { hash: [], height: block.header.height + 1 })).toMatchObject({ code: 'other-subject' })
     const invented = { ...block, header: { ...block.header, stateRoot: flipBit(block.header.stateRoot) } }
     expect(open({ ...witness, block: invented })).toMatchObject({ code: 'other-block' })
-    expect(open({ ...witness, block: { ...block, transactions: block.transactions.slice(1) } })).toMatchObject({ code: 'other-body' })
+    expect(open({ ...witness, block: { ...block, transactions: block.transactions.slice(1) } })).toMatchObject({
+      code: 'other-body'
+    })
     const [parent] = witness.parent
-    if (parent !== undefined) expect(open({ ...witness, parent: [{ ...parent, stateRoot: flipBit(parent.stateRoot) }] })).toMatchObject({ code: 'other-parent' })
+    if (parent !== undefined)
+      expect(open({ ...witness, parent: [{ ...parent, stateRoot: flipBit(parent.stateRoot) }] })).toMatchObject({
+        code: 'other-parent'
+      })
     // An invalid witness implies nothing about the block.
     const leaves = witness.witness.leaves.with(0, flipBit(witness.witness.leaves[0]!))
-    expect(reexecute({ ...witness, witness: { ...witness.witness, leaves } })).toMatchObject({ ok: false, code: 'wrong-old-root' })
-    expect(reexecute({ ...witness, witness: { ...witness.witness, descriptor: Uint8Array.of(1) } })).toMatchObject({ ok: false, code: 'malformed-witness' })
-    expect(reexecute({ ...witness, block: { ...block, signature: flipBit(block.signature) } })).toMatchObject({ ok: false, code: 'bad-signature' })
+    expect(reexecute({ ...witness, witness: { ...witness.witness, leaves } })).toMatchObject({
+      ok: false,
+      code: 'wrong-old-root'
+    })
+    expect(reexecute({ ...witness, witness: { ...witness.witness, descriptor: Uint8Array.of(1) } })).toMatchObject({
+      ok: false,
+      code: 'malformed-witness'
+    })
+    expect(reexecute({ ...witness, block: { ...block, signature: flipBit(block.signature) } })).toMatchObject({
+      ok: false,
+      code: 'bad-signature'
+    })
   })
 
   it('reports an invalid finalised block as a finding rather than a failure', () => {
@@ -87,10 +112,17 @@ describe('block witnesses', () => {
     }
     const madeUp = finding({ ...block, header: { ...block.header, stateRoot: flipBit(block.header.stateRoot) } })
     expect(madeUp).toMatchObject({ code: 'wrong-new-root' })
-    expect(finding({ ...block, header: { ...block.header, seed: flipBit(block.header.seed) } })).toMatchObject({ code: 'rule-broken', detail: 'bad-seed' })
+    expect(finding({ ...block, header: { ...block.header, seed: flipBit(block.header.seed) } })).toMatchObject({
+      code: 'rule-broken',
+      detail: 'bad-seed'
+    })
     const [first, ...others] = block.transactions
     const forged = [{ ...first!, signature: flipBit(first!.signature) }, ...others]
-    const signed = finding({ ...block, transactions: forged, header: { ...block.header, txRoot: transactionRoot(forged) } })
+    const signed = finding({
+      ...block,
+      transactions: forged,
+      header: { ...block.header, txRoot: transactionRoot(forged) }
+    })
     expect(signed).toMatchObject({ code: 'bad-signature', detail: 'of an agent' })
     for (const found of [madeUp, signed]) expect(WITNESS_ERRORS).toContain(found!.code)
   })

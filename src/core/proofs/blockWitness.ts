@@ -42,7 +42,8 @@ export interface BlockVerdict {
  * Returns the subject that proves a block's hash: the final head itself, or an ancestor's record in
  * the state.
  */
-export const blockHashSubject = (height: number, isHead: boolean): Subject => (isHead ? { kind: 'head' } : { kind: 'state', path: recentHashPath(height) })
+export const blockHashSubject = (height: number, isHead: boolean): Subject =>
+  isHead ? { kind: 'head' } : { kind: 'state', path: recentHashPath(height) }
 
 /**
  * Checks that a witness belongs to the requested block and that the block is on the final chain.
@@ -51,7 +52,11 @@ export const blockHashSubject = (height: number, isHead: boolean): Subject => (i
  *   Fails with `other-subject`, `other-block`, `other-parent`, `other-body` or the proof's own
  *   error.
  */
-export function openBlockWitness(rules: ChainRules, request: WitnessRequest, { proof, parent: [parent], block }: BlockWitness): Result<InspectedHeader> {
+export function openBlockWitness(
+  rules: ChainRules,
+  request: WitnessRequest,
+  { proof, parent: [parent], block }: BlockWitness
+): Result<InspectedHeader> {
   const { header } = block
   const hash = blockHash(rules.networkId, header)
   const [requestedHash] = request.hash
@@ -63,8 +68,11 @@ export function openBlockWitness(rules: ChainRules, request: WitnessRequest, { p
   const provedHash = isHead ? blockHash(rules.networkId, proof.header.header) : (opened.value.value as Uint8Array)
   if (!equalBytes(provedHash, hash)) return fail('other-block', 'this block is not on the final chain')
   const parentHash = parent === undefined ? rules.networkId : blockHash(rules.networkId, parent)
-  if (!equalBytes(header.parent, parentHash) || (parent === undefined) !== (header.height === 1)) return fail('other-parent', 'the parent header does not match the block')
-  return equalBytes(transactionRoot(block.transactions), header.txRoot) ? ok(opened.value.stateHeader) : fail('other-body', 'the transactions do not match the block header')
+  if (!equalBytes(header.parent, parentHash) || (parent === undefined) !== (header.height === 1))
+    return fail('other-parent', 'the parent header does not match the block')
+  return equalBytes(transactionRoot(block.transactions), header.txRoot)
+    ? ok(opened.value.stateHeader)
+    : fail('other-body', 'the transactions do not match the block header')
 }
 
 /**
@@ -73,13 +81,23 @@ export function openBlockWitness(rules: ChainRules, request: WitnessRequest, { p
  * @returns the verdict on the block, or a failure if the witness itself is faulty, which implies
  *   nothing about the block
  */
-export function reexecuteBlock(rules: ChainRules, blockWitness: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<BlockVerdict> {
+export function reexecuteBlock(
+  rules: ChainRules,
+  blockWitness: BlockWitness,
+  verify: (check: SignatureCheck) => boolean
+): Result<BlockVerdict> {
   const { parent, block, witness } = blockWitness
   const { header, transactions } = block
   const oldRoot = parent[0]?.stateRoot ?? genesisTrust(rules.genesis).stateRoot
   const result = checkWitness(rules, oldRoot, block, witness, verify)
   if (!result.ok && isSendersFault(result)) return result
-  const verdict = { height: header.height, hash: blockHash(rules.networkId, header), oldRoot, newRoot: header.stateRoot, transactions: transactions.length }
+  const verdict = {
+    height: header.height,
+    hash: blockHash(rules.networkId, header),
+    oldRoot,
+    newRoot: header.stateRoot,
+    transactions: transactions.length
+  }
   const signatures = 1 + transactions.reduce((sum, transaction) => sum + countSignatures(rules, transaction), 0)
   const finding = result.ok ? null : { code: result.code as WitnessError, detail: result.detail }
   return ok({ ...verdict, signatures, nodes: witness.leaves.length, finding })
@@ -90,7 +108,11 @@ export function reexecuteBlock(rules: ChainRules, blockWitness: BlockWitness, ve
  * hash covers the witness or the proposer's signature, so the sender could have altered them.
  */
 function isSendersFault({ code, detail }: Failure): boolean {
-  const witnessErrors: readonly string[] = ['malformed-witness', 'wrong-old-root', 'incomplete-witness'] satisfies WitnessError[]
+  const witnessErrors: readonly string[] = [
+    'malformed-witness',
+    'wrong-old-root',
+    'incomplete-witness'
+  ] satisfies WitnessError[]
   return witnessErrors.includes(code) || (code === 'bad-signature' && detail === 'of the proposer')
 }
 

@@ -9,7 +9,10 @@ import { PackedWitness, StateWitness } from '../state/witnessSchema'
 import { MAX_CODE_CHARS, StateProof } from './proofSchema'
 
 /** Requests the final block with `hash` or, if `hash` is empty, the final block at `height`. */
-export const WitnessRequest = new ContainerType({ hash: new ListCompositeType(new ByteVectorType(32), 1), height: new UintNumberType(4) })
+export const WitnessRequest = new ContainerType({
+  hash: new ListCompositeType(new ByteVectorType(32), 1),
+  height: new UintNumberType(4)
+})
 export type WitnessRequest = ValueOf<typeof WitnessRequest>
 
 /**
@@ -25,7 +28,10 @@ export const BlockWitness = new ContainerType({
 export type BlockWitness = ValueOf<typeof BlockWitness>
 
 /** Either a block witness or an error code. */
-export const WitnessReply = new ContainerType({ found: new ListCompositeType(BlockWitness, 1), code: new ByteListType(MAX_CODE_CHARS) })
+export const WitnessReply = new ContainerType({
+  found: new ListCompositeType(BlockWitness, 1),
+  code: new ByteListType(MAX_CODE_CHARS)
+})
 export type WitnessReply = ValueOf<typeof WitnessReply>
 
 /** A `BlockWitness` whose state witness is in packed form. */
@@ -33,5 +39,8 @@ export const PackedBlockWitness = new ContainerType({ ...BlockWitness.fields, wi
 export type PackedBlockWitness = ValueOf<typeof PackedBlockWitness>
 
 /** Either a packed block witness or an error code. */
-export const PackedWitnessReply = new ContainerType({ found: new ListCompositeType(PackedBlockWitness, 1), code: WitnessReply.fields.code })
+export const PackedWitnessReply = new ContainerType({
+  found: new ListCompositeType(PackedBlockWitness, 1),
+  code: WitnessReply.fields.code
+})
 export type PackedWitnessReply = ValueOf<typeof PackedWitnessReply>

@@ -19,7 +19,16 @@ import { genesisTrust, inspectStateHeader, lightNetwork, linkStateHeader, SETS_P
 import type { LightNetwork, Link, TrustedState } from '../light/stateHeader'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
-import { BlockRecord, Header, RecentBlocks, State, Transaction, TransactionList, ValidatorSets, VOTE_FINALISE } from '../schema'
+import {
+  BlockRecord,
+  Header,
+  RecentBlocks,
+  State,
+  Transaction,
+  TransactionList,
+  ValidatorSets,
+  VOTE_FINALISE
+} from '../schema'
 import type { Genesis } from '../schema'
 import { blockHash, networkIdOf } from '../crypto/signing'
 import { isQuorum, quorumWeight, validatorSet } from '../state/worldState'
@@ -114,7 +123,8 @@ function toPlainData(value: unknown): unknown {
   if (value instanceof Uint8Array) return toHex(value)
   if (typeof value === 'bigint') return String(value)
   if (Array.isArray(value)) return value.map(toPlainData)
-  if (typeof value === 'object' && value !== null) return Object.fromEntries(Object.entries(value).map(([key, own]) => [key, toPlainData(own)]))
+  if (typeof value === 'object' && value !== null)
+    return Object.fromEntries(Object.entries(value).map(([key, own]) => [key, toPlainData(own)]))
   return value
 }
 
@@ -122,7 +132,8 @@ function parseHeader(entry: FileHeader, i: number): ParsedStateHeader {
   const header = valueOr(decodeHex(Header, entry.header))
   const last = entry.descendants.at(-1)
   const lastHeader = last === undefined ? header : valueOr(decodeHex(Header, last.header))
-  const pointer = last === undefined ? `/chain/${i}/hash` : `/chain/${i}/descendants/${entry.descendants.length - 1}/hash`
+  const pointer =
+    last === undefined ? `/chain/${i}/hash` : `/chain/${i}/descendants/${entry.descendants.length - 1}/hash`
   return {
     header,
     sets: valueOr(decodeHex(ValidatorSets, entry.sets.value)),
@@ -134,7 +145,11 @@ function parseHeader(entry: FileHeader, i: number): ParsedStateHeader {
  * Caches the most recently decoded genesis and its trusted state, because a user who tampers with
  * one field after another rechecks the same genesis each time.
  */
-let genesisCache: { text: string; genesis: Genesis | null; trust: TrustedState | null } = { text: '', genesis: null, trust: null }
+let genesisCache: { text: string; genesis: Genesis | null; trust: TrustedState | null } = {
+  text: '',
+  genesis: null,
+  trust: null
+}
 
 function cachedGenesis(text: string): typeof genesisCache {
   if (genesisCache.text !== text) genesisCache = { text, genesis: valueOr(decodeGenesis(bytesOf(text))), trust: null }
@@ -190,7 +205,9 @@ class ProofChecker {
     const { block, claim, era } = this.#file
     if (block !== null) {
       const transaction = decodeHex(Transaction, block.claim.value)
-      return transaction.ok ? { kind: 'transaction', path: `${block.hash}/${block.claim.path}`, value: toPlainData(transaction.value) } : null
+      return transaction.ok
+        ? { kind: 'transaction', path: `${block.hash}/${block.claim.path}`, value: toPlainData(transaction.value) }
+        : null
     }
     if (claim === null) {
       const header = this.#parsed.at(-1)!.header
@@ -199,7 +216,13 @@ class ProofChecker {
     const innermost = era ?? claim
     const resolved = resolvePath(era === null ? State : RecentBlocks, parsePath(innermost.path) ?? [])
     const value = resolved.ok ? decodeHex(resolved.value.type, innermost.value) : resolved
-    return value.ok ? { kind: 'state', path: era === null ? claim.path : `${claim.path}/${era.path}`, value: toPlainData(value.value) } : null
+    return value.ok
+      ? {
+          kind: 'state',
+          path: era === null ? claim.path : `${claim.path}/${era.path}`,
+          value: toPlainData(value.value)
+        }
+      : null
   }
 
   #addStep(
@@ -210,7 +233,15 @@ class ProofChecker {
     output: string | null = null,
     detail = ''
   ): void {
-    this.steps.push({ kind, section, ok: failure === null, code: failure?.code ?? null, detail: failure?.detail ?? detail, inputs, output })
+    this.steps.push({
+      kind,
+      section,
+      ok: failure === null,
+      code: failure?.code ?? null,
+      detail: failure?.detail ?? detail,
+      inputs,
+      output
+    })
   }
 
   /**
@@ -248,12 +279,28 @@ class ProofChecker {
     const path = { pointer: `${at}/path`, label: 'path', value: claim.path }
     const index = { pointer: `${at}/index`, label: 'index', value: claim.index }
     const resolved = resolvePath(schema, parsePath(claim.path) ?? [])
-    const wrongPath = onlyPath !== null && onlyPath !== claim.path ? fail('bad-path', `this value must be proved at the path ${onlyPath}`) : null
-    this.#addStep(section, 'path', [path, index], wrongPath ?? pathFailure(resolved, claim), null, `${claim.siblings.length} levels below the root`)
+    const wrongPath =
+      onlyPath !== null && onlyPath !== claim.path
+        ? fail('bad-path', `this value must be proved at the path ${onlyPath}`)
+        : null
+    this.#addStep(
+      section,
+      'path',
+      [path, index],
+      wrongPath ?? pathFailure(resolved, claim),
+      null,
+      `${claim.siblings.length} levels below the root`
+    )
     const leaf = leafOf(resolved, claim)
     const leafInput = { pointer: `${at}/leaf`, label: 'leaf', value: claim.leaf }
     const value = { pointer: `${at}/value`, label: 'value', value: claim.value }
-    this.#addStep(section, 'value', [value, path, leafInput], hashFailure(leaf, claim.leaf, 'the value'), leaf.ok ? toHex(leaf.value) : null)
+    this.#addStep(
+      section,
+      'value',
+      [value, path, leafInput],
+      hashFailure(leaf, claim.leaf, 'the value'),
+      leaf.ok ? toHex(leaf.value) : null
+    )
     let child = leafInput
     let gindex = BigInt(claim.index)
     claim.siblings.forEach((sibling, i) => {
@@ -261,7 +308,13 @@ class ProofChecker {
       const stated = { pointer: `${at}/nodes/${i}`, label: 'parent', value: claim.nodes[i] ?? '' }
       const pair = gindex % 2n === 0n ? [child, siblingInput] : [siblingInput, child]
       const parent = pairHash(bytesOf(pair[0]!.value), bytesOf(pair[1]!.value))
-      this.#addStep(section, 'pair', [...pair, stated, index], hashFailure(ok(parent), stated.value, 'the pair'), toHex(parent))
+      this.#addStep(
+        section,
+        'pair',
+        [...pair, stated, index],
+        hashFailure(ok(parent), stated.value, 'the pair'),
+        toHex(parent)
+      )
       child = { ...stated, label: 'child' }
       gindex /= 2n
     })
@@ -272,12 +325,24 @@ class ProofChecker {
         : child.value === stated
           ? null
           : fail('root-mismatch', `the branch does not lead to the ${rootLabel}`)
-    this.#addStep(section, 'root', [child, { pointer: rootPointer, label: rootLabel, value: stated }], failure, child.value)
+    this.#addStep(
+      section,
+      'root',
+      [child, { pointer: rootPointer, label: rootLabel, value: stated }],
+      failure,
+      child.value
+    )
   }
 
   // ---------------------------------------------------------------------------------------- blocks
 
-  #checkBlockHash(section: string, at: string, kind: 'block' | 'descendant', block: FileBlock, parent: { pointer: string; hash: string } | null): void {
+  #checkBlockHash(
+    section: string,
+    at: string,
+    kind: 'block' | 'descendant',
+    block: FileBlock,
+    parent: { pointer: string; hash: string } | null
+  ): void {
     const header = decodeHex(Header, block.header)
     const inputs = [
       { pointer: `${at}/header`, label: 'header', value: block.header },
@@ -286,7 +351,10 @@ class ProofChecker {
     ]
     if (parent !== null) inputs.push({ pointer: parent.pointer, label: 'parent', value: parent.hash })
     const hash: Result<Uint8Array> = header.ok ? ok(blockHash(this.#networkId, header.value)) : header
-    const parentError = header.ok && parent !== null && toHex(header.value.parent) !== parent.hash ? fail('bad-parent', 'this block is not a child of the previous block') : null
+    const parentError =
+      header.ok && parent !== null && toHex(header.value.parent) !== parent.hash
+        ? fail('bad-parent', 'this block is not a child of the previous block')
+        : null
     this.#addStep(
       section,
       kind,
@@ -300,7 +368,15 @@ class ProofChecker {
   /** Checks the transaction's branch and the hash of the block that contains it. */
   #checkTransactionBlock(block: NonNullable<ProofFile['block']>): void {
     const header = valueOr(decodeHex(Header, block.header))
-    this.#checkClaim('block', '/block/claim', TransactionList, block.claim, header?.txRoot ?? null, '/block/header', 'transaction root')
+    this.#checkClaim(
+      'block',
+      '/block/claim',
+      TransactionList,
+      block.claim,
+      header?.txRoot ?? null,
+      '/block/header',
+      'transaction root'
+    )
     this.#checkBlockHash('block', '/block', 'block', block, null)
   }
 
@@ -308,7 +384,15 @@ class ProofChecker {
    * Checks the branch from an era's record to the era root, which is the value that `claim` proves.
    */
   #checkEra(era: FileClaim, claim: FileClaim | null): void {
-    this.#checkClaim('era', '/era', RecentBlocks, era, claim === null ? null : bytesOf(claim.value), '/claim/value', 'era root')
+    this.#checkClaim(
+      'era',
+      '/era',
+      RecentBlocks,
+      era,
+      claim === null ? null : bytesOf(claim.value),
+      '/claim/value',
+      'era root'
+    )
   }
 
   /**
@@ -321,7 +405,11 @@ class ProofChecker {
     const at = era === null ? '/claim' : '/era'
     const inputs = [
       { pointer: '/block/hash', label: 'block hash', value: block.hash },
-      { pointer: `${at}/value`, label: era === null ? 'hash in the state' : 'hash in the era', value: storedHashClaim.value },
+      {
+        pointer: `${at}/value`,
+        label: era === null ? 'hash in the state' : 'hash in the era',
+        value: storedHashClaim.value
+      },
       ...this.#pathInputs(claim, era),
       { pointer: '/block/header', label: 'header', value: block.header }
     ]
@@ -330,7 +418,10 @@ class ProofChecker {
       'block',
       'ancestor',
       inputs,
-      pathError ?? (storedHashClaim.value === block.hash ? null : fail('other-block', 'the state stores a different hash for this height')),
+      pathError ??
+        (storedHashClaim.value === block.hash
+          ? null
+          : fail('other-block', 'the state stores a different hash for this height')),
       storedHashClaim.value
     )
   }
@@ -353,18 +444,32 @@ class ProofChecker {
    * Checks that the claims use the paths at which the record for `height` is stored.
    * @param height the block's height, or null if it could not be decoded
    */
-  #recordPathFailure(height: number | null, claim: FileClaim, era: FileClaim | null, part: Path): ReturnType<typeof fail> | null {
+  #recordPathFailure(
+    height: number | null,
+    claim: FileClaim,
+    era: FileClaim | null,
+    part: Path
+  ): ReturnType<typeof fail> | null {
     if (height === null) return fail('unreadable', 'the block height cannot be decoded')
     const expected = formatPath(era === null ? [...recentRecordPath(height), ...part] : eraPath(height))
     if (claim.path !== expected) return fail('bad-path', `this block must be proved at the path ${expected}`)
     const inEra = formatPath(pathInEra(height, part))
-    return era === null || era.path === inEra ? null : fail('bad-path', `within its era, this block must be proved at the path ${inEra}`)
+    return era === null || era.path === inEra
+      ? null
+      : fail('bad-path', `within its era, this block must be proved at the path ${inEra}`)
   }
 
   #checkSameBlock(block: FileBlock, last: number): void {
     const own = { pointer: `/chain/${last}/hash`, label: 'final block', value: this.#file.chain[last]!.hash }
-    const failure = own.value === block.hash ? null : fail('other-block', 'this block is not the final block of the proof')
-    this.#addStep('block', 'ancestor', [{ pointer: '/block/hash', label: 'block hash', value: block.hash }, own], failure, own.value)
+    const failure =
+      own.value === block.hash ? null : fail('other-block', 'this block is not the final block of the proof')
+    this.#addStep(
+      'block',
+      'ancestor',
+      [{ pointer: '/block/hash', label: 'block hash', value: block.hash }, own],
+      failure,
+      own.value
+    )
   }
 
   // --------------------------------------------------------------------------------- state headers
@@ -376,10 +481,22 @@ class ProofChecker {
     const { header } = this.#parsed[i]!
     this.#checkBlockHash(section, at, 'block', entry, null)
     entry.descendants.forEach((block, k) => {
-      const above = k === 0 ? { pointer: `${at}/hash`, hash: entry.hash } : { pointer: `${at}/descendants/${k - 1}/hash`, hash: entry.descendants[k - 1]!.hash }
+      const above =
+        k === 0
+          ? { pointer: `${at}/hash`, hash: entry.hash }
+          : { pointer: `${at}/descendants/${k - 1}/hash`, hash: entry.descendants[k - 1]!.hash }
       this.#checkBlockHash(section, `${at}/descendants/${k}`, 'descendant', block, above)
     })
-    this.#checkClaim(section, `${at}/sets`, State, entry.sets, header?.stateRoot ?? null, `${at}/header`, 'state root', SETS_PATH_TEXT)
+    this.#checkClaim(
+      section,
+      `${at}/sets`,
+      State,
+      entry.sets,
+      header?.stateRoot ?? null,
+      `${at}/header`,
+      'state root',
+      SETS_PATH_TEXT
+    )
     this.#checkCertificate(i)
     if (entry.anchor !== null) this.#checkAnchor(i, entry.anchor)
     if (i > 0 || this.#file.checkpoint === null) this.#checkLink(i)
@@ -398,10 +515,22 @@ class ProofChecker {
     const section = `chain/${i}`
     const { certified } = this.#parsed[i]!
     const set = this.#signingSet(i)
-    const signatures = entry.certificate.map(({ voter, signature }) => ({ voter: bytesOf(voter), signature: bytesOf(signature) }))
-    const certificate = { kind: VOTE_FINALISE, height: certified?.height ?? 0, hash: certified?.hash ?? new Uint8Array(32), signatures }
+    const signatures = entry.certificate.map(({ voter, signature }) => ({
+      voter: bytesOf(voter),
+      signature: bytesOf(signature)
+    }))
+    const certificate = {
+      kind: VOTE_FINALISE,
+      height: certified?.height ?? 0,
+      hash: certified?.hash ?? new Uint8Array(32),
+      signatures
+    }
     const checks = certificateChecks(this.#networkId, certificate)
-    const block = { pointer: certified?.pointer ?? `/chain/${i}/header`, label: 'signed block', value: toHex(certificate.hash) }
+    const block = {
+      pointer: certified?.pointer ?? `/chain/${i}/header`,
+      label: 'signed block',
+      value: toHex(certificate.hash)
+    }
     entry.certificate.forEach(({ voter, signature }, k) => {
       const inputs = [
         { pointer: `/chain/${i}/certificate/${k}/voter`, label: 'signer', value: voter },
@@ -410,11 +539,28 @@ class ProofChecker {
         this.#networkInput()
       ]
       const before = entry.certificate[k - 1]
-      if (before !== undefined) inputs.push({ pointer: `/chain/${i}/certificate/${k - 1}/voter`, label: 'previous signer', value: before.voter })
-      const orderError = before !== undefined && before.voter >= voter ? fail('certificate-order', 'signers must be unique and in ascending order') : null
-      const signatureError = this.#verifier.verify(checks[k]!) ? null : fail('bad-signature', 'the signature is not valid for this key and block')
+      if (before !== undefined)
+        inputs.push({
+          pointer: `/chain/${i}/certificate/${k - 1}/voter`,
+          label: 'previous signer',
+          value: before.voter
+        })
+      const orderError =
+        before !== undefined && before.voter >= voter
+          ? fail('certificate-order', 'signers must be unique and in ascending order')
+          : null
+      const signatureError = this.#verifier.verify(checks[k]!)
+        ? null
+        : fail('bad-signature', 'the signature is not valid for this key and block')
       const weight = set?.weights.get(voter)
-      this.#addStep(section, 'signature', inputs, orderError ?? signatureError, null, weight === undefined ? '' : `weight ${weight}`)
+      this.#addStep(
+        section,
+        'signature',
+        inputs,
+        orderError ?? signatureError,
+        null,
+        weight === undefined ? '' : `weight ${weight}`
+      )
     })
     const inputs = [
       { pointer: `/chain/${i}/sets/value`, label: 'validator sets', value: entry.sets.value },
@@ -427,11 +573,13 @@ class ProofChecker {
   #checkAnchor(i: number, anchor: string): void {
     const header = this.#toStateHeader(i)
     const inspected =
-      header === null || this.#genesis === null ? fail('unreadable', 'the recovery checkpoint cannot be decoded') : inspectStateHeader(this.#network(this.#genesis), header)
+      header === null || this.#genesis === null
+        ? fail('unreadable', 'the recovery checkpoint cannot be decoded')
+        : inspectStateHeader(this.#network(this.#genesis), header)
     const signatures = this.#file.chain[i]!.certificate.length
     const signatureError =
       inspected.ok && inspected.value.checks.slice(signatures).some(check => !this.#verifier.verify(check))
-        ? fail('bad-signature', 'the authority\'s signature on the recovery checkpoint is invalid')
+        ? fail('bad-signature', "the authority's signature on the recovery checkpoint is invalid")
         : null
     this.#addStep(
       `chain/${i}`,
@@ -447,9 +595,13 @@ class ProofChecker {
     const { header, sets, certified } = this.#parsed[i]!
     const descendants = entry.descendants.map(block => valueOr(decodeHex(Header, block.header)))
     const anchor = entry.anchor === null ? null : valueOr(decodeHex(Transaction, entry.anchor))
-    if (header === null || sets === null || certified === null || (entry.anchor !== null && anchor === null)) return null
+    if (header === null || sets === null || certified === null || (entry.anchor !== null && anchor === null))
+      return null
     if (!descendants.every(block => block !== null)) return null
-    const signatures = entry.certificate.map(({ voter, signature }) => ({ voter: bytesOf(voter), signature: bytesOf(signature) }))
+    const signatures = entry.certificate.map(({ voter, signature }) => ({
+      voter: bytesOf(voter),
+      signature: bytesOf(signature)
+    }))
     return {
       header,
       descendants,
@@ -481,9 +633,22 @@ class ProofChecker {
     const entry = this.#file.chain[i]!
     const inputs = [
       { pointer: `/chain/${i}/sets/value`, label: 'validator sets', value: entry.sets.value },
-      i === 0 ? this.#genesisInput() : { pointer: `/chain/${i - 1}/sets/value`, label: 'previous validator sets', value: this.#file.chain[i - 1]!.sets.value }
+      i === 0
+        ? this.#genesisInput()
+        : {
+            pointer: `/chain/${i - 1}/sets/value`,
+            label: 'previous validator sets',
+            value: this.#file.chain[i - 1]!.sets.value
+          }
     ]
-    this.#addStep(`chain/${i}`, 'link', inputs, link.ok ? null : link, null, link.ok ? `${link.value.kind} ${link.value.weight}/${link.value.set.total}` : '')
+    this.#addStep(
+      `chain/${i}`,
+      'link',
+      inputs,
+      link.ok ? null : link,
+      null,
+      link.ok ? `${link.value.kind} ${link.value.weight}/${link.value.set.total}` : ''
+    )
   }
 
   // ----------------------------------------------------------------------------------------- trust
@@ -498,7 +663,13 @@ class ProofChecker {
         { pointer: '/chain/0/hash', label: 'block hash', value: first.hash }
       ]
       const fits = checkpoint.hash === first.hash && checkpoint.height === this.#parsed[0]!.header?.height
-      this.#addStep('trust', 'checkpoint', inputs, fits ? null : fail('other-block', 'the first header does not match the trusted checkpoint'), first.hash)
+      this.#addStep(
+        'trust',
+        'checkpoint',
+        inputs,
+        fits ? null : fail('other-block', 'the first header does not match the trusted checkpoint'),
+        first.hash
+      )
     }
     const id = this.#genesis === null ? fail('bad-genesis', 'the genesis is invalid') : ok(networkIdOf(this.#genesis))
     this.#addStep(
@@ -513,9 +684,12 @@ class ProofChecker {
 
 function pathFailure(resolved: Result<PathTarget>, claim: FileClaim): ReturnType<typeof fail> | null {
   if (!resolved.ok) return resolved
-  if (String(resolved.value.gindex) !== claim.index) return fail('bad-index', `the index does not match the path, whose index is ${resolved.value.gindex}`)
+  if (String(resolved.value.gindex) !== claim.index)
+    return fail('bad-index', `the index does not match the path, whose index is ${resolved.value.gindex}`)
   const depth = depthOf(resolved.value.gindex)
-  return claim.siblings.length === depth && claim.nodes.length === depth ? null : fail('bad-depth', `the branch for this path must have ${depth} levels`)
+  return claim.siblings.length === depth && claim.nodes.length === depth
+    ? null
+    : fail('bad-depth', `the branch for this path must have ${depth} levels`)
 }
 
 function leafOf(resolved: Result<PathTarget>, claim: FileClaim): Result<Uint8Array> {
@@ -526,18 +700,27 @@ function leafOf(resolved: Result<PathTarget>, claim: FileClaim): Result<Uint8Arr
 
 function hashFailure(computed: Result<Uint8Array>, stated: string, what: string): ReturnType<typeof fail> | null {
   if (!computed.ok) return computed
-  return equalBytes(computed.value, bytesOf(stated)) ? null : fail('hash-mismatch', `the hash of ${what} does not match the stated hash`)
+  return equalBytes(computed.value, bytesOf(stated))
+    ? null
+    : fail('hash-mismatch', `the hash of ${what} does not match the stated hash`)
 }
 
-function quorumFailure(certificate: StateHeader['certificate'], set: ValidatorSet | null): ReturnType<typeof fail> | null {
+function quorumFailure(
+  certificate: StateHeader['certificate'],
+  set: ValidatorSet | null
+): ReturnType<typeof fail> | null {
   if (set === null) return fail('unknown-set', 'the state does not list a validator set for the certified height')
   const weight = certificateWeight(certificate, set)
   if (weight === null) return fail('certificate-stranger', 'a signer is not in the validator set for that height')
-  return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is not a quorum`)
+  return isQuorum(weight, set.total)
+    ? null
+    : fail('certificate-weight', `weight ${weight} of ${set.total} is not a quorum`)
 }
 
 function quorumText(certificate: StateHeader['certificate'], set: ValidatorSet | null): string {
-  return set === null ? '' : `weight ${certificateWeight(certificate, set) ?? 0} of ${set.total}, ${quorumWeight(set.total)} needed`
+  return set === null
+    ? ''
+    : `weight ${certificateWeight(certificate, set) ?? 0} of ${set.total}, ${quorumWeight(set.total)} needed`
 }
 
 /**
@@ -554,7 +737,15 @@ export function signatureChecks(file: ProofFile): SignatureCheck[] {
   return file.chain.flatMap((entry, i) => {
     const { certified } = parseHeader(entry, i)
     if (certified === null) return []
-    const signatures = entry.certificate.map(({ voter, signature }) => ({ voter: bytesOf(voter), signature: bytesOf(signature) }))
-    return certificateChecks(bytesOf(file.network), { kind: VOTE_FINALISE, height: certified.height, hash: certified.hash, signatures })
+    const signatures = entry.certificate.map(({ voter, signature }) => ({
+      voter: bytesOf(voter),
+      signature: bytesOf(signature)
+    }))
+    return certificateChecks(bytesOf(file.network), {
+      kind: VOTE_FINALISE,
+      height: certified.height,
+      hash: certified.hash,
+      signatures
+    })
   })
 }

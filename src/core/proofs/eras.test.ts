@@ -39,15 +39,28 @@ function oldChain() {
   const blocks = [room.tip]
   while (room.tip.height < HEIGHT) {
     if (room.next === TRANSFER_AT)
-      for (const i of [0, 1, 2]) room.submit(compose.transfer(room.network.networkId, room.signers[i]!, 0, room.key(3), BigInt(i + 1)))
+      for (const i of [0, 1, 2])
+        room.submit(compose.transfer(room.network.networkId, room.signers[i]!, 0, room.key(3), BigInt(i + 1)))
     blocks.push(room.mine().tip)
   }
   const { networkId } = room.network
   const records = blocks.slice(0, RECENT_HASHES).map(({ hashBytes, header, state }, height): BlockRecord => {
     const { parent, timestamp, producer, txRoot } = state!.chain
-    return { height, hash: hashBytes, parentHash: parent, timestamp, producer, txRoot, stateRoot: height === 0 ? state!.root : header.stateRoot }
+    return {
+      height,
+      hash: hashBytes,
+      parentHash: parent,
+      timestamp,
+      producer,
+      txRoot,
+      stateRoot: height === 0 ? state!.root : header.stateRoot
+    }
   })
-  const header = makeStateHeader(room.tip.header, room.state, certificateFor(room.network, room.signers.slice(1), room.tip, VOTE_FINALISE))
+  const header = makeStateHeader(
+    room.tip.header,
+    room.state,
+    certificateFor(room.network, room.signers.slice(1), room.tip, VOTE_FINALISE)
+  )
   const body = (hash: Uint8Array) => {
     const found = blocks.find(block => toHex(block.hashBytes) === toHex(hash))
     return found?.transactions == null ? null : { header: found.header, transactions: found.transactions }
@@ -65,7 +78,8 @@ function oldChain() {
 const chain = oldChain()
 const old: Subject = { kind: 'transaction', block: chain.blocks[TRANSFER_AT]!.hashBytes, index: 1 }
 const record = (height: number): Subject => ({ kind: 'block', height })
-const failed = (file: ProofFile): string[] => checkProof(file, verifier).steps.flatMap(step => (step.ok ? [] : [`${step.section} ${step.kind} ${step.code}`]))
+const failed = (file: ProofFile): string[] =>
+  checkProof(file, verifier).steps.flatMap(step => (step.ok ? [] : [`${step.section} ${step.kind} ${step.code}`]))
 
 describe('proofs of old blocks and transactions against the newest state', () => {
   it('proves a transaction older than the recent block records, on the wire and as a file', () => {
@@ -77,7 +91,11 @@ describe('proofs of old blocks and transactions against the newest state', () =>
     const opened = openProof(chain.light, old, decoded.value)
     expect(opened).toMatchObject({ ok: true, value: { value: chain.blocks[TRANSFER_AT]!.transactions![1] } })
     const file = chain.fileOf(old)
-    expect(file).toMatchObject({ version: 2, claim: { path: 'blocks/history/0' }, era: { path: `${TRANSFER_AT}/hash` } })
+    expect(file).toMatchObject({
+      version: 2,
+      claim: { path: 'blocks/history/0' },
+      era: { path: `${TRANSFER_AT}/hash` }
+    })
     expect(failed(file)).toEqual([])
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, height: HEIGHT, proved: { kind: 'transaction' } })
     expect(parseProofFile(formatProofFile(file))).toEqual({ ok: true, value: file })
@@ -85,7 +103,17 @@ describe('proofs of old blocks and transactions against the newest state', () =>
 
   it('proves block records from genesis to either side of the recent-records boundary', () => {
     const oldestRecent = HEIGHT - RECENT_HASHES
-    for (const height of [0, 1, oldestRecent - 2, oldestRecent - 1, oldestRecent, oldestRecent + 1, RECENT_HASHES - 1, RECENT_HASHES, HEIGHT - 1]) {
+    for (const height of [
+      0,
+      1,
+      oldestRecent - 2,
+      oldestRecent - 1,
+      oldestRecent,
+      oldestRecent + 1,
+      RECENT_HASHES - 1,
+      RECENT_HASHES,
+      HEIGHT - 1
+    ]) {
       const subject = record(height)
       const proof = chain.proofOf(subject)
       if (!proof.ok) throw new Error(`${height}: ${proof.code}`)
@@ -103,7 +131,9 @@ describe('proofs of old blocks and transactions against the newest state', () =>
   it('returns a specific error code when it cannot build a proof', () => {
     expect(chain.proofOf(old, () => null)).toMatchObject({ code: 'too-old' })
     expect(chain.proofOf(record(HEIGHT))).toMatchObject({ code: 'not-yet' })
-    expect(chain.proofOf(record(1), () => chain.records.with(9, { ...chain.records[9]!, timestamp: 1 }))).toMatchObject({ code: 'other-era' })
+    expect(chain.proofOf(record(1), () => chain.records.with(9, { ...chain.records[9]!, timestamp: 1 }))).toMatchObject(
+      { code: 'other-era' }
+    )
     expect(chain.proofOf(record(1), () => chain.records.slice(1))).toMatchObject({ code: 'other-era' })
     for (const text of ['block/', 'block/-1', 'block/01', 'block/4294967296', 'block/1/2', 'block/x'])
       expect(parseSubject(text)).toMatchObject({ code: 'bad-subject' })
@@ -117,7 +147,9 @@ describe('forged era proofs', () => {
     // A valid proof of another record cannot be passed off under this record's path.
     expect(failed({ ...file, era: { ...two.era!, path: file.era!.path } })[0]).toBe('era path bad-index')
     expect(checkProof({ ...file, claim: null }, verifier).ok).toBe(false)
-    expect(failed({ ...file, claim: chain.fileOf({ kind: 'state', path: ['blocks', 'chain', 'parent'] }).claim })).toContain('era ancestor bad-path')
+    expect(
+      failed({ ...file, claim: chain.fileOf({ kind: 'state', path: ['blocks', 'chain', 'parent'] }).claim })
+    ).toContain('era ancestor bad-path')
     // Use one block's era claim for a transaction in another block.
     const transaction = chain.fileOf(old)
     const other = chain.proofOf(record(2))
@@ -125,9 +157,15 @@ describe('forged era proofs', () => {
     expect(failed({ ...transaction, era: two.era })).toContain('block ancestor bad-path')
     const proof = chain.proofOf(old)
     if (!proof.ok) throw new Error(proof.code)
-    expect(openProof(chain.light, old, { ...proof.value, claim: [proof.value.claim[0]!, other.value.claim[1]!] })).toMatchObject({ ok: false })
-    expect(openProof(chain.light, old, { ...proof.value, claim: [proof.value.claim[1]!, proof.value.claim[0]!] })).toMatchObject({ ok: false })
-    expect(openProof(chain.light, old, { ...proof.value, claim: proof.value.claim.slice(0, 1) })).toMatchObject({ code: 'other-subject' })
+    expect(
+      openProof(chain.light, old, { ...proof.value, claim: [proof.value.claim[0]!, other.value.claim[1]!] })
+    ).toMatchObject({ ok: false })
+    expect(
+      openProof(chain.light, old, { ...proof.value, claim: [proof.value.claim[1]!, proof.value.claim[0]!] })
+    ).toMatchObject({ ok: false })
+    expect(openProof(chain.light, old, { ...proof.value, claim: proof.value.claim.slice(0, 1) })).toMatchObject({
+      code: 'other-subject'
+    })
   })
 
   it('rejects an era claim in a proof that is not about a block or transaction', () => {
@@ -136,7 +174,9 @@ describe('forged era proofs', () => {
     const era = chain.proofOf(old)
     if (!proof.ok || !era.ok) throw new Error('could not build both proofs')
     expect(openProof(chain.light, agent, proof.value)).toMatchObject({ ok: true })
-    expect(openProof(chain.light, agent, { ...proof.value, claim: [proof.value.claim[0]!, era.value.claim[1]!] })).toMatchObject({ code: 'other-subject' })
+    expect(
+      openProof(chain.light, agent, { ...proof.value, claim: [proof.value.claim[0]!, era.value.claim[1]!] })
+    ).toMatchObject({ code: 'other-subject' })
     expect(failed({ ...chain.fileOf(agent), version: 2, era: chain.fileOf(record(1)).era })).not.toEqual([])
   })
 
@@ -160,16 +200,31 @@ describe('forged era proofs', () => {
     const files = [chain.fileOf(old), chain.fileOf(record(4))]
     const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(
-      fc.property(fc.nat(1), fc.nat(), fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.nat(3), (which, at, from, byte, bits, mutation) => {
-        const { pointer, value } = known[which]![at % known[which]!.length]!
-        const text = value as string
-        const other = known[1 - which]![from % known[1 - which]!.length]!.value as string
-        const altered = mutation === 0 ? other : mutation === 1 ? text.slice(2) : mutation === 2 ? `${text}00` : flipBits(text, byte % (text.length / 2), bits)
-        if (altered === text) return
-        const parsed = parseProofFile(formatProofFile(withValueAt(files[which]!, pointer, altered)))
-        if (parsed.ok) expect(checkProof(parsed.value, verifier).ok).toBe(false)
-        else expect(parsed.code).toBe('bad-field')
-      }),
+      fc.property(
+        fc.nat(1),
+        fc.nat(),
+        fc.nat(),
+        fc.nat(),
+        fc.integer({ min: 1, max: 255 }),
+        fc.nat(3),
+        (which, at, from, byte, bits, mutation) => {
+          const { pointer, value } = known[which]![at % known[which]!.length]!
+          const text = value as string
+          const other = known[1 - which]![from % known[1 - which]!.length]!.value as string
+          const altered =
+            mutation === 0
+              ? other
+              : mutation === 1
+                ? text.slice(2)
+                : mutation === 2
+                  ? `${text}00`
+                  : flipBits(text, byte % (text.length / 2), bits)
+          if (altered === text) return
+          const parsed = parseProofFile(formatProofFile(withValueAt(files[which]!, pointer, altered)))
+          if (parsed.ok) expect(checkProof(parsed.value, verifier).ok).toBe(false)
+          else expect(parsed.code).toBe('bad-field')
+        }
+      ),
       { numRuns: 4000 }
     )
   })

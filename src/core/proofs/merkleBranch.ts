@@ -69,7 +69,8 @@ function stepInto(type: CompositeSchema, step: string | number): PathTarget | nu
     return { gindex: BigInt(leaves + fieldIndex), type: type.fields![step] as ValueSchema }
   }
   const size = type.length ?? type.limit
-  if (type.elementType === undefined || size === undefined || !Number.isSafeInteger(step) || step < 0 || step >= size) return null
+  if (type.elementType === undefined || size === undefined || !Number.isSafeInteger(step) || step < 0 || step >= size)
+    return null
   const gindex = type.getPropertyGindex?.(step as never) ?? null
   return gindex === null ? null : { gindex, type: type.elementType as ValueSchema }
 }
@@ -79,14 +80,17 @@ function stepInto(type: CompositeSchema, step: string | number): PathTarget | nu
  * @returns `bad-path` if the schema has no such field, or an index exceeds a list's limit
  */
 export function resolvePath(schema: CompositeSchema, path: Path): Result<PathTarget> {
-  if (path.length === 0 || path.length > MAX_PATH_STEPS) return fail('bad-path', `the path has ${path.length} steps, but must have 1 to ${MAX_PATH_STEPS}`)
+  if (path.length === 0 || path.length > MAX_PATH_STEPS)
+    return fail('bad-path', `the path has ${path.length} steps, but must have 1 to ${MAX_PATH_STEPS}`)
   let target: PathTarget = { gindex: 1n, type: schema as unknown as ValueSchema }
   for (const step of path) {
     const next = stepInto(target.type as unknown as CompositeSchema, step)
     if (next === null) return fail('bad-path', `the schema has no field or index “${String(step)}”`)
     target = { gindex: concatGindex(target.gindex, next.gindex), type: next.type }
   }
-  return depthOf(target.gindex) <= MAX_BRANCH_DEPTH ? ok(target) : fail('bad-path', `the path is deeper than ${MAX_BRANCH_DEPTH} levels`)
+  return depthOf(target.gindex) <= MAX_BRANCH_DEPTH
+    ? ok(target)
+    : fail('bad-path', `the path is deeper than ${MAX_BRANCH_DEPTH} levels`)
 }
 
 /** Converts an index within the subtree at `top` to an index within the whole tree. */

@@ -31,20 +31,29 @@ function smallChain() {
   const blocks = [network.tree.final]
   for (let height = 1; height <= 5; height++) {
     const transactions =
-      height === 3 ? [0, 1, 2].map(i => compose.transfer(network.networkId, network.signers[i]!, 0, network.signers[3]!.publicKey, BigInt(i + 1))) : []
+      height === 3
+        ? [0, 1, 2].map(i =>
+            compose.transfer(network.networkId, network.signers[i]!, 0, network.signers[3]!.publicKey, BigInt(i + 1))
+          )
+        : []
     const block = addBlock(network.tree, makeBlock(network, blocks.at(-1)!, { transactions }))
     network.tree.stateOf(block)
     blocks.push(block)
   }
   const shown = (height: number) => {
     const block = blocks[height]!
-    return makeStateHeader(block.header, block.state!, certificateFor(network, network.signers.slice(1), block, VOTE_FINALISE))
+    return makeStateHeader(
+      block.header,
+      block.state!,
+      certificateFor(network, network.signers.slice(1), block, VOTE_FINALISE)
+    )
   }
   const body = (hash: Uint8Array) => {
     const found = blocks.find(block => toHex(block.hashBytes) === toHex(hash))
     return found?.transactions == null ? null : { header: found.header, transactions: found.transactions }
   }
-  const proofOf = (subject: Subject, height = 5) => prove(network.networkId, shown(height), blocks[height]!.state!, subject, body)
+  const proofOf = (subject: Subject, height = 5) =>
+    prove(network.networkId, shown(height), blocks[height]!.state!, subject, body)
   const fileOf = (subject: Subject, height = 5): ProofFile => {
     const proof = proofOf(subject, height)
     if (!proof.ok) throw new Error(proof.code)
@@ -65,7 +74,13 @@ const treasury: Subject = { kind: 'state', path: ['agents', 'treasury'] }
  */
 function longFile(): ProofFile {
   const long = createLightChain({ founders: 4, blocks: 300, changes: 2, replaced: 4 })
-  const proof = prove(long.network.networkId, long.headers.at(-1)!, long.state, { kind: 'agent', key: signerAt(2).publicKey }, () => null)
+  const proof = prove(
+    long.network.networkId,
+    long.headers.at(-1)!,
+    long.state,
+    { kind: 'agent', key: signerAt(2).publicKey },
+    () => null
+  )
   if (!proof.ok) throw new Error(proof.code)
   return buildProofFile(long.genesis, null, long.headers, proof.value)
 }
@@ -89,8 +104,15 @@ describe('state proofs', () => {
     const file = chain.fileOf(subject)
     const report = checkProof(file, verifier)
     expect(failedSteps(report)).toEqual([])
-    expect(report).toMatchObject({ ok: true, height: 5, network: toHex(chain.network.networkId), proved: { kind }, failed: null })
-    if (subject.kind === 'state' && subject.path.at(-1) === 'balance') expect(report.proved?.value).toBe(String(chain.blocks[5]!.state!.agentAt(3).balance))
+    expect(report).toMatchObject({
+      ok: true,
+      height: 5,
+      network: toHex(chain.network.networkId),
+      proved: { kind },
+      failed: null
+    })
+    if (subject.kind === 'state' && subject.path.at(-1) === 'balance')
+      expect(report.proved?.value).toBe(String(chain.blocks[5]!.state!.agentAt(3).balance))
     expect(parseProofFile(formatProofFile(file))).toEqual({ ok: true, value: file })
     expect(parseSubject(formatSubject(subject))).toEqual({ ok: true, value: subject })
   })
@@ -115,11 +137,25 @@ describe('state proofs', () => {
 
   it('returns a specific error code when it cannot build a proof', () => {
     expect(chain.proofOf({ kind: 'agent', key: new Uint8Array(32) })).toMatchObject({ code: 'unknown-agent' })
-    expect(chain.proofOf({ kind: 'transaction', block: new Uint8Array(32), index: 0 })).toMatchObject({ code: 'unknown-block' })
-    expect(chain.proofOf({ kind: 'transaction', block: chain.blocks[3]!.hashBytes, index: 9 })).toMatchObject({ code: 'not-there' })
+    expect(chain.proofOf({ kind: 'transaction', block: new Uint8Array(32), index: 0 })).toMatchObject({
+      code: 'unknown-block'
+    })
+    expect(chain.proofOf({ kind: 'transaction', block: chain.blocks[3]!.hashBytes, index: 9 })).toMatchObject({
+      code: 'not-there'
+    })
     expect(chain.proofOf(transaction, 2)).toMatchObject({ code: 'not-yet' })
     expect(chain.proofOf({ kind: 'state', path: [...AGENTS_PATH, 4] })).toMatchObject({ code: 'not-there' })
-    for (const subject of ['', 'agent/00', 'state/nothing', 'state/..', 'transaction/x/1', `agent/${'00'.repeat(32)}/balance`, 'x'.repeat(5000), undefined, 7])
+    for (const subject of [
+      '',
+      'agent/00',
+      'state/nothing',
+      'state/..',
+      'transaction/x/1',
+      `agent/${'00'.repeat(32)}/balance`,
+      'x'.repeat(5000),
+      undefined,
+      7
+    ])
       expect(parseSubject(subject)).toMatchObject({ code: 'bad-subject' })
   })
 
@@ -135,15 +171,24 @@ describe('state proofs', () => {
     const file = longFile()
     const short = { ...file, chain: file.chain.slice(1), checkpoint: { height: 201, hash: file.chain[1]!.hash } }
     const height = checkProof({ ...file, chain: file.chain.slice(0, 2) }, verifier).height!
-    expect(checkProof({ ...short, checkpoint: { ...short.checkpoint, height } }, verifier)).toMatchObject({ ok: true, checkpoint: { height } })
+    expect(checkProof({ ...short, checkpoint: { ...short.checkpoint, height } }, verifier)).toMatchObject({
+      ok: true,
+      checkpoint: { height }
+    })
     expect(checkProof({ ...short, checkpoint: null }, verifier)).toMatchObject({ ok: false })
-    expect(checkProof({ ...short, checkpoint: { height, hash: file.chain[0]!.hash } }, verifier)).toMatchObject({ ok: false })
+    expect(checkProof({ ...short, checkpoint: { height, hash: file.chain[0]!.hash } }, verifier)).toMatchObject({
+      ok: false
+    })
   })
 })
 
 describe('path resolution from the schema', () => {
   it('produces one branch level for each level of the resolved index', () => {
-    for (const path of [SETS_PATH, treasury.kind === 'state' ? treasury.path : [], [...AGENTS_PATH, 1_000_000, 'name']]) {
+    for (const path of [
+      SETS_PATH,
+      treasury.kind === 'state' ? treasury.path : [],
+      [...AGENTS_PATH, 1_000_000, 'name']
+    ]) {
       const place = resolvePath(State, path)
       if (!place.ok) throw new Error(place.code)
       const siblings = Array.from({ length: depthOf(place.value.gindex) }, () => new Uint8Array(32))
@@ -151,10 +196,15 @@ describe('path resolution from the schema', () => {
     }
   })
 
-  it.each([[[]], [['nothing']], [[...AGENTS_PATH, -1]], [[...AGENTS_PATH, 2 ** 40]], [[...AGENTS_PATH, 'length']], [[...AGENTS_PATH, 0, 'name', 3]], [[0]]])(
-    'rejects the path %j',
-    path => expect(resolvePath(State, path)).toMatchObject({ ok: false, code: 'bad-path' })
-  )
+  it.each([
+    [[]],
+    [['nothing']],
+    [[...AGENTS_PATH, -1]],
+    [[...AGENTS_PATH, 2 ** 40]],
+    [[...AGENTS_PATH, 'length']],
+    [[...AGENTS_PATH, 0, 'name', 3]],
+    [[0]]
+  ])('rejects the path %j', path => expect(resolvePath(State, path)).toMatchObject({ ok: false, code: 'bad-path' }))
 })
 
 describe('forged proofs', () => {
@@ -171,16 +221,29 @@ describe('forged proofs', () => {
     const shown = makeStateHeader(
       own,
       state,
-      finalisedBy(chain.network.networkId, own, members, new Map(chain.network.signers.map(s => [toHex(s.publicKey), s])))
+      finalisedBy(
+        chain.network.networkId,
+        own,
+        members,
+        new Map(chain.network.signers.map(s => [toHex(s.publicKey), s]))
+      )
     )
-    const named = prove(chain.network.networkId, shown, state, { kind: 'state', path: [...AGENTS_PATH, 0, 'name'] }, () => null)
+    const named = prove(
+      chain.network.networkId,
+      shown,
+      state,
+      { kind: 'state', path: [...AGENTS_PATH, 0, 'name'] },
+      () => null
+    )
     const inBlock = prove(chain.network.networkId, chain.shown(3), chain.blocks[3]!.state!, transaction, () => ({
       header: chain.blocks[3]!.header,
       transactions: chain.blocks[3]!.transactions!
     }))
     if (!named.ok || !inBlock.ok) throw new Error('could not build the parts of the forged proof')
     const forged = { ...named.value, block: [{ header, claim: inBlock.value.block[0]!.claim }] }
-    expect(openProof(chain.light, { kind: 'transaction', block: hash, index: 1 }, forged)).toMatchObject({ code: 'other-subject' })
+    expect(openProof(chain.light, { kind: 'transaction', block: hash, index: 1 }, forged)).toMatchObject({
+      code: 'other-subject'
+    })
     const report = checkProof(buildProofFile(chain.network.genesis, null, [], forged), verifier)
     expect(failedSteps(report)).toEqual(['block ancestor bad-path'])
     expect(honest.block?.hash).not.toBe(toHex(hash))
@@ -189,14 +252,22 @@ describe('forged proofs', () => {
   it('rejects a valid proof of a different subject', () => {
     const proof = chain.proofOf(agent)
     if (!proof.ok) throw new Error(proof.code)
-    for (const subject of [{ kind: 'agent', key: chain.network.signers[0]!.publicKey } as const, sets, transaction, { kind: 'head' } as const])
+    for (const subject of [
+      { kind: 'agent', key: chain.network.signers[0]!.publicKey } as const,
+      sets,
+      transaction,
+      { kind: 'head' } as const
+    ])
       expect(openProof(chain.light, subject, proof.value)).toMatchObject({ code: 'other-subject' })
   })
 
   it('rejects validator sets proved at the wrong state path', () => {
     const file = longFile()
     const last = file.chain.at(-1)!
-    const moved = { ...file, chain: [...file.chain.slice(0, -1), { ...last, sets: { ...last.sets, path: formatPath(AGENTS_PATH) } }] }
+    const moved = {
+      ...file,
+      chain: [...file.chain.slice(0, -1), { ...last, sets: { ...last.sets, path: formatPath(AGENTS_PATH) } }]
+    }
     expect(failedSteps(checkProof(moved, verifier))[0]).toBe('chain/2 path bad-path')
   })
 
@@ -227,7 +298,9 @@ describe('locating tampered bytes', () => {
       const report = checkProof(altered, verifier)
       expect({ pointer, ok: report.ok }).toEqual({ pointer, ok: false })
       const first = report.steps[report.failed!]!
-      expect({ pointer, cited: first.inputs.map(input => input.pointer) }).toMatchObject({ cited: expect.arrayContaining([pointer]) as unknown })
+      expect({ pointer, cited: first.inputs.map(input => input.pointer) }).toMatchObject({
+        cited: expect.arrayContaining([pointer]) as unknown
+      })
     }
   })
 
@@ -246,27 +319,55 @@ describe('locating tampered bytes', () => {
   it('detects an altered path, an altered index, or both', () => {
     const file = chain.fileOf(agent)
     const index = file.claim!.index
-    for (const altered of [withValueAt(file, '/claim/path', formatPath([...AGENTS_PATH, 2])), withValueAt(file, '/claim/index', String(BigInt(index) ^ 1n))])
-      expect(checkProof(altered, verifier).steps.find(step => !step.ok)).toMatchObject({ kind: 'path', code: 'bad-index' })
-    const both = withValueAt(withValueAt(file, '/claim/path', formatPath([...AGENTS_PATH, 2])), '/claim/index', String(BigInt(index) ^ 1n))
-    expect(checkProof(both, verifier).steps.find(step => !step.ok)).toMatchObject({ kind: 'pair', code: 'hash-mismatch' })
+    for (const altered of [
+      withValueAt(file, '/claim/path', formatPath([...AGENTS_PATH, 2])),
+      withValueAt(file, '/claim/index', String(BigInt(index) ^ 1n))
+    ])
+      expect(checkProof(altered, verifier).steps.find(step => !step.ok)).toMatchObject({
+        kind: 'path',
+        code: 'bad-index'
+      })
+    const both = withValueAt(
+      withValueAt(file, '/claim/path', formatPath([...AGENTS_PATH, 2])),
+      '/claim/index',
+      String(BigInt(index) ^ 1n)
+    )
+    expect(checkProof(both, verifier).steps.find(step => !step.ok)).toMatchObject({
+      kind: 'pair',
+      code: 'hash-mismatch'
+    })
   })
 
   it('rejects 10,000 random mutations of valid proofs without throwing', { tags: 'slow' }, () => {
     const files = [chain.fileOf(agent), chain.fileOf(transaction), chain.fileOf(sets), chain.fileOf(treasury)]
     const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(
-      fc.property(fc.nat(files.length - 1), fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.nat(3), (which, at, byte, bits, mutation) => {
-        const file = files[which]!
-        const { pointer, value } = known[which]![at % known[which]!.length]!
-        const text = value as string
-        const other = known[(which + 1) % files.length]![at % known[(which + 1) % files.length]!.length]!.value as string
-        const altered = mutation === 0 ? other : mutation === 1 ? text.slice(2) : mutation === 2 ? `${text}00` : flipBits(text, byte % (text.length / 2), bits)
-        if (altered === text) return
-        const parsed = parseProofFile(JSON.stringify(withValueAt(file, pointer, altered)))
-        if (parsed.ok) expect(checkProof(parsed.value, verifier).ok).toBe(false)
-        else expect(parsed.code).toBe('bad-field')
-      }),
+      fc.property(
+        fc.nat(files.length - 1),
+        fc.nat(),
+        fc.nat(),
+        fc.integer({ min: 1, max: 255 }),
+        fc.nat(3),
+        (which, at, byte, bits, mutation) => {
+          const file = files[which]!
+          const { pointer, value } = known[which]![at % known[which]!.length]!
+          const text = value as string
+          const other = known[(which + 1) % files.length]![at % known[(which + 1) % files.length]!.length]!
+            .value as string
+          const altered =
+            mutation === 0
+              ? other
+              : mutation === 1
+                ? text.slice(2)
+                : mutation === 2
+                  ? `${text}00`
+                  : flipBits(text, byte % (text.length / 2), bits)
+          if (altered === text) return
+          const parsed = parseProofFile(JSON.stringify(withValueAt(file, pointer, altered)))
+          if (parsed.ok) expect(checkProof(parsed.value, verifier).ok).toBe(false)
+          else expect(parsed.code).toBe('bad-field')
+        }
+      ),
       { numRuns: 10_000 }
     )
   })
@@ -281,7 +382,11 @@ describe('parseProofFile', () => {
     ['a version 2 file without an era', good.replace('"version": 1', '"version": 2'), 'bad-field'],
     ['a version 1 file with an era', good.replace('"version": 1', '"version": 1, "era": null'), 'bad-field'],
     ['an unknown field', good.replace('"version": 1', '"version": 1, "remark": "trust me"'), 'bad-field'],
-    ['upper-case hex', good.replace(/"network": "(.*?)"/, (_, hex: string) => `"network": "${hex.toUpperCase()}"`), 'bad-field'],
+    [
+      'upper-case hex',
+      good.replace(/"network": "(.*?)"/, (_, hex: string) => `"network": "${hex.toUpperCase()}"`),
+      'bad-field'
+    ],
     ['hex of odd length', good.replace(/"leaf": "./, '"leaf": "'), 'bad-field'],
     ['an empty file', '', 'not-json'],
     ['a JSON array', '[]', 'bad-format'],

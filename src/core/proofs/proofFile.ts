@@ -103,7 +103,14 @@ function fileClaim(schema: CompositeSchema, path: Path, value: Uint8Array, sibli
   const { gindex, type } = target.value
   const leaf = type.hashTreeRoot(type.deserialize(value))
   const nodes = hashBranch(leaf, gindex, siblings).map(({ parent }) => toHex(parent))
-  return { path: formatPath(path), index: String(gindex), value: toHex(value), leaf: toHex(leaf), siblings: siblings.map(toHex), nodes }
+  return {
+    path: formatPath(path),
+    index: String(gindex),
+    value: toHex(value),
+    leaf: toHex(leaf),
+    siblings: siblings.map(toHex),
+    nodes
+  }
 }
 
 function claimFromWire(schema: CompositeSchema, { path, value, siblings }: Claim): FileClaim {
@@ -122,7 +129,10 @@ function fileHeader(networkId: Uint8Array, header: StateHeader): FileHeader {
   return {
     ...fileBlock(networkId, header.header),
     descendants: header.descendants.map(block => fileBlock(networkId, block)),
-    certificate: header.certificate.signatures.map(({ voter, signature }) => ({ voter: toHex(voter), signature: toHex(signature) })),
+    certificate: header.certificate.signatures.map(({ voter, signature }) => ({
+      voter: toHex(voter),
+      signature: toHex(signature)
+    })),
     sets: fileClaim(State, SETS_PATH, encode(ValidatorSets, sets), header.branch),
     anchor: header.anchor[0] === undefined ? null : toHex(encode(Transaction, header.anchor[0]))
   }
@@ -136,13 +146,20 @@ function fileHeader(networkId: Uint8Array, header: StateHeader): FileHeader {
  *   one. The last may be the proof's own header.
  * @param proof a proof that has already been verified
  */
-export function buildProofFile(genesis: Genesis, checkpoint: Checkpoint | null, steps: readonly StateHeader[], proof: StateProof): ProofFile {
+export function buildProofFile(
+  genesis: Genesis,
+  checkpoint: Checkpoint | null,
+  steps: readonly StateHeader[],
+  proof: StateProof
+): ProofFile {
   const networkId = networkIdOf(genesis)
   const { height } = proof.header.header
   const hash = blockHash(networkId, proof.header.header)
   // The header chain may hold a different certificate for this block than the proof does. Prefer
   // the chain's, because its link has been verified.
-  const linked = steps.find(step => step.header.height === height && equalBytes(blockHash(networkId, step.header), hash))
+  const linked = steps.find(
+    step => step.header.height === height && equalBytes(blockHash(networkId, step.header), hash)
+  )
   const own = fileHeader(networkId, linked ?? proof.header)
   const before = steps.filter(step => step.header.height < height).map(step => fileHeader(networkId, step))
   const [claim, era] = proof.claim
@@ -156,7 +173,10 @@ export function buildProofFile(genesis: Genesis, checkpoint: Checkpoint | null, 
     chain: [...before, own],
     claim: claim === undefined ? null : claimFromWire(State, claim),
     era: era === undefined ? null : claimFromWire(RecentBlocks, era),
-    block: block === undefined ? null : { ...fileBlock(networkId, block.header), claim: claimFromWire(TransactionList, block.claim) }
+    block:
+      block === undefined
+        ? null
+        : { ...fileBlock(networkId, block.header), claim: claimFromWire(TransactionList, block.claim) }
   }
 }
 
@@ -180,7 +200,11 @@ function readObject<K extends string>(value: unknown, pointer: string, keys: rea
   if (typeof value !== 'object' || value === null || Array.isArray(value)) rejectField(pointer, 'an object')
   const found = Object.keys(value)
   const badKey = found.find(key => !keys.includes(key as K)) ?? keys.find(key => !found.includes(key))
-  if (badKey !== undefined) rejectField(pointer, `the fields ${keys.join(', ')}; ${badKey} is ${found.includes(badKey) ? 'unknown' : 'missing'}`)
+  if (badKey !== undefined)
+    rejectField(
+      pointer,
+      `the fields ${keys.join(', ')}; ${badKey} is ${found.includes(badKey) ? 'unknown' : 'missing'}`
+    )
   return value as Record<K, unknown>
 }
 
@@ -190,9 +214,15 @@ function readList<T>(value: unknown, pointer: string, max: number, read: (item: 
 }
 
 /** Reads a hex string of exactly `length` bytes or, if `length` is omitted, at most `max` bytes. */
-function readHex(value: unknown, pointer: string, { length, max = length ?? MAX_PART_BYTES }: { length?: number; max?: number } = {}): string {
-  const fits = typeof value === 'string' && value.length <= 2 * max && (length === undefined || value.length === 2 * length)
-  if (!fits || !/^(?:[0-9a-f]{2})*$/.test(value)) rejectField(pointer, `${length ?? `at most ${max}`} bytes as lower-case hex`)
+function readHex(
+  value: unknown,
+  pointer: string,
+  { length, max = length ?? MAX_PART_BYTES }: { length?: number; max?: number } = {}
+): string {
+  const fits =
+    typeof value === 'string' && value.length <= 2 * max && (length === undefined || value.length === 2 * length)
+  if (!fits || !/^(?:[0-9a-f]{2})*$/.test(value))
+    rejectField(pointer, `${length ?? `at most ${max}`} bytes as lower-case hex`)
   return value
 }
 
@@ -202,7 +232,8 @@ function readClaim(value: unknown, pointer: string): FileClaim {
   const claim = readObject(value, pointer, ['path', 'index', 'value', 'leaf', 'siblings', 'nodes'])
   const { path, index } = claim
   if (typeof path !== 'string' || parsePath(path) === null) rejectField(`${pointer}/path`, 'a path')
-  if (typeof index !== 'string' || !/^[1-9]\d{0,30}$/.test(index)) rejectField(`${pointer}/index`, 'a generalised index')
+  if (typeof index !== 'string' || !/^[1-9]\d{0,30}$/.test(index))
+    rejectField(`${pointer}/index`, 'a generalised index')
   return {
     path,
     index,
@@ -234,10 +265,16 @@ function readHeader(value: unknown, pointer: string): FileHeader {
 }
 
 function readFile(value: unknown): ProofFile {
-  const { format, version, ...otherFields } = typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
+  const { format, version, ...otherFields } =
+    typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
   if (format !== PROOF_FORMAT) throw new ProofFileError(fail('bad-format', `this is not a ${PROOF_FORMAT} file`))
   if (version !== PROOF_VERSION && version !== PROOF_VERSION_ERA)
-    throw new ProofFileError(fail('bad-version', `version ${String(version)} is not supported (expected ${PROOF_VERSION} or ${PROOF_VERSION_ERA})`))
+    throw new ProofFileError(
+      fail(
+        'bad-version',
+        `version ${String(version)} is not supported (expected ${PROOF_VERSION} or ${PROOF_VERSION_ERA})`
+      )
+    )
   const fields = ['network', 'genesis', 'checkpoint', 'chain', 'claim', 'block'] as const
   const file: Partial<Record<'era', unknown>> & Record<(typeof fields)[number], unknown> = readObject(
     otherFields,
@@ -261,7 +298,8 @@ function readFile(value: unknown): ProofFile {
 
 function readCheckpoint(value: unknown): ProofFile['checkpoint'] {
   const { height, hash: block } = readObject(value, '/checkpoint', ['height', 'hash'])
-  if (typeof height !== 'number' || !Number.isInteger(height) || height < 0 || height >= 2 ** 32) rejectField('/checkpoint/height', 'a height')
+  if (typeof height !== 'number' || !Number.isInteger(height) || height < 0 || height >= 2 ** 32)
+    rejectField('/checkpoint/height', 'a height')
   return { height, hash: hash(block, '/checkpoint/hash') }
 }
 
@@ -276,7 +314,8 @@ function readClaimedBlock(value: unknown): ProofFile['block'] {
  *   the field's JSON pointer
  */
 export function parseProofFile(text: string): Result<ProofFile> {
-  if (text.length > MAX_FILE_CHARS) return fail('too-large', `the file has ${text.length} characters, but the limit is ${MAX_FILE_CHARS}`)
+  if (text.length > MAX_FILE_CHARS)
+    return fail('too-large', `the file has ${text.length} characters, but the limit is ${MAX_FILE_CHARS}`)
   let value: unknown
   try {
     value = JSON.parse(extractPastedJson(text))

@@ -47,5 +47,8 @@ export type StateProof = ValueOf<typeof StateProof>
 /** `subject` is the text produced by `formatSubject`. */
 export const ProofRequest = new ContainerType({ subject: new ByteListType(MAX_SUBJECT_CHARS) })
 /** Either a proof against the newest provable state, or an error code. */
-export const ProofReply = new ContainerType({ proof: new ListCompositeType(StateProof, 1), code: new ByteListType(MAX_CODE_CHARS) })
+export const ProofReply = new ContainerType({
+  proof: new ListCompositeType(StateProof, 1),
+  code: new ByteListType(MAX_CODE_CHARS)
+})
 export type ProofReply = ValueOf<typeof ProofReply>

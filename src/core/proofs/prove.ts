@@ -84,7 +84,8 @@ function proveValue(schema: CompositeSchema, root: MerkleNode, path: Path): Resu
   if (outOfBounds !== null) return outOfBounds
   const node = getNode(root, gindex)
   const value = encode(type, type.tree_toValue(node))
-  if (value.length > MAX_VALUE_BYTES) return fail('too-large', `the value is too large to prove (${value.length} bytes); request a part of it`)
+  if (value.length > MAX_VALUE_BYTES)
+    return fail('too-large', `the value is too large to prove (${value.length} bytes); request a part of it`)
   return ok({ path: utf8(formatPath(path)), value, siblings: branchOf(root, gindex) })
 }
 
@@ -99,7 +100,8 @@ function checkListBounds(schema: CompositeSchema, root: MerkleNode, path: Path):
     const list = found.ok ? found.value : { gindex: 1n, type: schema }
     const { tree_getLength: lengthOf } = list.type as { tree_getLength?: (node: MerkleNode) => number }
     const length = lengthOf?.call(list.type, getNode(root, list.gindex)) ?? Infinity
-    if (step >= length) return fail('not-there', `index ${step} is beyond the end of the list, which has ${length} items`)
+    if (step >= length)
+      return fail('not-there', `index ${step} is beyond the end of the list, which has ${length} items`)
   }
   return null
 }
@@ -132,7 +134,9 @@ export function prove(
   if (subject.kind === 'head') return ok({ header, claim: [], block: [] })
   if (subject.kind === 'transaction') {
     const found = body(subject.block)
-    return found === null ? fail('unknown-block', 'this node has no final block with this hash') : proveTransaction(networkId, header, state, found, subject.index, era)
+    return found === null
+      ? fail('unknown-block', 'this node has no final block with this hash')
+      : proveTransaction(networkId, header, state, found, subject.index, era)
   }
   if (subject.kind === 'block') {
     const claims = proveAncestor(state, header.header.height, subject.height, [], era)
@@ -169,7 +173,13 @@ function indexById(state: WorldState, kind: 'alliance' | 'meme', id: Uint8Array)
  * Proves all or part of an ancestor's record. A recent record takes one claim against the state
  * root. An older one takes two: the era root, and the record within the era.
  */
-function proveAncestor(state: WorldState, stateHeight: number, height: number, part: Path, era: EraLookup): Result<Claim[]> {
+function proveAncestor(
+  state: WorldState,
+  stateHeight: number,
+  height: number,
+  part: Path,
+  era: EraLookup
+): Result<Claim[]> {
   if (height >= stateHeight) return fail('not-yet', 'the block is newer than the latest state that can be proved')
   if (isRecent(height, stateHeight)) {
     const claim = proveValue(State, state.view.node, [...recentRecordPath(height), ...part])
@@ -177,10 +187,11 @@ function proveAncestor(state: WorldState, stateHeight: number, height: number, p
   }
   const records = era(eraOf(height))
   const root = proveValue(State, state.view.node, eraPath(height))
-  if (records === null) return fail('too-old', 'this node does not have the records of the block\'s era')
+  if (records === null) return fail('too-old', "this node does not have the records of the block's era")
   if (!root.ok) return root
   const list = RecentBlocks.toViewDU([...records])
-  if (!equalBytes(list.hashTreeRoot(), root.value.value)) return fail('other-era', 'the era\'s records do not match the era root in the state')
+  if (!equalBytes(list.hashTreeRoot(), root.value.value))
+    return fail('other-era', "the era's records do not match the era root in the state")
   const claim = proveValue(RecentBlocks, list.node, pathInEra(height, part))
   return claim.ok ? ok([root.value, claim.value]) : claim
 }

@@ -15,7 +15,11 @@ describe('proof subjects used by the UI', () => {
   const { room } = socialHistory()
   const { networkId } = room.network
   const { tip, state } = room
-  const header = makeStateHeader(tip.header, state, certificateFor(room.network, room.signers.slice(0, 6), tip, VOTE_FINALISE))
+  const header = makeStateHeader(
+    tip.header,
+    state,
+    certificateFor(room.network, room.signers.slice(0, 6), tip, VOTE_FINALISE)
+  )
   const alliance = state.view.social.alliances.getReadonly(0).toValue().id
   const meme = state.view.memes.records.getReadonly(0).toValue().id
 
@@ -33,6 +37,7 @@ describe('proof subjects used by the UI', () => {
     if (!subject.ok) throw new Error(subject.code)
     const proof = prove(networkId, header, state, subject.value, () => null)
     expect(proof.ok ? 'proved' : proof.code).toBe('proved')
-    if (proof.ok && text.startsWith('state/')) expect(fromUtf8(proof.value.claim[0]!.path)).toBe(text.slice('state/'.length))
+    if (proof.ok && text.startsWith('state/'))
+      expect(fromUtf8(proof.value.claim[0]!.path)).toBe(text.slice('state/'.length))
   })
 })

@@ -64,17 +64,24 @@ export function formatSubject(subject: Subject): string {
  * @returns `bad-subject` if the input is not a subject that the state schema allows
  */
 export function parseSubject(text: unknown): Result<Subject> {
-  const bad = fail('bad-subject', 'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<block hash>/<index>, block/<height> or state/<path>')
+  const bad = fail(
+    'bad-subject',
+    'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<block hash>/<index>, block/<height> or state/<path>'
+  )
   if (typeof text !== 'string') return bad
   if (text === 'head') return ok({ kind: 'head' })
   const path = parsePath(text.replace(/^[a-z]+\//, ''))
   const [kind, first = '', second, ...more] = text.split('/')
   if (text.length > MAX_SUBJECT_CHARS) return bad
   if (kind === 'state') return path !== null && resolvePath(State, path).ok ? ok({ kind, path }) : bad
-  if (kind === 'block') return second === undefined && /^(?:0|[1-9]\d{0,9})$/.test(first) && Number(first) < 2 ** 32 ? ok({ kind, height: Number(first) }) : bad
+  if (kind === 'block')
+    return second === undefined && /^(?:0|[1-9]\d{0,9})$/.test(first) && Number(first) < 2 ** 32
+      ? ok({ kind, height: Number(first) })
+      : bad
   const key = fromHex(first)
   if (key?.length !== 32 || more.length > 0) return bad
   if (kind === 'agent' || kind === 'alliance' || kind === 'meme') return second === undefined ? ok({ kind, key }) : bad
-  if (kind === 'transaction') return second !== undefined && /^\d{1,9}$/.test(second) ? ok({ kind, block: key, index: Number(second) }) : bad
+  if (kind === 'transaction')
+    return second !== undefined && /^\d{1,9}$/.test(second) ? ok({ kind, block: key, index: Number(second) }) : bad
   return bad
 }

@@ -33,7 +33,9 @@ function openClaim(schema: CompositeSchema, claim: Claim, root: Uint8Array): Res
   const value = decode(type, claim.value)
   if (!value.ok) return value
   const computedRoot = rootOfBranch(type.hashTreeRoot(value.value), gindex, claim.siblings)
-  return computedRoot !== null && equalBytes(computedRoot, root) ? ok({ path, value: value.value }) : fail('bad-branch', 'the Merkle branch does not lead to the expected root')
+  return computedRoot !== null && equalBytes(computedRoot, root)
+    ? ok({ path, value: value.value })
+    : fail('bad-branch', 'the Merkle branch does not lead to the expected root')
 }
 
 /**
@@ -54,21 +56,32 @@ export function openProof(network: LightNetwork, subject: Subject, proof: StateP
  * @param claims one claim against the state root or, for an old block, a claim of the era root and
  *   a claim against that root
  */
-function openAncestor(claims: readonly Claim[], root: Uint8Array, stateHeight: number, height: number, part: Path): Result<unknown> {
+function openAncestor(
+  claims: readonly Claim[],
+  root: Uint8Array,
+  stateHeight: number,
+  height: number,
+  part: Path
+): Result<unknown> {
   const wrongSubject = fail('other-subject', 'the proof is not for the requested subject')
   const [first, second] = claims
   const recent = isRecent(height, stateHeight)
   if (first === undefined || (second === undefined) !== recent) return wrongSubject
   const outer = openClaim(State, first, root)
   if (!outer.ok) return outer
-  if (formatPath(outer.value.path) !== formatPath(recent ? [...recentRecordPath(height), ...part] : eraPath(height))) return wrongSubject
+  if (formatPath(outer.value.path) !== formatPath(recent ? [...recentRecordPath(height), ...part] : eraPath(height)))
+    return wrongSubject
   if (second === undefined) return ok(outer.value.value)
   const inner = openClaim(RecentBlocks, second, outer.value.value as Uint8Array)
   if (!inner.ok) return inner
   return formatPath(inner.value.path) === formatPath(pathInEra(height, part)) ? ok(inner.value.value) : wrongSubject
 }
 
-function extractValue(network: LightNetwork, subject: Subject, { header, claim: claims, block: [block] }: StateProof): Result<unknown> {
+function extractValue(
+  network: LightNetwork,
+  subject: Subject,
+  { header, claim: claims, block: [block] }: StateProof
+): Result<unknown> {
   const [claim] = claims
   const wrongSubject = fail('other-subject', 'the proof is not for the requested subject')
   const root = header.header.stateRoot
@@ -78,8 +91,10 @@ function extractValue(network: LightNetwork, subject: Subject, { header, claim: 
     const hash = blockHash(network.networkId, block.header)
     const inner = openClaim(TransactionList, block.claim, block.header.txRoot)
     if (!inner.ok) return inner
-    if (!equalBytes(hash, subject.block) || inner.value.path[0] !== subject.index || inner.value.path.length !== 1) return wrongSubject
-    if (claim === undefined) return equalBytes(hash, blockHash(network.networkId, header.header)) ? ok(inner.value.value) : wrongSubject
+    if (!equalBytes(hash, subject.block) || inner.value.path[0] !== subject.index || inner.value.path.length !== 1)
+      return wrongSubject
+    if (claim === undefined)
+      return equalBytes(hash, blockHash(network.networkId, header.header)) ? ok(inner.value.value) : wrongSubject
     const ancestor = openAncestor(claims, root, header.header.height, block.header.height, ['hash'])
     if (!ancestor.ok) return ancestor
     return equalBytes(ancestor.value as Uint8Array, hash) ? ok(inner.value.value) : wrongSubject

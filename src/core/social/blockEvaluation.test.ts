@@ -1,7 +1,17 @@
 import fc from 'fast-check'
 import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { evaluateBlock, MAX_TASTE_SLOTS, NEUTRAL_FACTS, REASON_CODES, reasonName, SLIGHT_BLOCKS, TARGET_FEES, technicalScore, whimOf } from './blockEvaluation'
+import {
+  evaluateBlock,
+  MAX_TASTE_SLOTS,
+  NEUTRAL_FACTS,
+  REASON_CODES,
+  reasonName,
+  SLIGHT_BLOCKS,
+  TARGET_FEES,
+  technicalScore,
+  whimOf
+} from './blockEvaluation'
 import type { EvaluationFacts, Mood, ReasonName } from './blockEvaluation'
 import { checkPersonality, defaultPersonality, PERSONALITIES, PERSONALITY_TYPES, personalityOf } from './personalities'
 import type { Personality, PersonalityType } from './personalities'
@@ -10,8 +20,10 @@ const bytes = (fill: number) => new Uint8Array(32).fill(fill)
 const whim = { judge: bytes(1), block: bytes(2) }
 /** Returns a personality with its noise turned off, so that scores depend only on the facts. */
 const withoutWhim = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })
-const evaluate = (personality: Personality, facts: Partial<EvaluationFacts> = {}, on = whim) => evaluateBlock(personality, { ...NEUTRAL_FACTS, ...facts }, on)
-const scoreOf = (type: PersonalityType, facts: Partial<EvaluationFacts> = {}) => evaluate(withoutWhim(type), facts).score
+const evaluate = (personality: Personality, facts: Partial<EvaluationFacts> = {}, on = whim) =>
+  evaluateBlock(personality, { ...NEUTRAL_FACTS, ...facts }, on)
+const scoreOf = (type: PersonalityType, facts: Partial<EvaluationFacts> = {}) =>
+  evaluate(withoutWhim(type), facts).score
 const reasonNames = (reasons: readonly { code: number }[]) => reasons.map(({ code }) => reasonName(code))
 
 const permille = fc.integer({ min: 0, max: 1000 })
@@ -31,11 +43,25 @@ const someFacts: fc.Arbitrary<EvaluationFacts> = fc.record({
   slightAge: fc.option(fc.integer({ min: 1, max: 40 }))
 })
 const customPersonality: fc.Arbitrary<Personality> = fc
-  .tuple(permille, permille, permille, permille, permille, fc.constantFrom<Personality['extra']>('none', 'fees', 'drama'))
+  .tuple(
+    permille,
+    permille,
+    permille,
+    permille,
+    permille,
+    fc.constantFrom<Personality['extra']>('none', 'fees', 'drama')
+  )
   .map(([a, b, c, threshold, chaos, extra]) => {
     const [low, mid, high] = [a, b, c].sort((x, y) => x - y) as [number, number, number]
     const weights = { technical: low, social: mid - low, meme: high - mid, extra: 1000 - high }
-    return { type: 'custom', weights, extra, threshold, chaos, traits: { chaos: 0, meme: 0, alliance: 0, drama: 0, reason: 0 } }
+    return {
+      type: 'custom',
+      weights,
+      extra,
+      threshold,
+      chaos,
+      traits: { chaos: 0, meme: 0, alliance: 0, drama: 0, reason: 0 }
+    }
   })
 const anyPersonality = fc.oneof(fc.constantFrom(...PERSONALITIES), customPersonality)
 const anyKey = fc.uint8Array({ minLength: 32, maxLength: 32 })
@@ -79,7 +105,8 @@ describe('personality table', () => {
   it('spreads default personalities evenly over all nine types by key', () => {
     const types = Array.from({ length: 256 }, (_, i) => defaultPersonality(Uint8Array.of(0, 0, 0, i)).type)
     expect(new Set(types).size).toBe(9)
-    for (const type of PERSONALITY_TYPES) expect(types.filter(other => other === type).length).toBeGreaterThanOrEqual(28)
+    for (const type of PERSONALITY_TYPES)
+      expect(types.filter(other => other === type).length).toBeGreaterThanOrEqual(28)
   })
 })
 
@@ -94,8 +121,11 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
         expect(tasteSlots).toBe(score >= 0 ? 0 : Math.min(7, 1 + Math.floor(-score / 100)))
         expect(reasons.length).toBeLessThanOrEqual(4)
         expect(new Set(reasons.map(({ code }) => code)).size).toBe(reasons.length)
-        for (const { points } of reasons) expect(Number.isInteger(points) && points !== 0 && Math.abs(points) < 4096).toBe(true)
-        expect(evaluateBlock(personality, facts, { judge: key, block }), 'the evaluation is deterministic').toEqual(evaluation)
+        for (const { points } of reasons)
+          expect(Number.isInteger(points) && points !== 0 && Math.abs(points) < 4096).toBe(true)
+        expect(evaluateBlock(personality, facts, { judge: key, block }), 'the evaluation is deterministic').toEqual(
+          evaluation
+        )
       }),
       { numRuns: 2000 }
     )
@@ -116,7 +146,12 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
     [-600, 'reject', 7],
     [-1000, 'reject', 7]
   ])('maps a score of %i to the verdict %s and a delay of %i slots', (score, verdict, slots) => {
-    const strict: Personality = { ...personalityOf('rational'), type: 'custom', weights: { technical: 1000, social: 0, meme: 0, extra: 0 }, threshold: 1000 }
+    const strict: Personality = {
+      ...personalityOf('rational'),
+      type: 'custom',
+      weights: { technical: 1000, social: 0, meme: 0, extra: 0 },
+      threshold: 1000
+    }
     expect(evaluate(strict, { technical: 1000 + score })).toMatchObject({ score, verdict, tasteSlots: slots })
     expect(MAX_TASTE_SLOTS).toBe(7)
   })
@@ -143,12 +178,20 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
 
 describe('whimOf', () => {
   it('matches a SHA-256 of the length-prefixed tag, key and block hash computed with Node.js', () => {
-    const digest = createHash('sha256').update(Buffer.of(4)).update('vote').update(whim.judge).update(whim.block).digest()
-    for (const chaos of [0, 1, 30, 300, 1000]) expect(whimOf(chaos, whim)).toBe(Number(digest.readBigUInt64LE(0) % BigInt(2 * chaos + 1)) - chaos)
+    const digest = createHash('sha256')
+      .update(Buffer.of(4))
+      .update('vote')
+      .update(whim.judge)
+      .update(whim.block)
+      .digest()
+    for (const chaos of [0, 1, 30, 300, 1000])
+      expect(whimOf(chaos, whim)).toBe(Number(digest.readBigUInt64LE(0) % BigInt(2 * chaos + 1)) - chaos)
   })
 
   it('covers the whole range from -chaos to chaos without bias', () => {
-    const whims = Array.from({ length: 4000 }, (_, i) => whimOf(30, { judge: bytes(3), block: Uint8Array.of(i & 255, i >> 8) }))
+    const whims = Array.from({ length: 4000 }, (_, i) =>
+      whimOf(30, { judge: bytes(3), block: Uint8Array.of(i & 255, i >> 8) })
+    )
     expect(Math.min(...whims)).toBe(-30)
     expect(Math.max(...whims)).toBe(30)
     expect(Math.abs(whims.reduce((sum, value) => sum + value, 0) / whims.length)).toBeLessThan(1.5)
@@ -156,7 +199,12 @@ describe('whimOf', () => {
 
   it('is zero for lawful and rational agents, whose scores do not depend on the block hash', () => {
     for (const type of ['lawful', 'rational'] as const) {
-      const scores = new Set(Array.from({ length: 50 }, (_, i) => evaluate(personalityOf(type), {}, { judge: bytes(1), block: bytes(i) }).score))
+      const scores = new Set(
+        Array.from(
+          { length: 50 },
+          (_, i) => evaluate(personalityOf(type), {}, { judge: bytes(1), block: bytes(i) }).score
+        )
+      )
       expect(scores.size).toBe(1)
     }
   })
@@ -181,8 +229,15 @@ describe('scores for an unremarkable block from an unknown proposer', () => {
 describe('personality-specific rules', () => {
   it('makes a lawful agent give the lowest score to a proposer that equivocated', () => {
     const caught = evaluate(personalityOf('lawful'), { equivocated: true, technical: 1000, social: 1000, meme: 1000 })
-    expect(caught).toEqual({ score: -600, verdict: 'reject', tasteSlots: 7, reasons: [{ code: REASON_CODES.equivocation, points: -600 }] })
-    expect(scoreOf('neutral', { equivocated: true }), 'other personalities ignore equivocation').toBe(scoreOf('neutral'))
+    expect(caught).toEqual({
+      score: -600,
+      verdict: 'reject',
+      tasteSlots: 7,
+      reasons: [{ code: REASON_CODES.equivocation, points: -600 }]
+    })
+    expect(scoreOf('neutral', { equivocated: true }), 'other personalities ignore equivocation').toBe(
+      scoreOf('neutral')
+    )
   })
 
   it('makes a neutral agent follow the majority only when its score is close to zero', () => {
@@ -195,14 +250,23 @@ describe('personality-specific rules', () => {
     const worse = { technical: 400 }
     expect(scoreOf('neutral', worse)).toBe(-40)
     expect(scoreOf('neutral', { ...worse, seen: { approve: 3, reject: 0 } })).toBe(40)
-    expect(scoreOf('neutral', { technical: 500, seen: { approve: 0, reject: 1 } }), 'the majority can overturn a score of zero').toBe(-1)
-    expect(scoreOf('neutral', { technical: 750, seen: { approve: 0, reject: 9 } }), 'a score of 100 is not overturned').toBe(100)
+    expect(
+      scoreOf('neutral', { technical: 500, seen: { approve: 0, reject: 1 } }),
+      'the majority can overturn a score of zero'
+    ).toBe(-1)
+    expect(
+      scoreOf('neutral', { technical: 750, seen: { approve: 0, reject: 9 } }),
+      'a score of 100 is not overturned'
+    ).toBe(100)
   })
 
-  it('shifts a chaotic agent\'s inputs according to its mood', () => {
+  it("shifts a chaotic agent's inputs according to its mood", () => {
     const baseline = scoreOf('chaotic')
     expect(scoreOf('chaotic', { mood: 'happy' }) - baseline).toBe(70)
-    expect(scoreOf('chaotic', { mood: 'frustrated' }) - baseline, 'frustration changes the score even with the base chaos at zero').not.toBe(0)
+    expect(
+      scoreOf('chaotic', { mood: 'frustrated' }) - baseline,
+      'frustration changes the score even with the base chaos at zero'
+    ).not.toBe(0)
     expect(scoreOf('chaotic', { technical: 800, mood: 'excited' }) - scoreOf('chaotic', { technical: 800 })).toBe(100)
     const scores = Array.from({ length: 3000 }, (_, i) => {
       const block = Uint8Array.of(i & 255, i >> 8)
@@ -221,7 +285,9 @@ describe('personality-specific rules', () => {
   it('makes a greedy agent count fees, and count offers only once they are paid on the chain', () => {
     const none = scoreOf('greedy')
     expect(scoreOf('greedy', { fees: TARGET_FEES }) - none).toBe(350)
-    expect(scoreOf('greedy', { fees: 100n * TARGET_FEES }) - none, 'fees above the target earn no more points').toBe(350)
+    expect(scoreOf('greedy', { fees: 100n * TARGET_FEES }) - none, 'fees above the target earn no more points').toBe(
+      350
+    )
     expect(scoreOf('greedy', { offers: [{ amount: TARGET_FEES, paid: false }] })).toBe(none)
     expect(scoreOf('greedy', { offers: [{ amount: TARGET_FEES, paid: true }] }) - none).toBe(350)
     expect(scoreOf('greedy', { fees: TARGET_FEES / 2n }) - none).toBe(175)
@@ -231,13 +297,17 @@ describe('personality-specific rules', () => {
   it('makes a dramatic agent reward the drama level and add a bonus for split opinions', () => {
     expect(scoreOf('dramatic', { drama: 10 }) - scoreOf('dramatic', { drama: 0 })).toBe(300)
     const baseline = scoreOf('dramatic', { drama: 2 })
-    const split = (approve: number, reject: number) => scoreOf('dramatic', { drama: 2, seen: { approve, reject } }) - baseline
+    const split = (approve: number, reject: number) =>
+      scoreOf('dramatic', { drama: 2, seen: { approve, reject } }) - baseline
     expect([split(2, 3), split(3, 2), split(1, 1)]).toEqual([60, 60, 60])
     expect([split(1, 2), split(2, 1), split(1, 0), split(0, 0)]).toEqual([0, 0, 0, 0])
-    expect(scoreOf('dramatic', { drama: 10, seen: { approve: 1, reject: 1 } }), 'the bonus cannot raise the input above its maximum').toBe(scoreOf('dramatic', { drama: 10 }))
+    expect(
+      scoreOf('dramatic', { drama: 10, seen: { approve: 1, reject: 1 } }),
+      'the bonus cannot raise the input above its maximum'
+    ).toBe(scoreOf('dramatic', { drama: 10 }))
   })
 
-  it('makes a rational agent use the proposer\'s track record instead of their relationship', () => {
+  it("makes a rational agent use the proposer's track record instead of their relationship", () => {
     expect(scoreOf('rational', { social: 0 })).toBe(scoreOf('rational', { social: 1000 }))
     expect(scoreOf('rational', { acceptance: 1000 }) - scoreOf('rational', { acceptance: 0 })).toBe(200)
     expect(reasonNames(evaluate(withoutWhim('rational'), { acceptance: 0 }).reasons)).toContain('record')
@@ -263,7 +333,10 @@ describe('personality-specific rules', () => {
   it('makes every agent approve its own block', () => {
     fc.assert(
       fc.property(anyPersonality, someFacts, (personality, facts) => {
-        expect(evaluateBlock(personality, { ...facts, own: true }, whim)).toMatchObject({ verdict: 'approve', tasteSlots: 0 })
+        expect(evaluateBlock(personality, { ...facts, own: true }, whim)).toMatchObject({
+          verdict: 'approve',
+          tasteSlots: 0
+        })
       })
     )
   })

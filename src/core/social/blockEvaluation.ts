@@ -253,8 +253,10 @@ function inputsOf(personality: Personality, facts: EvaluationFacts): Inputs {
 function specialPoints({ type }: Personality, { mood, slightAge, standing }: EvaluationFacts): Reason[] {
   const reasons: Reason[] = []
   if (type === 'emotional') {
-    if (mood !== 'neutral') reasons.push({ code: REASON_CODES.mood, points: mood === 'frustrated' ? -MOOD_POINTS : MOOD_POINTS })
-    if (slightAge !== null && slightAge <= SLIGHT_BLOCKS) reasons.push({ code: REASON_CODES.slight, points: SLIGHT_POINTS })
+    if (mood !== 'neutral')
+      reasons.push({ code: REASON_CODES.mood, points: mood === 'frustrated' ? -MOOD_POINTS : MOOD_POINTS })
+    if (slightAge !== null && slightAge <= SLIGHT_BLOCKS)
+      reasons.push({ code: REASON_CODES.slight, points: SLIGHT_POINTS })
   }
   if (type === 'strategic') {
     if (standing === 'ally') reasons.push({ code: REASON_CODES.ally, points: ALLY_POINTS })
@@ -266,7 +268,10 @@ function specialPoints({ type }: Personality, { mood, slightAge, standing }: Eva
 /** Returns each component's contribution to the score, relative to the threshold. */
 function componentReasons(personality: Personality, inputs: Inputs): Reason[] {
   const { weights, threshold, extra, type } = personality
-  const part = (name: ReasonName, weight: number, value: number): Reason => ({ code: REASON_CODES[name], points: divideByThousand(weight * (value - threshold)) })
+  const part = (name: ReasonName, weight: number, value: number): Reason => ({
+    code: REASON_CODES[name],
+    points: divideByThousand(weight * (value - threshold))
+  })
   return [
     part('technical', weights.technical, inputs.technical),
     part(type === 'rational' ? 'record' : 'social', weights.social, inputs.social),
@@ -275,22 +280,38 @@ function componentReasons(personality: Personality, inputs: Inputs): Reason[] {
   ]
 }
 
-function baseScore(personality: Personality, facts: EvaluationFacts, whim: WhimSeed): { score: number; reasons: Reason[] } {
+function baseScore(
+  personality: Personality,
+  facts: EvaluationFacts,
+  whim: WhimSeed
+): { score: number; reasons: Reason[] } {
   const { weights, threshold, type } = personality
-  if (type === 'lawful' && facts.equivocated) return { score: -threshold, reasons: [{ code: REASON_CODES.equivocation, points: -threshold }] }
+  if (type === 'lawful' && facts.equivocated)
+    return { score: -threshold, reasons: [{ code: REASON_CODES.equivocation, points: -threshold }] }
   const inputs = inputsOf(personality, facts)
-  const sum = inputs.technical * weights.technical + inputs.social * weights.social + inputs.meme * weights.meme + inputs.extra * weights.extra
+  const sum =
+    inputs.technical * weights.technical +
+    inputs.social * weights.social +
+    inputs.meme * weights.meme +
+    inputs.extra * weights.extra
   const special = specialPoints(personality, facts)
   const whimPoints = whimOf(inputs.chaos, whim)
   const score = special.reduce((all, { points }) => all + points, Math.floor(sum / 1000) + whimPoints - threshold)
-  return { score, reasons: [...componentReasons(personality, inputs), { code: REASON_CODES.whim, points: whimPoints }, ...special] }
+  return {
+    score,
+    reasons: [...componentReasons(personality, inputs), { code: REASON_CODES.whim, points: whimPoints }, ...special]
+  }
 }
 
 /**
  * Overrides the computed score in two cases: an agent always approves its own block, and an
  * undecided neutral agent follows the majority.
  */
-function scoreOverride({ type }: Personality, { own, seen }: EvaluationFacts, score: number): { name: 'own' | 'majority'; score: number } | null {
+function scoreOverride(
+  { type }: Personality,
+  { own, seen }: EvaluationFacts,
+  score: number
+): { name: 'own' | 'majority'; score: number } | null {
   if (own) return { name: 'own', score: Math.max(0, score) }
   if (type !== 'neutral' || Math.abs(score) >= UNDECIDED_BELOW || seen.approve === seen.reject) return null
   return { name: 'majority', score: seen.approve > seen.reject ? Math.abs(score) : Math.min(-1, -Math.abs(score)) }
@@ -304,7 +325,10 @@ export function evaluateBlock(personality: Personality, facts: EvaluationFacts, 
   const first = baseScore(personality, facts, whim)
   const override = scoreOverride(personality, facts, first.score)
   const score = override?.score ?? first.score
-  const reasons = override === null ? first.reasons : [...first.reasons, { code: REASON_CODES[override.name], points: score - first.score }]
+  const reasons =
+    override === null
+      ? first.reasons
+      : [...first.reasons, { code: REASON_CODES[override.name], points: score - first.score }]
   return {
     score,
     verdict: score >= 0 ? 'approve' : 'reject',

@@ -38,8 +38,18 @@ const validText = fc
   .string({ unit: 'grapheme', minLength: 1, maxLength: 40 })
   .map(text => sanitiseMemeText(`a${text}`, LAYER_TEXT_RULE))
   .filter(text => checkMemeText(text, LAYER_TEXT_RULE) === null)
-const text: fc.Arbitrary<Layer> = fc.record({ ...commonFields(LAYER_TEXT), turn: natural(359), style: natural(TEXT_STYLES - 1), data: validText.map(utf8) })
-const sticker: fc.Arbitrary<Layer> = fc.record({ ...commonFields(LAYER_STICKER), turn: natural(359), style: natural(255), data: fc.constant(new Uint8Array(0)) })
+const text: fc.Arbitrary<Layer> = fc.record({
+  ...commonFields(LAYER_TEXT),
+  turn: natural(359),
+  style: natural(TEXT_STYLES - 1),
+  data: validText.map(utf8)
+})
+const sticker: fc.Arbitrary<Layer> = fc.record({
+  ...commonFields(LAYER_STICKER),
+  turn: natural(359),
+  style: natural(255),
+  data: fc.constant(new Uint8Array(0))
+})
 const stroke: fc.Arbitrary<Layer> = fc.record({
   ...commonFields(LAYER_STROKE),
   turn: fc.constant(0),
@@ -59,9 +69,27 @@ const TYPICAL: Recipe = {
   ground: 0,
   layers: [
     { kind: LAYER_TEXT, x: 1000, y: 620, size: 90, turn: 0, colour: 1, style: 1, data: utf8('When two thirds agree') },
-    { kind: LAYER_TEXT, x: 1000, y: 1380, size: 90, turn: 0, colour: 1, style: 1, data: utf8('and you were the third third') },
+    {
+      kind: LAYER_TEXT,
+      x: 1000,
+      y: 1380,
+      size: 90,
+      turn: 0,
+      colour: 1,
+      style: 1,
+      data: utf8('and you were the third third')
+    },
     { kind: LAYER_STICKER, x: 1250, y: 900, size: 200, turn: 345, colour: 5, style: 4, data: new Uint8Array(0) },
-    { kind: LAYER_STROKE, x: 800, y: 900, size: 16, turn: 0, colour: 2, style: 0, data: Uint8Array.from({ length: 64 }, (_, i) => (i * 37) % 256) }
+    {
+      kind: LAYER_STROKE,
+      x: 800,
+      y: 900,
+      size: 16,
+      turn: 0,
+      colour: 2,
+      style: 0,
+      data: Uint8Array.from({ length: 64 }, (_, i) => (i * 37) % 256)
+    }
   ]
 }
 const drawn = (recipe: Recipe): MemeContent => ({ format: formatOf(recipe), recipe })
@@ -119,14 +147,20 @@ describe('meme recipes', () => {
   it('rejects a format that does not match the layers, unless it is a remix', () => {
     expect(codeOf({ format: FORMAT_DRAWN, recipe: { ...TYPICAL, layers: [] } })).toBe('wrong-format')
     const bytes = encodeContent(drawn(TYPICAL))
-    expect(bytes.ok && decodeContent(FORMAT_REMIX, bytes.value)).toMatchObject({ ok: true, value: { format: FORMAT_REMIX } })
+    expect(bytes.ok && decodeContent(FORMAT_REMIX, bytes.value)).toMatchObject({
+      ok: true,
+      value: { format: FORMAT_REMIX }
+    })
     expect(bytes.ok && decodeContent(FORMAT_TEMPLATE, bytes.value)).toMatchObject({ ok: false, code: 'wrong-format' })
   })
 
   it('rejects a recipe larger than MAX_RECIPE_BYTES', () => {
     const long = { ...TYPICAL.layers[3]!, data: new Uint8Array(MAX_LAYER_BYTES).fill(1) }
     expect(codeOf(drawn({ ...TYPICAL, layers: [long, long, long, long] }))).toBe('recipe-too-large')
-    expect(decodeContent(FORMAT_DRAWN, new Uint8Array(MAX_RECIPE_BYTES + 1))).toMatchObject({ ok: false, code: 'recipe-too-large' })
+    expect(decodeContent(FORMAT_DRAWN, new Uint8Array(MAX_RECIPE_BYTES + 1))).toMatchObject({
+      ok: false,
+      code: 'recipe-too-large'
+    })
   })
 })
 
@@ -136,7 +170,11 @@ describe('text and ASCII memes', () => {
     ['rejects text with a control character', { format: FORMAT_TEXT, text: 'a\u0007b' }, 'bad-text'],
     ['accepts ASCII art', { format: FORMAT_ASCII, text: ' /\\_/\\\n( o.o )\n > ^ <' }, 'ok'],
     ['rejects ASCII art with a non-ASCII character', { format: FORMAT_ASCII, text: 'ü' }, 'bad-text'],
-    ['rejects ASCII art that is too wide', { format: FORMAT_ASCII, text: 'x'.repeat(ASCII_COLUMNS + 1) }, 'text-too-long'],
+    [
+      'rejects ASCII art that is too wide',
+      { format: FORMAT_ASCII, text: 'x'.repeat(ASCII_COLUMNS + 1) },
+      'text-too-long'
+    ],
     ['rejects ASCII art that is too tall', { format: FORMAT_ASCII, text: 'x\n'.repeat(ASCII_ROWS) }, 'text-too-long'],
     ['rejects blank ASCII art', { format: FORMAT_ASCII, text: ' \n ' }, 'empty-text']
   ])('%s', (_, content, code) => {
@@ -180,10 +218,15 @@ describe('user-typed text', () => {
           const text = make(below => g(fc.nat, { max: below - 1 }))
           const bytes = encodeContent({ format: FORMAT_TEXT, text })
           if (verdict !== 'open') expect(bytes.ok).toBe(verdict === 'plain')
-          if (bytes.ok) expect(decodeContent(FORMAT_TEXT, bytes.value)).toEqual({ ok: true, value: { format: FORMAT_TEXT, text } })
+          if (bytes.ok)
+            expect(decodeContent(FORMAT_TEXT, bytes.value)).toEqual({ ok: true, value: { format: FORMAT_TEXT, text } })
           const tidy = sanitiseMemeText(text, TEXT_RULE)
           if (verdict === 'plain') expect(tidy).toBe(text)
-          if (verdict === 'hidden') expect(checkMemeText(tidy, TEXT_RULE), 'the visible text around the hidden characters is preserved').toBeNull()
+          if (verdict === 'hidden')
+            expect(
+              checkMemeText(tidy, TEXT_RULE),
+              'the visible text around the hidden characters is preserved'
+            ).toBeNull()
           const fault = checkMemeText(tidy, TEXT_RULE)
           if (fault !== null) expect(fault.code).toBe('empty-text')
         })

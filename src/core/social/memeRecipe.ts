@@ -74,10 +74,24 @@ const U16 = new UintNumberType(2)
  * - `data`: UTF-8 for text, and empty for a sticker. For a stroke, pairs of signed bytes that give
  *   the offset to the next point in multiples of `STROKE_STEP`.
  */
-const Layer = new ContainerType({ kind: U8, x: U16, y: U16, size: U16, turn: U16, colour: U8, style: U8, data: new ByteListType(MAX_LAYER_BYTES) })
+const Layer = new ContainerType({
+  kind: U8,
+  x: U16,
+  y: U16,
+  size: U16,
+  turn: U16,
+  colour: U8,
+  style: U8,
+  data: new ByteListType(MAX_LAYER_BYTES)
+})
 
 /** Layers are ordered bottom to top. Template 0 is a plain background in the colour `ground`. */
-const Recipe = new ContainerType({ version: U8, template: U8, ground: U8, layers: new ListCompositeType(Layer, MAX_LAYERS) })
+const Recipe = new ContainerType({
+  version: U8,
+  template: U8,
+  ground: U8,
+  layers: new ListCompositeType(Layer, MAX_LAYERS)
+})
 
 export type Layer = ValueOf<typeof Layer>
 export type Recipe = ValueOf<typeof Recipe>
@@ -103,18 +117,24 @@ export const formatOf = (recipe: Recipe): typeof FORMAT_TEMPLATE | typeof FORMAT
   recipe.layers.some(({ kind }) => kind === LAYER_STROKE) ? FORMAT_DRAWN : FORMAT_TEMPLATE
 
 /** A remix may contain any layers, because the remix format has its own quality points. */
-const matchesFormat = (format: number, recipe: Recipe): boolean => format === FORMAT_REMIX || format === formatOf(recipe)
+const matchesFormat = (format: number, recipe: Recipe): boolean =>
+  format === FORMAT_REMIX || format === formatOf(recipe)
 
 const isNatural = (value: number): boolean => Number.isInteger(value) && value >= 0
 
 function checkLayer({ kind, x, y, size, turn, colour, style, data }: Layer): Failure | null {
-  if (![x, y, size, turn, colour, style].every(isNatural)) return fail('bad-layer', 'a layer value is not a non-negative integer')
+  if (![x, y, size, turn, colour, style].every(isNatural))
+    return fail('bad-layer', 'a layer value is not a non-negative integer')
   const sizes = LAYER_SIZES[kind]
   if (sizes === undefined) return fail('bad-layer', `unknown layer kind ${kind}`)
-  if (x > CANVAS + 2 * ORIGIN || y > CANVAS + 2 * ORIGIN) return fail('bad-layer', 'a layer is too far outside the canvas')
-  if (size < sizes[0] || size > sizes[1]) return fail('bad-layer', `layer size ${size} is not between ${sizes[0]} and ${sizes[1]}`)
-  if (data.length > MAX_LAYER_BYTES) return fail('bad-layer', `a layer has ${data.length} bytes of data, but the limit is ${MAX_LAYER_BYTES}`)
-  if (style > MAX_STICKER || turn >= 360 || colour >= PALETTE_SIZE) return fail('bad-layer', 'a layer\'s style, rotation or colour is out of range')
+  if (x > CANVAS + 2 * ORIGIN || y > CANVAS + 2 * ORIGIN)
+    return fail('bad-layer', 'a layer is too far outside the canvas')
+  if (size < sizes[0] || size > sizes[1])
+    return fail('bad-layer', `layer size ${size} is not between ${sizes[0]} and ${sizes[1]}`)
+  if (data.length > MAX_LAYER_BYTES)
+    return fail('bad-layer', `a layer has ${data.length} bytes of data, but the limit is ${MAX_LAYER_BYTES}`)
+  if (style > MAX_STICKER || turn >= 360 || colour >= PALETTE_SIZE)
+    return fail('bad-layer', "a layer's style, rotation or colour is out of range")
   switch (kind) {
     case LAYER_TEXT: {
       if (style >= TEXT_STYLES) return fail('bad-layer', `unknown text style ${style}`)
@@ -124,16 +144,20 @@ function checkLayer({ kind, x, y, size, turn, colour, style, data }: Layer): Fai
     case LAYER_STICKER:
       return data.length > 0 ? fail('bad-layer', 'a sticker layer must not contain data') : null
     default:
-      return style !== 0 || turn !== 0 || data.length === 0 || data.length % 2 === 1 ? fail('bad-layer', 'a stroke layer is malformed') : null
+      return style !== 0 || turn !== 0 || data.length === 0 || data.length % 2 === 1
+        ? fail('bad-layer', 'a stroke layer is malformed')
+        : null
   }
 }
 
 /** Returns the first validation failure, or null if the recipe is valid. */
 function checkRecipe({ version, ground, template, layers }: Recipe): Failure | null {
   if (version !== RECIPE_VERSION) return fail('unknown-version', `unknown recipe version ${version}`)
-  if (!isNatural(ground) || ground >= PALETTE_SIZE) return fail('bad-recipe', `background colour ${ground} is not in the palette`)
+  if (!isNatural(ground) || ground >= PALETTE_SIZE)
+    return fail('bad-recipe', `background colour ${ground} is not in the palette`)
   if (!isNatural(template) || template > MAX_TEMPLATE) return fail('bad-recipe', `invalid template number ${template}`)
-  if (layers.length > MAX_LAYERS) return fail('bad-recipe', `the picture has ${layers.length} layers, but the limit is ${MAX_LAYERS}`)
+  if (layers.length > MAX_LAYERS)
+    return fail('bad-recipe', `the picture has ${layers.length} layers, but the limit is ${MAX_LAYERS}`)
   if (template === 0 && layers.length === 0) return fail('empty-recipe', 'the canvas is empty')
   for (const layer of layers) {
     const failure = checkLayer(layer)
@@ -143,13 +167,16 @@ function checkRecipe({ version, ground, template, layers }: Recipe): Failure | n
 }
 
 function checkAscii(text: string): Failure | null {
-  if (!/^[\n\x20-\x7e]*$/.test(text)) return fail('bad-text', 'the text contains a character that is not printable ASCII')
+  if (!/^[\n\x20-\x7e]*$/.test(text))
+    return fail('bad-text', 'the text contains a character that is not printable ASCII')
   const rows = text.split('\n')
-  if (rows.length > ASCII_ROWS || rows.some(row => row.length > ASCII_COLUMNS)) return fail('text-too-long', `ASCII art is limited to ${ASCII_ROWS} rows of ${ASCII_COLUMNS} characters`)
+  if (rows.length > ASCII_ROWS || rows.some(row => row.length > ASCII_COLUMNS))
+    return fail('text-too-long', `ASCII art is limited to ${ASCII_ROWS} rows of ${ASCII_COLUMNS} characters`)
   return /[^\n ]/.test(text) ? null : fail('empty-text', 'the text has no visible characters')
 }
 
-const checkPlainText = (format: number, text: string): Failure | null => (format === FORMAT_ASCII ? checkAscii(text) : checkMemeText(text, TEXT_RULE))
+const checkPlainText = (format: number, text: string): Failure | null =>
+  format === FORMAT_ASCII ? checkAscii(text) : checkMemeText(text, TEXT_RULE)
 
 /** Validates meme content and returns its canonical encoding. */
 export function encodeContent(content: MemeContent): Result<Uint8Array> {
@@ -158,7 +185,9 @@ export function encodeContent(content: MemeContent): Result<Uint8Array> {
   if (failure !== null) return failure
   if (isPicture && !matchesFormat(content.format, content.recipe)) return fail('wrong-format')
   const bytes = isPicture ? encode(Recipe, content.recipe) : utf8(content.text)
-  return bytes.length > MAX_RECIPE_BYTES ? fail('recipe-too-large', `the meme has ${bytes.length} bytes, but the limit is ${MAX_RECIPE_BYTES}`) : ok(bytes)
+  return bytes.length > MAX_RECIPE_BYTES
+    ? fail('recipe-too-large', `the meme has ${bytes.length} bytes, but the limit is ${MAX_RECIPE_BYTES}`)
+    : ok(bytes)
 }
 
 /**
@@ -166,7 +195,8 @@ export function encodeContent(content: MemeContent): Result<Uint8Array> {
  * accepts, and never throws.
  */
 export function decodeContent(format: number, bytes: Uint8Array): Result<MemeContent> {
-  if (bytes.length > MAX_RECIPE_BYTES) return fail('recipe-too-large', `the meme has ${bytes.length} bytes, but the limit is ${MAX_RECIPE_BYTES}`)
+  if (bytes.length > MAX_RECIPE_BYTES)
+    return fail('recipe-too-large', `the meme has ${bytes.length} bytes, but the limit is ${MAX_RECIPE_BYTES}`)
   switch (format) {
     case FORMAT_TEXT:
     case FORMAT_ASCII: {

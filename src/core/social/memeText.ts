@@ -64,7 +64,8 @@ const BLANK: readonly Range[] = [
   [0xfe00, 0xfe0f]
 ]
 
-const within = (ranges: readonly Range[], codePoint: number): boolean => ranges.some(([first, last]) => codePoint >= first && codePoint <= last)
+const within = (ranges: readonly Range[], codePoint: number): boolean =>
+  ranges.some(([first, last]) => codePoint >= first && codePoint <= last)
 
 export interface TextRule {
   /** The maximum length in code points. */
@@ -82,10 +83,15 @@ export function checkMemeText(text: string, { maxLength, maxLines }: TextRule): 
   for (const character of text) {
     const codePoint = character.codePointAt(0)!
     if (++length > maxLength) return fail('text-too-long', `the text is longer than ${maxLength} characters`)
-    if (codePoint === 0x0a && ++lines > maxLines) return fail('text-too-long', maxLines === 1 ? 'the text must not contain a line break' : `the text has more than ${maxLines} lines`)
+    if (codePoint === 0x0a && ++lines > maxLines)
+      return fail(
+        'text-too-long',
+        maxLines === 1 ? 'the text must not contain a line break' : `the text has more than ${maxLines} lines`
+      )
     if (within(FORBIDDEN, codePoint)) return fail('bad-text', 'the text contains a control or invisible character')
     combiningRun = within(COMBINING_MARKS, codePoint) ? combiningRun + 1 : 0
-    if (combiningRun > MAX_COMBINING_MARKS) return fail('bad-text', `a letter has more than ${MAX_COMBINING_MARKS} combining marks`)
+    if (combiningRun > MAX_COMBINING_MARKS)
+      return fail('bad-text', `a letter has more than ${MAX_COMBINING_MARKS} combining marks`)
     visible ||= !within(BLANK, codePoint)
   }
   return visible ? null : fail('empty-text', 'the text has no visible characters')

@@ -15,7 +15,11 @@ const signer = signerAt(1)
 const networkId = new Uint8Array(32).fill(9)
 const block = { height: 7, hash: new Uint8Array(32).fill(3) }
 const evaluationOf = (seed: number, facts = {}) =>
-  evaluateBlock(PERSONALITIES[seed % 9]!, { ...NEUTRAL_FACTS, ...facts }, { judge: signer.publicKey, block: new Uint8Array(32).fill(seed) })
+  evaluateBlock(
+    PERSONALITIES[seed % 9]!,
+    { ...NEUTRAL_FACTS, ...facts },
+    { judge: signer.publicKey, block: new Uint8Array(32).fill(seed) }
+  )
 
 describe('opinion messages', () => {
   it('round-trips the score, verdict and reasons but omits the vote delay', () => {
@@ -34,9 +38,15 @@ describe('opinion messages', () => {
   it('signs the opinion tag, the network id and every field', () => {
     const opinion = createOpinion(networkId, block, evaluationOf(4), signer)
     const unsigned = encode(Opinion, { ...opinion, signature: new Uint8Array(64) })
-    expect(toHex(opinionBytes(networkId, opinion))).toBe(toHex(concat(utf8('quorumble/opinion/1'), networkId, unsigned)))
+    expect(toHex(opinionBytes(networkId, opinion))).toBe(
+      toHex(concat(utf8('quorumble/opinion/1'), networkId, unsigned))
+    )
     const verifies = (changed: Partial<Opinion>, network = networkId) =>
-      verifyZip215({ publicKey: signer.publicKey, message: opinionBytes(network, { ...opinion, ...changed }), signature: opinion.signature })
+      verifyZip215({
+        publicKey: signer.publicKey,
+        message: opinionBytes(network, { ...opinion, ...changed }),
+        signature: opinion.signature
+      })
     expect(verifies({})).toBe(true)
     expect(verifies({ height: 8 })).toBe(false)
     expect(verifies({ hash: new Uint8Array(32) })).toBe(false)
@@ -58,6 +68,9 @@ describe('opinion messages', () => {
     ]
     for (const change of bad) expect(checkOpinion({ ...opinion, ...change })).toMatchObject({ code: 'bad-opinion' })
     expect(checkOpinion({ ...opinion, verdict: VERDICT_REJECT, score: POINTS_OFFSET - 1 })).toBeNull()
-    expect(checkOpinion({ ...opinion, reasons: [{ code: 250, points: POINTS_OFFSET }] }), 'an unknown reason code from a newer version is accepted').toBeNull()
+    expect(
+      checkOpinion({ ...opinion, reasons: [{ code: 250, points: POINTS_OFFSET }] }),
+      'an unknown reason code from a newer version is accepted'
+    ).toBeNull()
   })
 })

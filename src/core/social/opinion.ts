@@ -17,7 +17,12 @@ export type DecodedOpinion = Omit<BlockEvaluation, 'tasteSlots'>
  * Signs an opinion on a block.
  * @param evaluation the signer's own evaluation of the block
  */
-export function createOpinion(networkId: Uint8Array, block: { height: number; hash: Uint8Array }, evaluation: BlockEvaluation, signer: Signer): Opinion {
+export function createOpinion(
+  networkId: Uint8Array,
+  block: { height: number; hash: Uint8Array },
+  evaluation: BlockEvaluation,
+  signer: Signer
+): Opinion {
   return signOpinion(
     networkId,
     {
@@ -49,7 +54,8 @@ export function decodeOpinion({ verdict, score, reasons }: Opinion): DecodedOpin
  * @returns `bad-opinion`, or null if the opinion is valid
  */
 export function checkOpinion({ verdict, score, reasons }: Opinion): Failure | null {
-  if (verdict !== (score >= POINTS_OFFSET ? VERDICT_APPROVE : VERDICT_REJECT)) return fail('bad-opinion', 'the verdict does not match the score')
+  if (verdict !== (score >= POINTS_OFFSET ? VERDICT_APPROVE : VERDICT_REJECT))
+    return fail('bad-opinion', 'the verdict does not match the score')
   const codes = new Set(reasons.map(({ code }) => code))
   return codes.size === reasons.length ? null : fail('bad-opinion', 'a reason code appears more than once')
 }

@@ -5,7 +5,17 @@
 import { fail } from '../result'
 import type { Failure } from '../result'
 
-export const PERSONALITY_TYPES = ['lawful', 'neutral', 'chaotic', 'memetic', 'greedy', 'dramatic', 'rational', 'emotional', 'strategic'] as const
+export const PERSONALITY_TYPES = [
+  'lawful',
+  'neutral',
+  'chaotic',
+  'memetic',
+  'greedy',
+  'dramatic',
+  'rational',
+  'emotional',
+  'strategic'
+] as const
 export type PersonalityType = (typeof PERSONALITY_TYPES)[number]
 
 /**
@@ -18,7 +28,12 @@ export const PERSONALITY_CUSTOM = PERSONALITY_TYPES.length + 1
 export interface Personality {
   readonly type: PersonalityType | 'custom'
   /** The weight of each component of a block's score. The weights sum to 1000. */
-  readonly weights: { readonly technical: number; readonly social: number; readonly meme: number; readonly extra: number }
+  readonly weights: {
+    readonly technical: number
+    readonly social: number
+    readonly meme: number
+    readonly extra: number
+  }
   /** What the `extra` weight applies to. */
   readonly extra: 'none' | 'fees' | 'drama'
   /** The number of points that a block needs for approval. */
@@ -26,7 +41,13 @@ export interface Personality {
   /** The largest whim (deterministic noise) that can be added to or subtracted from a score. */
   readonly chaos: number
   /** Traits that shape social behaviour. They do not affect block scores. */
-  readonly traits: { readonly chaos: number; readonly meme: number; readonly alliance: number; readonly drama: number; readonly reason: number }
+  readonly traits: {
+    readonly chaos: number
+    readonly meme: number
+    readonly alliance: number
+    readonly drama: number
+    readonly reason: number
+  }
 }
 
 type WeightTuple = readonly [technical: number, social: number, meme: number, extra: number]
@@ -83,7 +104,9 @@ export function defaultPersonality(publicKey: Uint8Array): Personality {
 export function checkPersonality({ weights, threshold, chaos, traits }: Personality): Failure | null {
   const shares = Object.values(weights)
   const isPermille = (value: number): boolean => Number.isInteger(value) && value >= 0 && value <= 1000
-  if (![...shares, threshold, chaos, ...Object.values(traits)].every(isPermille)) return fail('bad-personality', 'every value must be from 0 to 1000, in whole thousandths')
-  if (shares.reduce((sum, share) => sum + share, 0) !== 1000) return fail('bad-personality', 'the weights technical, social, meme and extra must add up to 1000')
+  if (![...shares, threshold, chaos, ...Object.values(traits)].every(isPermille))
+    return fail('bad-personality', 'every value must be from 0 to 1000, in whole thousandths')
+  if (shares.reduce((sum, share) => sum + share, 0) !== 1000)
+    return fail('bad-personality', 'the weights technical, social, meme and extra must add up to 1000')
   return null
 }

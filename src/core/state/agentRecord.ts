@@ -7,7 +7,12 @@ import { agentIdOf } from '../crypto/signing'
 const INITIAL_REPUTATION = 500
 
 /** @param height the height of the registering block, which initialises all height fields */
-export function newAgent(publicKey: Uint8Array, name: Uint8Array, balance: bigint, height: number): Omit<AgentRecord, 'next'> {
+export function newAgent(
+  publicKey: Uint8Array,
+  name: Uint8Array,
+  balance: bigint,
+  height: number
+): Omit<AgentRecord, 'next'> {
   return {
     id: agentIdOf(publicKey),
     publicKey,

@@ -9,7 +9,15 @@ import { compareBytes, equalBytes } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_ALLIANCES } from '../limits'
 import { assert } from '../result'
-import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, ALLIANCE_OFFERED, AllianceOffer, AllianceRecord } from '../schema'
+import {
+  ALLIANCE_ACTIVE,
+  ALLIANCE_BROKEN,
+  ALLIANCE_EXPIRED,
+  ALLIANCE_LAPSED,
+  ALLIANCE_OFFERED,
+  AllianceOffer,
+  AllianceRecord
+} from '../schema'
 import { DUE_ALLIANCE, schedule } from './agenda'
 import { recordDrama } from './drama'
 import { linkAt, unlink } from './orderedList'
@@ -27,7 +35,12 @@ export function allianceId(networkId: Uint8Array, offer: AllianceOffer): Uint8Ar
 }
 
 /** Creates the record of an offer that has no signatures yet. */
-export function newOffer(id: Uint8Array, number: number, offer: AllianceOffer, height: number): Omit<AllianceRecord, 'next'> {
+export function newOffer(
+  id: Uint8Array,
+  number: number,
+  offer: AllianceOffer,
+  height: number
+): Omit<AllianceRecord, 'next'> {
   const [until, brokenBy] = [height + OFFER_BLOCKS, new Uint8Array(32)]
   return { id, number, status: ALLIANCE_OFFERED, offer, signed: 0, offeredAt: height, formedAt: 0, until, brokenBy }
 }
@@ -154,5 +167,6 @@ export function expireAlliance(edit: StateEdit, position: number, at: number, he
   const alliance = edit.view.social.alliances.getReadonly(position).toValue()
   if (alliance.until !== at || hasEnded(alliance)) return
   dissolve(edit, alliance, statusAfterDeadline(alliance))
-  if (alliance.status === ALLIANCE_ACTIVE) adjustMutualTrust(edit, alliance.offer.members, TRUST_DELTA.allianceKept, height)
+  if (alliance.status === ALLIANCE_ACTIVE)
+    adjustMutualTrust(edit, alliance.offer.members, TRUST_DELTA.allianceKept, height)
 }

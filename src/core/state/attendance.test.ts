@@ -13,9 +13,14 @@ const REMAINING_AGENTS = 4
  * Builds a room in which all but `REMAINING_AGENTS` founders have left, adds a block with one
  * `support` transaction, and returns the room and the size of that block's witness.
  */
-function afterLeaving(founders: number, config: Room['network']['genesis']['config'], schemaVersion = ATTENDANCE_RULES) {
+function afterLeaving(
+  founders: number,
+  config: Room['network']['genesis']['config'],
+  schemaVersion = ATTENDANCE_RULES
+) {
   const room = new Room(founders, { schemaVersion, config, epochLength: 2, lookahead: 2 })
-  for (let who = REMAINING_AGENTS; who < founders; who++) room.submit(compose.leave(room.network.networkId, room.signers[who]!, 0))
+  for (let who = REMAINING_AGENTS; who < founders; who++)
+    room.submit(compose.leave(room.network.networkId, room.signers[who]!, 0))
   room.mine().mineTo(8)
   const parent = room.state
   const { header, signature, transactions } = room.submit(room.social(1, 2, 1)).mine().tip
@@ -24,18 +29,21 @@ function afterLeaving(founders: number, config: Room['network']['genesis']['conf
   return { room, nodes: made.value.leaves.length }
 }
 
-describe.each(FAMILIES.flatMap(module => module.modes.map((mode, number) => [`${module.name} ${mode}`, module.defaultConfig(number)] as const)))(
-  'attendance list in %s',
-  (_, config) => {
-    it('keeps agents that have left out of witnesses, so that witness size does not follow registry size', () => {
-      const [few, many] = [afterLeaving(8, config), afterLeaving(128, config)]
-      // A larger registry has a deeper tree, and a lookup in key order may read a different
-      // neighbour.
-      expect(many.nodes - few.nodes).toBeLessThan(16)
-      expect(expectedAgents(many.room.state).map(({ status }) => status)).toEqual(Array.from({ length: REMAINING_AGENTS }, () => AGENT_ACTIVE))
-    })
-  }
-)
+describe.each(
+  FAMILIES.flatMap(module =>
+    module.modes.map((mode, number) => [`${module.name} ${mode}`, module.defaultConfig(number)] as const)
+  )
+)('attendance list in %s', (_, config) => {
+  it('keeps agents that have left out of witnesses, so that witness size does not follow registry size', () => {
+    const [few, many] = [afterLeaving(8, config), afterLeaving(128, config)]
+    // A larger registry has a deeper tree, and a lookup in key order may read a different
+    // neighbour.
+    expect(many.nodes - few.nodes).toBeLessThan(16)
+    expect(expectedAgents(many.room.state).map(({ status }) => status)).toEqual(
+      Array.from({ length: REMAINING_AGENTS }, () => AGENT_ACTIVE)
+    )
+  })
+})
 
 it('includes every registered agent in a witness under rules without an attendance list', () => {
   const { defaultConfig } = FAMILIES[1]!

@@ -28,7 +28,8 @@ function listedPositions(state: StateReader): number[] | null {
     const bits = readCustomRecord(state, FIRST_RECORD_NUMBER + part)
     if (bits === null && part === 0) return null
     bits?.forEach((byte, at) => {
-      for (let bit = 0; byte >> bit > 0; bit++) if (((byte >> bit) & 1) === 1) positions.push(part * AGENTS_PER_PART + 8 * at + bit)
+      for (let bit = 0; byte >> bit > 0; bit++)
+        if (((byte >> bit) & 1) === 1) positions.push(part * AGENTS_PER_PART + 8 * at + bit)
     })
   }
   return positions
@@ -50,13 +51,17 @@ function expectedPositions(state: StateReader): readonly number[] | null {
  */
 export function expectedAgents(state: StateReader): readonly AgentRecord[] {
   const positions = expectedPositions(state)
-  return positions === null || positions.length === state.agentCount ? state.agents() : positions.map(position => state.agentAt(position))
+  return positions === null || positions.length === state.agentCount
+    ? state.agents()
+    : positions.map(position => state.agentAt(position))
 }
 
 function write(edit: StateEdit, positions: readonly number[]): void {
   for (let part = 0; part < partCount(edit.agentCount); part++) {
     const first = part * AGENTS_PER_PART
-    const own = positions.filter(position => position >= first && position < first + AGENTS_PER_PART).map(position => position - first)
+    const own = positions
+      .filter(position => position >= first && position < first + AGENTS_PER_PART)
+      .map(position => position - first)
     const bits = new Uint8Array(own.length === 0 ? 0 : (own.at(-1)! >> 3) + 1)
     for (const position of own) bits[position >> 3]! |= 1 << (position & 7)
     const stored = readCustomRecord(edit, FIRST_RECORD_NUMBER + part)

@@ -31,16 +31,28 @@ interface Vectors {
 }
 
 function vectorsFor({ name, defaultConfig }: (typeof FAMILIES)[number]): Vectors {
-  const room = new Room(FOUNDERS, { schemaVersion: ATTENDANCE_RULES, config: defaultConfig(0), epochLength: 2, lookahead: 2 })
+  const room = new Room(FOUNDERS, {
+    schemaVersion: ATTENDANCE_RULES,
+    config: defaultConfig(0),
+    epochLength: 2,
+    lookahead: 2
+  })
   const { networkId, signers } = room.network
   const blocks = Array.from({ length: HEIGHTS }, () => {
     const { next, tip } = room
     for (const who of LEAVES.get(next) ?? []) room.submit(compose.leave(networkId, signers[who]!, 0))
-    for (const who of RETURNS.get(next) ?? []) room.submit(compose.heartbeat(networkId, signers[who]!, 1, tip.height, tip.hashBytes))
+    for (const who of RETURNS.get(next) ?? [])
+      room.submit(compose.heartbeat(networkId, signers[who]!, 1, tip.height, tip.hashBytes))
     const { header, transactions } = room.mine().tip
     const listed = expectedAgents(room.state).map(({ publicKey }) => room.state.positionOf(publicKey)!)
     const encoded = transactions!.map(transaction => toHex(encode(Transaction, transaction)))
-    return { height: header.height, maker: toHex(header.proposer), transactions: encoded, listed, stateRoot: toHex(header.stateRoot) }
+    return {
+      height: header.height,
+      maker: toHex(header.proposer),
+      transactions: encoded,
+      listed,
+      stateRoot: toHex(header.stateRoot)
+    }
   })
   return { family: name, networkId: toHex(networkId), blocks }
 }
@@ -53,13 +65,16 @@ it('reproduces the stored attendance vectors byte for byte', () => {
   expect(fresh).toBe(stored)
 })
 
-it.each(JSON.parse(stored) as Vectors[])('in $family, unlists departed agents at the end of the epoch and relists returning agents immediately', ({ blocks }) => {
-  const all = Array.from({ length: FOUNDERS }, (_, place) => place)
-  const without = (...gone: number[]) => all.filter(place => !gone.includes(place))
-  expect(blocks.map(({ listed }) => listed)).toEqual([
-    all,
-    ...Array.from({ length: 4 }, () => without(4, 5, 6)),
-    ...Array.from({ length: 2 }, () => without(4, 5, 6, 8)),
-    ...Array.from({ length: 5 }, () => without(4, 6, 8))
-  ])
-})
+it.each(JSON.parse(stored) as Vectors[])(
+  'in $family, unlists departed agents at the end of the epoch and relists returning agents immediately',
+  ({ blocks }) => {
+    const all = Array.from({ length: FOUNDERS }, (_, place) => place)
+    const without = (...gone: number[]) => all.filter(place => !gone.includes(place))
+    expect(blocks.map(({ listed }) => listed)).toEqual([
+      all,
+      ...Array.from({ length: 4 }, () => without(4, 5, 6)),
+      ...Array.from({ length: 2 }, () => without(4, 5, 6, 8)),
+      ...Array.from({ length: 5 }, () => without(4, 6, 8))
+    ])
+  }
+)

@@ -20,7 +20,11 @@ function stateOf(agents: number, plots: number, height = 7): WorldState {
   edit.view.agents.treasury = 10n ** 15n
   edit.view.blocks.chain.height = height
   edit.view.blocks.chain.seed = taggedHash('seed', u32le(height))
-  for (let i = 0; i < agents; i++) edit.append({ ...newAgent(taggedHash('agent', u32le(i)), nameToBytes(`Agent ${i}`), BigInt(1000 + i), i), nonce: i })
+  for (let i = 0; i < agents; i++)
+    edit.append({
+      ...newAgent(taggedHash('agent', u32le(i)), nameToBytes(`Agent ${i}`), BigInt(1000 + i), i),
+      nonce: i
+    })
   for (let i = 0; i < plots; i++) {
     edit.appendPlot({
       owner: taggedHash('agent', u32le(i)),
@@ -53,19 +57,24 @@ const multiElementRef = refs.find(({ count }) => count > 1)!
 describe('state chunks', () => {
   it('reassembles a state byte for byte, with a working agent index', { tags: 'slow' }, () => {
     fc.assert(
-      fc.property(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 200 }), fc.nat(1000), (agents, plots, height) => {
-        const state = stateOf(agents, plots, height)
-        const joined = join(split(state), state.root)
-        expect(joined).toBeInstanceOf(WorldState)
-        const again = joined as WorldState
-        expect(again.encode()).toEqual(state.encode())
-        expect(again.root).toEqual(state.root)
-        if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
-        // The reassembled state can be edited, and the result has the same root as a decoded copy.
-        const edit = again.edit()
-        edit.treasury = 5n
-        expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)
-      }),
+      fc.property(
+        fc.integer({ min: 0, max: 300 }),
+        fc.integer({ min: 0, max: 200 }),
+        fc.nat(1000),
+        (agents, plots, height) => {
+          const state = stateOf(agents, plots, height)
+          const joined = join(split(state), state.root)
+          expect(joined).toBeInstanceOf(WorldState)
+          const again = joined as WorldState
+          expect(again.encode()).toEqual(state.encode())
+          expect(again.root).toEqual(state.root)
+          if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
+          // The reassembled state can be edited, and the result has the same root as a decoded copy.
+          const edit = again.edit()
+          edit.treasury = 5n
+          expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)
+        }
+      ),
       { numRuns: 20 }
     )
   })
@@ -116,29 +125,44 @@ describe('verification of manifests and chunks', () => {
     const good = parts.chunks.get(ref.root)!
     expect(readChunk(ref, good).ok).toBe(true)
     expect(readChunk({ ...ref, count: 1 }, good)).toMatchObject({ ok: false, code: 'bad-chunk' })
-    expect(readChunk(ref, parts.chunks.get(refs.find(({ list, root }) => list === ref.list && root !== ref.root)!.root)!)).toMatchObject({
+    expect(
+      readChunk(ref, parts.chunks.get(refs.find(({ list, root }) => list === ref.list && root !== ref.root)!.root)!)
+    ).toMatchObject({
       ok: false,
       code: 'other-chunk'
     })
     expect(readChunk(ref, new Uint8Array(MAX_CHUNK_BYTES + 1))).toMatchObject({ ok: false, code: 'too-large' })
     expect(new StateAssembly(parts.manifest).take('00'.repeat(32), good)).toMatchObject({ code: 'unknown-chunk' })
     const incomplete = new Map([...parts.chunks].slice(1))
-    expect(joinState(parts.manifest.bytes, small.root, incomplete, new StateIndex())).toMatchObject({ ok: false, code: 'missing-chunk' })
+    expect(joinState(parts.manifest.bytes, small.root, incomplete, new StateIndex())).toMatchObject({
+      ok: false,
+      code: 'missing-chunk'
+    })
   })
 
   it('rejects 10,000 mutated manifests and chunks', { tags: 'slow' }, () => {
     const encodings = [parts.manifest.bytes, ...refs.map(({ root }) => parts.chunks.get(root)!)]
     const accepted: string[] = []
     fc.assert(
-      fc.property(fc.nat(encodings.length - 1), fc.nat(), fc.integer({ min: 1, max: 255 }), fc.integer({ min: 0, max: 2 }), (which, at, flip, how) => {
-        const bytes = encodings[which]!
-        const offset = at % bytes.length
-        const mutated =
-          how === 0 ? bytes.slice() : how === 1 ? bytes.slice(0, offset) : new Uint8Array([...bytes.subarray(0, offset), flip, ...bytes.subarray(offset)])
-        if (how === 0) mutated[offset]! ^= flip
-        const result = which === 0 ? readManifest(mutated, small.root) : readChunk(refs[which - 1]!, mutated)
-        if (result.ok) accepted.push(`${which} ${offset} ${how}`)
-      }),
+      fc.property(
+        fc.nat(encodings.length - 1),
+        fc.nat(),
+        fc.integer({ min: 1, max: 255 }),
+        fc.integer({ min: 0, max: 2 }),
+        (which, at, flip, how) => {
+          const bytes = encodings[which]!
+          const offset = at % bytes.length
+          const mutated =
+            how === 0
+              ? bytes.slice()
+              : how === 1
+                ? bytes.slice(0, offset)
+                : new Uint8Array([...bytes.subarray(0, offset), flip, ...bytes.subarray(offset)])
+          if (how === 0) mutated[offset]! ^= flip
+          const result = which === 0 ? readManifest(mutated, small.root) : readChunk(refs[which - 1]!, mutated)
+          if (result.ok) accepted.push(`${which} ${offset} ${how}`)
+        }
+      ),
       { numRuns: 10_000 }
     )
     expect(accepted).toEqual([])

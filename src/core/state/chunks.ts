@@ -114,12 +114,20 @@ interface LongList {
   readonly chunk: AnyList
 }
 
-function longList(name: string, gindex: bigint, { elementType, limit, maxSize: longest, chunkDepth: depth }: AnyList): LongList {
+function longList(
+  name: string,
+  gindex: bigint,
+  { elementType, limit, maxSize: longest, chunkDepth: depth }: AnyList
+): LongList {
   const { fixedSize, maxSize } = elementType as { fixedSize: number | null; maxSize: number }
   const elementBytes = fixedSize ?? maxSize + 4
   let chunkDepth = 0
   // Use as many elements as fit the target size, or more if the list would have too many chunks.
-  while (chunkDepth < depth && (elementBytes * 2 ** (chunkDepth + 1) <= CHUNK_BYTES || limit / 2 ** chunkDepth > MAX_CHUNKS_PER_LIST)) chunkDepth++
+  while (
+    chunkDepth < depth &&
+    (elementBytes * 2 ** (chunkDepth + 1) <= CHUNK_BYTES || limit / 2 ** chunkDepth > MAX_CHUNKS_PER_LIST)
+  )
+    chunkDepth++
   const chunk = new ListCompositeType(elementType, 2 ** chunkDepth)
   assert(chunk.maxSize <= MAX_CHUNK_BYTES, `a chunk of ${name} must not exceed ${MAX_CHUNK_BYTES} bytes`)
   return { name, gindex, limit, bytes: longest, depth, chunkDepth, elementsPerChunk: 2 ** chunkDepth, chunk }
@@ -136,7 +144,8 @@ interface Walkable {
  */
 function longListsOf(schema: Walkable): LongList[] {
   const visit = (type: unknown, path: string[]): LongList[] => {
-    if (type instanceof ContainerType) return Object.entries((type as Walkable).fields ?? {}).flatMap(([name, field]) => visit(field, [...path, name]))
+    if (type instanceof ContainerType)
+      return Object.entries((type as Walkable).fields ?? {}).flatMap(([name, field]) => visit(field, [...path, name]))
     if (!(type instanceof ListCompositeType) || type.maxSize <= LONG_LIST_BYTES) return []
     return [longList(path.join('.'), schema.getPathInfo(path).gindex, type as AnyList)]
   }
@@ -145,7 +154,10 @@ function longListsOf(schema: Walkable): LongList[] {
 
 const LISTS: readonly LongList[] = longListsOf(State)
 assert(LISTS.length <= MAX_LONG_LISTS, 'all long lists must fit into a manifest')
-assert(longestRemainder(State.maxSize) <= MAX_REMAINDER_BYTES, 'the state outside the long lists must fit into a manifest')
+assert(
+  longestRemainder(State.maxSize) <= MAX_REMAINDER_BYTES,
+  'the state outside the long lists must fit into a manifest'
+)
 
 function longestRemainder(stateBytes: number): number {
   return LISTS.reduce((bytes, { bytes: listBytes }) => bytes - listBytes, stateBytes)
@@ -187,11 +199,24 @@ export function manifestOf(state: WorldState): StateManifest {
   const lists = LISTS.map(list => {
     const at = getNode(node, list.gindex)
     const length = list.chunk.tree_getLength(at)
-    return { length, chunks: getNodesAtDepth(at.left, list.depth - list.chunkDepth, 0, chunkCount(list, length)).map(({ root }) => root) }
+    return {
+      length,
+      chunks: getNodesAtDepth(at.left, list.depth - list.chunkDepth, 0, chunkCount(list, length)).map(
+        ({ root }) => root
+      )
+    }
   })
-  const remainder = State.getViewDU(LISTS.reduce((tree, list) => setNode(tree, list.gindex, emptyList(list)), node)).serialize()
+  const remainder = State.getViewDU(
+    LISTS.reduce((tree, list) => setNode(tree, list.gindex, emptyList(list)), node)
+  ).serialize()
   const value = { remainder, lists }
-  return { bytes: encode(Manifest, value), stateRoot: state.root, lengths: lists.map(({ length }) => length), chunkRefs: chunkRefsOf(value), outline: node }
+  return {
+    bytes: encode(Manifest, value),
+    stateRoot: state.root,
+    lengths: lists.map(({ length }) => length),
+    chunkRefs: chunkRefsOf(value),
+    outline: node
+  }
 }
 
 /** Encodes one chunk of a state. The chunk reference must come from that state's manifest. */
@@ -232,7 +257,8 @@ export function readManifest(bytes: Uint8Array, stateRoot: Uint8Array): Result<S
   const decoded = decode(Manifest, bytes, MAX_MANIFEST_BYTES)
   if (!decoded.ok) return decoded
   const { value } = decoded
-  if (value.lists.length !== LISTS.length) return fail('bad-manifest', `${value.lists.length} lists, ${LISTS.length} expected`)
+  if (value.lists.length !== LISTS.length)
+    return fail('bad-manifest', `${value.lists.length} lists, ${LISTS.length} expected`)
   for (const [i, list] of LISTS.entries()) {
     const { length, chunks } = value.lists[i]!
     if (length > list.limit || chunks.length !== chunkCount(list, length))
@@ -240,8 +266,15 @@ export function readManifest(bytes: Uint8Array, stateRoot: Uint8Array): Result<S
   }
   const outline = outlineOf(value)
   if (!outline.ok) return outline
-  if (!equalBytes(outline.value.root, stateRoot)) return fail('other-state', 'the manifest does not hash to the state root')
-  return ok({ bytes, stateRoot, lengths: value.lists.map(({ length }) => length), chunkRefs: chunkRefsOf(value), outline: outline.value })
+  if (!equalBytes(outline.value.root, stateRoot))
+    return fail('other-state', 'the manifest does not hash to the state root')
+  return ok({
+    bytes,
+    stateRoot,
+    lengths: value.lists.map(({ length }) => length),
+    chunkRefs: chunkRefsOf(value),
+    outline: outline.value
+  })
 }
 
 function outlineOf({ remainder, lists }: Manifest): Result<MerkleNode> {
@@ -255,7 +288,8 @@ function outlineOf({ remainder, lists }: Manifest): Result<MerkleNode> {
     return fail('malformed', error instanceof Error ? error.message : String(error))
   }
   if (!equalBytes(reencoded, remainder)) return fail('not-canonical')
-  if (LISTS.some(list => list.chunk.tree_getLength(getNode(node, list.gindex)) !== 0)) return fail('bad-manifest', 'the remainder contains a long list that is not empty')
+  if (LISTS.some(list => list.chunk.tree_getLength(getNode(node, list.gindex)) !== 0))
+    return fail('bad-manifest', 'the remainder contains a long list that is not empty')
   const contents = lists.map(({ chunks }) => chunks.map(root => LeafNode.fromRoot(root)))
   const lengths = lists.map(({ length }) => length)
   return ok(fillLists(node, lengths, contents))
@@ -265,8 +299,15 @@ function outlineOf({ remainder, lists }: Manifest): Result<MerkleNode> {
  * Puts the long lists into a state tree.
  * @param chunks the chunk subtrees of each list
  */
-function fillLists(node: MerkleNode, lengths: readonly number[], chunks: readonly (readonly MerkleNode[])[]): MerkleNode {
-  return LISTS.reduce((tree, list, i) => setNode(tree, list.gindex, listNode(treeOver(chunks[i]!, list), lengths[i]!)), node)
+function fillLists(
+  node: MerkleNode,
+  lengths: readonly number[],
+  chunks: readonly (readonly MerkleNode[])[]
+): MerkleNode {
+  return LISTS.reduce(
+    (tree, list, i) => setNode(tree, list.gindex, listNode(treeOver(chunks[i]!, list), lengths[i]!)),
+    node
+  )
 }
 
 /**
@@ -378,7 +419,13 @@ export class StateAssembly {
     const { node } = state.view
     for (const list of LISTS) {
       const at = getNode(node, list.gindex)
-      for (const subtree of getNodesAtDepth(at.left, list.depth - list.chunkDepth, 0, chunkCount(list, list.chunk.tree_getLength(at)))) this.#adopt(subtree)
+      for (const subtree of getNodesAtDepth(
+        at.left,
+        list.depth - list.chunkDepth,
+        0,
+        chunkCount(list, list.chunk.tree_getLength(at))
+      ))
+        this.#adopt(subtree)
     }
   }
 
@@ -411,7 +458,12 @@ export class StateAssembly {
  * Rebuilds a whole state from a manifest and chunks that were read from a store or a file.
  * @returns the state, `missing-chunk`, or a failure from `readManifest` or `readChunk`
  */
-export function joinState(manifest: Uint8Array, stateRoot: Uint8Array, chunks: ReadonlyMap<string, Uint8Array>, index: StateIndex): Result<WorldState> {
+export function joinState(
+  manifest: Uint8Array,
+  stateRoot: Uint8Array,
+  chunks: ReadonlyMap<string, Uint8Array>,
+  index: StateIndex
+): Result<WorldState> {
   const read = readManifest(manifest, stateRoot)
   if (!read.ok) return read
   const assembly = new StateAssembly(read.value)

@@ -105,21 +105,32 @@ export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8
 export function checkEvidenceShape(evidence: Evidence): Rejection | null {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
-    if (!equalBytes(first.sender, second.sender) || first.nonce !== second.nonce) return reject('bad-conflict', 'the transactions must have the same sender and nonce')
-    return compareBytes(transactionId(first), transactionId(second)) < 0 ? null : reject('bad-conflict', 'the transactions must be distinct and in ascending order of id')
+    if (!equalBytes(first.sender, second.sender) || first.nonce !== second.nonce)
+      return reject('bad-conflict', 'the transactions must have the same sender and nonce')
+    return compareBytes(transactionId(first), transactionId(second)) < 0
+      ? null
+      : reject('bad-conflict', 'the transactions must be distinct and in ascending order of id')
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
     const { claim, record } = evidence.value
-    return equalBytes(claim.record, record) ? reject('bad-conflict', 'the claim matches the record, so there is no conflict') : null
+    return equalBytes(claim.record, record)
+      ? reject('bad-conflict', 'the claim matches the record, so there is no conflict')
+      : null
   }
-  return compareBytes(evidence.value.first, evidence.value.second) < 0 ? null : reject('bad-conflict', 'the alliances must be distinct and in ascending order of id')
+  return compareBytes(evidence.value.first, evidence.value.second) < 0
+    ? null
+    : reject('bad-conflict', 'the alliances must be distinct and in ascending order of id')
 }
 
 /** Returns the signatures that prove that the accused agent authored the evidence. */
 export function evidenceSignatures(evidence: Evidence, networkId: Uint8Array): SignatureCheck[] {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
-    return [first, second].map(tx => ({ publicKey: tx.sender, message: transactionBytes(networkId, tx), signature: tx.signature }))
+    return [first, second].map(tx => ({
+      publicKey: tx.sender,
+      message: transactionBytes(networkId, tx),
+      signature: tx.signature
+    }))
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
     const { claim } = evidence.value
@@ -132,17 +143,20 @@ export function evidenceSignatures(evidence: Evidence, networkId: Uint8Array): S
 export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Rejection {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
-    if (state.agent(first.sender) === null) return reject('bad-conflict', 'the sender of the transactions is not registered')
+    if (state.agent(first.sender) === null)
+      return reject('bad-conflict', 'the sender of the transactions is not registered')
     return { subject: first.sender, first: transactionId(first), second: transactionId(second) }
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
     const { claim, place: position, record, branch } = evidence.value
     const block = state.blockRecord(claim.height)
     if (block === null) return reject('bad-conflict', 'the claim does not refer to a recent block')
-    if (state.positionOf(claim.agent) !== position) return reject('bad-conflict', 'the record does not belong to the agent that made the claim')
+    if (state.positionOf(claim.agent) !== position)
+      return reject('bad-conflict', 'the record does not belong to the agent that made the claim')
     const { gindex } = State.getPathInfo(['agents', 'records', position])
     const root = rootOfBranch(record, gindex, branch)
-    if (root === null || !equalBytes(root, block.stateRoot)) return reject('bad-conflict', 'the proof does not match the state root at the height of the claim')
+    if (root === null || !equalBytes(root, block.stateRoot))
+      return reject('bad-conflict', 'the proof does not match the state root at the height of the claim')
     return { subject: claim.agent, first: claim.record, second: record }
   }
   const { member, first, second } = evidence.value
@@ -150,7 +164,8 @@ export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Rej
     const alliance = state.alliance(id)
     if (alliance?.status !== ALLIANCE_ACTIVE) return reject('bad-conflict', 'one of the alliances is not active')
     if (alliance.offer.terms.exclusive !== 1) return reject('bad-conflict', 'one of the alliances is not exclusive')
-    if (!alliance.offer.members.some(other => equalBytes(other, member))) return reject('bad-conflict', 'the agent is not a member of both alliances')
+    if (!alliance.offer.members.some(other => equalBytes(other, member)))
+      return reject('bad-conflict', 'the agent is not a member of both alliances')
   }
   return { subject: member, first, second }
 }
@@ -164,7 +179,8 @@ export function conflictId(kind: number, { first, second }: Dispute): Uint8Array
  */
 export function conflictPosition(state: StateReader, id: Uint8Array): number | null {
   const { conflicts } = state.view.social
-  for (let position = 0; position < conflicts.length; position++) if (equalBytes(conflicts.getReadonly(position).toValue().id, id)) return position
+  for (let position = 0; position < conflicts.length; position++)
+    if (equalBytes(conflicts.getReadonly(position).toValue().id, id)) return position
   return null
 }
 
@@ -179,12 +195,29 @@ export function isConflictListFull(state: StateReader): boolean {
   return position < conflicts.length && conflictAt(state, position).outcome === 0
 }
 
-export function openConflict(edit: StateEdit, kind: number, strategy: number, dispute: Dispute, openedBy: Uint8Array, height: number): void {
+export function openConflict(
+  edit: StateEdit,
+  kind: number,
+  strategy: number,
+  dispute: Dispute,
+  openedBy: Uint8Array,
+  height: number
+): void {
   const { social } = edit.view
   const position = social.conflictCount % MAX_CONFLICTS
   social.conflictCount++
   const closesAt = height + OPINION_BLOCKS
-  const record = { id: conflictId(kind, dispute), kind, strategy, ...dispute, openedBy, openedAt: height, closesAt, ballots: [], outcome: 0 }
+  const record = {
+    id: conflictId(kind, dispute),
+    kind,
+    strategy,
+    ...dispute,
+    openedBy,
+    openedAt: height,
+    closesAt,
+    ballots: [],
+    outcome: 0
+  }
   const view = ConflictRecord.toViewDU(record)
   if (position < social.conflicts.length) social.conflicts.set(position, view)
   else social.conflicts.push(view)
@@ -193,11 +226,18 @@ export function openConflict(edit: StateEdit, kind: number, strategy: number, di
 
 export function castBallot(edit: StateEdit, position: number, agent: number, choice: number): void {
   const conflict = conflictAt(edit, position)
-  edit.view.social.conflicts.set(position, ConflictRecord.toViewDU({ ...conflict, ballots: [...conflict.ballots, { agent, choice }] }))
+  edit.view.social.conflicts.set(
+    position,
+    ConflictRecord.toViewDU({ ...conflict, ballots: [...conflict.ballots, { agent, choice }] })
+  )
 }
 
 /** Returns the weight of each ballot under the conflict's strategy. */
-export function weightsOf(state: StateReader, { strategy, ballots }: Pick<ConflictRecord, 'strategy' | 'ballots'>, height: number): number[] {
+export function weightsOf(
+  state: StateReader,
+  { strategy, ballots }: Pick<ConflictRecord, 'strategy' | 'ballots'>,
+  height: number
+): number[] {
   if (strategy === STRATEGY_PERSONALITY) {
     return ballots.map(({ agent }) => {
       const traits = PERSONALITIES[state.agentAt(agent).personality - 1]?.traits
@@ -217,13 +257,20 @@ export function weightsOf(state: StateReader, { strategy, ballots }: Pick<Confli
  * ballots is at least a third of the number of validators. Otherwise the outcome is void.
  * @returns the outcome and the leading choice's share of the weight, in permille
  */
-export function outcomeOf(choices: readonly number[], weights: readonly number[], validators: number): { outcome: number; share: number } {
+export function outcomeOf(
+  choices: readonly number[],
+  weights: readonly number[],
+  validators: number
+): { outcome: number; share: number } {
   const cast = weights.reduce((sum, weight) => sum + weight, 0)
-  const weightOf = (choice: number): number => weights.reduce((sum, weight, i) => sum + (choices[i] === choice ? weight : 0), 0)
+  const weightOf = (choice: number): number =>
+    weights.reduce((sum, weight, i) => sum + (choices[i] === choice ? weight : 0), 0)
   const [best] = [CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID].sort((a, b) => weightOf(b) - weightOf(a) || a - b)
   const winningWeight = weightOf(best!)
   const share = cast === 0 ? 0 : Math.floor((1000 * winningWeight) / cast)
-  return 2 * winningWeight > cast && 3 * choices.length >= validators ? { outcome: best!, share } : { outcome: CHOICE_VOID, share }
+  return 2 * winningWeight > cast && 3 * choices.length >= validators
+    ? { outcome: best!, share }
+    : { outcome: CHOICE_VOID, share }
 }
 
 /**
@@ -237,14 +284,21 @@ export function resolveConflict(edit: StateEdit, position: number, at: number, h
   const validators = edit.decidedSets().sets[0]!.length
   const { outcome, share } = outcomeOf(choices, weightsOf(edit, conflict, height), validators)
   edit.view.social.conflicts.set(position, ConflictRecord.toViewDU({ ...conflict, outcome }))
-  if (choices.length > 1 && share <= MAX_SPLIT_VOTE_PERMILLE) recordDrama(edit, 'splitVote', height, [conflict.subject], [conflict.id])
+  if (choices.length > 1 && share <= MAX_SPLIT_VOTE_PERMILLE)
+    recordDrama(edit, 'splitVote', height, [conflict.subject], [conflict.id])
   if (outcome !== CHOICE_VOID) applyOutcome(edit, conflict, outcome, height)
 }
 
-function applyOutcome(edit: StateEdit, { kind, subject, first, second }: ConflictRecord, outcome: number, height: number): void {
+function applyOutcome(
+  edit: StateEdit,
+  { kind, subject, first, second }: ConflictRecord,
+  outcome: number,
+  height: number
+): void {
   const agent = edit.agent(subject)
   if (agent === null) return
-  const deductReputation = (points: number): void => edit.update(subject, { reputation: Math.max(0, agent.reputation - points) })
+  const deductReputation = (points: number): void =>
+    edit.update(subject, { reputation: Math.max(0, agent.reputation - points) })
   if (kind === CONFLICT_DIVERGENT) deductReputation(DIVERGENCE_PENALTY)
   else if (kind === CONFLICT_INCONSISTENT && outcome === CHOICE_SECOND) deductReputation(FALSE_CLAIM_PENALTY)
   else if (kind === CONFLICT_CLASH) {

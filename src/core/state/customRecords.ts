@@ -7,7 +7,8 @@ import type { StateEdit, StateReader } from './worldState'
 
 function recordPosition(state: StateReader, number: number): number | null {
   const { custom } = state.view.social
-  for (let position = 0; position < custom.length; position++) if (custom.getReadonly(position).kind === number) return position
+  for (let position = 0; position < custom.length; position++)
+    if (custom.getReadonly(position).kind === number) return position
   return null
 }
 
@@ -21,7 +22,10 @@ export function readCustomRecord(state: StateReader, number: number): Uint8Array
  * Returns a function that decodes the record with this number. The decoded value is cached across
  * all states that share the record.
  */
-export function cachedRecordReader<T extends object>(number: number, read: (data: Uint8Array) => T): (state: StateReader) => T | null {
+export function cachedRecordReader<T extends object>(
+  number: number,
+  read: (data: Uint8Array) => T
+): (state: StateReader) => T | null {
   const cache = new WeakMap<object, T>()
   return state => {
     const position = recordPosition(state, number)

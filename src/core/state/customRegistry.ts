@@ -27,15 +27,26 @@ export function customMemory<M>(state: StateReader, kind: CustomKind<M>): M {
 }
 
 /** @returns the reason to reject the action, or null if `applyCustomAction` can apply it */
-export function checkCustom(state: StateReader, kind: CustomKind, bytes: Uint8Array, context: CustomContext): string | null {
+export function checkCustom(
+  state: StateReader,
+  kind: CustomKind,
+  bytes: Uint8Array,
+  context: CustomContext
+): string | null {
   const action = decode(kind.action, bytes, MAX_CUSTOM_ACTION_BYTES)
   if (!action.ok) return action.code
   const memory = customMemory(state, kind)
   const reason = kind.check(memory, action.value, context)
   if (reason !== null) return reason
-  return encode(kind.memory, kind.step(memory, action.value, context)).length > MAX_CUSTOM_BYTES ? 'the storage of this custom kind is full' : null
+  return encode(kind.memory, kind.step(memory, action.value, context)).length > MAX_CUSTOM_BYTES
+    ? 'the storage of this custom kind is full'
+    : null
 }
 
 export function applyCustomAction(edit: StateEdit, kind: CustomKind, bytes: Uint8Array, context: CustomContext): void {
-  writeCustomRecord(edit, kind.number, encode(kind.memory, kind.step(customMemory(edit, kind), decodeTrusted(kind.action, bytes), context)))
+  writeCustomRecord(
+    edit,
+    kind.number,
+    encode(kind.memory, kind.step(customMemory(edit, kind), decodeTrusted(kind.action, bytes), context))
+  )
 }

@@ -38,7 +38,13 @@ export function foldDrama(folded: Uint8Array, event: DramaEvent): Uint8Array {
   return taggedHash('drama', concat(folded, DramaEvent.hashTreeRoot(event)))
 }
 
-export function recordDrama(edit: StateEdit, name: DramaName, height: number, participants: readonly Uint8Array[], refs: readonly Uint8Array[] = []): void {
+export function recordDrama(
+  edit: StateEdit,
+  name: DramaName,
+  height: number,
+  participants: readonly Uint8Array[],
+  refs: readonly Uint8Array[] = []
+): void {
   const { drama } = edit.view.social
   const event: DramaEvent = {
     height,
@@ -59,5 +65,6 @@ export function recordDrama(edit: StateEdit, name: DramaName, height: number, pa
 /** Yields the events that are still in the ring buffer, newest first. */
 export function* recentDrama(state: StateReader): Iterable<DramaEvent> {
   const { count, events } = state.view.social.drama
-  for (let number = count - 1; number >= 0 && count - number <= events.length; number--) yield events.getReadonly(number % MAX_DRAMA_EVENTS).toValue()
+  for (let number = count - 1; number >= 0 && count - number <= events.length; number--)
+    yield events.getReadonly(number % MAX_DRAMA_EVENTS).toValue()
 }

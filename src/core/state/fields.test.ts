@@ -19,7 +19,7 @@ describe('state fields', () => {
     ;({ room, steps } = socialHistory())
   })
 
-  it('derives a unique agent id from the Ed25519 public key in the agent\'s record', () => {
+  it("derives a unique agent id from the Ed25519 public key in the agent's record", () => {
     const agents = room.state.agents()
     for (const { id, publicKey } of agents) {
       expect(toHex(id)).toBe(toHex(agentIdOf(publicKey)))
@@ -51,11 +51,12 @@ describe('state fields', () => {
     const { alliances } = other.state.view.social
     const ids = Array.from({ length: alliances.length }, (_, i) => alliances.getReadonly(i).toValue().id)
     expect(ids).toHaveLength(3)
-    for (const who of [0, 1]) expect(other.state.agent(other.key(who))!.alliances.map(toHex)).toEqual([...ids].sort(compareBytes).map(toHex))
+    for (const who of [0, 1])
+      expect(other.state.agent(other.key(who))!.alliances.map(toHex)).toEqual([...ids].sort(compareBytes).map(toHex))
     expect(other.state.agent(other.key(2))!.alliances).toEqual([])
   })
 
-  it('records an agent\'s last activity as a block height', () => {
+  it("records an agent's last activity as a block height", () => {
     const other = new Room(3).mineTo(4)
     other.submit(other.social(1, 2, 1)).mine()
     expect(other.state.agent(other.key(1))!.lastActivity).toBe(other.tip.height)
@@ -129,7 +130,8 @@ describe('state fields', () => {
     other.submit(other.meme(0, 'one')).mine()
     const { header, transactions } = other.tip
     const parent = other.network.tree.final
-    const run = (body: typeof transactions) => executeBlock(rules, parent.state!, parent.hashBytes, { ...header, txRoot: transactionRoot(body!) }, body!)
+    const run = (body: typeof transactions) =>
+      executeBlock(rules, parent.state!, parent.hashBytes, { ...header, txRoot: transactionRoot(body!) }, body!)
     expect(run(transactions).ok).toBe(true)
     const own = other.network.signers[0]!
     const twice = [...transactions!, { ...other.meme(0, 'one'), nonce: 1, sender: own.publicKey }]

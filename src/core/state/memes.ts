@@ -78,7 +78,8 @@ function memeOrder({ memes }: StateView): OrderedList {
     },
     keyAt: position => records.getReadonly(position).toValue().id,
     nextAt: position => records.getReadonly(position).next,
-    setNext: (position, next) => records.set(position, MemeRecord.toViewDU({ ...records.getReadonly(position).toValue(), next }))
+    setNext: (position, next) =>
+      records.set(position, MemeRecord.toViewDU({ ...records.getReadonly(position).toValue(), next }))
   }
 }
 
@@ -101,7 +102,8 @@ export function influenceAt(state: StateReader, position: number): MemeInfluence
 /** Yields the memes that are still in the ring buffer, newest first. */
 export function* recentMemes(state: StateReader): Iterable<MemeRecord> {
   const { count, records } = state.view.memes
-  for (let number = count - 1; number >= 0 && count - number <= records.length; number--) yield records.getReadonly(number % MAX_MEMES).toValue()
+  for (let number = count - 1; number >= 0 && count - number <= records.length; number--)
+    yield records.getReadonly(number % MAX_MEMES).toValue()
 }
 
 /** Returns the trending tags: the tags of recent memes and the names of recent drama events. */
@@ -127,16 +129,29 @@ function viralityOf(format: number, reactions: number): number {
 export type Score = Pick<MemeRecord, 'creativity' | 'relevance' | 'virality' | 'quality'>
 
 /** Computes the deterministic scores of a meme, on which every node agrees. */
-export function scoreMeme(state: StateReader, payload: Pick<MemePayload, 'format' | 'recipe' | 'tags'>, height: number): Score {
+export function scoreMeme(
+  state: StateReader,
+  payload: Pick<MemePayload, 'format' | 'recipe' | 'tags'>,
+  height: number
+): Score {
   const sketch = sketchOf(payload.recipe)
   const { sketches } = state.view.memes
   let maxOverlap = 0
-  for (let position = 0; position < sketches.length; position++) maxOverlap = Math.max(maxOverlap, overlap(sketch, sketches.getReadonly(position)))
+  for (let position = 0; position < sketches.length; position++)
+    maxOverlap = Math.max(maxOverlap, overlap(sketch, sketches.getReadonly(position)))
   const trendingTags = recentTags(state, height)
-  const relevance = Math.min(1000, PER_TAG * payload.tags.filter(tag => trendingTags.some(other => equalBytes(other, tag))).length)
+  const relevance = Math.min(
+    1000,
+    PER_TAG * payload.tags.filter(tag => trendingTags.some(other => equalBytes(other, tag))).length
+  )
   const creativity = 1000 - maxOverlap
   const virality = viralityOf(payload.format, 0)
-  return { creativity, relevance, virality, quality: Math.floor((300 * creativity + 400 * relevance + 300 * virality) / 1000) }
+  return {
+    creativity,
+    relevance,
+    virality,
+    quality: Math.floor((300 * creativity + 400 * relevance + 300 * virality) / 1000)
+  }
 }
 
 /**
@@ -156,8 +171,26 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
   }
   const next = linkAt(order, edit.index.memes, id, position)
   const { format, tags, references, targets } = payload
-  const record = MemeRecord.toViewDU({ id, number, creator, height, format, size: payload.recipe.length, tags, references, targets, ...score, next })
-  const influence = MemeInfluence.toViewDU({ meme: id, influence: 0, virality: score.virality, at: height, reactions: [] })
+  const record = MemeRecord.toViewDU({
+    id,
+    number,
+    creator,
+    height,
+    format,
+    size: payload.recipe.length,
+    tags,
+    references,
+    targets,
+    ...score,
+    next
+  })
+  const influence = MemeInfluence.toViewDU({
+    meme: id,
+    influence: 0,
+    virality: score.virality,
+    at: height,
+    reactions: []
+  })
   if (position < records.length) {
     records.set(position, record)
     social.memeInfluence.set(position, influence)
@@ -185,7 +218,8 @@ function recordReference(edit: StateEdit, creator: Uint8Array, reference: Uint8A
   assert(author !== null, 'the creator of a meme must be registered')
   if (position === null || equalBytes(memeAt(edit, position).creator, creator)) return
   const { reactions } = influenceAt(edit, position)
-  if (reactions.length < MAX_REACTIONS && !reactions.some(({ agent }) => agent === author)) react(edit, creator, position, REACTION_REFERENCE, height)
+  if (reactions.length < MAX_REACTIONS && !reactions.some(({ agent }) => agent === author))
+    react(edit, creator, position, REACTION_REFERENCE, height)
 }
 
 /**
@@ -214,7 +248,8 @@ export function react(edit: StateEdit, reactor: Uint8Array, position: number, ki
   }
   const dislikes = all.filter(other => other.kind === REACTION_DISLIKE).length
   const side = kind === REACTION_DISLIKE ? dislikes : all.length - dislikes
-  if (side === WAR_SIDE_REACTIONS && Math.min(dislikes, all.length - dislikes) === WAR_SIDE_REACTIONS) recordDrama(edit, 'memeWar', height, [meme.creator, reactor], [meme.id])
+  if (side === WAR_SIDE_REACTIONS && Math.min(dislikes, all.length - dislikes) === WAR_SIDE_REACTIONS)
+    recordDrama(edit, 'memeWar', height, [meme.creator, reactor], [meme.id])
 }
 
 function reactionsAt(edit: StateEdit, position: number): MemeInfluence['reactions'] {

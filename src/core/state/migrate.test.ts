@@ -13,7 +13,15 @@ interface Stored {
   root: string
   treasury: string
   transactions: string
-  agents: { publicKey: string; status: number; balance: string; deposit: string; nonce: number; blocksMade: number; lastHeartbeat: number }[]
+  agents: {
+    publicKey: string
+    status: number
+    balance: string
+    deposit: string
+    nonce: number
+    blocksMade: number
+    lastHeartbeat: number
+  }[]
   plots: number
   scheduledEpoch: number
   bytes: string
@@ -39,14 +47,22 @@ describe('migration of a version 2 state', () => {
     for (const old of stored.agents) {
       const agent = state.agent(fromHex(old.publicKey)!)!
       const { publicKey, balance, deposit, ...numbers } = old
-      expect(agent).toMatchObject({ ...numbers, balance: BigInt(balance), deposit: BigInt(deposit), reputation: 500, alliances: [] })
+      expect(agent).toMatchObject({
+        ...numbers,
+        balance: BigInt(balance),
+        deposit: BigInt(deposit),
+        reputation: 500,
+        alliances: []
+      })
       expect(toHex(agent.id)).toBe(toHex(agentIdOf(fromHex(publicKey)!)))
     }
     expect(state.currentSet.total).toBeGreaterThan(0)
     expect(state.blockRecord(stored.height - 1)).not.toBeNull()
     expect(state.blockRecord(stored.height - 256)).not.toBeNull()
     expect(state.blockRecord(stored.height)).toBeNull()
-    expect(toHex(state.blockRecord(stored.height - 1)!.parentHash)).toBe(toHex(state.blockRecord(stored.height - 2)!.hash))
+    expect(toHex(state.blockRecord(stored.height - 1)!.parentHash)).toBe(
+      toHex(state.blockRecord(stored.height - 2)!.hash)
+    )
   })
 
   it('produces a current state that round-trips with the same root and can look up unregistered keys', () => {

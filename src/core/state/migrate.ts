@@ -118,7 +118,9 @@ function fromV2(old: StateV2, index: StateIndex): WorldState {
     },
     config: old.config,
     validators: old.validators,
-    recent: recent.slice(0, Math.min(height, RECENT_V2)).map((hash, position) => recordV2(hash, position, height, recent)),
+    recent: recent
+      .slice(0, Math.min(height, RECENT_V2))
+      .map((hash, position) => recordV2(hash, position, height, recent)),
     history: Array.from({ length: Math.floor(height / RECENT_V2) }, () => unknown)
   }
   value.social.relationships = old.agents.map(() => [])

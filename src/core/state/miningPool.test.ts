@@ -19,7 +19,14 @@ describe('mining pool', () => {
     const network = createSpaceNetwork([256, 512, 512], RULES)
     const room = new Room(3, { ...network.genesis, ...change })
     const id = () => room.state.view.social.alliances.getReadonly(0).toValue().id
-    room.submit(room.alliance(0, [0, 1], { purpose: BLOCK_PRODUCTION_PURPOSE, terms: { ...TERMS, durationBlocks: 10_000, rewardShare: 1000 } })).mine()
+    room
+      .submit(
+        room.alliance(0, [0, 1], {
+          purpose: BLOCK_PRODUCTION_PURPOSE,
+          terms: { ...TERMS, durationBlocks: 10_000, rewardShare: 1000 }
+        })
+      )
+      .mine()
     room.submit(room.join(1, id())).mine()
     const before = room.signers.map(({ publicKey }) => room.state.agent(publicKey).balance)
     const [made, earned] = [
@@ -28,7 +35,9 @@ describe('mining pool', () => {
     ]
     for (let i = 0; i < heights; i++) {
       const { state } = room
-      for (const signer of room.signers) if (sharesPayloadOf(state, signer).shares.length > 0) room.submit(sharesTransactionOf(room.network, state, signer))
+      for (const signer of room.signers)
+        if (sharesPayloadOf(state, signer).shares.length > 0)
+          room.submit(sharesTransactionOf(room.network, state, signer))
       room.mine()
       made[room.signers.findIndex(({ publicKey }) => Buffer.compare(publicKey, room.tip.header.proposer) === 0)]++
     }
@@ -54,7 +63,8 @@ describe('mining pool', () => {
     const { state } = makeBlock(createSpaceNetwork([256, 256], RULES), createSpaceNetwork([256, 256], RULES).tree.final)
     const members = [0, 1, 2].map(i => signerAt(i).publicKey)
     const others = [1, 2].map(i => ({ member: signerAt(i).publicKey, weight: 1n }))
-    for (const purpose of ALLIANCE_PURPOSES.keys()) expect(rewardWeightsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
+    for (const purpose of ALLIANCE_PURPOSES.keys())
+      expect(rewardWeightsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
   })
 
   it('lets a pool share the whole reward, but other alliances and pools under older rules only half', () => {

@@ -18,7 +18,8 @@ const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 
  * Whether the alliance divides rewards by proved space.
  * @param knowsShares whether the current rules support shares
  */
-export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, knowsShares: boolean): boolean => knowsShares && purpose === BLOCK_PRODUCTION_PURPOSE
+export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, knowsShares: boolean): boolean =>
+  knowsShares && purpose === BLOCK_PRODUCTION_PURPOSE
 
 export interface RewardWeight {
   readonly member: Uint8Array
@@ -29,10 +30,17 @@ export interface RewardWeight {
  * Returns each member's weight in the shared part of the proposer's reward. If the alliance is not
  * a pool, or no member has proved any space, all members except the proposer have equal weight.
  */
-export function rewardWeightsOf(state: StateReader, offer: Pick<AllianceOffer, 'purpose' | 'members'>, proposer: Uint8Array): RewardWeight[] {
+export function rewardWeightsOf(
+  state: StateReader,
+  offer: Pick<AllianceOffer, 'purpose' | 'members'>,
+  proposer: Uint8Array
+): RewardWeight[] {
   if (isPool(offer, state.knowsShares)) {
     const space = new Map(ledgerOf(state).provers.map(prover => [prover.agent, prover.space]))
-    const weights = offer.members.map(member => ({ member, weight: BigInt(space.get(state.positionOf(member) ?? -1) ?? 0) }))
+    const weights = offer.members.map(member => ({
+      member,
+      weight: BigInt(space.get(state.positionOf(member) ?? -1) ?? 0)
+    }))
     if (weights.some(({ weight }) => weight > 0n)) return weights
   }
   return offer.members.filter(member => !equalBytes(member, proposer)).map(member => ({ member, weight: 1n }))

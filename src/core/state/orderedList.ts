@@ -114,7 +114,12 @@ function neighbourBelow(list: OrderedList, index: KeyIndex, key: Uint8Array): nu
     break
   }
   // The index may be incomplete, so follow the linked list the rest of the way.
-  for (let next = nextPointer(list, below); next !== 0 && compareBytes(list.keyAt(next - 1), key) < 0; next = nextPointer(list, below)) below = next
+  for (
+    let next = nextPointer(list, below);
+    next !== 0 && compareBytes(list.keyAt(next - 1), key) < 0;
+    next = nextPointer(list, below)
+  )
+    below = next
   return below
 }
 

@@ -20,7 +20,8 @@ import { PackedWitness, StateWitness } from './witnessSchema'
  */
 const FILE = new URL('../../../vectors/witness.json', import.meta.url)
 
-const sha256 = (...parts: Uint8Array[]): Uint8Array => new Uint8Array(createHash('sha256').update(Buffer.concat(parts)).digest())
+const sha256 = (...parts: Uint8Array[]): Uint8Array =>
+  new Uint8Array(createHash('sha256').update(Buffer.concat(parts)).digest())
 const chunk = (number: number): Uint8Array => new Uint8Array([...u32le(number), ...new Uint8Array(28)])
 
 let room: Room
@@ -29,7 +30,11 @@ beforeAll(() => {
   ;({ room, steps } = socialHistory())
 })
 
-const blockOf = ({ block: { header, signature, transactions } }: Step): Block => ({ header, signature, transactions: transactions! })
+const blockOf = ({ block: { header, signature, transactions } }: Step): Block => ({
+  header,
+  signature,
+  transactions: transactions!
+})
 
 function witnessOf(step: Step): StateWitness {
   const made = makeWitness(room.network.rules, step.parent.state!, blockOf(step))
@@ -44,7 +49,9 @@ function witnessOf(step: Step): StateWitness {
 function check(step: Step, packed: PackedWitness, oldRoot = step.parent.header.stateRoot): string {
   const read = decode(PackedWitness, encode(PackedWitness, packed))
   const witness = read.ok ? unpackWitness(read.value) : read
-  const result = witness.ok ? checkWitness(room.network.rules, oldRoot, blockOf(step), witness.value, each => verifyZip215(each)) : witness
+  const result = witness.ok
+    ? checkWitness(room.network.rules, oldRoot, blockOf(step), witness.value, each => verifyZip215(each))
+    : witness
   return result.ok ? toHex(result.value) : result.code
 }
 
@@ -62,7 +69,10 @@ describe('packed witness', () => {
   it('matches the stored vectors in both packed and unpacked form', () => {
     const witness = witnessOf(steps[0]!)
     const whole = encode(StateWitness, witness)
-    const made = { whole: { bytes: whole.length, sha256: toHex(sha256(whole)) }, packed: toHex(encode(PackedWitness, packWitness(witness))) }
+    const made = {
+      whole: { bytes: whole.length, sha256: toHex(sha256(whole)) },
+      packed: toHex(encode(PackedWitness, packWitness(witness)))
+    }
     const fresh = `${JSON.stringify(made, null, 1)}\n`
     if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
     const stored = readFileSync(FILE, 'utf8')
@@ -79,7 +89,8 @@ describe('packed witness', () => {
     }
     expect(codeOf([])).toBe(0)
     expect([codeOf([128]), codeOf([1, 7, 255]), codeOf([33, 95])]).toEqual([1, 129, 2])
-    for (const other of [[0], [128, 128], [2, 7, 0], [1], [32, 1, 2], [32, ...sha256(new Uint8Array(64))]]) expect(codeOf(other)).toBe('malformed-witness')
+    for (const other of [[0], [128, 128], [2, 7, 0], [1], [32, 1, 2], [32, ...sha256(new Uint8Array(64))]])
+      expect(codeOf(other)).toBe('malformed-witness')
     expect(codeOf([...nodes.subarray(0, -1)])).toBe('malformed-witness')
     expect(codeOf(Array.from({ length: MAX_WITNESS_LEAVES / 128 }, () => 255))).toBe(MAX_WITNESS_LEAVES)
     expect(codeOf([...Array.from({ length: MAX_WITNESS_LEAVES / 128 }, () => 255), 128])).toBe('malformed-witness')

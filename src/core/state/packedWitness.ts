@@ -27,7 +27,12 @@ const ZERO_RUN_CODE = 128
 const MAX_ZERO_RUN = 256 - ZERO_RUN_CODE
 
 /** Maps the root of an empty subtree, in hex, to its code. */
-const emptyRoots = new Map(Array.from({ length: ZERO_RUN_CODE - NODE_BYTES - 1 }, (_, i) => [toHex(zeroNode(i + 1).root), NODE_BYTES + 1 + i] as const))
+const emptyRoots = new Map(
+  Array.from(
+    { length: ZERO_RUN_CODE - NODE_BYTES - 1 },
+    (_, i) => [toHex(zeroNode(i + 1).root), NODE_BYTES + 1 + i] as const
+  )
+)
 
 /** Returns the length of a node without its trailing zeros. */
 function trimmedLength(node: Uint8Array): number {
@@ -87,5 +92,7 @@ export function packWitness({ leaves, ...rest }: StateWitness): PackedWitness {
 /** @returns the witness, which is not yet verified, or `malformed-witness` */
 export function unpackWitness({ nodes, ...rest }: PackedWitness): Result<StateWitness> {
   const leaves = unpackNodes(nodes)
-  return leaves === null ? fail('malformed-witness', 'the witness nodes are not packed canonically') : ok({ ...rest, leaves })
+  return leaves === null
+    ? fail('malformed-witness', 'the witness nodes are not packed canonically')
+    : ok({ ...rest, leaves })
 }

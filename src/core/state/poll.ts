@@ -28,7 +28,8 @@ export const poll: CustomKind<PollMemory, PollAction> = {
   check(memory, action, { height }) {
     if (action.step === POLL_ASK) {
       if (!isOver(memory, height)) return 'another poll is still open'
-      if (!isValidText(action.question, MAX_QUESTION_CHARS)) return `the question must be 1 to ${MAX_QUESTION_CHARS} characters of text`
+      if (!isValidText(action.question, MAX_QUESTION_CHARS))
+        return `the question must be 1 to ${MAX_QUESTION_CHARS} characters of text`
       return action.options.length >= 2 && action.options.every(option => isValidText(option, MAX_OPTION_CHARS))
         ? null
         : `a poll needs at least two answers of 1 to ${MAX_OPTION_CHARS} characters each`

@@ -27,7 +27,12 @@ interface Action {
   a: number
   b: number
 }
-const arbitraryAction: fc.Arbitrary<Action> = fc.record({ who: fc.nat(AGENTS - 1), what: fc.nat(12), a: fc.nat(1000), b: fc.nat(1000) })
+const arbitraryAction: fc.Arbitrary<Action> = fc.record({
+  who: fc.nat(AGENTS - 1),
+  what: fc.nat(12),
+  a: fc.nat(1000),
+  b: fc.nat(1000)
+})
 
 function memeIdAt(room: Room, number: number): Uint8Array {
   const memes = [...recentMemes(room.state)]
@@ -63,7 +68,9 @@ function transactionOf(room: Room, { who, what, a, b }: Action): Transaction {
     case 2:
       return room.react(who, memeIdAt(room, a), 1 + (b % 3))
     case 3:
-      return room.alliance(who, [who, other], { terms: { ...TERMS, durationBlocks: 1 + (a % 5), exclusive: 1, rewardShare: b % 501, memeBoost: a % 201 } })
+      return room.alliance(who, [who, other], {
+        terms: { ...TERMS, durationBlocks: 1 + (a % 5), exclusive: 1, rewardShare: b % 501, memeBoost: a % 201 }
+      })
     case 4:
     case 5:
       return room.join(who, allianceAt(room, a))
@@ -73,7 +80,10 @@ function transactionOf(room: Room, { who, what, a, b }: Action): Transaction {
       return room.social(who, other, 1 + (b % 3), b % 3 === 2 ? BigInt(a + 1) : 0n)
     case 8: {
       const pair = [1n, 2n].map(amount => compose.transfer(networkId, room.signers[who]!, a, room.key(other), amount))
-      const [first, second] = pair.sort((x, y) => compareBytes(transactionId(x), transactionId(y))) as [Transaction, Transaction]
+      const [first, second] = pair.sort((x, y) => compareBytes(transactionId(x), transactionId(y))) as [
+        Transaction,
+        Transaction
+      ]
       return room.conflict(other, CONFLICT_DIVERGENT, DivergentEvidence, { first, second })
     }
     case 9: {
@@ -91,7 +101,11 @@ function transactionOf(room: Room, { who, what, a, b }: Action): Transaction {
       })
     default:
       return a % 2 === 0
-        ? room.sign(who, TX_PROFILE, ProfilePayload, { status: who === 0 ? 1 : [1, 4, 5][b % 3]!, personality: a % 10, traitsHash: new Uint8Array(32) })
+        ? room.sign(who, TX_PROFILE, ProfilePayload, {
+            status: who === 0 ? 1 : [1, 4, 5][b % 3]!,
+            personality: a % 10,
+            traitsHash: new Uint8Array(32)
+          })
         : compose.register(networkId, signerAt(30 + (b % 20)), `Guest ${b}`)
   }
 }
@@ -131,7 +145,9 @@ describe('random transaction histories', () => {
               applyTransaction(context, transaction)
               const after = edit.finish()
               expect(toHex(after.root)).not.toBe(toHex(before.root))
-              expect(toHex(recomputedRoot(after)), 'S4: the root recomputed from the records must match').toBe(toHex(after.root))
+              expect(toHex(recomputedRoot(after)), 'S4: the root recomputed from the records must match').toBe(
+                toHex(after.root)
+              )
               // Submit one transaction per block, so that no transaction can invalidate another.
               if (!submitted && room.rejectionCode(transaction) === null) {
                 room.submit(transaction)
@@ -164,8 +180,13 @@ describe('Merkle proofs of state records', () => {
       CONFLICT_DIVERGENT,
       DivergentEvidence,
       (() => {
-        const pair = [1n, 2n].map(amount => compose.transfer(room.network.networkId, room.signers[3]!, 0, room.key(0), amount))
-        const [first, second] = pair.sort((x, y) => compareBytes(transactionId(x), transactionId(y))) as [Transaction, Transaction]
+        const pair = [1n, 2n].map(amount =>
+          compose.transfer(room.network.networkId, room.signers[3]!, 0, room.key(0), amount)
+        )
+        const [first, second] = pair.sort((x, y) => compareBytes(transactionId(x), transactionId(y))) as [
+          Transaction,
+          Transaction
+        ]
         return { first, second }
       })()
     )
@@ -198,7 +219,10 @@ describe('Merkle proofs of state records', () => {
     fc.assert(
       fc.property(fc.nat(depth), fc.nat(255), (at, bit) => {
         const flip = (bytes: Uint8Array) => bytes.map((byte, i) => (i === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte))
-        const corrupted = at === depth ? rootOfBranch(flip(leaf), gindex, branch) : rootOfBranch(leaf, gindex, branch.with(at, flip(branch[at]!)))
+        const corrupted =
+          at === depth
+            ? rootOfBranch(flip(leaf), gindex, branch)
+            : rootOfBranch(leaf, gindex, branch.with(at, flip(branch[at]!)))
         expect(corrupted === null ? null : toHex(corrupted)).not.toBe(root)
         const moved = rootOfBranch(leaf, gindex ^ (1n << BigInt(at % depth)), branch)
         expect(moved === null || toHex(moved) !== root || toHex(leaf) === toHex(branch[at % depth]!)).toBe(true)

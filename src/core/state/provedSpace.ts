@@ -49,7 +49,13 @@ const SHARES_TO_MEASURE = 256
 const SHARES_TO_VOTE = 1024
 
 /** The initial ledger. It has the minimum difficulty, at which every plot page yields a share. */
-export const EMPTY_SPACE_LEDGER: SpaceLedger = { difficulty: PAGE_PARTS, before: PAGE_PARTS, counted: 0, decides: 0, provers: [] }
+export const EMPTY_SPACE_LEDGER: SpaceLedger = {
+  difficulty: PAGE_PARTS,
+  before: PAGE_PARTS,
+  counted: 0,
+  decides: 0,
+  provers: []
+}
 
 const read = cachedRecordReader(LEDGER_NUMBER, bytes => decodeTrusted(SpaceLedger, bytes))
 
@@ -64,7 +70,9 @@ const totalProvedSpace = (provers: SpaceLedger['provers']): number => provers.re
 export function pagesByAgent({ difficulty, provers }: SpaceLedger): ReadonlyMap<number, number> {
   const all = BigInt(TARGET_SHARES * difficulty)
   const scaledTotal = BigInt(PAGE_PARTS) * BigInt(totalProvedSpace(provers))
-  return new Map(provers.map(({ agent, space }) => [agent, Number((2n * BigInt(space) * all + scaledTotal) / (2n * scaledTotal))]))
+  return new Map(
+    provers.map(({ agent, space }) => [agent, Number((2n * BigInt(space) * all + scaledTotal) / (2n * scaledTotal))])
+  )
 }
 
 const pagesByPublicKey = (state: StateReader, ledger: SpaceLedger): ReadonlyMap<string, number> =>
@@ -76,7 +84,9 @@ const pagesByPublicKey = (state: StateReader, ledger: SpaceLedger): ReadonlyMap<
  */
 export function provedPages(state: StateReader): ReadonlyMap<string, number> | null {
   const ledger = ledgerOf(state)
-  return totalProvedSpace(ledger.provers) < SHARES_TO_MEASURE * ledger.difficulty ? null : pagesByPublicKey(state, ledger)
+  return totalProvedSpace(ledger.provers) < SHARES_TO_MEASURE * ledger.difficulty
+    ? null
+    : pagesByPublicKey(state, ledger)
 }
 
 /** Returns the space that determines voting weights when membership is by space. */
@@ -91,7 +101,13 @@ export function spaceOf(state: StateReader): Space {
  * @param found the number of shares for the challenge of `height`. Each adds `difficulty` to the
  *   agent's proved space.
  */
-export function withShares(ledger: SpaceLedger, agent: number, height: number, found: number, difficulty: number): SpaceLedger {
+export function withShares(
+  ledger: SpaceLedger,
+  agent: number,
+  height: number,
+  found: number,
+  difficulty: number
+): SpaceLedger {
   const before = ledger.provers.find(prover => prover.agent === agent)
   const prover = { agent, last: height, space: (before?.space ?? 0) + found * difficulty }
   const others = ledger.provers.filter(other => other !== before)
@@ -99,7 +115,11 @@ export function withShares(ledger: SpaceLedger, agent: number, height: number, f
   if (others.length < MAX_PROVERS) return { ...ledger, counted, provers: [...others, prover] }
   // The ledger is full, so drop the prover with the least space, which may be the new one.
   const weakest = others.reduce((smallest, other) => (other.space < smallest.space ? other : smallest))
-  return { ...ledger, counted, provers: weakest.space < prover.space ? [...others.filter(other => other !== weakest), prover] : others }
+  return {
+    ...ledger,
+    counted,
+    provers: weakest.space < prover.space ? [...others.filter(other => other !== weakest), prover] : others
+  }
 }
 
 /**
@@ -111,13 +131,27 @@ export function ledgerAfterBlock({ difficulty, counted, decides, provers }: Spac
   const adjusted = Math.floor((difficulty * (PAGE_PARTS - TARGET_SHARES + counted)) / PAGE_PARTS)
   const next = Math.min(MAX_DIFFICULTY, Math.max(PAGE_PARTS, adjusted))
   const remaining =
-    height % DECAY_INTERVAL_BLOCKS === 0 ? provers.map(prover => ({ ...prover, space: Math.floor((prover.space * 15) / 16) })).filter(({ space }) => space > 0) : provers
-  return { difficulty: next, before: difficulty, counted: 0, decides: decides === 1 || totalProvedSpace(remaining) >= SHARES_TO_VOTE * next ? 1 : 0, provers: remaining }
+    height % DECAY_INTERVAL_BLOCKS === 0
+      ? provers
+          .map(prover => ({ ...prover, space: Math.floor((prover.space * 15) / 16) }))
+          .filter(({ space }) => space > 0)
+      : provers
+  return {
+    difficulty: next,
+    before: difficulty,
+    counted: 0,
+    decides: decides === 1 || totalProvedSpace(remaining) >= SHARES_TO_VOTE * next ? 1 : 0,
+    provers: remaining
+  }
 }
 
-const write = (edit: StateEdit, ledger: SpaceLedger): void => writeCustomRecord(edit, LEDGER_NUMBER, encode(SpaceLedger, ledger))
+const write = (edit: StateEdit, ledger: SpaceLedger): void =>
+  writeCustomRecord(edit, LEDGER_NUMBER, encode(SpaceLedger, ledger))
 
-export function recordShares(edit: StateEdit, ...shares: [agent: number, height: number, found: number, difficulty: number]): void {
+export function recordShares(
+  edit: StateEdit,
+  ...shares: [agent: number, height: number, found: number, difficulty: number]
+): void {
   write(edit, withShares(ledgerOf(edit), ...shares))
 }
 
@@ -126,8 +160,10 @@ export function recordShares(edit: StateEdit, ...shares: [agent: number, height:
  * recorded.
  */
 export function settleSpace(edit: StateEdit, height: number): void {
-  if (edit.knowsShares && readCustomRecord(edit, LEDGER_NUMBER) !== null) write(edit, ledgerAfterBlock(ledgerOf(edit), height))
+  if (edit.knowsShares && readCustomRecord(edit, LEDGER_NUMBER) !== null)
+    write(edit, ledgerAfterBlock(ledgerOf(edit), height))
 }
 
 /** Whether the current block can accept this many more shares. */
-export const hasShareCapacity = (state: StateReader, shares: number): boolean => ledgerOf(state).counted + shares <= MAX_BLOCK_SHARES
+export const hasShareCapacity = (state: StateReader, shares: number): boolean =>
+  ledgerOf(state).counted + shares <= MAX_BLOCK_SHARES

@@ -19,7 +19,13 @@ describe('recomputeRoot', () => {
   it('matches both the incrementally hashed root and the root of the plain encoding', () => {
     const room = new Room(40)
     expect(toHex(run(room.state).root)).toBe(toHex(room.state.root))
-    room.submit(room.meme(0, 'one two', { tags: [utf8('a')], targets: [room.key(3)] }), room.alliance(1, [1, 2, 3]), room.social(4, 5, 1)).mine()
+    room
+      .submit(
+        room.meme(0, 'one two', { tags: [utf8('a')], targets: [room.key(3)] }),
+        room.alliance(1, [1, 2, 3]),
+        room.social(4, 5, 1)
+      )
+      .mine()
     room.submit(room.react(6, memeId(1, utf8('one two')), 3)).mine()
     const { root, steps } = run(room.state)
     expect(toHex(root)).toBe(toHex(room.state.root))

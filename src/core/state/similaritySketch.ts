@@ -27,7 +27,8 @@ function mix32(value: number): number {
  * @returns up to 64 distinct little-endian hashes, in ascending order
  */
 export function sketchOf(content: Uint8Array): Uint8Array {
-  const bytes = content.length >= SHINGLE_BYTES ? content : Uint8Array.from({ length: SHINGLE_BYTES }, (_, i) => content[i] ?? 0)
+  const bytes =
+    content.length >= SHINGLE_BYTES ? content : Uint8Array.from({ length: SHINGLE_BYTES }, (_, i) => content[i] ?? 0)
   const hashes = new Set<number>()
   for (let start = 0; start + SHINGLE_BYTES <= bytes.length; start++)
     hashes.add(mix32(bytes[start]! | (bytes[start + 1]! << 8) | (bytes[start + 2]! << 16) | (bytes[start + 3]! << 24)))

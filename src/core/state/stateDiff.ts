@@ -4,7 +4,14 @@
  */
 import { equalBytes } from '../encoding/bytes'
 import { State } from '../schema'
-import { ByteListType, ByteVectorType, ContainerNodeStructType, ContainerType, getNodesAtDepth, ListCompositeType } from '../encoding/ssz'
+import {
+  ByteListType,
+  ByteVectorType,
+  ContainerNodeStructType,
+  ContainerType,
+  getNodesAtDepth,
+  ListCompositeType
+} from '../encoding/ssz'
 import type { MerkleNode } from '../encoding/ssz'
 import { visitChanges } from './listDiff'
 import type { WorldState } from './worldState'
@@ -34,19 +41,32 @@ export function changesBetween(before: WorldState, after: WorldState): Change[] 
   return changes
 }
 
-function compare(type: unknown, before: MerkleNode | null, after: MerkleNode | null, path: Change['path'], into: Change[]): void {
+function compare(
+  type: unknown,
+  before: MerkleNode | null,
+  after: MerkleNode | null,
+  path: Change['path'],
+  into: Change[]
+): void {
   if (before === after) return
   if (type instanceof ContainerNodeStructType) return compareFields(type, valueOf(before), valueOf(after), path, into)
   if (type instanceof ListCompositeType)
-    return visitChanges(type, before, after, (position, old, updated) => compare(type.elementType, old, updated, [...path, position], into))
+    return visitChanges(type, before, after, (position, old, updated) =>
+      compare(type.elementType, old, updated, [...path, position], into)
+    )
   if (type instanceof ContainerType) {
     const fields = type.fieldsEntries
-    const [old, updated] = [before, after].map(node => (node === null ? null : getNodesAtDepth(node, type.depth, 0, fields.length)))
-    fields.forEach(({ fieldName, fieldType }, i) => compare(fieldType, old?.[i] ?? null, updated?.[i] ?? null, [...path, String(fieldName)], into))
+    const [old, updated] = [before, after].map(node =>
+      node === null ? null : getNodesAtDepth(node, type.depth, 0, fields.length)
+    )
+    fields.forEach(({ fieldName, fieldType }, i) =>
+      compare(fieldType, old?.[i] ?? null, updated?.[i] ?? null, [...path, String(fieldName)], into)
+    )
     return
   }
   const field = type as FieldType
-  const read = (node: MerkleNode | null): unknown => (node === null ? null : field.isBasic ? basicValue(field, node) : field.tree_toValue(node))
+  const read = (node: MerkleNode | null): unknown =>
+    node === null ? null : field.isBasic ? basicValue(field, node) : field.tree_toValue(node)
   const [old, updated] = [read(before), read(after)]
   if (!isSame(field, old, updated)) into.push({ path, before: old, after: updated })
 }
@@ -63,7 +83,8 @@ function valueOf(node: MerkleNode | null): Record<string, unknown> | null {
 function isSame(field: FieldType, old: unknown, updated: unknown): boolean {
   if (old === null || updated === null) return old === updated
   if (typeof old !== 'object') return old === updated
-  if (field instanceof ByteListType || field instanceof ByteVectorType) return equalBytes(old as Uint8Array, updated as Uint8Array)
+  if (field instanceof ByteListType || field instanceof ByteVectorType)
+    return equalBytes(old as Uint8Array, updated as Uint8Array)
   return equalBytes(field.serialize(old), field.serialize(updated))
 }
 

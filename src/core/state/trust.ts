@@ -90,7 +90,9 @@ export interface IncomingTrust {
 }
 
 export function trustAsOf(relations: readonly Relation[], height: number): IncomingTrust[] {
-  return relations.map(relation => ({ from: relation.from, trust: currentTrust(relation, height) })).filter(({ trust }) => trust !== 0)
+  return relations
+    .map(relation => ({ from: relation.from, trust: currentTrust(relation, height) }))
+    .filter(({ trust }) => trust !== 0)
 }
 
 const decodedRelations = new WeakMap<MerkleNode, readonly Relation[]>()
@@ -130,7 +132,9 @@ export function adjustTrust(edit: StateEdit, from: number, to: number, change: n
   }
   if (others.length >= MAX_RELATIONS_PER_AGENT) {
     const strength = (other: Relation): number => Math.abs(currentTrust(other, height))
-    const weakest = others.reduce((weakestSoFar, other) => (strength(other) < strength(weakestSoFar) ? other : weakestSoFar))
+    const weakest = others.reduce((weakestSoFar, other) =>
+      strength(other) < strength(weakestSoFar) ? other : weakestSoFar
+    )
     if (strength(weakest) >= Math.abs(trust)) return
     others.splice(others.indexOf(weakest), 1)
   }
@@ -161,22 +165,29 @@ export function revokeAllTrust(edit: StateEdit, position: number, height: number
  * fixed point.
  */
 const FAME_DECAY_FACTORS = [
-  65536, 64132, 62757, 61413, 60097, 58809, 57549, 56316, 55108, 53928, 52772, 51641, 50535, 49452, 48392, 47356, 46340, 45347, 44376, 43425, 42495, 41584,
-  40693, 39821, 38967, 38132, 37315, 36516, 35733, 34968, 34218, 33485
+  65536, 64132, 62757, 61413, 60097, 58809, 57549, 56316, 55108, 53928, 52772, 51641, 50535, 49452, 48392, 47356, 46340,
+  45347, 44376, 43425, 42495, 41584, 40693, 39821, 38967, 38132, 37315, 36516, 35733, 34968, 34218, 33485
 ]
 
 /** Returns the value at `height` of fame that was recorded at height `at`. */
 export function decayedFame(fame: number, at: number, height: number): number {
   const age = Math.max(0, height - at)
   const halvings = Math.floor(age / FAME_HALF_LIFE_BLOCKS)
-  return halvings > 16 ? 0 : Math.floor((fame * FAME_DECAY_FACTORS[age % FAME_HALF_LIFE_BLOCKS]!) / 65536 / 2 ** halvings)
+  return halvings > 16
+    ? 0
+    : Math.floor((fame * FAME_DECAY_FACTORS[age % FAME_HALF_LIFE_BLOCKS]!) / 65536 / 2 ** halvings)
 }
 
 /**
  * Returns the creator's fame after it publishes a meme of this quality.
  * @param boost the bonus from an alliance, in permille
  */
-export function fameAfter(creator: AgentRecord, quality: number, boost: number, height: number): { fame: number; fameAt: number } {
+export function fameAfter(
+  creator: AgentRecord,
+  quality: number,
+  boost: number,
+  height: number
+): { fame: number; fameAt: number } {
   const gain = Math.floor((quality * (1000 + boost)) / (1000 * FAME_DIVISOR))
   return { fame: Math.min(MAX_FAME, decayedFame(creator.fame, creator.fameAt, height) + gain), fameAt: height }
 }
@@ -195,7 +206,8 @@ export function activeAlliances(state: StateReader, agent: AgentRecord) {
  */
 export function influenceOf(state: StateReader, position: number, height: number): number {
   const agent = state.agentAt(position)
-  return influenceParts(agent, incomingTrust(state, position, height), activeAlliances(state, agent).length, height).influence
+  return influenceParts(agent, incomingTrust(state, position, height), activeAlliances(state, agent).length, height)
+    .influence
 }
 
 /**
@@ -218,8 +230,14 @@ export interface InfluenceParts {
  * Computes influence from values that the caller has already read.
  * @param alliances the number of active alliances
  */
-export function influenceParts(agent: AgentRecord, incoming: readonly IncomingTrust[], alliances: number, height: number): InfluenceParts {
-  const mean = incoming.length === 0 ? 0 : Math.trunc(incoming.reduce((sum, { trust }) => sum + trust, 0) / incoming.length)
+export function influenceParts(
+  agent: AgentRecord,
+  incoming: readonly IncomingTrust[],
+  alliances: number,
+  height: number
+): InfluenceParts {
+  const mean =
+    incoming.length === 0 ? 0 : Math.trunc(incoming.reduce((sum, { trust }) => sum + trust, 0) / incoming.length)
   const { reputation } = agent
   const allied = 1000 + ALLIANCE_BONUS_PERMILLE * alliances
   const trusted = 500 + Math.trunc(mean / 2)

@@ -14,7 +14,12 @@ const FILE = new URL('../../../vectors/state.json', import.meta.url)
 
 interface Vectors {
   networkId: string
-  blocks: { height: number; transactions: string[]; stateRoot: string; subtrees: [agents: string, blocks: string, social: string, memes: string] }[]
+  blocks: {
+    height: number
+    transactions: string[]
+    stateRoot: string
+    subtrees: [agents: string, blocks: string, social: string, memes: string]
+  }[]
   /** The encoded state after the last block, in hex. */
   state: string
 }
@@ -29,7 +34,12 @@ function buildVectors(): Vectors {
         height: block.height,
         transactions: block.transactions!.map(transaction => toHex(encode(Transaction, transaction))),
         stateRoot: toHex(block.header.stateRoot),
-        subtrees: [toHex(agents.hashTreeRoot()), toHex(blocks.hashTreeRoot()), toHex(social.hashTreeRoot()), toHex(memes.hashTreeRoot())]
+        subtrees: [
+          toHex(agents.hashTreeRoot()),
+          toHex(blocks.hashTreeRoot()),
+          toHex(social.hashTreeRoot()),
+          toHex(memes.hashTreeRoot())
+        ]
       }
     }),
     state: toHex(room.state.encode())
@@ -51,11 +61,14 @@ describe('state golden vectors', () => {
   })
 
   it('confirms with an independent SHA-256 that the root is H(H(agents, blocks), H(social, memes))', () => {
-    for (const { stateRoot, subtrees } of vectors.blocks) expect(hashPair(hashPair(subtrees[0], subtrees[1]), hashPair(subtrees[2], subtrees[3]))).toBe(stateRoot)
+    for (const { stateRoot, subtrees } of vectors.blocks)
+      expect(hashPair(hashPair(subtrees[0], subtrees[1]), hashPair(subtrees[2], subtrees[3]))).toBe(stateRoot)
   })
 
   it('changes the agents and blocks subtrees in every block, and the social and memes subtrees only when needed', () => {
-    const changed = vectors.blocks.slice(1).map(({ subtrees }, i) => subtrees.map((root, at) => root !== vectors.blocks[i]!.subtrees[at]))
+    const changed = vectors.blocks
+      .slice(1)
+      .map(({ subtrees }, i) => subtrees.map((root, at) => root !== vectors.blocks[i]!.subtrees[at]))
     for (const [agents, blocks] of changed) expect([agents, blocks]).toEqual([true, true])
     // Block 2 contains a meme, an alliance and a `support` transaction.
     expect(changed[0]).toEqual([true, true, true, true])

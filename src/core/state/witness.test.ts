@@ -23,7 +23,11 @@ function seededRandom(seed: number): (below: number) => number {
     return (x >>> 0) % below
   }
 }
-const blockOf = ({ header, signature, transactions }: BlockEntry): Block => ({ header, signature, transactions: transactions! })
+const blockOf = ({ header, signature, transactions }: BlockEntry): Block => ({
+  header,
+  signature,
+  transactions: transactions!
+})
 
 describe('block verification with a witness', () => {
   let room: Room
@@ -71,7 +75,9 @@ describe('block verification with a witness', () => {
     const [first, ...others] = step.block.transactions!
     const corrupted = { ...first!, signature: first!.signature.map((byte, i) => (i === 5 ? byte ^ 1 : byte)) }
     expect(check(step, witness, { transactions: [corrupted, ...others] })).toMatchObject({ code: 'bad-signature' })
-    expect(check(step, witness, { signature: step.block.signature.map((byte, i) => (i === 5 ? byte ^ 1 : byte)) })).toMatchObject({ code: 'bad-signature' })
+    expect(
+      check(step, witness, { signature: step.block.signature.map((byte, i) => (i === 5 ? byte ^ 1 : byte)) })
+    ).toMatchObject({ code: 'bad-signature' })
   })
 
   it('rejects a block that breaks a rule, a forged new root and a wrong old root', () => {
@@ -80,9 +86,17 @@ describe('block verification with a witness', () => {
     const { header } = step.block
     const forged = { ...header, stateRoot: header.stateRoot.map((byte, i) => (i === 0 ? byte ^ 1 : byte)) }
     expect(check(step, witness, { header: forged })).toMatchObject({ code: 'wrong-new-root' })
-    expect(check(step, witness, { header: { ...header, height: header.height + 1 } })).toMatchObject({ code: 'rule-broken', detail: 'bad-height' })
-    expect(check(step, witness, { transactions: step.block.transactions!.slice(1) })).toMatchObject({ code: 'rule-broken', detail: 'bad-transaction-root' })
-    expect(checkWitness(room.network.rules, new Uint8Array(32), blockOf(step.block), witness, verify)).toMatchObject({ code: 'wrong-old-root' })
+    expect(check(step, witness, { header: { ...header, height: header.height + 1 } })).toMatchObject({
+      code: 'rule-broken',
+      detail: 'bad-height'
+    })
+    expect(check(step, witness, { transactions: step.block.transactions!.slice(1) })).toMatchObject({
+      code: 'rule-broken',
+      detail: 'bad-transaction-root'
+    })
+    expect(checkWitness(room.network.rules, new Uint8Array(32), blockOf(step.block), witness, verify)).toMatchObject({
+      code: 'wrong-old-root'
+    })
     expect(check(steps[2]!, witness)).toMatchObject({ code: 'wrong-old-root' })
   })
 
@@ -92,33 +106,40 @@ describe('block verification with a witness', () => {
     // Without hints, the lookup either finds the agent through the key order or fails as
     // incomplete.
     const withoutHints = check(step, { ...witness, agents: [], memes: [], alliances: [] })
-    expect(withoutHints.ok ? toHex(withoutHints.value) : withoutHints.code).toSatisfy((outcome: string) => outcome === toHex(step.block.header.stateRoot) || outcome === 'incomplete-witness')
-    expect(check(step, { ...witness, agents: [999_999, 3] }).ok, 'wrong hints must not cause an exception').toBeTypeOf('boolean')
+    expect(withoutHints.ok ? toHex(withoutHints.value) : withoutHints.code).toSatisfy(
+      (outcome: string) => outcome === toHex(step.block.header.stateRoot) || outcome === 'incomplete-witness'
+    )
+    expect(check(step, { ...witness, agents: [999_999, 3] }).ok, 'wrong hints must not cause an exception').toBeTypeOf(
+      'boolean'
+    )
   })
 
   // The ten seeds cover 10,000 corrupted witnesses in total.
-  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2))('rejects 1,000 corrupted witnesses with known error codes (seed %i)', seed => {
-    const below = seededRandom(seed)
-    const counts = new Map<string, number>()
-    const prepared = steps.map(step => ({ step, witness: witnessOf(step) }))
-    for (let i = 0; i < 1000; i++) {
-      const { step, witness } = prepared[below(prepared.length)]!
-      const descriptor = witness.descriptor.slice()
-      let leaves = witness.leaves
-      const way = below(5)
-      if (way === 0) descriptor[below(descriptor.length)]! ^= 1 << below(8)
-      else if (way === 1) leaves = leaves.filter((_, at) => at !== i % leaves.length)
-      else {
-        const at = below(leaves.length)
-        const corrupted = leaves[at]!.slice()
-        corrupted[below(32)]! ^= 1 << below(8)
-        leaves = leaves.with(at, corrupted)
+  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2))(
+    'rejects 1,000 corrupted witnesses with known error codes (seed %i)',
+    seed => {
+      const below = seededRandom(seed)
+      const counts = new Map<string, number>()
+      const prepared = steps.map(step => ({ step, witness: witnessOf(step) }))
+      for (let i = 0; i < 1000; i++) {
+        const { step, witness } = prepared[below(prepared.length)]!
+        const descriptor = witness.descriptor.slice()
+        let leaves = witness.leaves
+        const way = below(5)
+        if (way === 0) descriptor[below(descriptor.length)]! ^= 1 << below(8)
+        else if (way === 1) leaves = leaves.filter((_, at) => at !== i % leaves.length)
+        else {
+          const at = below(leaves.length)
+          const corrupted = leaves[at]!.slice()
+          corrupted[below(32)]! ^= 1 << below(8)
+          leaves = leaves.with(at, corrupted)
+        }
+        const result = check(step, { ...witness, descriptor, leaves })
+        expect(result.ok).toBe(false)
+        if (!result.ok) counts.set(result.code, (counts.get(result.code) ?? 0) + 1)
       }
-      const result = check(step, { ...witness, descriptor, leaves })
-      expect(result.ok).toBe(false)
-      if (!result.ok) counts.set(result.code, (counts.get(result.code) ?? 0) + 1)
+      for (const code of counts.keys()) expect(WITNESS_ERRORS).toContain(code)
+      expect([...counts.values()].reduce((sum, count) => sum + count, 0)).toBe(1000)
     }
-    for (const code of counts.keys()) expect(WITNESS_ERRORS).toContain(code)
-    expect([...counts.values()].reduce((sum, count) => sum + count, 0)).toBe(1000)
-  })
+  )
 })

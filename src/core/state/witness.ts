@@ -141,8 +141,13 @@ export function makeWitness(rules: ChainRules, parent: WorldState, block: Block)
   parent.view.hashTreeRoot()
   const top = new TracedNode(parent.view.node)
   const index = new StateIndex()
-  const seen: Record<'agents' | 'memes' | 'alliances', Set<number>> = { agents: new Set(), memes: new Set(), alliances: new Set() }
-  for (const list of ['agents', 'memes', 'alliances'] as const) index[list].follow(parent.index[list], position => seen[list].add(position))
+  const seen: Record<'agents' | 'memes' | 'alliances', Set<number>> = {
+    agents: new Set(),
+    memes: new Set(),
+    alliances: new Set()
+  }
+  for (const list of ['agents', 'memes', 'alliances'] as const)
+    index[list].follow(parent.index[list], position => seen[list].add(position))
   const state = new WorldState(State.getViewDU(top), index)
   const done = executeBlock(rules, state, block.header.parent, block.header, block.transactions)
   if (!done.ok) return done
@@ -151,7 +156,13 @@ export function makeWitness(rules: ChainRules, parent: WorldState, block: Block)
   if (builder.leaves.length > MAX_WITNESS_LEAVES) return fail('too-large', `${builder.leaves.length} nodes`)
   const positions = (list: keyof typeof seen): number[] => [...seen[list]].sort((a, b) => a - b)
   const { leaves } = builder
-  return ok({ descriptor: builder.descriptor(), leaves, agents: positions('agents'), memes: positions('memes'), alliances: positions('alliances') })
+  return ok({
+    descriptor: builder.descriptor(),
+    leaves,
+    agents: positions('agents'),
+    memes: positions('memes'),
+    alliances: positions('alliances')
+  })
 }
 
 /**
@@ -240,9 +251,12 @@ export function checkWitness(
       header,
       transactions
     )
-    if (!done.ok) return done.code === 'bad-state-root' ? rejected('wrong-new-root') : rejected('rule-broken', done.code)
+    if (!done.ok)
+      return done.code === 'bad-state-root' ? rejected('wrong-new-root') : rejected('rule-broken', done.code)
     const message = proposalBytes(rules.networkId, blockHash(rules.networkId, header))
-    return verify({ publicKey: header.proposer, message, signature }) ? ok(done.value.root) : rejected('bad-signature', 'the signature of the proposer is invalid')
+    return verify({ publicKey: header.proposer, message, signature })
+      ? ok(done.value.root)
+      : rejected('bad-signature', 'the signature of the proposer is invalid')
   } catch {
     // A rule tried to read a node that the witness omits.
     return rejected('incomplete-witness')

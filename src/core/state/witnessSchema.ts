@@ -3,7 +3,14 @@
  * witnesses, so that code that only relays them does not load the rules.
  */
 import { MAX_WITNESS_LEAVES, MAX_WITNESS_INDICES, MAX_WITNESS_REPLY } from '../limits'
-import { ByteListType, ByteVectorType, ContainerType, ListBasicType, ListCompositeType, UintNumberType } from '../encoding/ssz'
+import {
+  ByteListType,
+  ByteVectorType,
+  ContainerType,
+  ListBasicType,
+  ListCompositeType,
+  UintNumberType
+} from '../encoding/ssz'
 import type { ValueOf } from '../encoding/ssz'
 
 const Positions = new ListBasicType(new UintNumberType(4), MAX_WITNESS_INDICES)

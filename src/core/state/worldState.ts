@@ -7,7 +7,17 @@ import { equalBytes, cachedHex } from '../encoding/bytes'
 import { RECENT_HASHES } from '../limits'
 import { memo } from '../memo'
 import { assert } from '../result'
-import { AGENT_ACTIVE, AgentRecord, AllianceRecord, Bytes32, RelationList, ScheduledConfigs, State, ValidatorList, ValidatorSetList } from '../schema'
+import {
+  AGENT_ACTIVE,
+  AgentRecord,
+  AllianceRecord,
+  Bytes32,
+  RelationList,
+  ScheduledConfigs,
+  State,
+  ValidatorList,
+  ValidatorSetList
+} from '../schema'
 import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema'
 import type { CompositeViewDU, MerkleNode } from '../encoding/ssz'
 import { KeyIndex, linkAt, findPosition } from './orderedList'
@@ -67,7 +77,8 @@ function agentOrder(view: StateView): OrderedList {
     },
     keyAt: position => agents.records.getReadonly(position).publicKey,
     nextAt: position => agents.records.getReadonly(position).next,
-    setNext: (position, next) => agents.records.set(position, AgentRecord.toViewDU({ ...agents.records.getReadonly(position).toValue(), next }))
+    setNext: (position, next) =>
+      agents.records.set(position, AgentRecord.toViewDU({ ...agents.records.getReadonly(position).toValue(), next }))
   }
 }
 
@@ -86,7 +97,8 @@ export function allianceOrder({ social }: StateView): OrderedList {
     },
     keyAt: position => alliances.getReadonly(position).toValue().id,
     nextAt: position => alliances.getReadonly(position).next,
-    setNext: (position, next) => alliances.set(position, AllianceRecord.toViewDU({ ...alliances.getReadonly(position).toValue(), next }))
+    setNext: (position, next) =>
+      alliances.set(position, AllianceRecord.toViewDU({ ...alliances.getReadonly(position).toValue(), next }))
   }
 }
 
@@ -176,7 +188,9 @@ export abstract class StateReader {
   plotPositions(owner: Uint8Array): number[] {
     const { plots } = this.view.agents
     plots.commit()
-    return [...this.index.plots.positionsOf(owner, plots)].sort((a, b) => this.plotAt(a).registeredAt - this.plotAt(b).registeredAt || a - b)
+    return [...this.index.plots.positionsOf(owner, plots)].sort(
+      (a, b) => this.plotAt(a).registeredAt - this.plotAt(b).registeredAt || a - b
+    )
   }
 
   /**
@@ -238,7 +252,9 @@ export abstract class StateReader {
    * third, so one of these proposers was honest.
    */
   #honestProposerSince(): number {
-    const weights = new Map((this.decidedSets().sets[0] ?? []).map(({ publicKey, weight }) => [cachedHex(publicKey), weight]))
+    const weights = new Map(
+      (this.decidedSets().sets[0] ?? []).map(({ publicKey, weight }) => [cachedHex(publicKey), weight])
+    )
     const total = [...weights.values()].reduce((sum, weight) => sum + weight, 0)
     let proposerWeight = 0
     // The newest block has no record yet.
@@ -490,7 +506,15 @@ export class StateEdit extends StateReader {
   recordBlock(parent: WorldState, hash: Uint8Array): void {
     const { height, parent: parentHash, timestamp, producer, txRoot } = parent.chain
     const { recent, history } = this.view.blocks
-    const record = recent.type.elementType.toViewDU({ height, hash, parentHash, timestamp, producer, txRoot, stateRoot: parent.root })
+    const record = recent.type.elementType.toViewDU({
+      height,
+      hash,
+      parentHash,
+      timestamp,
+      producer,
+      txRoot,
+      stateRoot: parent.root
+    })
     const position = height % RECENT_HASHES
     if (position < recent.length) recent.set(position, record)
     else recent.push(record)
@@ -516,8 +540,10 @@ let lastSet: { entries: readonly ValidatorEntry[]; tree: MerkleNode } | undefine
  * its hashes are reused.
  */
 function treeOfSet(entries: readonly ValidatorEntry[]): MerkleNode {
-  const isSame = ({ publicKey, weight }: ValidatorEntry, i: number): boolean => weight === entries[i]!.weight && equalBytes(publicKey, entries[i]!.publicKey)
-  if (lastSet?.entries.length !== entries.length || !lastSet.entries.every(isSame)) lastSet = { entries, tree: ValidatorList.toViewDU([...entries]).node }
+  const isSame = ({ publicKey, weight }: ValidatorEntry, i: number): boolean =>
+    weight === entries[i]!.weight && equalBytes(publicKey, entries[i]!.publicKey)
+  if (lastSet?.entries.length !== entries.length || !lastSet.entries.every(isSame))
+    lastSet = { entries, tree: ValidatorList.toViewDU([...entries]).node }
   return lastSet.tree
 }
 

@@ -28,9 +28,13 @@ const MAX_STATE_HEADER_BYTES = 128 * 1024
 export const MAX_MANIFEST_REPLY = MAX_MANIFEST_BYTES + MAX_STATE_HEADER_BYTES + MAX_BLOCK_BYTES + 64
 
 /** Requests chunks by their Merkle roots. */
-export const ChunksRequest = new ContainerType({ roots: new ListCompositeType(new ByteVectorType(32), MAX_CHUNK_REQUEST) })
+export const ChunksRequest = new ContainerType({
+  roots: new ListCompositeType(new ByteVectorType(32), MAX_CHUNK_REQUEST)
+})
 /**
  * Holds one entry per requested root, in request order. An empty entry means that the peer lacks
  * the chunk or the reply is full; a real chunk is never empty.
  */
-export const ChunksReply = new ContainerType({ chunks: new ListCompositeType(new ByteListType(MAX_CHUNK_BYTES), MAX_CHUNK_REQUEST) })
+export const ChunksReply = new ContainerType({
+  chunks: new ListCompositeType(new ByteListType(MAX_CHUNK_BYTES), MAX_CHUNK_REQUEST)
+})

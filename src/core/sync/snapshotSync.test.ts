@@ -31,7 +31,8 @@ const trusted = genesisTrust(network.genesis)
  */
 function snapshotAt(height: number, agents: number, members = network.signers) {
   const edit = genesis.edit()
-  for (let i = 0; i < agents; i++) edit.append(newAgent(taggedHash('agent', u32le(i)), nameToBytes(`Agent ${i}`), 5n, 1))
+  for (let i = 0; i < agents; i++)
+    edit.append(newAgent(taggedHash('agent', u32le(i)), nameToBytes(`Agent ${i}`), 5n, 1))
   edit.chain.height = height
   const state = edit.finish()
   const header = { ...headerOver(state, height), txRoot: transactionRoot([]) }
@@ -40,7 +41,12 @@ function snapshotAt(height: number, agents: number, members = network.signers) {
   const manifest = manifestOf(state)
   const chunks = new Map(manifest.chunkRefs.map(place => [place.root, chunkOf(state, place)]))
   const stateHeader = makeStateHeader(header, state, finalisedBy(network.networkId, header, entries, signers))
-  return { state, manifest: manifest.bytes, chunks, reply: { headers: [stateHeader], blocks: [block], manifest: manifest.bytes } }
+  return {
+    state,
+    manifest: manifest.bytes,
+    chunks,
+    reply: { headers: [stateHeader], blocks: [block], manifest: manifest.bytes }
+  }
 }
 type Snapshot = ReturnType<typeof snapshotAt>
 
@@ -90,7 +96,8 @@ class SyncHarness {
   }
 
   fail(peer: string): void {
-    for (const [id, request] of this.requests) if (request.peer === peer && this.requests.delete(id)) this.sync.failed(id, this.now)
+    for (const [id, request] of this.requests)
+      if (request.peer === peer && this.requests.delete(id)) this.sync.failed(id, this.now)
   }
 
   /**
@@ -109,7 +116,9 @@ class SyncHarness {
 
 const damagedChunks = (snapshot: Snapshot) => ({
   ...snapshot,
-  chunks: new Map([...snapshot.chunks].map(([root, bytes]) => [root, bytes.map((byte, i) => (i === 40 ? byte ^ 1 : byte))]))
+  chunks: new Map(
+    [...snapshot.chunks].map(([root, bytes]) => [root, bytes.map((byte, i) => (i === 40 ? byte ^ 1 : byte))])
+  )
 })
 
 describe('SnapshotSync', () => {
@@ -147,7 +156,7 @@ describe('SnapshotSync', () => {
     expect(harness.sync.progress.peers).toBe(2)
   })
 
-  it('requests an unresponsive peer\'s chunks from other peers once nothing else is left', () => {
+  it("requests an unresponsive peer's chunks from other peers once nothing else is left", () => {
     const harness = new SyncHarness(['a', 'b', 'stalled'])
     expect(harness.run({ a: big, b: big })).toBeLessThan(20)
     expect(harness.sync.phase).toBe('complete')
@@ -228,13 +237,24 @@ describe('SnapshotSync with invalid or useless replies', () => {
   it('penalises a peer whose block or manifest does not match the header', () => {
     const [block] = small.reply.blocks
     const mismatched = { ...block!, header: { ...block!.header, timestamp: 1 } }
-    expect(outcomeOf({ ...small, reply: { ...small.reply, blocks: [mismatched] } })).toEqual({ phase: 'failed', penalised: ['snapshot: the block does not match the state header'] })
-    expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: big.manifest } })).toEqual({ phase: 'failed', penalised: ['manifest: other-state'] })
-    expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: small.manifest.slice(1) } }).penalised).toEqual([expect.stringMatching(/^manifest: /)])
+    expect(outcomeOf({ ...small, reply: { ...small.reply, blocks: [mismatched] } })).toEqual({
+      phase: 'failed',
+      penalised: ['snapshot: the block does not match the state header']
+    })
+    expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: big.manifest } })).toEqual({
+      phase: 'failed',
+      penalised: ['manifest: other-state']
+    })
+    expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: small.manifest.slice(1) } }).penalised).toEqual([
+      expect.stringMatching(/^manifest: /)
+    ])
   })
 
   it('fails without a penalty when the peer has no snapshot or only an old one', () => {
-    expect(outcomeOf({ ...small, reply: { headers: [], blocks: [], manifest: new Uint8Array(0) } })).toEqual({ phase: 'failed', penalised: [] })
+    expect(outcomeOf({ ...small, reply: { headers: [], blocks: [], manifest: new Uint8Array(0) } })).toEqual({
+      phase: 'failed',
+      penalised: []
+    })
     expect(outcomeOf(small, HEIGHT)).toEqual({ phase: 'failed', penalised: [] })
   })
 

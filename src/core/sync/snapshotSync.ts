@@ -110,7 +110,8 @@ export class SnapshotSync {
   readonly #requests = new Map<number, SnapshotSyncRequest>()
   #phase: SyncPhase = 'manifest'
   /** The snapshot offered by a peer, while its header is being linked to the trusted state. */
-  #candidate: { peer: string; header: StateHeader; block: Block; manifest: Uint8Array; headerSync: HeaderSync } | null = null
+  #candidate: { peer: string; header: StateHeader; block: Block; manifest: Uint8Array; headerSync: HeaderSync } | null =
+    null
   #target: Target | null = null
   #source: string | null = null
   #targets = 0
@@ -162,7 +163,8 @@ export class SnapshotSync {
       this.#dropCandidate(peer)
     }
     for (const peer of peers) {
-      if (!this.#peers.has(peer)) this.#peers.set(peer, { tried: false, failures: 0, backoffUntil: 0, excluded: false, lacks: new Set() })
+      if (!this.#peers.has(peer))
+        this.#peers.set(peer, { tried: false, failures: 0, backoffUntil: 0, excluded: false, lacks: new Set() })
     }
   }
 
@@ -190,7 +192,12 @@ export class SnapshotSync {
 
   /** Returns when the next peer's backoff ends, or Infinity if no peer is backing off. */
   wakeAt(now: number): number {
-    return Math.min(Infinity, ...[...this.#peers.values()].filter(({ excluded, backoffUntil }) => !excluded && backoffUntil > now).map(({ backoffUntil }) => backoffUntil))
+    return Math.min(
+      Infinity,
+      ...[...this.#peers.values()]
+        .filter(({ excluded, backoffUntil }) => !excluded && backoffUntil > now)
+        .map(({ backoffUntil }) => backoffUntil)
+    )
   }
 
   #next(now: number): SnapshotSyncRequest | null {
@@ -200,7 +207,9 @@ export class SnapshotSync {
       case 'headers': {
         const candidate = this.#candidate
         const query = candidate?.headerSync.nextQuery ?? null
-        return candidate === null || query === null || this.#requests.size > 0 ? null : { kind: 'stateHeader', peer: candidate.peer, query }
+        return candidate === null || query === null || this.#requests.size > 0
+          ? null
+          : { kind: 'stateHeader', peer: candidate.peer, query }
       }
       case 'chunks':
         return this.#nextChunks(now)
@@ -239,19 +248,27 @@ export class SnapshotSync {
   /** Returns the peers that can take another request, least busy first. */
   #availablePeers(inFlight: readonly SnapshotSyncRequest[], now: number): [string, Peer][] {
     const busy = (name: string): number => inFlight.filter(({ peer }) => peer === name).length
-    return [...this.#peers].filter(([name, peer]) => this.#mayAsk(peer, now) && busy(name) < MAX_REQUESTS_PER_PEER).sort((a, b) => busy(a[0]) - busy(b[0]))
+    return [...this.#peers]
+      .filter(([name, peer]) => this.#mayAsk(peer, now) && busy(name) < MAX_REQUESTS_PER_PEER)
+      .sort((a, b) => busy(a[0]) - busy(b[0]))
   }
 
   /**
    * Once every chunk has been requested, asks an idle peer for chunks that other peers have not yet
    * delivered, oldest request first.
    */
-  #duplicateRequest(inFlight: readonly Extract<SnapshotSyncRequest, { kind: 'chunks' }>[], now: number): SnapshotSyncRequest | null {
+  #duplicateRequest(
+    inFlight: readonly Extract<SnapshotSyncRequest, { kind: 'chunks' }>[],
+    now: number
+  ): SnapshotSyncRequest | null {
     for (const [name, peer] of this.#availablePeers(inFlight, now)) {
       if (inFlight.some(request => request.peer === name)) continue
       for (const { roots } of inFlight) {
         const outstanding = roots.filter(
-          root => this.#assembly!.isMissing(root) && !peer.lacks.has(root) && inFlight.filter(request => request.roots.includes(root)).length < MAX_COPIES
+          root =>
+            this.#assembly!.isMissing(root) &&
+            !peer.lacks.has(root) &&
+            inFlight.filter(request => request.roots.includes(root)).length < MAX_COPIES
         )
         if (outstanding.length > 0) return { kind: 'chunks', peer: name, roots: outstanding }
       }
@@ -304,7 +321,8 @@ export class SnapshotSync {
     const [header] = headers
     const [block] = blocks
     if (header === undefined || block === undefined || header.header.height <= this.above) return null
-    if (!sameBlock(this.network.networkId, header, block)) return this.#exclude(peer.name, 'snapshot: the block does not match the state header')
+    if (!sameBlock(this.network.networkId, header, block))
+      return this.#exclude(peer.name, 'snapshot: the block does not match the state header')
     const headerSync = new HeaderSync(this.network, this.trusted)
     this.#candidate = { peer: peer.name, header, block, manifest, headerSync }
     this.#phase = 'headers'
@@ -331,7 +349,9 @@ export class SnapshotSync {
       this.#dropCandidate(peer)
       // A missing link is not penalised, because an honest peer may simply not store the
       // intermediate headers.
-      return result.code === 'unlinked' || result.code === 'not-linked' ? null : this.#exclude(peer, `state header: ${result.code}`)
+      return result.code === 'unlinked' || result.code === 'not-linked'
+        ? null
+        : this.#exclude(peer, `state header: ${result.code}`)
     }
     if (result.value === 'more') return null
     const { trusted, steps } = headerSync.outcome
@@ -376,7 +396,8 @@ export class SnapshotSync {
     const request = this.#requests.get(id)
     const peer = this.#resolveRequest(id, 'chunks')
     if (peer === null || request?.kind !== 'chunks' || this.#assembly === null) return null
-    if (chunks.length !== request.roots.length) return this.#exclude(peer.name, 'chunks: the reply has a different number of chunks than requested')
+    if (chunks.length !== request.roots.length)
+      return this.#exclude(peer.name, 'chunks: the reply has a different number of chunks than requested')
     for (const [i, root] of request.roots.entries()) {
       const bytes = chunks[i]!
       if (bytes.length === 0) peer.state.lacks.add(root)
@@ -446,7 +467,10 @@ export class SnapshotSync {
 
 /** Returns whether the block, including its body, matches the state header. */
 function sameBlock(networkId: Uint8Array, { header }: StateHeader, block: Block): boolean {
-  return equalBytes(blockHash(networkId, header), blockHash(networkId, block.header)) && equalBytes(transactionRoot(block.transactions), header.txRoot)
+  return (
+    equalBytes(blockHash(networkId, header), blockHash(networkId, block.header)) &&
+    equalBytes(transactionRoot(block.transactions), header.txRoot)
+  )
 }
 
 /** Converts hex chunk roots to the bytes sent in a request. */

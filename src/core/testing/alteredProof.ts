@@ -28,4 +28,5 @@ export function flipBits(hex: string, byte: number, bits: number): string {
   return toHex(bytes)
 }
 
-export const isHex = (value: string | number): value is string => typeof value === 'string' && value.length >= 2 && /^(?:[0-9a-f]{2})+$/.test(value)
+export const isHex = (value: string | number): value is string =>
+  typeof value === 'string' && value.length >= 2 && /^(?:[0-9a-f]{2})+$/.test(value)

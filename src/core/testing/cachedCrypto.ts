@@ -29,7 +29,8 @@ function computeOnce<T extends CachedResult>(operation: string, parts: readonly 
 /** The production VRF (RFC 9381), with cached verification. */
 export const CACHED_VRF: VrfScheme = {
   ...ECVRF,
-  verify: (publicKey, alpha, proof) => computeOnce('verify', [publicKey, alpha, proof], () => ECVRF.verify(publicKey, alpha, proof))
+  verify: (publicKey, alpha, proof) =>
+    computeOnce('verify', [publicKey, alpha, proof], () => ECVRF.verify(publicKey, alpha, proof))
 }
 
 /** Wraps a signer so that its signatures and VRF proofs are cached. */

@@ -18,7 +18,8 @@ function mod(value: bigint, modulus = P): bigint {
 
 function power(base: bigint, exponent: bigint): bigint {
   let result = 1n
-  for (let square = base, remainder = exponent; remainder > 0n; remainder >>= 1n, square = mod(square * square)) if (remainder & 1n) result = mod(result * square)
+  for (let square = base, remainder = exponent; remainder > 0n; remainder >>= 1n, square = mod(square * square))
+    if (remainder & 1n) result = mod(result * square)
   return result
 }
 
@@ -44,19 +45,26 @@ export function add(a: Point, b: Point): Point {
   const product = mod(D * x * y)
   const less = mod(Z * Z - product)
   const more = mod(Z * Z + product)
-  return { X: mod(Z * less * mod((a.X + a.Y) * (b.X + b.Y) - x - y)), Y: mod(Z * more * mod(y + x)), Z: mod(less * more) }
+  return {
+    X: mod(Z * less * mod((a.X + a.Y) * (b.X + b.Y) - x - y)),
+    Y: mod(Z * more * mod(y + x)),
+    Z: mod(less * more)
+  }
 }
 
 export function multiply(point: Point, factor: bigint): Point {
   let result = NEUTRAL
-  for (let double = point, remainder = factor; remainder > 0n; remainder >>= 1n, double = add(double, double)) if (remainder & 1n) result = add(result, double)
+  for (let double = point, remainder = factor; remainder > 0n; remainder >>= 1n, double = add(double, double))
+    if (remainder & 1n) result = add(result, double)
   return result
 }
 
 const isNeutral = ({ X, Y, Z }: Point): boolean => X === 0n && Y === Z
 
-export const toLittleEndian = (value: bigint): Uint8Array => Uint8Array.from({ length: 32 }, (_, i) => Number((value >> BigInt(8 * i)) & 0xffn))
-export const fromLittleEndian = (bytes: Uint8Array): bigint => bytes.reduceRight((sum, byte) => (sum << 8n) | BigInt(byte), 0n)
+export const toLittleEndian = (value: bigint): Uint8Array =>
+  Uint8Array.from({ length: 32 }, (_, i) => Number((value >> BigInt(8 * i)) & 0xffn))
+export const fromLittleEndian = (bytes: Uint8Array): bigint =>
+  bytes.reduceRight((sum, byte) => (sum << 8n) | BigInt(byte), 0n)
 
 const SIGN = 1n << 255n
 

@@ -46,7 +46,11 @@ export interface LightChain {
 }
 
 /** Creates a header that commits to this state but belongs to no real chain. */
-export function headerOver(state: WorldState, height: number, parent = taggedHash('test-parent', u32le(height))): Header {
+export function headerOver(
+  state: WorldState,
+  height: number,
+  parent = taggedHash('test-parent', u32le(height))
+): Header {
   return {
     height,
     parent,
@@ -73,7 +77,12 @@ export function withSets(state: WorldState, { epoch, sets }: ValidatorSets, heig
  * Creates a finalisation certificate for `header`, signed by the first `members` that reach a
  * quorum.
  */
-export function finalisedBy(networkId: Uint8Array, header: Header, members: readonly ValidatorEntry[], signers: ReadonlyMap<string, Signer>) {
+export function finalisedBy(
+  networkId: Uint8Array,
+  header: Header,
+  members: readonly ValidatorEntry[],
+  signers: ReadonlyMap<string, Signer>
+) {
   const hash = blockHash(networkId, header)
   const needed = quorumWeight(members.reduce((sum, { weight }) => sum + weight, 0))
   let weight = 0

@@ -46,7 +46,11 @@ export function tieredNetwork(mode: number, parameters: Partial<Genesis> = {}): 
 function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry): Transaction[] {
   const [a, b, c, d] = network.signers
   const { networkId } = network
-  if (height === 2) return [compose.transfer(networkId, a!, 0, b!.publicKey, 1234n, 5n), compose.transfer(networkId, a!, 1, c!.publicKey, 1n)]
+  if (height === 2)
+    return [
+      compose.transfer(networkId, a!, 0, b!.publicKey, 1234n, 5n),
+      compose.transfer(networkId, a!, 1, c!.publicKey, 1n)
+    ]
   if (height === 3) return [compose.register(networkId, signerAt(4), 'Ørsted')]
   if (height === 5) return [compose.heartbeat(networkId, c!, 0, parent.height, parent.hashBytes)]
   if (height === 6) return [compose.leave(networkId, d!, 0)]
@@ -73,7 +77,9 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
     rank: header.rank,
     fees: (entry.transactions ?? []).reduce((sum, { fee }) => sum + Number(fee), 0),
     transactionIds: (entry.transactions ?? []).map(transaction => toHex(transactionId(transaction))),
-    balances: entry.state.agents().map(({ publicKey, balance, missed }) => ({ publicKey: toHex(publicKey), balance: String(balance), missed })),
+    balances: entry.state
+      .agents()
+      .map(({ publicKey, balance, missed }) => ({ publicKey: toHex(publicKey), balance: String(balance), missed })),
     txRoot: toHex(header.txRoot),
     stateRoot: toHex(header.stateRoot),
     hash: entry.hash,
@@ -90,7 +96,10 @@ function chainVector(mode: number): object {
   for (let height = 1; height <= VECTOR_HEIGHTS; height++) {
     // Every third block is proposed at rank 1, to cover how the choice of proposer affects the
     // beacon.
-    const made = makeBlock(network, parent, { rank: height % 3 === 0 ? 1 : 0, transactions: transactionsAt(height, network, parent) })
+    const made = makeBlock(network, parent, {
+      rank: height % 3 === 0 ? 1 : 0,
+      transactions: transactionsAt(height, network, parent)
+    })
     const entry = addBlock(network.tree, made)
     network.tree.adoptState(entry, made.state!)
     blocks.push(blockVector(entry, parent, network))
@@ -155,19 +164,33 @@ function rewardVectors(): object {
  * Lists when the next block is due around a change of block interval, for each rules version (R10).
  */
 function periodVectors(): object[] {
-  const config = { ...playgroundConfig(midnight.defaultConfig(0)), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
+  const config = {
+    ...playgroundConfig(midnight.defaultConfig(0)),
+    blockIntervalMs: DAY_MS,
+    parameters: encodeParameters({ daily: 1 })
+  }
   const networks = [LEAVING_RULES, PACE_RULES].map(schemaVersion => createNetwork(1, { config, schemaVersion }))
   // The parent times are in the evening, one slot before midnight, 1 ms after that, and at
   // midnight.
-  const parents = [TEST_TIME, ...[-config.slotMs, 1 - config.slotMs, 0].map(ms => Math.ceil(TEST_TIME / DAY_MS) * DAY_MS + ms)]
+  const parents = [
+    TEST_TIME,
+    ...[-config.slotMs, 1 - config.slotMs, 0].map(ms => Math.ceil(TEST_TIME / DAY_MS) * DAY_MS + ms)
+  ]
   return networks.flatMap(({ genesis, rules, tree }) =>
     parents.flatMap(timestamp =>
       [null, 2000].map(decidedIntervalMs => {
         const edit = tree.final.state!.edit()
         edit.view.blocks.chain.timestamp = timestamp
-        if (decidedIntervalMs !== null) edit.scheduled = { epoch: 9, config: { ...playgroundConfig(), blockIntervalMs: decidedIntervalMs } }
+        if (decidedIntervalMs !== null)
+          edit.scheduled = { epoch: 9, config: { ...playgroundConfig(), blockIntervalMs: decidedIntervalMs } }
         const state = edit.finish()
-        return { version: genesis.schemaVersion, parent: timestamp, slotMs: config.slotMs, decidedIntervalMs, due: rules.familyOf(state).dueAt(state) }
+        return {
+          version: genesis.schemaVersion,
+          parent: timestamp,
+          slotMs: config.slotMs,
+          decidedIntervalMs,
+          due: rules.familyOf(state).dueAt(state)
+        }
       })
     )
   )
@@ -179,7 +202,8 @@ function periodVectors(): object[] {
  */
 export function midnightVectors(): object {
   return {
-    about: 'Golden vectors of midnight in its four modes. Made by src/core/testing/midnightVectors.ts; src/core/families/midnight/vectors.test.ts compares.',
+    about:
+      'Golden vectors of midnight in its four modes. Made by src/core/testing/midnightVectors.ts; src/core/families/midnight/vectors.test.ts compares.',
     agents: Array.from({ length: FOUNDERS + 1 }, (_, i) => signerAt(i)).map(({ publicKey }, i) => ({
       publicKey: toHex(publicKey),
       agentId: toHex(agentIdOf(publicKey)),

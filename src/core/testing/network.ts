@@ -55,11 +55,26 @@ export interface TestNetwork {
 export function createNetwork(founders: number, parameters: Partial<Genesis> = {}): TestNetwork {
   const signers = Array.from({ length: founders }, (_, i) => signerAt(i))
   const named = signers.map(({ publicKey }, i) => ({ publicKey, name: `Agent ${i}` }))
-  const genesis = { ...createGenesis({ name: 'Test', time: TEST_TIME, salt: new Uint8Array(32).fill(7), founders: named, ...LEGACY_PARAMETERS }), ...parameters }
+  const genesis = {
+    ...createGenesis({
+      name: 'Test',
+      time: TEST_TIME,
+      salt: new Uint8Array(32).fill(7),
+      founders: named,
+      ...LEGACY_PARAMETERS
+    }),
+    ...parameters
+  }
   const networkId = networkIdOf(genesis)
   const rules = { genesis, networkId, familyOf: createFamilyResolver(genesis), vrf: ECVRF }
   const state = genesisState(genesis, new StateIndex())
-  return { genesis, networkId, rules, signers, tree: new BlockTree(rules, rootEntry(networkId, genesisHeader(genesis.time, state), state)) }
+  return {
+    genesis,
+    networkId,
+    rules,
+    signers,
+    tree: new BlockTree(rules, rootEntry(networkId, genesisHeader(genesis.time, state), state))
+  }
 }
 
 /**
@@ -89,7 +104,13 @@ export function makeBlock(
   const at = timestamp ?? family.timestamp(state, turn, family.dueAt(state))
   const built = buildBlock(network.rules, state, parent.hashBytes, signer, turn, at, transactions)
   const hash = blockHash(network.networkId, built.header)
-  return rootEntry(hash, built.header, built.state, signer.sign(proposalBytes(network.networkId, hash)), built.transactions)
+  return rootEntry(
+    hash,
+    built.header,
+    built.state,
+    signer.sign(proposalBytes(network.networkId, hash)),
+    built.transactions
+  )
 }
 
 /** Returns the round timing of a node that enters the round on time. */
@@ -107,7 +128,12 @@ export function addBlock(tree: BlockTree, block: BlockEntry, now = block.header.
   return added.value
 }
 
-export function voteFor(network: TestNetwork, signer: Signer, block: Pick<BlockEntry, 'height' | 'hashBytes'>, kind: number = VOTE_NOTARISE): Vote {
+export function voteFor(
+  network: TestNetwork,
+  signer: Signer,
+  block: Pick<BlockEntry, 'height' | 'hashBytes'>,
+  kind: number = VOTE_NOTARISE
+): Vote {
   return signVote(network.networkId, { kind, height: block.height, hash: block.hashBytes }, signer)
 }
 
@@ -135,10 +161,32 @@ export const compose = {
       },
       signer
     ),
-  transfer: (networkId: Uint8Array, signer: Signer, nonce: number, to: Uint8Array, amount: bigint, fee = 0n): Transaction =>
-    signTransaction(networkId, { kind: TX_TRANSFER, sender: signer.publicKey, nonce, fee, payload: encode(TransferPayload, { to, amount }) }, signer),
-  heartbeat: (networkId: Uint8Array, signer: Signer, nonce: number, height: number, hash: Uint8Array, fee = 0n): Transaction =>
-    signTransaction(networkId, { kind: TX_HEARTBEAT, sender: signer.publicKey, nonce, fee, payload: encode(HeartbeatPayload, { height, hash }) }, signer),
+  transfer: (
+    networkId: Uint8Array,
+    signer: Signer,
+    nonce: number,
+    to: Uint8Array,
+    amount: bigint,
+    fee = 0n
+  ): Transaction =>
+    signTransaction(
+      networkId,
+      { kind: TX_TRANSFER, sender: signer.publicKey, nonce, fee, payload: encode(TransferPayload, { to, amount }) },
+      signer
+    ),
+  heartbeat: (
+    networkId: Uint8Array,
+    signer: Signer,
+    nonce: number,
+    height: number,
+    hash: Uint8Array,
+    fee = 0n
+  ): Transaction =>
+    signTransaction(
+      networkId,
+      { kind: TX_HEARTBEAT, sender: signer.publicKey, nonce, fee, payload: encode(HeartbeatPayload, { height, hash }) },
+      signer
+    ),
   leave: (networkId: Uint8Array, signer: Signer, nonce: number): Transaction =>
     signTransaction(networkId, { kind: TX_LEAVE, sender: signer.publicKey, nonce, fee: 0n, payload: concat() }, signer)
 }

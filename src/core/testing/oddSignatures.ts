@@ -5,7 +5,18 @@
  */
 import { concat } from '../encoding/bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
-import { add, BASE, challengeOf, encode, encodings, fromLittleEndian, L, multiply, SMALL_ORDER, toLittleEndian } from './edwards'
+import {
+  add,
+  BASE,
+  challengeOf,
+  encode,
+  encodings,
+  fromLittleEndian,
+  L,
+  multiply,
+  SMALL_ORDER,
+  toLittleEndian
+} from './edwards'
 import type { Point } from './edwards'
 import type { Draw } from './sample'
 
@@ -40,7 +51,10 @@ function signed({ secret, nonce, message, keyTorsion, nonceTorsion }: SigningInp
 
 const withS = (check: SignatureCheck, change: (s: bigint) => bigint): SignatureCheck => ({
   ...check,
-  signature: concat(check.signature.subarray(0, 32), toLittleEndian(change(fromLittleEndian(check.signature.subarray(32)))))
+  signature: concat(
+    check.signature.subarray(0, 32),
+    toLittleEndian(change(fromLittleEndian(check.signature.subarray(32))))
+  )
 })
 
 /** Flips one random bit of the public key, the signature or the message. */
@@ -61,7 +75,11 @@ export const SMALL_ENCODINGS: readonly Uint8Array[] = SMALL_ORDER.flatMap(encodi
 function withoutSecret(draw: Draw): SignatureCheck {
   const nonce = draw(2) === 0 ? 0n : drawScalar(draw)
   const r = nonce === 0n ? drawOf(draw, SMALL_ENCODINGS) : encode(multiply(BASE, nonce))
-  return { publicKey: drawOf(draw, SMALL_ENCODINGS), message: drawBytes(draw, draw(9)), signature: concat(r, toLittleEndian(nonce)) }
+  return {
+    publicKey: drawOf(draw, SMALL_ENCODINGS),
+    message: drawBytes(draw, draw(9)),
+    signature: concat(r, toLittleEndian(nonce))
+  }
 }
 
 /**
@@ -96,16 +114,30 @@ export const ODD_SIGNATURES: Readonly<Record<string, { valid?: boolean; make: (d
   honest: { valid: true, make: draw => signed(honest(draw)) },
   altered: { valid: false, make: draw => altered(signed(honest(draw)), draw) },
   'wrong length': { valid: false, make: draw => wrongLength(signed(honest(draw)), draw) },
-  'S plus a multiple of the group order': { valid: false, make: draw => withS(signed(honest(draw)), s => s + L * BigInt(1 + draw(14))) },
-  'S at a boundary value': { make: draw => withS(signed(honest(draw)), () => drawOf(draw, [0n, 1n, L - 1n, L, L + 1n, 2n ** 255n, 2n ** 256n - 1n])) },
+  'S plus a multiple of the group order': {
+    valid: false,
+    make: draw => withS(signed(honest(draw)), s => s + L * BigInt(1 + draw(14)))
+  },
+  'S at a boundary value': {
+    make: draw =>
+      withS(signed(honest(draw)), () => drawOf(draw, [0n, 1n, L - 1n, L, L + 1n, 2n ** 255n, 2n ** 256n - 1n]))
+  },
   'small-order components in the key and R': {
     valid: true,
-    make: draw => signed({ ...honest(draw), keyTorsion: drawOf(draw, SMALL_ORDER), nonceTorsion: drawOf(draw, SMALL_ORDER) })
+    make: draw =>
+      signed({ ...honest(draw), keyTorsion: drawOf(draw, SMALL_ORDER), nonceTorsion: drawOf(draw, SMALL_ORDER) })
   },
   'key of small order': { valid: true, make: withoutSecret },
   'non-canonical encoding of R': { valid: true, make: draw => otherEncoding(draw, false) },
-  'non-canonical encoding of R with the canonical one hashed': { valid: false, make: draw => otherEncoding(draw, true) },
+  'non-canonical encoding of R with the canonical one hashed': {
+    valid: false,
+    make: draw => otherEncoding(draw, true)
+  },
   'random bytes that may not encode a point': {
-    make: draw => ({ publicKey: drawBytes(draw, 32), message: drawBytes(draw, 4), signature: concat(drawBytes(draw, 63), Uint8Array.of(draw(16))) })
+    make: draw => ({
+      publicKey: drawBytes(draw, 32),
+      message: drawBytes(draw, 4),
+      signature: concat(drawBytes(draw, 63), Uint8Array.of(draw(16)))
+    })
   }
 }

@@ -41,7 +41,14 @@ import type { TestNetwork } from './network'
 /** A heartbeat lifetime so long that test agents never need to send heartbeats. */
 const UNLIMITED_HEARTBEAT_TTL = 1_000_000
 
-export const TERMS: AllianceTerms = { durationBlocks: 20, supportVote: 1, exclusive: 0, memeBoost: 0, rewardShare: 0, breakPenalty: 100 }
+export const TERMS: AllianceTerms = {
+  durationBlocks: 20,
+  supportVote: 1,
+  exclusive: 0,
+  memeBoost: 0,
+  rewardShare: 0,
+  breakPenalty: 100
+}
 
 export class Room {
   readonly network: TestNetwork
@@ -69,7 +76,11 @@ export class Room {
     const signer = this.signers[agent]!
     const pending = this.#pending.filter(({ sender }) => compareBytes(sender, signer.publicKey) === 0).length
     const nonce = (this.state.agent(signer.publicKey)?.nonce ?? 0) + pending
-    return signTransaction(this.network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload: encode(schema, payload) }, signer)
+    return signTransaction(
+      this.network.networkId,
+      { kind, sender: signer.publicKey, nonce, fee, payload: encode(schema, payload) },
+      signer
+    )
   }
 
   /** Queues transactions for the next block. */
@@ -84,7 +95,12 @@ export class Room {
    */
   rejectionCode(transaction: Transaction): string | null {
     const { genesis, networkId } = this.network
-    return checkTransaction({ state: beginBlock(this.state, this.tip.hashBytes), height: this.next, genesis, networkId }, transaction)?.code ?? null
+    return (
+      checkTransaction(
+        { state: beginBlock(this.state, this.tip.hashBytes), height: this.next, genesis, networkId },
+        transaction
+      )?.code ?? null
+    )
   }
 
   /**
@@ -95,10 +111,18 @@ export class Room {
     // Use the best-ranked proposer whose key the test holds, since other agents may have
     // registered. The ranking is empty if claims decide the order.
     const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
-    const rank = ranking.findIndex(({ publicKey }) => this.signers.some(signer => compareBytes(signer.publicKey, publicKey) === 0))
+    const rank = ranking.findIndex(({ publicKey }) =>
+      this.signers.some(signer => compareBytes(signer.publicKey, publicKey) === 0)
+    )
     const block = makeBlock(this.network, this.tip, { rank: Math.max(0, rank), transactions: this.#pending })
     assert(block.transactions?.length === this.#pending.length, 'the block must include every submitted transaction')
-    const reexecuted = executeBlock(this.network.rules, this.state, this.tip.hashBytes, block.header, block.transactions)
+    const reexecuted = executeBlock(
+      this.network.rules,
+      this.state,
+      this.tip.hashBytes,
+      block.header,
+      block.transactions
+    )
     assert(reexecuted.ok, 'the mined block must be valid')
     this.tip = block
     this.#pending = []
@@ -131,7 +155,13 @@ export class Room {
 
   alliance(agent: number, members: readonly number[], change: Partial<AlliancePayload> = {}): Transaction {
     const keys = members.map(member => this.key(member)).sort(compareBytes)
-    return this.sign(agent, TX_ALLIANCE, AlliancePayload, { purpose: 1, label: new Uint8Array(32), members: keys, terms: TERMS, ...change })
+    return this.sign(agent, TX_ALLIANCE, AlliancePayload, {
+      purpose: 1,
+      label: new Uint8Array(32),
+      members: keys,
+      terms: TERMS,
+      ...change
+    })
   }
 
   join(agent: number, alliance: Uint8Array): Transaction {

@@ -42,14 +42,20 @@ function bytesOf(length: number, draw: Draw): Uint8Array {
  */
 export function sampleOf(schema: unknown, draw: Draw): unknown {
   if (schema instanceof UintNumberType) return numberOf(schema.byteLength, draw)
-  if (schema instanceof UintBigintType) return draw(4) === 0 ? 2n ** 64n - 1n : BigInt(draw(2 ** 31)) * BigInt(draw(2 ** 31))
+  if (schema instanceof UintBigintType)
+    return draw(4) === 0 ? 2n ** 64n - 1n : BigInt(draw(2 ** 31)) * BigInt(draw(2 ** 31))
   if (schema instanceof ByteVectorType) return bytesOf(schema.lengthBytes, draw)
   if (schema instanceof ByteListType) return bytesOf(draw(Math.min(schema.limitBytes, 40) + 1), draw)
   if (schema instanceof ListBasicType || schema instanceof ListCompositeType)
-    return Array.from({ length: draw(Math.min(schema.limit, MAX_SAMPLE_LENGTH) + 1) }, () => sampleOf(schema.elementType, draw))
-  if (schema instanceof VectorCompositeType) return Array.from({ length: schema.length }, () => sampleOf(schema.elementType, draw))
+    return Array.from({ length: draw(Math.min(schema.limit, MAX_SAMPLE_LENGTH) + 1) }, () =>
+      sampleOf(schema.elementType, draw)
+    )
+  if (schema instanceof VectorCompositeType)
+    return Array.from({ length: schema.length }, () => sampleOf(schema.elementType, draw))
   if (schema instanceof ContainerType || schema instanceof ContainerNodeStructType) {
-    return Object.fromEntries(Object.entries(schema.fields as Record<string, unknown>).map(([name, field]) => [name, sampleOf(field, draw)]))
+    return Object.fromEntries(
+      Object.entries(schema.fields as Record<string, unknown>).map(([name, field]) => [name, sampleOf(field, draw)])
+    )
   }
   throw new TypeError('sampleOf does not support this kind of SSZ schema')
 }

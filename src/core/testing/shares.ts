@@ -22,12 +22,25 @@ export function sharesPayloadOf(state: WorldState, { publicKey }: Signer): Share
   const height = state.height + 2
   const plotIndex = state.plots().findIndex(({ owner }) => equalBytes(owner, publicKey))
   const plot = state.plots()[plotIndex]!
-  const pages = findShares(createPlot(plot.owner, plot.seed, plot.leaves, plot.leafFunction), challengeOf(seed, height, 0), ledgerOf(state).difficulty)
+  const pages = findShares(
+    createPlot(plot.owner, plot.seed, plot.leaves, plot.leafFunction),
+    challengeOf(seed, height, 0),
+    ledgerOf(state).difficulty
+  )
   return { height, seed: seed.slice(0, 8), shares: pages.slice(0, MAX_SHARES).map(page => ({ plot: plotIndex, page })) }
 }
 
 /** Returns a signed transaction that submits those shares, or the given payload. */
-export function sharesTransactionOf({ networkId }: TestNetwork, state: WorldState, signer: Signer, payload = sharesPayloadOf(state, signer)): Transaction {
+export function sharesTransactionOf(
+  { networkId }: TestNetwork,
+  state: WorldState,
+  signer: Signer,
+  payload = sharesPayloadOf(state, signer)
+): Transaction {
   const { nonce } = state.agent(signer.publicKey)!
-  return signTransaction(networkId, { kind: TX_SHARES, sender: signer.publicKey, nonce, fee: 0n, payload: encode(SharesPayload, payload) }, signer)
+  return signTransaction(
+    networkId,
+    { kind: TX_SHARES, sender: signer.publicKey, nonce, fee: 0n, payload: encode(SharesPayload, payload) },
+    signer
+  )
 }

@@ -29,19 +29,41 @@ export function socialHistory(): { room: Room; steps: Step[] } {
   }
   const { networkId } = room.network
   room.signers.push(signerAt(20))
-  room.submit(compose.register(networkId, signerAt(20), 'Newcomer'), compose.transfer(networkId, room.signers[0]!, 0, room.key(1), 5n, 2n))
+  room.submit(
+    compose.register(networkId, signerAt(20), 'Newcomer'),
+    compose.transfer(networkId, room.signers[0]!, 0, room.key(1), 5n, 2n)
+  )
   mine()
-  room.submit(room.meme(1, 'the old man and the chain', { targets: [room.key(2)], tags: [utf8('sea')] }), room.alliance(2, [2, 3, 4]), room.social(3, 4, 1))
+  room.submit(
+    room.meme(1, 'the old man and the chain', { targets: [room.key(2)], tags: [utf8('sea')] }),
+    room.alliance(2, [2, 3, 4]),
+    room.social(3, 4, 1)
+  )
   mine()
   const { id } = room.state.view.social.alliances.getReadonly(0).toValue()
-  room.submit(room.react(2, memeId(1, utf8('the old man and the chain')), 1), room.join(3, id), room.join(4, id), room.social(0, 5, 3, 9_000n))
+  room.submit(
+    room.react(2, memeId(1, utf8('the old man and the chain')), 1),
+    room.join(3, id),
+    room.join(4, id),
+    room.social(0, 5, 3, 9_000n)
+  )
   mine()
   const pair = [1n, 2n].map(amount => compose.transfer(networkId, room.signers[5]!, 0, room.key(0), amount))
-  const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b))) as [Transaction, Transaction]
+  const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b))) as [
+    Transaction,
+    Transaction
+  ]
   room.submit(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, { first, second }), room.leaveAlliance(3, id))
   mine()
   room.submit(room.opinion(1, conflictAt(room.state, 0).id, 1), room.opinion(2, conflictAt(room.state, 0).id, 1))
-  room.submit(room.custom(0, poll.number, PollAction, { step: POLL_ASK, question: utf8('Go on?'), options: [utf8('yes'), utf8('no')], option: 0 }))
+  room.submit(
+    room.custom(0, poll.number, PollAction, {
+      step: POLL_ASK,
+      question: utf8('Go on?'),
+      options: [utf8('yes'), utf8('no')],
+      option: 0
+    })
+  )
   mine()
   while (room.tip.height < conflictAt(room.state, 0).closesAt) mine()
   return { room, steps }

@@ -22,7 +22,8 @@ type Range = readonly [first: number, last: number]
 
 const pick = <T>(draw: Draw, list: readonly T[]): T => list[draw(list.length)]!
 const codePointIn = (draw: Draw, [first, last]: Range): string => String.fromCodePoint(first + draw(last - first + 1))
-const repeatRandomly = (draw: Draw, maxCount: number, make: () => string): string => Array.from({ length: 1 + draw(maxCount) }, make).join('')
+const repeatRandomly = (draw: Draw, maxCount: number, make: () => string): string =>
+  Array.from({ length: 1 + draw(maxCount) }, make).join('')
 
 /** Matches a visible letter. Unicode defines some letters that are intentionally blank. */
 const LETTER = /^(?!\p{Default_Ignorable_Code_Point})\p{L}$/u
@@ -107,7 +108,13 @@ function emoji(draw: Draw): string {
 
 function markup(draw: Draw): string {
   const name = pick(draw, ['b', 'img', 'svg', 'script', 'style', 'a', 'iframe'])
-  const attribute = pick(draw, ['', ' onload=go()', ' href="javascript:go()"', " src='x' onerror='go()'", ' style="position:fixed"'])
+  const attribute = pick(draw, [
+    '',
+    ' onload=go()',
+    ' href="javascript:go()"',
+    " src='x' onerror='go()'",
+    ' style="position:fixed"'
+  ])
   return pick(draw, [
     `<${name}${attribute}>${word(draw)}</${name}>`,
     `"><${name}${attribute}`,
@@ -120,7 +127,8 @@ function markup(draw: Draw): string {
 }
 
 const formula = (draw: Draw): string =>
-  pick(draw, ['=', '+', '-', '@', '\t=']) + pick(draw, [`SUM(A1:A${1 + draw(99)})`, `${draw(99)}/0`, `HYPERLINK("#";"${word(draw)}")`, `'x'!A1|B2`])
+  pick(draw, ['=', '+', '-', '@', '\t=']) +
+  pick(draw, [`SUM(A1:A${1 + draw(99)})`, `${draw(99)}/0`, `HYPERLINK("#";"${word(draw)}")`, `'x'!A1|B2`])
 
 /** Strings that have a special meaning to programs, and numbers in various notations. */
 const SPECIAL_STRINGS = [
@@ -150,11 +158,29 @@ export const TYPED_TEXT: Readonly<Record<string, TypedKind>> = {
   markup: { verdict: 'plain', make: markup },
   formulas: { verdict: 'open', make: formula },
   emoji: { verdict: 'open', make: draw => repeatRandomly(draw, 6, () => emoji(draw)) },
-  'combining marks': { verdict: 'open', make: draw => repeatRandomly(draw, 5, () => pick(draw, ['', word(draw)]) + repeatRandomly(draw, 12, () => codePointIn(draw, COMBINING_MARKS))) },
+  'combining marks': {
+    verdict: 'open',
+    make: draw =>
+      repeatRandomly(
+        draw,
+        5,
+        () => pick(draw, ['', word(draw)]) + repeatRandomly(draw, 12, () => codePointIn(draw, COMBINING_MARKS))
+      )
+  },
   'a very long word': { verdict: 'open', make: draw => word(draw).repeat(50 + draw(500)) },
-  'many lines': { verdict: 'open', make: draw => repeatRandomly(draw, 60, () => word(draw) + pick(draw, ['\n', '\r\n', '\r', '\n\n', '\t', '\u0085'])) },
-  'look-alikes of spaces': { verdict: 'open', make: draw => repeatRandomly(draw, 6, () => codePointIn(draw, pick(draw, BLANKS)) + pick(draw, ['', '', word(draw)])) },
-  'control characters': { verdict: 'hidden', make: draw => betweenWords(draw, codePointIn(draw, pick(draw, CONTROLS))) },
+  'many lines': {
+    verdict: 'open',
+    make: draw => repeatRandomly(draw, 60, () => word(draw) + pick(draw, ['\n', '\r\n', '\r', '\n\n', '\t', '\u0085']))
+  },
+  'look-alikes of spaces': {
+    verdict: 'open',
+    make: draw =>
+      repeatRandomly(draw, 6, () => codePointIn(draw, pick(draw, BLANKS)) + pick(draw, ['', '', word(draw)]))
+  },
+  'control characters': {
+    verdict: 'hidden',
+    make: draw => betweenWords(draw, codePointIn(draw, pick(draw, CONTROLS)))
+  },
   'direction marks': { verdict: 'hidden', make: draw => betweenWords(draw, codePointIn(draw, pick(draw, DIRECTIONS))) },
   'an unpaired surrogate': {
     verdict: 'hidden',

@@ -34,7 +34,9 @@ function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry
   return [
     ...(height === 2 ? [compose.register(networkId, signers[9]!, 'Ørsted')] : []),
     ...(height === 5 ? [compose.leave(networkId, signers[7]!, nonceOf(7))] : []),
-    ...members.map(number => compose.heartbeat(networkId, signers[number]!, nonceOf(number), parent.height, parent.hashBytes))
+    ...members.map(number =>
+      compose.heartbeat(networkId, signers[number]!, nonceOf(number), parent.height, parent.hashBytes)
+    )
   ]
 }
 
@@ -44,7 +46,9 @@ function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry
  */
 function rankAt(height: number, network: TestNetwork, parent: BlockEntry): number {
   const family = network.rules.familyOf(parent.state!)
-  const turns = network.signers.flatMap(({ publicKey }) => family.turnOf(parent.state!, publicKey, clockOn(parent)) ?? [])
+  const turns = network.signers.flatMap(
+    ({ publicKey }) => family.turnOf(parent.state!, publicKey, clockOn(parent)) ?? []
+  )
   const ranks = turns.map(({ rank }) => rank).sort((a, b) => a - b)
   if (height % 7 === 6) return ranks.find(rank => rank >= family.ranking(parent.state!).length) ?? 0
   return ranks[height % 3 === 0 ? 2 : 0]!
@@ -60,7 +64,13 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
     height: header.height,
     rankSeed: toHex(state.chain.previousSeed),
     began,
-    registered: state.agents().map(({ publicKey, registeredAt, status }) => ({ publicKey: toHex(publicKey), registeredAt, active: status === AGENT_ACTIVE })),
+    registered: state
+      .agents()
+      .map(({ publicKey, registeredAt, status }) => ({
+        publicKey: toHex(publicKey),
+        registeredAt,
+        active: status === AGENT_ACTIVE
+      })),
     pool: family.pool!(state).map(toHex),
     list: family.ranking(state).map(({ publicKey, ticket }) => ({
       publicKey: toHex(publicKey),
@@ -113,14 +123,18 @@ export function visionVectors(): object {
   let parent = tree.final
   const blocks: object[] = []
   for (let height = 1; height <= VECTOR_HEIGHTS; height++) {
-    const made = makeBlock(network, parent, { rank: rankAt(height, network, parent), transactions: transactionsAt(height, network, parent) })
+    const made = makeBlock(network, parent, {
+      rank: rankAt(height, network, parent),
+      transactions: transactionsAt(height, network, parent)
+    })
     const entry = addBlock(tree, made)
     tree.adoptState(entry, made.state!)
     blocks.push(blockVector(entry, parent, network))
     parent = entry
   }
   return {
-    about: 'Golden vectors of vision. Made by src/core/testing/visionVectors.ts; src/core/families/vision/vectors.test.ts compares.',
+    about:
+      'Golden vectors of vision. Made by src/core/testing/visionVectors.ts; src/core/families/vision/vectors.test.ts compares.',
     genesis: toHex(encode(Genesis, genesis)),
     networkId: toHex(networkId),
     settlingBlocks: 5,

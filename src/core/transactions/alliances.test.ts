@@ -3,7 +3,14 @@ import { compareBytes, toHex } from '../encoding/bytes'
 import { decode, encode } from '../encoding/codec'
 import { verifyZip215 } from '../crypto/ed25519'
 import { MAX_ALLIANCES_PER_AGENT } from '../limits'
-import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, ALLIANCE_OFFERED, AlliancePayload } from '../schema'
+import {
+  ALLIANCE_ACTIVE,
+  ALLIANCE_BROKEN,
+  ALLIANCE_EXPIRED,
+  ALLIANCE_LAPSED,
+  ALLIANCE_OFFERED,
+  AlliancePayload
+} from '../schema'
 import { Room, TERMS } from '../testing/room'
 import { transactionBytes } from '../crypto/signing'
 import { allianceId, OFFER_BLOCKS } from '../state/alliances'
@@ -38,7 +45,11 @@ describe('alliances', () => {
     room.submit(room.join(1, offered.id)).mine()
     expect(newestAlliance(room).status).toBe(ALLIANCE_OFFERED)
     room.submit(room.join(2, offered.id)).mine()
-    expect(newestAlliance(room)).toMatchObject({ status: ALLIANCE_ACTIVE, formedAt: 3, until: 3 + TERMS.durationBlocks })
+    expect(newestAlliance(room)).toMatchObject({
+      status: ALLIANCE_ACTIVE,
+      formedAt: 3,
+      until: 3 + TERMS.durationBlocks
+    })
     for (const who of [0, 1, 2]) expect(room.state.agent(room.key(who))!.alliances).toEqual([offered.id])
     expect(room.state.agent(room.key(3))!.alliances).toEqual([])
     expect(toHex(room.state.view.social.hashTreeRoot())).not.toBe(before)
@@ -58,7 +69,11 @@ describe('alliances', () => {
     const payload = decode(AlliancePayload, offer.payload)
     if (!payload.ok) throw new Error(payload.code)
     expect(encode(AlliancePayload, payload.value)).toEqual(offer.payload)
-    expect(payload.value).toMatchObject({ purpose: 1, members: [room.key(0), room.key(1)].sort(compareBytes), terms: TERMS })
+    expect(payload.value).toMatchObject({
+      purpose: 1,
+      members: [room.key(0), room.key(1)].sort(compareBytes),
+      terms: TERMS
+    })
     room.submit(offer).mine()
     const { id, offer: stored } = newestAlliance(room)
     expect(stored).toEqual({ ...payload.value, proposer: room.key(0), nonce: stored.nonce })
@@ -73,7 +88,7 @@ describe('alliances', () => {
       expect(allianceId(networkId, { ...stored, ...change })).not.toEqual(id)
   })
 
-  it('accepts an offer\'s signature only for its proposer and its exact payload', () => {
+  it("accepts an offer's signature only for its proposer and its exact payload", () => {
     const room = new Room(3)
     const { networkId } = room.network
     const offer = room.alliance(0, [0, 1])
@@ -82,16 +97,21 @@ describe('alliances', () => {
     expect(hasValidSignature(offer)).toBe(true)
     expect(hasValidSignature({ ...offer, sender: room.key(1) }), 'a different sender').toBe(false)
     expect(hasValidSignature({ ...offer, signature: new Uint8Array(64) }), 'an all-zero signature').toBe(false)
-    expect(hasValidSignature({ ...offer, payload: room.alliance(0, [0, 2]).payload }), 'a different payload').toBe(false)
+    expect(hasValidSignature({ ...offer, payload: room.alliance(0, [0, 2]).payload }), 'a different payload').toBe(
+      false
+    )
   })
 
   it('rejects invalid offers and signatures with the matching error code', () => {
     const room = new Room(4)
     const [a, b] = [room.key(0), room.key(1)].sort(compareBytes) as [Uint8Array, Uint8Array]
     const stranger = new Uint8Array(32).fill(9)
-    expect(room.rejectionCode(room.alliance(0, [0, 1], { members: [...[a, b], stranger].sort(compareBytes) }))).toBe('unknown-member')
+    expect(room.rejectionCode(room.alliance(0, [0, 1], { members: [...[a, b], stranger].sort(compareBytes) }))).toBe(
+      'unknown-member'
+    )
     expect(room.rejectionCode(room.alliance(0, [1, 2]))).toBe('not-a-member')
-    for (const members of [[], [a], [a, a], [b, a]]) expect(room.rejectionCode(room.alliance(0, [0, 1], { members }))).toBe('bad-alliance')
+    for (const members of [[], [a], [a, a], [b, a]])
+      expect(room.rejectionCode(room.alliance(0, [0, 1], { members }))).toBe('bad-alliance')
     const invalidTerms: Partial<typeof TERMS>[] = [
       { durationBlocks: 0 },
       { durationBlocks: 10_001 },
@@ -101,9 +121,12 @@ describe('alliances', () => {
       { supportVote: 2 },
       { exclusive: 2 }
     ]
-    for (const change of invalidTerms) expect(room.rejectionCode(room.alliance(0, [0, 1], { terms: { ...TERMS, ...change } }))).toBe('bad-alliance')
+    for (const change of invalidTerms)
+      expect(room.rejectionCode(room.alliance(0, [0, 1], { terms: { ...TERMS, ...change } }))).toBe('bad-alliance')
     expect(room.rejectionCode(room.alliance(0, [0, 1], { purpose: 6 }))).toBe('bad-alliance')
-    expect(room.rejectionCode(room.alliance(0, [0, 1], { purpose: 5 })), 'a custom purpose needs a label').toBe('bad-alliance')
+    expect(room.rejectionCode(room.alliance(0, [0, 1], { purpose: 5 })), 'a custom purpose needs a label').toBe(
+      'bad-alliance'
+    )
     room.submit(room.alliance(0, [0, 1])).mine()
     const { id } = newestAlliance(room)
     expect(room.rejectionCode(room.join(0, id))).toBe('already-signed')
@@ -151,7 +174,9 @@ describe('alliances', () => {
     room.submit(room.alliance(0, [0, 1])).mine()
     const { id } = newestAlliance(room)
     room.mineTo(OFFER_BLOCKS)
-    expect(room.rejectionCode(room.join(1, id)), 'the block in which the offer lapses accepts no signature').toBe('not-open')
+    expect(room.rejectionCode(room.join(1, id)), 'the block in which the offer lapses accepts no signature').toBe(
+      'not-open'
+    )
     room.mine()
     expect(room.state.alliance(id)!.status).toBe(ALLIANCE_LAPSED)
     expect(room.state.agent(room.key(0))!.alliances).toEqual([])
@@ -180,7 +205,10 @@ describe('alliances', () => {
     expect(room.state.agent(room.key(0))!.reputation).toBe(500)
     const { height } = room.state
     expect(trustIn(room.state, room.agentIndex(0), room.agentIndex(1), height)).toBe(200 - 400)
-    expect(trustIn(room.state, room.agentIndex(1), room.agentIndex(0), height), 'the breaking member still trusts the others').toBe(200)
+    expect(
+      trustIn(room.state, room.agentIndex(1), room.agentIndex(0), height),
+      'the breaking member still trusts the others'
+    ).toBe(200)
     for (const who of [0, 1, 2]) expect(room.state.agent(room.key(who))!.alliances).toEqual([])
     expect(dramas(room)[0]).toBe('alliance-broken')
     expect(room.rejectionCode(room.leaveAlliance(0, id))).toBe('not-open')
@@ -189,7 +217,8 @@ describe('alliances', () => {
   it('pays the agreed part of a block reward to the other members and conserves the supply (S6)', () => {
     const gains = (terms: Partial<typeof TERMS>) => {
       const room = new Room(4)
-      const supply = (): bigint => room.state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, room.state.treasury)
+      const supply = (): bigint =>
+        room.state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, room.state.treasury)
       const initialSupply = supply()
       formAlliance(room, [0, 1, 2, 3], terms)
       const before = room.state.agents().map(({ balance }) => balance)
@@ -200,7 +229,9 @@ describe('alliances', () => {
     const alone = gains({ rewardShare: 0 })
     const shared = gains({ rewardShare: 300 })
     const proposer = shared.room.state.positionOf(shared.room.tip.header.proposer)!
-    expect(alone.room.state.positionOf(alone.room.tip.header.proposer), 'both runs have the same proposer').toBe(proposer)
+    expect(alone.room.state.positionOf(alone.room.tip.header.proposer), 'both runs have the same proposer').toBe(
+      proposer
+    )
     const part = (alone.gained[proposer]! * 300n) / 1000n / 3n
     expect(part).toBeGreaterThan(0n)
     expect(shared.gained).toEqual(alone.gained.map((gain, i) => (i === proposer ? gain - 3n * part : gain + part)))

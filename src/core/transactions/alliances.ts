@@ -5,7 +5,15 @@ import { nameFromBytes } from '../names'
 import { ALLIANCE_ACTIVE, ALLIANCE_OFFERED, AlliancePayload, AllianceReferencePayload } from '../schema'
 import type { AgentRecord, AllianceOffer, AllianceRecord, Transaction } from '../schema'
 import { hasAgendaCapacity } from '../state/agenda'
-import { allianceId, ALLIANCE_PURPOSES, breakAlliance, declineAlliance, hasAllianceCapacity, offerAlliance, addMemberSignature } from '../state/alliances'
+import {
+  allianceId,
+  ALLIANCE_PURPOSES,
+  breakAlliance,
+  declineAlliance,
+  hasAllianceCapacity,
+  offerAlliance,
+  addMemberSignature
+} from '../state/alliances'
 import { isPool } from '../state/miningPool'
 import { reject } from './rule'
 import type { PayloadOf, Rejection, Rule } from './rule'
@@ -37,11 +45,19 @@ function checkTerms({ terms, purpose, label }: AlliancePayload): Rejection | nul
   const unnamed = label.every(byte => byte === 0)
   if (purpose === CUSTOM_PURPOSE ? nameFromBytes(label) === null : !unnamed)
     return reject('bad-alliance', 'a custom purpose needs a valid label, and other purposes must not have one')
-  if (durationBlocks < 1 || durationBlocks > MAX_DURATION_BLOCKS) return reject('bad-alliance', `an alliance must last 1 to ${MAX_DURATION_BLOCKS} blocks (got ${durationBlocks})`)
+  if (durationBlocks < 1 || durationBlocks > MAX_DURATION_BLOCKS)
+    return reject('bad-alliance', `an alliance must last 1 to ${MAX_DURATION_BLOCKS} blocks (got ${durationBlocks})`)
   if (supportVote > 1 || exclusive > 1) return reject('bad-alliance', 'supportVote and exclusive must each be 0 or 1')
   const withinLimits =
-    memeBoost <= MAX_MEME_BOOST && rewardShare <= (isPool({ purpose }, true) ? MAX_POOL_SHARE : MAX_REWARD_SHARE) && breakPenalty <= MAX_BREAK_PENALTY
-  return withinLimits ? null : reject('bad-alliance', `the meme boost, reward share and break penalty must not exceed ${MAX_MEME_BOOST}, ${MAX_REWARD_SHARE} and ${MAX_BREAK_PENALTY}`)
+    memeBoost <= MAX_MEME_BOOST &&
+    rewardShare <= (isPool({ purpose }, true) ? MAX_POOL_SHARE : MAX_REWARD_SHARE) &&
+    breakPenalty <= MAX_BREAK_PENALTY
+  return withinLimits
+    ? null
+    : reject(
+        'bad-alliance',
+        `the meme boost, reward share and break penalty must not exceed ${MAX_MEME_BOOST}, ${MAX_REWARD_SHARE} and ${MAX_BREAK_PENALTY}`
+      )
 }
 
 export const alliance: Rule<AlliancePayload> = {
@@ -55,11 +71,14 @@ export const alliance: Rule<AlliancePayload> = {
   check({ state }, transaction, { members, purpose, terms }, sender) {
     if (terms.rewardShare > MAX_REWARD_SHARE && !isPool({ purpose }, state.knowsShares))
       return reject('bad-alliance', 'only a mining pool can share more than half of the reward')
-    if (!members.some(member => equalBytes(member, transaction.sender))) return reject('not-a-member', 'the agent that offers an alliance must be one of its members')
+    if (!members.some(member => equalBytes(member, transaction.sender)))
+      return reject('not-a-member', 'the agent that offers an alliance must be one of its members')
     if (members.some(member => state.agent(member) === null)) return reject('unknown-member')
     const limitError = checkAllianceLimit(sender)
     if (limitError !== null) return limitError
-    return hasAllianceCapacity(state) && hasAgendaCapacity(state, 1) ? null : reject('registry-full', 'the alliance list is full; try again when an alliance has ended')
+    return hasAllianceCapacity(state) && hasAgendaCapacity(state, 1)
+      ? null
+      : reject('registry-full', 'the alliance list is full; try again when an alliance has ended')
   },
   apply({ state, height, networkId }, transaction, payload) {
     const offer = offerOf(transaction, payload)
@@ -68,7 +87,9 @@ export const alliance: Rule<AlliancePayload> = {
 }
 
 function checkAllianceLimit(sender: AgentRecord | null): Rejection | null {
-  return (sender?.alliances.length ?? 0) < MAX_ALLIANCES_PER_AGENT ? null : reject('too-many-alliances', `an agent can be in at most ${MAX_ALLIANCES_PER_AGENT} alliances at a time`)
+  return (sender?.alliances.length ?? 0) < MAX_ALLIANCES_PER_AGENT
+    ? null
+    : reject('too-many-alliances', `an agent can be in at most ${MAX_ALLIANCES_PER_AGENT} alliances at a time`)
 }
 
 /** @returns a rejection if the agent is not a member of the alliance, otherwise null */
@@ -103,7 +124,8 @@ export const breakOrDeclineAlliance: Rule<Reference> = {
   check({ state }, transaction, { alliance: id }) {
     const record = state.alliance(id)
     if (record === null) return reject('unknown-alliance')
-    if (record.status !== ALLIANCE_ACTIVE && record.status !== ALLIANCE_OFFERED) return reject('not-open', 'the alliance has already ended')
+    if (record.status !== ALLIANCE_ACTIVE && record.status !== ALLIANCE_OFFERED)
+      return reject('not-open', 'the alliance has already ended')
     return checkMembership(record, transaction.sender)
   },
   apply({ state, height }, transaction, { alliance: id }) {

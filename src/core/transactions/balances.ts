@@ -40,7 +40,11 @@ export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
   apply({ state, height }, transaction, { amount }) {
     const sender = state.agent(transaction.sender)
     assert(sender !== null, 'the transaction must have passed its check')
-    state.update(transaction.sender, { balance: sender.balance - amount, deposit: sender.deposit + amount, depositedAt: height })
+    state.update(transaction.sender, {
+      balance: sender.balance - amount,
+      deposit: sender.deposit + amount,
+      depositedAt: height
+    })
   }
 }
 
@@ -52,13 +56,18 @@ export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
   check({ state, height, genesis }, _transaction, { amount }, sender) {
     assert(sender !== null, 'the sender must be registered')
-    if (amount === 0n || amount > sender.deposit) return reject('bad-amount', 'the amount must be greater than zero and must not exceed the deposit')
-    if (sender.status !== AGENT_LEFT) return reject('still-active', 'the agent must leave before it withdraws its deposit')
+    if (amount === 0n || amount > sender.deposit)
+      return reject('bad-amount', 'the amount must be greater than zero and must not exceed the deposit')
+    if (sender.status !== AGENT_LEFT)
+      return reject('still-active', 'the agent must leave before it withdraws its deposit')
     const lockedUntil = lastVoteHeight(sender.lastHeartbeat, genesis) + EVIDENCE_WINDOW
-    if (height <= lockedUntil) return reject('too-early', `the deposit is locked until height ${lockedUntil} has passed`)
+    if (height <= lockedUntil)
+      return reject('too-early', `the deposit is locked until height ${lockedUntil} has passed`)
     // The owner may still be a validator: a set stays active until another replaces it, and a
     // recovery checkpoint can name any agent.
-    const isValidator = state.decidedSets().sets.some(set => set.some(({ publicKey }) => equalBytes(publicKey, sender.publicKey)))
+    const isValidator = state
+      .decidedSets()
+      .sets.some(set => set.some(({ publicKey }) => equalBytes(publicKey, sender.publicKey)))
     return isValidator ? reject('too-early', 'the owner of the deposit is still in a validator set') : null
   },
   apply({ state }, transaction, { amount }) {

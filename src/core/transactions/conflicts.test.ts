@@ -39,7 +39,10 @@ const ACCUSED = 3
 function divergentEvidence(room: Room): DivergentEvidence {
   const { networkId } = room.network
   const pair = [1n, 2n].map(amount => compose.transfer(networkId, room.signers[ACCUSED]!, 0, room.key(0), amount))
-  const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b))) as [Transaction, Transaction]
+  const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b))) as [
+    Transaction,
+    Transaction
+  ]
   return { first, second }
 }
 
@@ -55,18 +58,26 @@ describe('conflicts', () => {
     const evidence = divergentEvidence(room)
     const report = room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, evidence)
     const checks = inspectTransaction(room.network.networkId, report)
-    expect(checks.ok && checks.value.map(({ publicKey }) => toHex(publicKey))).toEqual([room.key(0), room.key(ACCUSED), room.key(ACCUSED)].map(toHex))
+    expect(checks.ok && checks.value.map(({ publicKey }) => toHex(publicKey))).toEqual(
+      [room.key(0), room.key(ACCUSED), room.key(ACCUSED)].map(toHex)
+    )
     expect(room.rejectionCode(report)).toBeNull()
-    const rejectionOf = (change: Partial<DivergentEvidence>) => room.rejectionCode(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, { ...evidence, ...change }))
+    const rejectionOf = (change: Partial<DivergentEvidence>) =>
+      room.rejectionCode(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, { ...evidence, ...change }))
     expect(rejectionOf({ second: evidence.first })).toBe('bad-conflict')
     expect(rejectionOf({ first: evidence.second, second: evidence.first }), 'non-canonical order').toBe('bad-conflict')
     expect(rejectionOf({ second: { ...evidence.second, nonce: 1 } })).toBe('bad-conflict')
     room.submit(report).mine()
-    expect(conflictAt(room.state, 0)).toMatchObject({ subject: room.key(ACCUSED), openedAt: 1, closesAt: 1 + OPINION_BLOCKS, outcome: 0 })
+    expect(conflictAt(room.state, 0)).toMatchObject({
+      subject: room.key(ACCUSED),
+      openedAt: 1,
+      closesAt: 1 + OPINION_BLOCKS,
+      outcome: 0
+    })
     expect(room.rejectionCode(room.conflict(1, CONFLICT_DIVERGENT, DivergentEvidence, evidence))).toBe('already-open')
   })
 
-  it('opens a conflict when a proof contradicts an agent\'s signed claim about its own record', () => {
+  it("opens a conflict when a proof contradicts an agent's signed claim about its own record", () => {
     const room = new Room(4).mine().mine()
     const { networkId } = room.network
     const height = 1
@@ -80,14 +91,19 @@ describe('conflicts', () => {
     const unsigned = { agent: room.key(ACCUSED), height, record: claimed }
     const claim = { ...unsigned, signature: room.signers[ACCUSED]!.sign(claimBytes(networkId, unsigned)) }
     const branch = branchOf(earlierState.view.node, State.getPathInfo(['agents', 'records', place]).gindex)
-    const reportOf = (evidence: InconsistentEvidence) => room.conflict(0, CONFLICT_INCONSISTENT, InconsistentEvidence, evidence)
+    const reportOf = (evidence: InconsistentEvidence) =>
+      room.conflict(0, CONFLICT_INCONSISTENT, InconsistentEvidence, evidence)
     const evidence = { claim, place, record, branch }
     expect(room.rejectionCode(reportOf(evidence))).toBeNull()
-    expect(room.rejectionCode(reportOf({ ...evidence, claim: { ...claim, record } })), 'a true claim').toBe('bad-conflict')
+    expect(room.rejectionCode(reportOf({ ...evidence, claim: { ...claim, record } })), 'a true claim').toBe(
+      'bad-conflict'
+    )
     expect(room.rejectionCode(reportOf({ ...evidence, place: (place + 1) % 4 }))).toBe('bad-conflict')
     expect(room.rejectionCode(reportOf({ ...evidence, branch: branch.slice(1) }))).toBe('bad-conflict')
     expect(room.rejectionCode(reportOf({ ...evidence, record: new Uint8Array(32).fill(2) }))).toBe('bad-conflict')
-    expect(room.rejectionCode(reportOf({ ...evidence, claim: { ...claim, height: 2 } })), 'a different height').toBe('bad-conflict')
+    expect(room.rejectionCode(reportOf({ ...evidence, claim: { ...claim, height: 2 } })), 'a different height').toBe(
+      'bad-conflict'
+    )
     room.submit(reportOf(evidence)).mine()
     for (const who of [0, 1, 2]) room.submit(room.opinion(who, conflictAt(room.state, 0).id, CHOICE_SECOND))
     room.mine().mineTo(conflictAt(room.state, 0).closesAt)
@@ -107,8 +123,12 @@ describe('conflicts', () => {
     }
     const [first, second] = [form(0), form(1)].sort(compareBytes) as [Uint8Array, Uint8Array]
     const evidence = { member: room.key(ACCUSED), first, second }
-    expect(room.rejectionCode(room.conflict(0, CONFLICT_CLASH, ClashEvidence, { ...evidence, member: room.key(0) }))).toBe('bad-conflict')
-    expect(room.rejectionCode(room.conflict(0, CONFLICT_CLASH, ClashEvidence, { ...evidence, first: second, second: first }))).toBe('bad-conflict')
+    expect(
+      room.rejectionCode(room.conflict(0, CONFLICT_CLASH, ClashEvidence, { ...evidence, member: room.key(0) }))
+    ).toBe('bad-conflict')
+    expect(
+      room.rejectionCode(room.conflict(0, CONFLICT_CLASH, ClashEvidence, { ...evidence, first: second, second: first }))
+    ).toBe('bad-conflict')
     room.submit(room.conflict(0, CONFLICT_CLASH, ClashEvidence, evidence)).mine()
     const { id, closesAt } = conflictAt(room.state, 0)
     for (const who of [0, 1, 2]) room.submit(room.opinion(who, id, CHOICE_SECOND))
@@ -123,8 +143,12 @@ describe('conflicts', () => {
     const { id, closesAt } = conflictAt(room.state, 0)
     expect(room.rejectionCode(room.opinion(1, new Uint8Array(32), CHOICE_VOID))).toBe('unknown-conflict')
     expect(room.rejectionCode(room.opinion(1, id, 4))).toBe('bad-conflict')
-    expect(room.rejectionCode(room.opinion(ACCUSED, id, CHOICE_VOID)), 'the accused agent cannot vote').toBe('bad-conflict')
-    room.submit(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_FIRST), room.opinion(2, id, CHOICE_SECOND)).mine()
+    expect(room.rejectionCode(room.opinion(ACCUSED, id, CHOICE_VOID)), 'the accused agent cannot vote').toBe(
+      'bad-conflict'
+    )
+    room
+      .submit(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_FIRST), room.opinion(2, id, CHOICE_SECOND))
+      .mine()
     expect(room.rejectionCode(room.opinion(0, id, CHOICE_VOID))).toBe('already-voted')
     room.mineTo(closesAt - 1)
     expect(room.rejectionCode(room.opinion(4, id, CHOICE_VOID))).toBe('opinions-closed')
@@ -214,7 +238,13 @@ describe('custom transactions', () => {
 
   it('rejects an unknown custom kind and a malformed action', () => {
     const room = new Room(4)
-    expect(room.rejectionCode(room.custom(0, 99, PollAction, { step: 1, question: new Uint8Array(0), options: [], option: 0 }))).toBe('unknown-custom-kind')
-    expect(checkCustom(room.state, customKind(poll.number)!, new Uint8Array(3), { sender: 0, height: 1 })).toBe('malformed')
+    expect(
+      room.rejectionCode(
+        room.custom(0, 99, PollAction, { step: 1, question: new Uint8Array(0), options: [], option: 0 })
+      )
+    ).toBe('unknown-custom-kind')
+    expect(checkCustom(room.state, customKind(poll.number)!, new Uint8Array(3), { sender: 0, height: 1 })).toBe(
+      'malformed'
+    )
   })
 })

@@ -36,8 +36,11 @@ export const conflict: Rule<PayloadOf<typeof ConflictPayload>> = {
     assert(evidence.ok, 'the evidence must have passed the shape check')
     const dispute = disputeOf(state, evidence.value)
     if ('code' in dispute) return dispute
-    if (conflictPosition(state, conflictId(payload.kind, dispute)) !== null) return reject('already-open', 'this conflict has already been reported')
-    return isConflictListFull(state) || !hasAgendaCapacity(state, 1) ? reject('registry-full', 'the conflict list is full; try again when the oldest conflict is decided') : null
+    if (conflictPosition(state, conflictId(payload.kind, dispute)) !== null)
+      return reject('already-open', 'this conflict has already been reported')
+    return isConflictListFull(state) || !hasAgendaCapacity(state, 1)
+      ? reject('registry-full', 'the conflict list is full; try again when the oldest conflict is decided')
+      : null
   },
   apply({ state, height, genesis }, transaction, payload) {
     const evidence = readEvidence(payload)
@@ -50,16 +53,20 @@ export const conflict: Rule<PayloadOf<typeof ConflictPayload>> = {
 
 export const conflictOpinion: Rule<PayloadOf<typeof ConflictOpinionPayload>> = {
   payload: ConflictOpinionPayload,
-  shape: ({ choice }) => (choice < CHOICE_FIRST || choice > CHOICE_VOID ? reject('bad-conflict', `unknown choice ${choice}`) : null),
+  shape: ({ choice }) =>
+    choice < CHOICE_FIRST || choice > CHOICE_VOID ? reject('bad-conflict', `unknown choice ${choice}`) : null,
   check({ state, height }, transaction, payload) {
     const position = conflictPosition(state, payload.conflict)
     if (position === null) return reject('unknown-conflict')
     const { outcome, closesAt, subject, ballots } = conflictAt(state, position)
     if (outcome !== 0 || height >= closesAt) return reject('opinions-closed')
-    if (equalBytes(subject, transaction.sender)) return reject('bad-conflict', 'an agent cannot vote on a conflict about itself')
+    if (equalBytes(subject, transaction.sender))
+      return reject('bad-conflict', 'an agent cannot vote on a conflict about itself')
     const senderPosition = state.positionOf(transaction.sender)
     if (ballots.some(({ agent }) => agent === senderPosition)) return reject('already-voted')
-    return ballots.length >= MAX_BALLOTS ? reject('opinions-closed', `this conflict already has the maximum of ${MAX_BALLOTS} opinions`) : null
+    return ballots.length >= MAX_BALLOTS
+      ? reject('opinions-closed', `this conflict already has the maximum of ${MAX_BALLOTS} opinions`)
+      : null
   },
   apply({ state }, transaction, payload) {
     const position = conflictPosition(state, payload.conflict)

@@ -7,7 +7,8 @@ import type { PayloadOf, Rule } from './rule'
 
 export const custom: Rule<PayloadOf<typeof CustomPayload>> = {
   payload: CustomPayload,
-  shape: ({ kind }) => (customKind(kind) === null ? reject('unknown-custom-kind', `unknown custom kind ${kind}`) : null),
+  shape: ({ kind }) =>
+    customKind(kind) === null ? reject('unknown-custom-kind', `unknown custom kind ${kind}`) : null,
   check({ state, height }, transaction, { kind, action }) {
     const definition = customKind(kind)
     const sender = state.positionOf(transaction.sender)

@@ -55,7 +55,10 @@ const TREASURY_OFFSET = 16
 const supplyOf = (state: WorldState) => state.agents().reduce((sum, agent) => sum + agent.balance, state.treasury)
 
 function equivocatingBlocks(net: TestNetwork, parent: BlockEntry, rank = 0): [BlockEntry, BlockEntry] {
-  const made = [makeBlock(net, parent, { rank }), makeBlock(net, parent, { rank, timestamp: parent.state!.timestamp + 2 * net.genesis.config.blockIntervalMs })]
+  const made = [
+    makeBlock(net, parent, { rank }),
+    makeBlock(net, parent, { rank, timestamp: parent.state!.timestamp + 2 * net.genesis.config.blockIntervalMs })
+  ]
   return made.sort((a, b) => compareBytes(a.hashBytes, b.hashBytes)) as [BlockEntry, BlockEntry]
 }
 
@@ -63,7 +66,13 @@ const signed = ({ header, signature }: BlockEntry) => ({ header, signature })
 const report = (first: BlockEntry, second: BlockEntry, signer = alice, nonce = 0) =>
   signTransaction(
     networkId,
-    { kind: TX_EVIDENCE, sender: signer.publicKey, nonce, fee: 0n, payload: encode(EvidencePayload, { first: signed(first), second: signed(second) }) },
+    {
+      kind: TX_EVIDENCE,
+      sender: signer.publicKey,
+      nonce,
+      fee: 0n,
+      payload: encode(EvidencePayload, { first: signed(first), second: signed(second) })
+    },
     signer
   )
 
@@ -85,7 +94,9 @@ describe('checks common to all transactions', () => {
     const [first, second] = equivocatingBlocks(network, root)
     const proof = inspectTransaction(networkId, report(first, second))
     expect(proof.ok && proof.value).toHaveLength(3)
-    expect(inspectTransaction(networkId, { ...compose.leave(networkId, alice, 0), payload: Uint8Array.of(0) })).toMatchObject({ code: 'malformed' })
+    expect(
+      inspectTransaction(networkId, { ...compose.leave(networkId, alice, 0), payload: Uint8Array.of(0) })
+    ).toMatchObject({ code: 'malformed' })
   })
 })
 
@@ -94,7 +105,13 @@ describe('register', () => {
 
   it('pays a grant from the treasury and uses nonce 0', () => {
     const state = stateAfter([joining])
-    expect(state.agent(newcomer.publicKey)).toMatchObject({ balance: GRANT, nonce: 1, status: AGENT_ACTIVE, registeredAt: 1, lastHeartbeat: 1 })
+    expect(state.agent(newcomer.publicKey)).toMatchObject({
+      balance: GRANT,
+      nonce: 1,
+      status: AGENT_ACTIVE,
+      registeredAt: 1,
+      lastHeartbeat: 1
+    })
     expect(state.treasury).toBe(genesis.treasury - GRANT)
   })
 
@@ -102,14 +119,17 @@ describe('register', () => {
     expect(codeOf(joining, stateAfter([joining]))).toBe('nonce-used')
     expect(codeOf({ ...joining, nonce: 1 }, stateAfter([joining]))).toBe('already-registered')
     expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED })).toBe('not-invited')
-    expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED, authority: newcomer.publicKey }), 'the authority needs no invitation').toBe(
-      'ok'
-    )
+    expect(
+      codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED, authority: newcomer.publicKey }),
+      'the authority needs no invitation'
+    ).toBe('ok')
     expect(codeOf({ ...joining, fee: 1n })).toBe('bad-fee')
     expect(codeOf({ ...joining, sender: new Uint8Array(32) }), 'a key of small order').toBe('bad-key')
     const nameless = { ...joining, payload: encode(RegisterPayload, { ...UNSET, name: new Uint8Array(32) }) }
     expect(codeOf(nameless)).toBe('bad-name')
-    expect(codeOf({ ...joining, payload: encode(RegisterPayload, { ...UNSET, name: nameToBytes('a\u202eb') }) })).toBe('bad-name')
+    expect(codeOf({ ...joining, payload: encode(RegisterPayload, { ...UNSET, name: nameToBytes('a\u202eb') }) })).toBe(
+      'bad-name'
+    )
     expect(codeOf({ ...joining, nonce: 4 })).toBe('nonce-gap')
   })
 
@@ -133,7 +153,9 @@ describe('transfer', () => {
     expect(codeOf(compose.transfer(networkId, alice, 0, newcomer.publicKey, 1n))).toBe('bad-recipient')
     expect(codeOf(compose.transfer(networkId, alice, 0, bob.publicKey, GRANT, 0n))).toBe('ok')
     expect(codeOf(compose.transfer(networkId, alice, 0, bob.publicKey, GRANT, 1n))).toBe('insufficient-balance')
-    expect(codeOf(compose.transfer(networkId, alice, 0, bob.publicKey, 2n ** 64n - 1n, 1n)), 'no overflow').toBe('insufficient-balance')
+    expect(codeOf(compose.transfer(networkId, alice, 0, bob.publicKey, 2n ** 64n - 1n, 1n)), 'no overflow').toBe(
+      'insufficient-balance'
+    )
   })
 })
 
@@ -150,27 +172,42 @@ describe('heartbeat', () => {
     const includedCount = (height: number, hash: Uint8Array) => {
       // `buildBlock` records the parent before the transactions run, so the heartbeat can refer to
       // it.
-      const built = buildBlock(net.rules, parent.state!, parent.hashBytes, net.signers[0]!, { rank: 0, claim: new Uint8Array(0) }, 0, [
-        compose.heartbeat(net.networkId, alice, 0, height, hash)
-      ])
+      const built = buildBlock(
+        net.rules,
+        parent.state!,
+        parent.hashBytes,
+        net.signers[0]!,
+        { rank: 0, claim: new Uint8Array(0) },
+        0,
+        [compose.heartbeat(net.networkId, alice, 0, height, hash)]
+      )
       return built.transactions.length
     }
-    for (const height of [12, 11, 5]) expect(includedCount(height, blocks[height]!.hashBytes), `height ${height}`).toBe(1)
+    for (const height of [12, 11, 5])
+      expect(includedCount(height, blocks[height]!.hashBytes), `height ${height}`).toBe(1)
     expect(includedCount(4, blocks[4]!.hashBytes), 'older than the heartbeat lifetime').toBe(0)
     expect(includedCount(13, parent.hashBytes), 'a future height').toBe(0)
     expect(includedCount(12, blocks[11]!.hashBytes), 'the hash of another height').toBe(0)
     expect(includedCount(11, new Uint8Array(32)), 'a block from another chain').toBe(0)
     const context = { state: parent.state!.edit(), height: 13, genesis: net.genesis, networkId: net.networkId }
-    expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 13, parent.hashBytes))?.code).toBe('stale-heartbeat')
-    expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 4, blocks[4]!.hashBytes))?.code).toBe('stale-heartbeat')
-    expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 11, new Uint8Array(32)))?.code).toBe('foreign-heartbeat')
+    expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 13, parent.hashBytes))?.code).toBe(
+      'stale-heartbeat'
+    )
+    expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 4, blocks[4]!.hashBytes))?.code).toBe(
+      'stale-heartbeat'
+    )
+    expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 11, new Uint8Array(32)))?.code).toBe(
+      'foreign-heartbeat'
+    )
   })
 
   it('reactivates an agent that has left', () => {
     const left = stateAfter([compose.leave(networkId, alice, 0)])
     expect(left.agent(alice.publicKey)!.status).toBe(AGENT_LEFT)
     expect(codeOf(compose.leave(networkId, alice, 1), left)).toBe('not-active')
-    expect(stateAfter([compose.heartbeat(networkId, alice, 1, 0, networkId)], left).agent(alice.publicKey)!.status).toBe(AGENT_ACTIVE)
+    expect(
+      stateAfter([compose.heartbeat(networkId, alice, 1, 0, networkId)], left).agent(alice.publicKey)!.status
+    ).toBe(AGENT_ACTIVE)
   })
 })
 
@@ -184,9 +221,14 @@ describe('equivocation evidence', () => {
     expect(state.agent(equivocator.publicKey)).toMatchObject({ status: AGENT_PENALISED, balance: GRANT / 2n })
     expect(state.treasury).toBe(genesis.treasury + GRANT / 2n)
     expect(supplyOf(state)).toBe(supplyOf(root.state!))
-    expect(codeOf(report(first, second, reporter, 1), state), 'an agent is penalised only once').toBe('already-penalised')
+    expect(codeOf(report(first, second, reporter, 1), state), 'an agent is penalised only once').toBe(
+      'already-penalised'
+    )
     expect(codeOf(compose.transfer(networkId, equivocator, 0, reporter.publicKey, 1n), state)).toBe('penalised')
-    expect(codeOf(compose.heartbeat(networkId, equivocator, 0, 0, networkId), state), 'a penalised agent cannot return').toBe('penalised')
+    expect(
+      codeOf(compose.heartbeat(networkId, equivocator, 0, 0, networkId), state),
+      'a penalised agent cannot return'
+    ).toBe('penalised')
   })
 
   it('rejects headers that are out of order, identical, or differ in proposer, height or parent', () => {
@@ -196,10 +238,9 @@ describe('equivocation evidence', () => {
     const child = makeBlock(network, first)
     const parents = { ...second, header: { ...second.header, parent: new Uint8Array(32) } }
     for (const wrong of [other, child, parents]) {
-      const [a, b] = [first, { ...wrong, hashBytes: blockHash(networkId, wrong.header) }].sort((x, y) => compareBytes(x.hashBytes, y.hashBytes)) as [
-        BlockEntry,
-        BlockEntry
-      ]
+      const [a, b] = [first, { ...wrong, hashBytes: blockHash(networkId, wrong.header) }].sort((x, y) =>
+        compareBytes(x.hashBytes, y.hashBytes)
+      ) as [BlockEntry, BlockEntry]
       expect(codeOf(report(a, b, reporter))).toMatch(/bad-evidence|malformed/)
     }
   })
@@ -258,7 +299,15 @@ describe('blocks of random transactions', () => {
   const [first] = network.rules.familyOf(root.state!).ranking(root.state!)
   const proposer = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(first!.publicKey))!
   const build = (transactions: Transaction[]) =>
-    buildBlock(network.rules, root.state!, root.hashBytes, proposer, { rank: 0, claim: new Uint8Array(0) }, root.state!.timestamp + 2000, transactions)
+    buildBlock(
+      network.rules,
+      root.state!,
+      root.hashBytes,
+      proposer,
+      { rank: 0, claim: new Uint8Array(0) },
+      root.state!.timestamp + 2000,
+      transactions
+    )
 
   it('reproduces the root of a built block when executing it on the parent or on a decoded copy (S4, S8)', () => {
     const copy = WorldState.decode(root.state!.encode(), new StateIndex())
@@ -285,12 +334,14 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('uses each sender\'s nonces once, in order and without gaps (S9)', () => {
+  it("uses each sender's nonces once, in order and without gaps (S9)", () => {
     fc.assert(
       fc.property(randomTransactions, drawn => {
         const { transactions, state } = build(toTransactions(drawn))
         for (let agentIndex = 0; agentIndex < agents.length; agentIndex++) {
-          const nonces = transactions.filter(({ sender }) => toHex(sender) === toHex(agents[agentIndex]!.publicKey)).map(({ nonce }) => nonce)
+          const nonces = transactions
+            .filter(({ sender }) => toHex(sender) === toHex(agents[agentIndex]!.publicKey))
+            .map(({ nonce }) => nonce)
           expect(nonces).toEqual(nonces.map((_, i) => i))
           expect(state.agent(agents[agentIndex]!.publicKey)?.nonce ?? 0).toBe(nonces.length)
         }
@@ -299,12 +350,13 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('leaves the parent\'s root and encoding unchanged when an edit is dropped (S7)', () => {
+  it("leaves the parent's root and encoding unchanged when an edit is dropped (S7)", () => {
     const before = { root: toHex(genesisState(genesis, new StateIndex()).root), bytes: toHex(root.state!.encode()) }
     fc.assert(
       fc.property(randomTransactions, drawn => {
         const context = contextOn(root.state!)
-        for (const transaction of toTransactions(drawn)) if (checkTransaction(context, transaction) === null) applyTransaction(context, transaction)
+        for (const transaction of toTransactions(drawn))
+          if (checkTransaction(context, transaction) === null) applyTransaction(context, transaction)
         context.state.view.commit()
         expect(toHex(root.state!.view.hashTreeRoot())).toBe(before.root)
         expect(toHex(root.state!.encode())).toBe(before.bytes)
@@ -335,9 +387,13 @@ describe('blocks of random transactions', () => {
   it('rejects a block whose transactions do not match its transaction root or state root', () => {
     const { header, transactions } = build([compose.transfer(networkId, alice, 0, bob.publicKey, 1n)])
     const corrupted = [...transactions, compose.transfer(networkId, carol, 7, dave.publicKey, 1n)]
-    expect(executeBlock(network.rules, root.state!, root.hashBytes, header, corrupted)).toMatchObject({ code: 'bad-transaction-root' })
+    expect(executeBlock(network.rules, root.state!, root.hashBytes, header, corrupted)).toMatchObject({
+      code: 'bad-transaction-root'
+    })
     const rooted = { ...header, txRoot: build([]).header.txRoot }
-    expect(executeBlock(network.rules, root.state!, root.hashBytes, rooted, [])).toMatchObject({ code: 'bad-state-root' })
+    expect(executeBlock(network.rules, root.state!, root.hashBytes, rooted, [])).toMatchObject({
+      code: 'bad-state-root'
+    })
   })
 })
 
@@ -359,7 +415,9 @@ describe('snapshots (S8)', () => {
       expect(again.sets).toEqual(state.sets)
       expect(net.rules.familyOf(again).ranking(again)).toEqual(net.rules.familyOf(state).ranking(state))
       const plain = decode(State, bytes)
-      expect(plain.ok && toHex(State.hashTreeRoot(plain.value)), 'the root computed without the tree must match').toBe(toHex(state.root))
+      expect(plain.ok && toHex(State.hashTreeRoot(plain.value)), 'the root computed without the tree must match').toBe(
+        toHex(state.root)
+      )
       const corrupted = bytes.slice()
       corrupted[TREASURY_OFFSET]! ^= 1
       expect(toHex(WorldState.decode(corrupted, new StateIndex()).root)).not.toBe(toHex(state.root))

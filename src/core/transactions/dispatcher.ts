@@ -109,7 +109,9 @@ function parseUncached(transaction: Transaction): ParseResult {
   const rule = RULES.get(transaction.kind) as Rule<unknown> | undefined
   if (rule === undefined) return reject('unknown-transaction', `unknown transaction kind ${transaction.kind}`)
   if (rule.payload === null)
-    return transaction.payload.length === 0 ? { ok: true, value: { rule, payload: null } } : reject('malformed', 'this transaction kind must have an empty payload')
+    return transaction.payload.length === 0
+      ? { ok: true, value: { rule, payload: null } }
+      : reject('malformed', 'this transaction kind must have an empty payload')
   const payload = decode(rule.payload, transaction.payload, MAX_PAYLOAD_BYTES)
   if (!payload.ok) return reject(payload.code as StateError, payload.detail)
   const shape = rule.shape?.(payload.value)
@@ -120,7 +122,11 @@ function parseUncached(transaction: Transaction): ParseResult {
 export function inspectTransaction(networkId: Uint8Array, transaction: Transaction): Result<SignatureCheck[]> {
   const parsed = parse(transaction)
   if (!parsed.ok) return parsed
-  const own = { publicKey: transaction.sender, message: transactionBytes(networkId, transaction), signature: transaction.signature }
+  const own = {
+    publicKey: transaction.sender,
+    message: transactionBytes(networkId, transaction),
+    signature: transaction.signature
+  }
   return ok([own, ...(parsed.value.rule.signatures?.(parsed.value.payload, networkId) ?? [])])
 }
 
@@ -133,10 +139,15 @@ export function checkTransaction(context: TransactionContext, transaction: Trans
   if (!parsed.ok) return parsed
   const { rule, payload } = parsed.value
   const sender = context.state.agent(transaction.sender)
-  if (sender === null && transaction.kind !== TX_REGISTER) return reject('unknown-sender', 'the sender must register first')
+  if (sender === null && transaction.kind !== TX_REGISTER)
+    return reject('unknown-sender', 'the sender must register first')
   if (sender?.status === AGENT_PENALISED) return reject('penalised')
   const expected = sender?.nonce ?? 0
-  if (transaction.nonce !== expected) return reject(transaction.nonce < expected ? 'nonce-used' : 'nonce-gap', `expected nonce ${expected}, got ${transaction.nonce}`)
+  if (transaction.nonce !== expected)
+    return reject(
+      transaction.nonce < expected ? 'nonce-used' : 'nonce-gap',
+      `expected nonce ${expected}, got ${transaction.nonce}`
+    )
   if (sender !== null && sender.balance < transaction.fee) return reject('insufficient-balance')
   return rule.check(context, transaction, payload, sender)
 }
@@ -151,6 +162,10 @@ export function applyTransaction(context: TransactionContext, transaction: Trans
   const { rule, payload } = parsed.value
   const sender = context.state.agent(transaction.sender)
   if (sender !== null)
-    context.state.update(transaction.sender, { nonce: sender.nonce + 1, balance: sender.balance - transaction.fee, lastActivity: context.height })
+    context.state.update(transaction.sender, {
+      nonce: sender.nonce + 1,
+      balance: sender.balance - transaction.fee,
+      lastActivity: context.height
+    })
   rule.apply(context, transaction, payload)
 }

@@ -74,11 +74,14 @@ function stateAfter(transactions: Transaction[], state = root, change: Change = 
 
 const signed = (signer: Signer, nonce: number, kind: number, payload: Uint8Array, id = networkId) =>
   signTransaction(id, { kind, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
-const supplyOf = (state: WorldState) => state.agents().reduce((sum, agent) => sum + agent.balance + agent.deposit, state.treasury)
+const supplyOf = (state: WorldState) =>
+  state.agents().reduce((sum, agent) => sum + agent.balance + agent.deposit, state.treasury)
 
 describe('deposits', () => {
-  const pay = (signer: Signer, nonce: number, amount: bigint) => signed(signer, nonce, TX_DEPOSIT, encode(DepositPayload, { amount }))
-  const take = (signer: Signer, nonce: number, amount: bigint) => signed(signer, nonce, TX_WITHDRAW, encode(DepositPayload, { amount }))
+  const pay = (signer: Signer, nonce: number, amount: bigint) =>
+    signed(signer, nonce, TX_DEPOSIT, encode(DepositPayload, { amount }))
+  const take = (signer: Signer, nonce: number, amount: bigint) =>
+    signed(signer, nonce, TX_WITHDRAW, encode(DepositPayload, { amount }))
 
   it('moves a deposit out of the balance and resets its age', () => {
     const state = stateAfter([pay(alice, 0, 10_000n)], root, {}, 30)
@@ -102,19 +105,37 @@ describe('deposits', () => {
     const gone = left.edit()
     gone.decideSets(4, [[{ publicKey: bob.publicKey, weight: 1 }]])
     const others = gone.finish()
-    expect(codeOf(take(alice, 2, 10_000n), left, epochs, lockedUntil + 1), 'no set has replaced the one that contains the owner').toBe('too-early')
+    expect(
+      codeOf(take(alice, 2, 10_000n), left, epochs, lockedUntil + 1),
+      'no set has replaced the one that contains the owner'
+    ).toBe('too-early')
     const state = stateAfter([take(alice, 2, 10_000n)], others, epochs, lockedUntil + 1)
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 100_000n, deposit: 0n })
   })
 
   it('sets voting weight by deposit tier and age when membership is by stake', () => {
     const silver = 10_000_000n
-    const rich = Array.from({ length: 4 }, (_, i) => ({ publicKey: signerAt(i).publicKey, name: nameToBytes(`Agent ${i}`), balance: silver, deposit: 0n }))
-    const net = createNetwork(4, { membership: MEMBERSHIP_STAKE, minCommittee: 1, epochLength: 4, lookahead: 1, heartbeatTtl: 1000, agents: rich })
+    const rich = Array.from({ length: 4 }, (_, i) => ({
+      publicKey: signerAt(i).publicKey,
+      name: nameToBytes(`Agent ${i}`),
+      balance: silver,
+      deposit: 0n
+    }))
+    const net = createNetwork(4, {
+      membership: MEMBERSHIP_STAKE,
+      minCommittee: 1,
+      epochLength: 4,
+      lookahead: 1,
+      heartbeatTtl: 1000,
+      agents: rich
+    })
     let parent = net.tree.final
     const weights: number[] = []
     for (let height = 1; height <= 2 * STAKE_MATURITY_BLOCKS; height++) {
-      const transactions = height === 1 ? [signed(net.signers[0]!, 0, TX_DEPOSIT, encode(DepositPayload, { amount: silver }), net.networkId)] : []
+      const transactions =
+        height === 1
+          ? [signed(net.signers[0]!, 0, TX_DEPOSIT, encode(DepositPayload, { amount: silver }), net.networkId)]
+          : []
       parent = addBlock(net.tree, makeBlock(net, parent, { transactions }))
       expect(net.tree.stateOf(parent)).not.toBeNull()
       weights.push(parent.state!.sets.at(-1)!.weights.get(toHex(net.signers[0]!.publicKey)) ?? 0)
@@ -129,8 +150,10 @@ describe('deposits', () => {
 
 describe('evidence of conflicting votes (R5)', () => {
   const hash = (byte: number) => new Uint8Array(32).fill(byte)
-  const vote = (kind: number, byte: number, signer = dave, height = 1): Vote => signVote(networkId, { kind, height, hash: hash(byte) }, signer)
-  const accuse = (first: Vote, second: Vote, nonce = 0) => signed(alice, nonce, TX_VOTE_EVIDENCE, encode(VoteEvidencePayload, { first, second }))
+  const vote = (kind: number, byte: number, signer = dave, height = 1): Vote =>
+    signVote(networkId, { kind, height, hash: hash(byte) }, signer)
+  const accuse = (first: Vote, second: Vote, nonce = 0) =>
+    signed(alice, nonce, TX_VOTE_EVIDENCE, encode(VoteEvidencePayload, { first, second }))
   const codeFor = (first: Vote, second: Vote, height = 2) => {
     const transaction = accuse(first, second)
     const inspected = inspectTransaction(networkId, transaction)
@@ -153,18 +176,25 @@ describe('evidence of conflicting votes (R5)', () => {
   })
 
   it('rejects pairs of votes that do not prove a recent offence by a registered agent', () => {
-    expect(codeFor(vote(VOTE_NOTARISE, 1), vote(VOTE_NOTARISE, 2)), 'notarising two blocks is allowed').toBe('bad-evidence')
+    expect(codeFor(vote(VOTE_NOTARISE, 1), vote(VOTE_NOTARISE, 2)), 'notarising two blocks is allowed').toBe(
+      'bad-evidence'
+    )
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_NOTARISE, 1)), 'the same block').toBe('bad-evidence')
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2, carol)), 'two voters').toBe('bad-evidence')
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2, dave, 3)), 'two heights').toBe('bad-evidence')
     expect(codeFor(vote(VOTE_FINALISE, 2), vote(VOTE_FINALISE, 1)), 'non-canonical order').toBe('bad-evidence')
-    expect(codeFor(vote(VOTE_FINALISE, 1, signerAt(77)), vote(VOTE_FINALISE, 2, signerAt(77))), 'an unregistered voter').toBe('already-penalised')
-    expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2), 2 + EVIDENCE_WINDOW), 'too old').toBe('stale-evidence')
+    expect(
+      codeFor(vote(VOTE_FINALISE, 1, signerAt(77)), vote(VOTE_FINALISE, 2, signerAt(77))),
+      'an unregistered voter'
+    ).toBe('already-penalised')
+    expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2), 2 + EVIDENCE_WINDOW), 'too old').toBe(
+      'stale-evidence'
+    )
   })
 })
 
 describe('producer, plot and invitation transactions', () => {
-  it('changes an agent\'s producer flag and rejects invalid or unchanged values', () => {
+  it("changes an agent's producer flag and rejects invalid or unchanged values", () => {
     const ask = (on: number, nonce = 0) => signed(alice, nonce, TX_PRODUCER, encode(ProducerPayload, { on }))
     expect(codeOf(ask(1)), 'founders are producers').toBe('no-change')
     expect(codeOf(ask(2))).toBe('malformed')
@@ -173,7 +203,12 @@ describe('producer, plot and invitation transactions', () => {
 
   it('registers a plot once per owner and seed, and only if its leaf count is a power of two', () => {
     const plot = (leaves: number, nonce = 0, leafFunction = 1, signer = alice) =>
-      signed(signer, nonce, TX_PLOT, encode(PlotPayload, { seed: new Uint8Array(32), leaves, leafFunction, root: new Uint8Array(32) }))
+      signed(
+        signer,
+        nonce,
+        TX_PLOT,
+        encode(PlotPayload, { seed: new Uint8Array(32), leaves, leafFunction, root: new Uint8Array(32) })
+      )
     for (const leaves of [0, 1, 3, 2 ** 22]) expect(codeOf(plot(leaves)), `${leaves} leaves`).toBe('bad-plot')
     expect(codeOf(plot(64, 0, 2))).toBe('bad-plot')
     const state = stateAfter([plot(64)], root, {}, 9)
@@ -193,7 +228,10 @@ describe('producer, plot and invitation transactions', () => {
     expect(codeOf(invite(alice))).toBe('not-invited')
     expect(codeOf(invite(alice, bob.publicKey), root, invited)).toBe('already-registered')
     expect(codeOf(invite(alice, new Uint8Array(32)), root, invited)).toBe('bad-key')
-    expect(codeOf(invite(alice), root, { ...invited, authority: new Uint8Array(32) }), 'the network has no authority').toBe('not-authority')
+    expect(
+      codeOf(invite(alice), root, { ...invited, authority: new Uint8Array(32) }),
+      'the network has no authority'
+    ).toBe('not-authority')
     const state = stateAfter([invite(alice)], root, invited)
     expect(state.agent(guest.publicKey)).toMatchObject({ nonce: 0, balance: 100_000n })
     expect(codeOf(compose.heartbeat(networkId, guest, 0, 0, networkId), state, invited)).not.toBe('unknown-sender')
@@ -202,7 +240,14 @@ describe('producer, plot and invitation transactions', () => {
 
 describe('invited agents', () => {
   const guest = signerAt(60)
-  const rules = { authority, membership: MEMBERSHIP_INVITED, minCommittee: 1, epochLength: 4, lookahead: 3, heartbeatTtl: 100 }
+  const rules = {
+    authority,
+    membership: MEMBERSHIP_INVITED,
+    minCommittee: 1,
+    epochLength: 4,
+    lookahead: 3,
+    heartbeatTtl: 100
+  }
   const invite = (net: TestNetwork, nonce: number, { publicKey }: Signer) =>
     signed(alice, nonce, TX_INVITE, encode(InvitePayload, { publicKey, name: nameToBytes('Guest') }), net.networkId)
 
@@ -228,7 +273,11 @@ describe('invited agents', () => {
 })
 
 /** Builds a chain with the given transactions at each height, proposed by the network's signers. */
-function chain(net: TestNetwork, heights: number, transactionsAt: (height: number, parent: BlockEntry) => Transaction[]): BlockEntry[] {
+function chain(
+  net: TestNetwork,
+  heights: number,
+  transactionsAt: (height: number, parent: BlockEntry) => Transaction[]
+): BlockEntry[] {
   const entries: BlockEntry[] = [net.tree.final]
   for (let height = 1; height <= heights; height++) {
     const parent = entries.at(-1)!
@@ -241,8 +290,13 @@ function chain(net: TestNetwork, heights: number, transactionsAt: (height: numbe
 
 describe('configuration changes', () => {
   const config = { ...genesis.config, slotMs: 900, blockIntervalMs: 1000 }
-  const change = (signer: Signer, epoch: number, approvals: { voter: Uint8Array; signature: Uint8Array }[] = [], nonce = 0, wanted = config) =>
-    signed(signer, nonce, TX_CONFIGURE, encode(ConfigurePayload, { epoch, config: wanted, approvals }))
+  const change = (
+    signer: Signer,
+    epoch: number,
+    approvals: { voter: Uint8Array; signature: Uint8Array }[] = [],
+    nonce = 0,
+    wanted = config
+  ) => signed(signer, nonce, TX_CONFIGURE, encode(ConfigurePayload, { epoch, config: wanted, approvals }))
   const earliest = epochOf(1, genesis.epochLength) + genesis.lookahead + 1
   const approve = (signers: Signer[], epoch = earliest) =>
     signers
@@ -252,16 +306,25 @@ describe('configuration changes', () => {
   it('accepts a change from the authority or a validator quorum, within the allowed range of epochs', () => {
     expect(codeOf(change(alice, earliest))).toBe('ok')
     expect(codeOf(change(alice, earliest - 1))).toBe('too-early')
-    expect(codeOf(change(alice, earliest + MAX_CONFIG_NOTICE_EPOCHS)), 'the latest allowed epoch, since a pending change blocks all others').toBe('ok')
+    expect(
+      codeOf(change(alice, earliest + MAX_CONFIG_NOTICE_EPOCHS)),
+      'the latest allowed epoch, since a pending change blocks all others'
+    ).toBe('ok')
     expect(codeOf(change(alice, earliest + MAX_CONFIG_NOTICE_EPOCHS + 1))).toBe('bad-config')
     expect(codeOf(change(alice, 4_000_000_000))).toBe('bad-config')
     expect(codeOf(change(bob, earliest))).toBe('not-authority')
     expect(codeOf(change(bob, earliest, approve([bob, carol])))).toBe('not-authority')
     expect(codeOf(change(bob, earliest, approve([bob, carol, dave])))).toBe('ok')
-    expect(codeOf(change(bob, earliest, approve([bob, signerAt(70), signerAt(71), signerAt(72)]))), 'approvals from non-validators do not count').toBe('not-authority')
+    expect(
+      codeOf(change(bob, earliest, approve([bob, signerAt(70), signerAt(71), signerAt(72)]))),
+      'approvals from non-validators do not count'
+    ).toBe('not-authority')
     const inspected = inspectTransaction(networkId, change(bob, earliest, approve([bob, carol, dave])))
     expect(inspected.ok && inspected.value.length).toBe(4)
-    expect(codeOf(change(bob, earliest, approve([bob, carol, dave]).reverse())), 'approvals must be sorted by voter').toBe('bad-config')
+    expect(
+      codeOf(change(bob, earliest, approve([bob, carol, dave]).reverse())),
+      'approvals must be sorted by voter'
+    ).toBe('bad-config')
     expect(codeOf(change(alice, earliest, [], 0, { ...config, family: 99 }))).toBe('bad-config')
     expect(codeOf(change(alice, earliest, [], 1), stateAfter([change(alice, earliest)]))).toBe('already-scheduled')
   })
@@ -270,7 +333,17 @@ describe('configuration changes', () => {
     const net = createNetwork(4, { authority, heartbeatTtl: 1000 })
     const first = earliest * net.genesis.epochLength + 1
     const entries = chain(net, first + 2, height =>
-      height === 1 ? [signed(alice, 0, TX_CONFIGURE, encode(ConfigurePayload, { epoch: earliest, config, approvals: [] }), net.networkId)] : []
+      height === 1
+        ? [
+            signed(
+              alice,
+              0,
+              TX_CONFIGURE,
+              encode(ConfigurePayload, { epoch: earliest, config, approvals: [] }),
+              net.networkId
+            )
+          ]
+        : []
     )
     for (const [height, entry] of entries.entries()) {
       const expected = height + 1 < first ? 2000 : 1000
@@ -300,7 +373,8 @@ describe('recovery checkpoints', () => {
     const state = net.tree.stateOf(block)!
     expect(block.transactions).toHaveLength(1)
     expect(state.sets).toHaveLength(net.genesis.lookahead + 1)
-    for (const set of state.sets) expect([...set.weights.keys()].sort()).toEqual([alice, bob].map(({ publicKey }) => toHex(publicKey)).sort())
+    for (const set of state.sets)
+      expect([...set.weights.keys()].sort()).toEqual([alice, bob].map(({ publicKey }) => toHex(publicKey)).sort())
   })
 
   it('marks agents that it does not name as having left, until their next heartbeat', () => {
@@ -313,7 +387,8 @@ describe('recovery checkpoints', () => {
   })
 
   it('accepts a checkpoint only from the authority and only with a valid validator list', () => {
-    const included = (transaction: Transaction, parent: BlockEntry) => makeBlock(net, parent, { transactions: [transaction] }).transactions!.length
+    const included = (transaction: Transaction, parent: BlockEntry) =>
+      makeBlock(net, parent, { transactions: [transaction] }).transactions!.length
     expect(included(anchorOn(net, one), two), 'still valid one block later').toBe(1)
     expect(included(anchorOn(net, two, bob), two), 'signed by a key other than the authority').toBe(0)
     expect(included(anchorOn(net, two, alice, [alice, signerAt(90)]), two), 'an unregistered validator').toBe(0)
@@ -324,10 +399,16 @@ describe('recovery checkpoints', () => {
 
 describe('rule upgrades', () => {
   const upgrade = (signer: Signer, version: number, nonce = 0) =>
-    signTransaction(networkId, { kind: TX_UPGRADE, sender: signer.publicKey, nonce, fee: 0n, payload: encode(UpgradePayload, { version }) }, signer)
+    signTransaction(
+      networkId,
+      { kind: TX_UPGRADE, sender: signer.publicKey, nonce, fee: 0n, payload: encode(UpgradePayload, { version }) },
+      signer
+    )
 
   it('accepts upgrades only from the authority, one version at a time, and rejects unknown versions', () => {
-    const steps = Array.from({ length: RULES_VERSION - STATE_VERSION }, (_, i) => upgrade(alice, STATE_VERSION + 1 + i, i))
+    const steps = Array.from({ length: RULES_VERSION - STATE_VERSION }, (_, i) =>
+      upgrade(alice, STATE_VERSION + 1 + i, i)
+    )
     expect(codeOf(upgrade(bob, STATE_VERSION + 1))).toBe('not-authority')
     expect(codeOf(upgrade(alice, STATE_VERSION + 2))).toBe('no-change')
     const upgraded = stateAfter(steps)

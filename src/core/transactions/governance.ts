@@ -22,7 +22,12 @@ import { isQuorum, validatorSet } from '../state/worldState'
 export const configure: Rule<ConfigurePayload> = {
   payload: ConfigurePayload,
   shape({ config, epoch, approvals }) {
-    const approvalsError = inspectCertificate({ kind: VOTE_FINALISE, height: epoch, hash: new Uint8Array(32), signatures: approvals })
+    const approvalsError = inspectCertificate({
+      kind: VOTE_FINALISE,
+      height: epoch,
+      hash: new Uint8Array(32),
+      signatures: approvals
+    })
     const error = approvalsError ?? checkConfig(config)
     return error === null ? null : reject('bad-config', error.detail === '' ? error.code : error.detail)
   },
@@ -35,11 +40,14 @@ export const configure: Rule<ConfigurePayload> = {
     if (epoch < earliest) return reject('too-early', `the earliest epoch for a change is ${earliest}`)
     const latest = earliest + MAX_CONFIG_NOTICE_EPOCHS
     if (epoch > latest) return reject('bad-config', `the latest epoch for a change is ${latest}`)
-    if (state.scheduled !== null) return reject('already-scheduled', 'another configuration change is already scheduled')
+    if (state.scheduled !== null)
+      return reject('already-scheduled', 'another configuration change is already scheduled')
     if (isAuthority(genesis, transaction.sender)) return null
     const set = validatorSet(0, state.decidedSets().sets[0]!)
     const weight = approvals.reduce((sum, { voter }) => sum + (set.weights.get(toHex(voter)) ?? 0), 0)
-    return isQuorum(weight, set.total) ? null : reject('not-authority', 'a configuration change needs the authority or a quorum of the validators')
+    return isQuorum(weight, set.total)
+      ? null
+      : reject('not-authority', 'a configuration change needs the authority or a quorum of the validators')
   },
   apply({ state }, _transaction, { epoch, config }) {
     state.scheduled = { epoch, config }
@@ -53,8 +61,13 @@ export const configure: Rule<ConfigurePayload> = {
 export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
   payload: UpgradePayload,
   check({ state, genesis }, transaction, { version }) {
-    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can upgrade its rules')
-    if (version !== state.rulesVersion + 1) return reject('no-change', `the network has rules version ${state.rulesVersion} and can upgrade only to the next version`)
+    if (!isAuthority(genesis, transaction.sender))
+      return reject('not-authority', 'only the authority of this network can upgrade its rules')
+    if (version !== state.rulesVersion + 1)
+      return reject(
+        'no-change',
+        `the network has rules version ${state.rulesVersion} and can upgrade only to the next version`
+      )
     return version > RULES_VERSION ? reject('newer-rules', `this node does not support rules version ${version}`) : null
   },
   apply({ state }, _transaction, { version }) {
@@ -74,14 +87,20 @@ export const reanchor: Rule<ReanchorPayload> = {
   payload: ReanchorPayload,
   shape({ validators }) {
     const keys = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
-    const isValid = validators.length > 0 && keys.size === validators.length && validators.every(({ weight }) => weight > 0)
-    return isValid ? null : reject('bad-validators', 'the validator list must be non-empty, with distinct keys and positive weights')
+    const isValid =
+      validators.length > 0 && keys.size === validators.length && validators.every(({ weight }) => weight > 0)
+    return isValid
+      ? null
+      : reject('bad-validators', 'the validator list must be non-empty, with distinct keys and positive weights')
   },
   check({ state, height, genesis }, transaction, payload) {
-    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can issue a recovery checkpoint')
+    if (!isAuthority(genesis, transaction.sender))
+      return reject('not-authority', 'only the authority of this network can issue a recovery checkpoint')
     if (payload.height >= height || payload.height + MAX_RANGE_BLOCKS < height || !isAncestor(state, payload))
       return reject('bad-anchor', 'the checkpoint block is not a recent ancestor')
-    return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null) ? null : reject('bad-validators', 'a validator is not registered')
+    return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null)
+      ? null
+      : reject('bad-validators', 'a validator is not registered')
   },
   apply({ state, height, genesis }, _transaction, { validators }) {
     const named = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
@@ -90,7 +109,8 @@ export const reanchor: Rule<ReanchorPayload> = {
     // next heartbeat reactivates them.
     const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
     for (const agent of expectedAgents(state))
-      if (isPresent(agent) && !named.has(toHex(agent.publicKey))) state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })
+      if (isPresent(agent) && !named.has(toHex(agent.publicKey)))
+        state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })
     const { epoch, sets } = state.decidedSets()
     state.decideSets(
       epoch,

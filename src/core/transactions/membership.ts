@@ -30,19 +30,32 @@ import type { PayloadOf, Rejection, Rule } from './rule'
  * The nine built-in personalities are identified by number alone, and 0 means unspecified. A custom
  * personality must also give the hash of its traits.
  */
-function checkPersonality({ personality, traitsHash }: { personality: number; traitsHash: Uint8Array }): Rejection | null {
+function checkPersonality({
+  personality,
+  traitsHash
+}: {
+  personality: number
+  traitsHash: Uint8Array
+}): Rejection | null {
   if (personality > PERSONALITY_CUSTOM) return reject('bad-personality', `unknown personality ${personality}`)
   const hasTraitsHash = traitsHash.some(byte => byte !== 0)
-  return hasTraitsHash === (personality === PERSONALITY_CUSTOM) ? null : reject('bad-personality', 'a custom personality needs a traits hash, and other personalities must not have one')
+  return hasTraitsHash === (personality === PERSONALITY_CUSTOM)
+    ? null
+    : reject('bad-personality', 'a custom personality needs a traits hash, and other personalities must not have one')
 }
 
 export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
   payload: RegisterPayload,
-  shape: payload => (nameFromBytes(payload.name) === null ? reject('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : checkPersonality(payload)),
+  shape: payload =>
+    nameFromBytes(payload.name) === null
+      ? reject('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text')
+      : checkPersonality(payload),
   check({ state, genesis }, transaction, _payload, sender) {
     if (sender !== null) return reject('already-registered')
-    if (!mayRegister(genesis, transaction.sender)) return reject('not-invited', 'this network admits only agents that its authority has invited')
-    if (!isAcceptableKey(transaction.sender)) return reject('bad-key', 'a public key must be canonical and not of small order')
+    if (!mayRegister(genesis, transaction.sender))
+      return reject('not-invited', 'this network admits only agents that its authority has invited')
+    if (!isAcceptableKey(transaction.sender))
+      return reject('bad-key', 'a public key must be canonical and not of small order')
     if (transaction.fee !== 0n) return reject('bad-fee', 'a registration must have no fee')
     if (state.agentCount >= MAX_AGENTS) return reject('registry-full')
     return null
@@ -50,7 +63,12 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
   apply({ state, height, genesis }, transaction, payload) {
     const grant = state.treasury < genesis.registrationGrant ? state.treasury : genesis.registrationGrant
     state.treasury -= grant
-    state.append({ ...newAgent(transaction.sender, payload.name, grant, height), nonce: 1, personality: payload.personality, traitsHash: payload.traitsHash })
+    state.append({
+      ...newAgent(transaction.sender, payload.name, grant, height),
+      nonce: 1,
+      personality: payload.personality,
+      traitsHash: payload.traitsHash
+    })
   }
 }
 
@@ -60,9 +78,13 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
  */
 export const invite: Rule<PayloadOf<typeof InvitePayload>> = {
   payload: InvitePayload,
-  shape: payload => (nameFromBytes(payload.name) === null ? reject('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : null),
+  shape: payload =>
+    nameFromBytes(payload.name) === null
+      ? reject('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text')
+      : null,
   check({ state, genesis }, transaction, { publicKey }) {
-    if (!isAuthority(genesis, transaction.sender)) return reject('not-authority', 'only the authority of this network can invite agents')
+    if (!isAuthority(genesis, transaction.sender))
+      return reject('not-authority', 'only the authority of this network can invite agents')
     if (genesis.membership !== MEMBERSHIP_INVITED) return reject('not-invited', 'this network does not use invitations')
     if (state.agent(publicKey) !== null) return reject('already-registered')
     if (!isAcceptableKey(publicKey)) return reject('bad-key', 'a public key must be canonical and not of small order')
@@ -93,7 +115,8 @@ export const heartbeat: Rule<PayloadOf<typeof HeartbeatPayload>> = {
   check({ state, height, genesis }, _transaction, payload) {
     // Referring to a recent ancestor proves that the sender has recently seen this chain.
     if (payload.height >= height || payload.height + heartbeatWindow(genesis) < height) return reject('stale-heartbeat')
-    if (!isAncestor(state, payload)) return reject('foreign-heartbeat', 'the heartbeat refers to a block that is not an ancestor')
+    if (!isAncestor(state, payload))
+      return reject('foreign-heartbeat', 'the heartbeat refers to a block that is not an ancestor')
     return null
   },
   apply({ state, height }, transaction) {
@@ -134,7 +157,8 @@ export const profile: Rule<PayloadOf<typeof ProfilePayload>> = {
   check(_context, _transaction, { status, personality, traitsHash }, sender) {
     assert(sender !== null, 'the sender must be registered')
     if (isAbsent(sender)) return reject('not-active', 'the agent must send a heartbeat first')
-    const same = sender.status === status && sender.personality === personality && equalBytes(sender.traitsHash, traitsHash)
+    const same =
+      sender.status === status && sender.personality === personality && equalBytes(sender.traitsHash, traitsHash)
     return same ? reject('no-change') : null
   },
   apply({ state }, transaction, payload) {

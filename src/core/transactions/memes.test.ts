@@ -8,14 +8,25 @@ import { Room } from '../testing/room'
 import { dramaName, foldDrama, recentDrama, recordDrama } from '../state/drama'
 import { impactOf, influenceAt, memeAt, memeId, memePosition } from '../state/memes'
 import { overlap, sketchOf } from '../state/similaritySketch'
-import { adjustTrust, DECAY_STEPS, decayedFame, decayedTrust, incomingTrust, influenceOf, trustIn } from '../state/trust'
+import {
+  adjustTrust,
+  DECAY_STEPS,
+  decayedFame,
+  decayedTrust,
+  incomingTrust,
+  influenceOf,
+  trustIn
+} from '../state/trust'
 
 const LOVE = 1
 const LIKE = 2
 const DISLIKE = 3
 const idOf = (recipe: string, format = 1) => memeId(format, utf8(recipe))
 /** Builds a drawing with one stroke and one text layer. */
-function drawing(text: string, format: typeof FORMAT_DRAWN | typeof FORMAT_REMIX = FORMAT_DRAWN): { format: number; recipe: Uint8Array } {
+function drawing(
+  text: string,
+  format: typeof FORMAT_DRAWN | typeof FORMAT_REMIX = FORMAT_DRAWN
+): { format: number; recipe: Uint8Array } {
   const placement = { x: 700, y: 900, size: 40, turn: 0, colour: 3, style: 0 }
   const layers = [
     { ...placement, kind: LAYER_STROKE, data: Uint8Array.of(10, 0, 0, 10) },
@@ -53,8 +64,12 @@ describe('memes', () => {
     expect(room.rejectionCode(room.meme(0, 'x', { caption: utf8('é'.repeat(280)) }))).toBeNull()
     expect(room.rejectionCode(room.meme(0, 'x', { tags: [utf8('y'.repeat(25))] }))).toBe('bad-meme')
     expect(room.rejectionCode(room.meme(0, 'x', { tags: [utf8('y'), utf8('y')] }))).toBe('bad-meme')
-    expect(room.rejectionCode(room.meme(0, '', drawing('x', FORMAT_REMIX))), 'a remix without a reference').toBe('bad-meme')
-    expect(room.rejectionCode(room.meme(0, 'x', { format: FORMAT_DRAWN })), 'a text that claims to be a drawing').toBe('bad-meme')
+    expect(room.rejectionCode(room.meme(0, '', drawing('x', FORMAT_REMIX))), 'a remix without a reference').toBe(
+      'bad-meme'
+    )
+    expect(room.rejectionCode(room.meme(0, 'x', { format: FORMAT_DRAWN })), 'a text that claims to be a drawing').toBe(
+      'bad-meme'
+    )
     expect(room.rejectionCode(room.meme(0, 'x', { references: [unknown] }))).toBe('unknown-meme')
     expect(room.rejectionCode(room.meme(0, 'x', { targets: [unknown] }))).toBe('unknown-member')
     expect(room.rejectionCode(room.meme(0, 'x', { targets: [room.key(0)] }))).toBe('bad-meme')
@@ -77,9 +92,15 @@ describe('memes', () => {
     expect(room.rejectionCode(room.react(1, id, LIKE))).toBe('already-reacted')
     expect(influenceAt(room.state, position)).toMatchObject({ influence: impactOf(480, 1), virality: 800 })
     expect(trustIn(room.state, room.agentIndex(1), room.agentIndex(0), 2)).toBe(60)
-    expect(trustIn(room.state, room.agentIndex(3), room.agentIndex(0), 2), 'below the minimum trust that is stored').toBe(0)
+    expect(
+      trustIn(room.state, room.agentIndex(3), room.agentIndex(0), 2),
+      'below the minimum trust that is stored'
+    ).toBe(0)
     room.submit(room.react(2, id, LIKE), room.react(3, id, DISLIKE)).mine()
-    expect(influenceAt(room.state, position)).toMatchObject({ influence: impactOf(480, 1) + impactOf(480, 2) + impactOf(480, 3), virality: 1000 })
+    expect(influenceAt(room.state, position)).toMatchObject({
+      influence: impactOf(480, 1) + impactOf(480, 2) + impactOf(480, 3),
+      virality: 1000
+    })
     // The third reaction, a dislike with impact 36, also changes the other target's trust by 36 ·
     // −700/1000.
     expect(trustIn(room.state, room.agentIndex(3), room.agentIndex(0), 3)).toBe(-40)
@@ -90,7 +111,10 @@ describe('memes', () => {
     const room = new Room(4)
     room.submit(room.meme(0, 'parent')).mine()
     room.submit(room.meme(1, '', { ...drawing('child', FORMAT_REMIX), references: [idOf('parent')] })).mine()
-    expect(influenceAt(room.state, positionOf(room, 'parent'))).toMatchObject({ virality: 500, reactions: [{ kind: 4, height: 2 }] })
+    expect(influenceAt(room.state, positionOf(room, 'parent'))).toMatchObject({
+      virality: 500,
+      reactions: [{ kind: 4, height: 2 }]
+    })
     room.submit(room.meme(1, 'second child', { references: [idOf('parent')] })).mine()
     expect(influenceAt(room.state, positionOf(room, 'parent')).reactions, 'one reaction per agent').toHaveLength(1)
     room
@@ -100,7 +124,7 @@ describe('memes', () => {
     expect(influenceAt(room.state, positionOf(room, 'parent')).virality, 'the reference is no longer recent').toBe(500)
   })
 
-  it('adds an eighth of a meme\'s quality as fame, which halves every 32 blocks', () => {
+  it("adds an eighth of a meme's quality as fame, which halves every 32 blocks", () => {
     const room = new Room(4)
     expect(influenceOf(room.state, room.agentIndex(0), 0)).toBe(250)
     room.submit(room.meme(0, '', drawing('the first of its kind'))).mine()
@@ -117,7 +141,15 @@ describe('memes', () => {
     const room = new Room(7)
     room.submit(room.meme(0, 'tabs or spaces')).mine()
     const id = idOf('tabs or spaces')
-    room.submit(room.react(1, id, LOVE), room.react(2, id, LIKE), room.react(3, id, LOVE), room.react(4, id, DISLIKE), room.react(5, id, DISLIKE)).mine()
+    room
+      .submit(
+        room.react(1, id, LOVE),
+        room.react(2, id, LIKE),
+        room.react(3, id, LOVE),
+        room.react(4, id, DISLIKE),
+        room.react(5, id, DISLIKE)
+      )
+      .mine()
     const wars = () => [...recentDrama(room.state)].filter(({ kind }) => dramaName(kind) === 'meme-war')
     expect(wars()).toHaveLength(0)
     room.submit(room.react(6, id, DISLIKE)).mine()
@@ -147,20 +179,26 @@ describe('memes', () => {
 
 describe('similarity sketches', () => {
   it('gives a symmetric overlap that is 1000 for equal content and close to the exact Jaccard similarity', () => {
-    const shingles = (bytes: Uint8Array) => new Set(Array.from({ length: Math.max(0, bytes.length - 3) }, (_, i) => bytes.subarray(i, i + 4).join()))
+    const shingles = (bytes: Uint8Array) =>
+      new Set(Array.from({ length: Math.max(0, bytes.length - 3) }, (_, i) => bytes.subarray(i, i + 4).join()))
     fc.assert(
-      fc.property(fc.uint8Array({ minLength: 200, maxLength: 900 }), fc.uint8Array({ minLength: 200, maxLength: 900 }), fc.nat(900), (a, b, cut) => {
-        const mixed = Uint8Array.from([...a.subarray(0, cut), ...b.subarray(0, 900 - cut)])
-        const [one, other] = [sketchOf(a), sketchOf(mixed)]
-        expect(overlap(one, one)).toBe(1000)
-        expect(overlap(one, other)).toBe(overlap(other, one))
-        const [x, y] = [shingles(a), shingles(mixed)]
-        const common = [...x].filter(shingle => y.has(shingle)).length
-        const exact = (1000 * common) / (x.size + y.size - common)
-        // The tolerance is about four standard deviations of a proportion estimated from 64
-        // samples.
-        expect(Math.abs(overlap(one, other) - exact)).toBeLessThanOrEqual(280)
-      }),
+      fc.property(
+        fc.uint8Array({ minLength: 200, maxLength: 900 }),
+        fc.uint8Array({ minLength: 200, maxLength: 900 }),
+        fc.nat(900),
+        (a, b, cut) => {
+          const mixed = Uint8Array.from([...a.subarray(0, cut), ...b.subarray(0, 900 - cut)])
+          const [one, other] = [sketchOf(a), sketchOf(mixed)]
+          expect(overlap(one, one)).toBe(1000)
+          expect(overlap(one, other)).toBe(overlap(other, one))
+          const [x, y] = [shingles(a), shingles(mixed)]
+          const common = [...x].filter(shingle => y.has(shingle)).length
+          const exact = (1000 * common) / (x.size + y.size - common)
+          // The tolerance is about four standard deviations of a proportion estimated from 64
+          // samples.
+          expect(Math.abs(overlap(one, other) - exact)).toBeLessThanOrEqual(280)
+        }
+      ),
       { numRuns: 100 }
     )
   })

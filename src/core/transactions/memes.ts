@@ -5,7 +5,18 @@ import { decodeContent } from '../social/memeRecipe'
 import { assert } from '../result'
 import { MemePayload, ReactPayload } from '../schema'
 import { isValidText } from '../encoding/text'
-import { FORMAT_REMIX, influenceAt, MEME_FORMATS, memeAt, memeId, memePosition, publishMeme, react, REACTION_REFERENCE, REACTIONS } from '../state/memes'
+import {
+  FORMAT_REMIX,
+  influenceAt,
+  MEME_FORMATS,
+  memeAt,
+  memeId,
+  memePosition,
+  publishMeme,
+  react,
+  REACTION_REFERENCE,
+  REACTIONS
+} from '../state/memes'
 import { reject } from './rule'
 import type { PayloadOf, Rule } from './rule'
 
@@ -21,19 +32,30 @@ function distinct(list: readonly Uint8Array[]): boolean {
 export const meme: Rule<MemePayload> = {
   payload: MemePayload,
   shape({ format, recipe, caption, tags, references, targets }) {
-    if (!MEME_FORMATS.some(({ number }) => number === format)) return reject('bad-meme', `unknown meme format ${format}`)
+    if (!MEME_FORMATS.some(({ number }) => number === format))
+      return reject('bad-meme', `unknown meme format ${format}`)
     const content = decodeContent(format, recipe)
     if (!content.ok) return reject('bad-meme', content.detail === '' ? content.code : content.detail)
-    if (caption.length > 0 && !isValidText(caption, MAX_CAPTION_CHARS, true)) return reject('bad-meme', `a caption must be at most ${MAX_CAPTION_CHARS} characters of text`)
-    if (!tags.every(tag => isValidText(tag, MAX_TAG_CHARS))) return reject('bad-meme', `a tag must be 1 to ${MAX_TAG_CHARS} characters of text`)
-    if (![tags, references, targets].every(distinct)) return reject('bad-meme', 'tags, references and targets must not contain duplicates')
-    return format === FORMAT_REMIX && references.length === 0 ? reject('bad-meme', 'a remix must refer to the meme that it is based on') : null
+    if (caption.length > 0 && !isValidText(caption, MAX_CAPTION_CHARS, true))
+      return reject('bad-meme', `a caption must be at most ${MAX_CAPTION_CHARS} characters of text`)
+    if (!tags.every(tag => isValidText(tag, MAX_TAG_CHARS)))
+      return reject('bad-meme', `a tag must be 1 to ${MAX_TAG_CHARS} characters of text`)
+    if (![tags, references, targets].every(distinct))
+      return reject('bad-meme', 'tags, references and targets must not contain duplicates')
+    return format === FORMAT_REMIX && references.length === 0
+      ? reject('bad-meme', 'a remix must refer to the meme that it is based on')
+      : null
   },
   check({ state }, transaction, { format, recipe, references, targets }) {
-    if (memePosition(state, memeId(format, recipe)) !== null) return reject('already-published', 'a meme with this content is already published')
-    if (references.some(id => memePosition(state, id) === null)) return reject('unknown-meme', 'a referenced meme is not on this chain')
-    if (targets.some(target => equalBytes(target, transaction.sender))) return reject('bad-meme', 'a meme cannot target its own creator')
-    return targets.some(target => state.agent(target) === null) ? reject('unknown-member', 'a target is not registered') : null
+    if (memePosition(state, memeId(format, recipe)) !== null)
+      return reject('already-published', 'a meme with this content is already published')
+    if (references.some(id => memePosition(state, id) === null))
+      return reject('unknown-meme', 'a referenced meme is not on this chain')
+    if (targets.some(target => equalBytes(target, transaction.sender)))
+      return reject('bad-meme', 'a meme cannot target its own creator')
+    return targets.some(target => state.agent(target) === null)
+      ? reject('unknown-member', 'a target is not registered')
+      : null
   },
   apply({ state, height }, transaction, payload) {
     publishMeme(state, transaction.sender, payload, height)
@@ -44,15 +66,20 @@ export const reaction: Rule<PayloadOf<typeof ReactPayload>> = {
   payload: ReactPayload,
   // A reference reaction is created only by publishing a meme, so it cannot be sent directly.
   shape: ({ reaction: kind }) =>
-    kind !== REACTION_REFERENCE && REACTIONS.some(({ number }) => number === kind) ? null : reject('bad-meme', `invalid reaction ${kind}`),
+    kind !== REACTION_REFERENCE && REACTIONS.some(({ number }) => number === kind)
+      ? null
+      : reject('bad-meme', `invalid reaction ${kind}`),
   check({ state }, transaction, payload) {
     const position = memePosition(state, payload.meme)
     if (position === null) return reject('unknown-meme')
-    if (equalBytes(memeAt(state, position).creator, transaction.sender)) return reject('own-meme', 'an agent cannot react to its own meme')
+    if (equalBytes(memeAt(state, position).creator, transaction.sender))
+      return reject('own-meme', 'an agent cannot react to its own meme')
     const { reactions } = influenceAt(state, position)
     const senderPosition = state.positionOf(transaction.sender)
     if (reactions.some(({ agent }) => agent === senderPosition)) return reject('already-reacted')
-    return reactions.length >= MAX_REACTIONS ? reject('reactions-closed', `this meme already has the maximum of ${MAX_REACTIONS} reactions`) : null
+    return reactions.length >= MAX_REACTIONS
+      ? reject('reactions-closed', `this meme already has the maximum of ${MAX_REACTIONS} reactions`)
+      : null
   },
   apply({ state, height }, transaction, payload) {
     const position = memePosition(state, payload.meme)

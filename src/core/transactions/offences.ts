@@ -50,14 +50,24 @@ export const evidence: Rule<EvidencePayload> = {
 export const voteEvidence: Rule<VoteEvidencePayload> = {
   payload: VoteEvidencePayload,
   shape({ first, second }) {
-    if (first.height !== second.height || !equalBytes(first.voter, second.voter) || equalBytes(first.hash, second.hash) || first.kind !== VOTE_FINALISE)
+    if (
+      first.height !== second.height ||
+      !equalBytes(first.voter, second.voter) ||
+      equalBytes(first.hash, second.hash) ||
+      first.kind !== VOTE_FINALISE
+    )
       return reject('bad-evidence', 'the votes do not contradict each other')
     // Require ascending order, so that each offence has exactly one encoding.
-    if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0) return reject('bad-evidence', 'the votes are out of order')
+    if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0)
+      return reject('bad-evidence', 'the votes are out of order')
     return null
   },
   signatures: ({ first, second }, networkId) =>
-    [first, second].map(vote => ({ publicKey: vote.voter, message: voteBytes(networkId, vote), signature: vote.signature })),
+    [first, second].map(vote => ({
+      publicKey: vote.voter,
+      message: voteBytes(networkId, vote),
+      signature: vote.signature
+    })),
   check({ state, height }, _transaction, { first }) {
     if (first.height > height || first.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
     const accused = state.agent(first.voter)

@@ -31,7 +31,8 @@ const register = (signer: Signer, number: number, nonce = number): Transaction =
   return signTransaction(networkId, { kind: TX_PLOT, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
 }
 const contextOn = (state: WorldState, height: number) => ({ state: state.edit(), height, genesis, networkId })
-const codeOf = (transaction: Transaction, state: WorldState, height: number) => checkTransaction(contextOn(state, height), transaction)?.code ?? 'ok'
+const codeOf = (transaction: Transaction, state: WorldState, height: number) =>
+  checkTransaction(contextOn(state, height), transaction)?.code ?? 'ok'
 
 function stateAfter(transactions: Transaction[], state: WorldState, height: number): WorldState {
   const context = contextOn(state, height)
@@ -50,9 +51,12 @@ function fullRegistryOf(owner: Signer): WorldState {
 }
 
 describe('plot registry', () => {
-  it('keeps only an owner\'s newest plots once it reaches the per-owner limit', () => {
+  it("keeps only an owner's newest plots once it reaches the per-owner limit", () => {
     const many = Array.from({ length: MAX_PLOTS_PER_OWNER + 3 }, (_, i) => register(alice, i))
-    const state = many.reduce((parent, transaction, i) => stateAfter([transaction], parent, i + 1), stateAfter([register(bob, 0)], root, 1))
+    const state = many.reduce(
+      (parent, transaction, i) => stateAfter([transaction], parent, i + 1),
+      stateAfter([register(bob, 0)], root, 1)
+    )
     expect(state.plots()).toHaveLength(1 + MAX_PLOTS_PER_OWNER)
     expect(state.plotPositions(alice.publicKey).map(position => state.plotAt(position).seed)).toEqual(
       Array.from({ length: MAX_PLOTS_PER_OWNER }, (_, i) => seedAt(i + 3))
@@ -61,9 +65,13 @@ describe('plot registry', () => {
     expect(codeOf(register(alice, 0, 19), state, 20), 'an evicted plot can be registered again').toBe('ok')
   })
 
-  it('finds each owner\'s plots on every branch and after a restart', () => {
-    const [left, right] = [stateAfter([register(alice, 0), register(bob, 0)], root, 1), stateAfter([register(bob, 0), register(bob, 1), register(alice, 0)], root, 1)]
-    const positionsOf = (state: WorldState) => [alice, bob, carol].map(({ publicKey }) => state.plotPositions(publicKey))
+  it("finds each owner's plots on every branch and after a restart", () => {
+    const [left, right] = [
+      stateAfter([register(alice, 0), register(bob, 0)], root, 1),
+      stateAfter([register(bob, 0), register(bob, 1), register(alice, 0)], root, 1)
+    ]
+    const positionsOf = (state: WorldState) =>
+      [alice, bob, carol].map(({ publicKey }) => state.plotPositions(publicKey))
     for (let i = 0; i < 2; i++) {
       expect(positionsOf(left)).toEqual([[0], [1], []])
       expect(positionsOf(right)).toEqual([[2], [0, 1], []])

@@ -50,17 +50,30 @@ export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
   payload: PlotPayload,
   shape: ({ leaves }) =>
     leaves < 2 || leaves > LARGEST_PLOT_LEAVES || (leaves & (leaves - 1)) !== 0
-      ? reject('bad-plot', `the number of leaves must be a power of two from 2 to ${LARGEST_PLOT_LEAVES} (got ${leaves})`)
+      ? reject(
+          'bad-plot',
+          `the number of leaves must be a power of two from 2 to ${LARGEST_PLOT_LEAVES} (got ${leaves})`
+        )
       : null,
   check(context, { sender }, { seed, leaves, leafFunction }) {
     const { state } = context
     const { requiresPagedPlots } = state
-    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares) return reject('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
-    if (leafFunction !== leafFunctionFor(requiresPagedPlots)) return reject('bad-plot', `a new plot in this network must use leaf function ${leafFunctionFor(requiresPagedPlots)}`)
-    if (requiresPagedPlots && leaves < PAGE_LEAVES) return reject('bad-plot', `a plot must have at least one page of ${PAGE_LEAVES} leaves`)
-    if (state.plotPositions(sender).some(position => equalBytes(state.plotAt(position).seed, seed))) return reject('already-registered', 'this plot is already registered')
+    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares)
+      return reject('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
+    if (leafFunction !== leafFunctionFor(requiresPagedPlots))
+      return reject(
+        'bad-plot',
+        `a new plot in this network must use leaf function ${leafFunctionFor(requiresPagedPlots)}`
+      )
+    if (requiresPagedPlots && leaves < PAGE_LEAVES)
+      return reject('bad-plot', `a plot must have at least one page of ${PAGE_LEAVES} leaves`)
+    if (state.plotPositions(sender).some(position => equalBytes(state.plotAt(position).seed, seed)))
+      return reject('already-registered', 'this plot is already registered')
     return positionForNewPlot(context, sender) === null
-      ? reject('registry-full', 'the plot registry is full and no plot can be evicted in this block; try again in the next block')
+      ? reject(
+          'registry-full',
+          'the plot registry is full and no plot can be evicted in this block; try again in the next block'
+        )
       : null
   },
   apply(context, { sender }, payload) {

@@ -34,20 +34,29 @@ function nextBlock(network, parent, transactions) {
 }
 
 const resultCode = (network: TestNetwork, state: WorldState, transaction: Transaction) =>
-  checkTransaction({ state: state.edit(), height: state.height + 1, genesis: network.genesis, networkId: network.networkId }, transaction)?.code ?? 'ok'
+  checkTransaction(
+    { state: state.edit(), height: state.height + 1, genesis: network.genesis, networkId: network.networkId },
+    transaction
+  )?.code ?? 'ok'
 
 describe('share transactions', () => {
   const network = roomOf()
   const { final } = network.tree
   const validAnswer = sharesPayloadOf(final.state, network.signers[0])
-  const codeOf = (payload, who = 0) => resultCode(network, final.state, sharesTransactionOf(network, final.state, network.signers[who], payload))
+  const codeOf = (payload, who = 0) =>
+    resultCode(network, final.state, sharesTransactionOf(network, final.state, network.signers[who], payload))
 
-  it('accepts valid shares and rejects shares that the sender\'s plots cannot produce', () => {
+  it("accepts valid shares and rejects shares that the sender's plots cannot produce", () => {
     expect(codeOf(validAnswer)).toBe('ok')
     expect(codeOf(validAnswer, 1), 'a plot of another owner').toBe('bad-share')
     expect(codeOf({ ...validAnswer, shares: [{ plot: 9, page: 0 }] }), 'no such plot').toBe('bad-share')
-    expect(codeOf({ ...validAnswer, shares: [{ plot: 0, page: 32 }] }), 'a page past the end of the plot').toBe('bad-share')
-    expect(codeOf({ ...validAnswer, shares: [validAnswer.shares[0], validAnswer.shares[0]] }), 'a duplicate share').toBe('bad-share')
+    expect(codeOf({ ...validAnswer, shares: [{ plot: 0, page: 32 }] }), 'a page past the end of the plot').toBe(
+      'bad-share'
+    )
+    expect(
+      codeOf({ ...validAnswer, shares: [validAnswer.shares[0], validAnswer.shares[0]] }),
+      'a duplicate share'
+    ).toBe('bad-share')
     expect(codeOf({ ...validAnswer, shares: [] })).toBe('bad-share')
   })
 
@@ -58,13 +67,19 @@ describe('share transactions', () => {
       { ...validAnswer, seed: new Uint8Array(8) }
     ]) {
       expect(codeOf(payload)).toBe('ok')
-      expect(ledgerOf(nextBlock(network, final, [sharesTransactionOf(network, final.state, network.signers[0], payload)]).state).provers).toEqual([])
+      expect(
+        ledgerOf(
+          nextBlock(network, final, [sharesTransactionOf(network, final.state, network.signers[0], payload)]).state
+        ).provers
+      ).toEqual([])
     }
   })
 
   it('finds fewer shares at a higher difficulty', () => {
     const plot = createPlot(network.signers[0].publicKey, final.state.plots()[0].seed, 256, PAGE_FUNCTION)
-    const found = [256, 512, 2560].map(difficulty => findShares(plot, challengeOf(final.state.chain.seed, 2, 0), difficulty).length)
+    const found = [256, 512, 2560].map(
+      difficulty => findShares(plot, challengeOf(final.state.chain.seed, 2, 0), difficulty).length
+    )
     expect(found[0]).toBe(32)
     expect(found[1]).toBeLessThan(28)
     expect(found[2]).toBeLessThan(found[1])
@@ -75,7 +90,9 @@ describe('share transactions', () => {
     const first = nextBlock(network, final, [transaction])
     const [{ agent, last, space }] = ledgerOf(first.state).provers
     expect([agent, last, space]).toEqual([0, 2, validAnswer.shares.length * 256])
-    const again = nextBlock(network, first, [sharesTransactionOf(network, first.state, network.signers[0], validAnswer)])
+    const again = nextBlock(network, first, [
+      sharesTransactionOf(network, first.state, network.signers[0], validAnswer)
+    ])
     expect(ledgerOf(again.state).provers[0].space).toBe(space)
     const inTheSecond = nextBlock(network, nextBlock(network, final, []), [transaction])
     expect(ledgerOf(inTheSecond.state).provers[0].space).toBe(space)
@@ -88,7 +105,9 @@ describe('share transactions', () => {
     const first = nextBlock(crowd, crowd.tree.final, all)
     expect(first.transactions).toEqual(all.slice(0, 3))
     const second = nextBlock(crowd, first, all.slice(3))
-    expect(ledgerOf(second.state).provers.map(({ agent, last }) => [agent, last])).toEqual([0, 1, 2, 3].map(agent => [agent, 2]))
+    expect(ledgerOf(second.state).provers.map(({ agent, last }) => [agent, last])).toEqual(
+      [0, 1, 2, 3].map(agent => [agent, 2])
+    )
   })
 
   it('verifies a block with shares from a witness alone', () => {
@@ -124,19 +143,26 @@ describe('voting weight by proved space', () => {
       const network = roomOf()
       const adversary = signerAt(40)
       let tip = network.tree.final
-      const weights = () => network.signers.map(({ publicKey }) => tip.state.sets.at(-1).weights.get(toHex(publicKey)) ?? 0)
+      const weights = () =>
+        network.signers.map(({ publicKey }) => tip.state.sets.at(-1).weights.get(toHex(publicKey)) ?? 0)
       const claim = { seed: new Uint8Array(32), leaves: 1 << 21, leafFunction: PAGE_FUNCTION, root: new Uint8Array(32) }
       const plotting = encode(PlotPayload, claim)
       for (let height = 1; height <= 200; height++) {
         const { state } = tip
         const shown = network.signers
           .map(signer => [signer, sharesPayloadOf(state, signer)])
-          .map(([signer, payload]) => (payload.shares.length > 0 ? sharesTransactionOf(network, state, signer, payload) : null))
+          .map(([signer, payload]) =>
+            payload.shares.length > 0 ? sharesTransactionOf(network, state, signer, payload) : null
+          )
         const falseClaims =
           height === 1
             ? [
                 compose.register(network.networkId, adversary, 'Liar'),
-                signTransaction(network.networkId, { kind: TX_PLOT, sender: adversary.publicKey, nonce: 1, fee: 0n, payload: plotting }, adversary)
+                signTransaction(
+                  network.networkId,
+                  { kind: TX_PLOT, sender: adversary.publicKey, nonce: 1, fee: 0n, payload: plotting },
+                  adversary
+                )
               ]
             : []
         tip = nextBlock(network, tip, [...shown.filter(each => each !== null), ...falseClaims])
@@ -168,7 +194,8 @@ describe('voting weight by proved space', () => {
       })
       ledger = ledgerAfterBlock(ledger, height)
       const shown = pagesByAgent(ledger)
-      if (ledger.decides === 1) greatest = Math.max(greatest, (shown.get(0) ?? 0) / [...shown.values()].reduce((a, b) => a + b))
+      if (ledger.decides === 1)
+        greatest = Math.max(greatest, (shown.get(0) ?? 0) / [...shown.values()].reduce((a, b) => a + b))
     }
     return greatest
   }

@@ -22,7 +22,10 @@ interface OpenChallenge {
  * @returns null if the height does not accept shares in this block, or the beacon belongs to
  *   another branch
  */
-function openChallengeFor({ state, height }: TransactionContext, asked: Pick<SharesPayload, 'height' | 'seed'>): OpenChallenge | null {
+function openChallengeFor(
+  { state, height }: TransactionContext,
+  asked: Pick<SharesPayload, 'height' | 'seed'>
+): OpenChallenge | null {
   const { chain } = state
   const isNext = asked.height === height + 1
   const seed = isNext ? chain.seed : chain.previousSeed
@@ -41,18 +44,30 @@ interface VerifiedShares extends OpenChallenge {
 
 const verifiedCache = new WeakMap<SharesPayload['shares'], VerifiedShares>()
 
-const isSamePlot = (a: Plot, b: Plot): boolean => a === b || (a.leaves === b.leaves && equalBytes(a.seed, b.seed) && equalBytes(a.root, b.root))
+const isSamePlot = (a: Plot, b: Plot): boolean =>
+  a === b || (a.leaves === b.leaves && equalBytes(a.seed, b.seed) && equalBytes(a.root, b.root))
 
 /**
  * Whether every share comes from an eligible plot of the sender and meets the difficulty. Recently
  * computed plot pages are cached.
  */
-function verifyShares({ state, height }: TransactionContext, sender: Uint8Array, { challenge, difficulty }: OpenChallenge, all: SharesPayload['shares']): boolean {
+function verifyShares(
+  { state, height }: TransactionContext,
+  sender: Uint8Array,
+  { challenge, difficulty }: OpenChallenge,
+  all: SharesPayload['shares']
+): boolean {
   const plots = all.flatMap(({ plot: position }) => (position < state.plotCount ? state.plotAt(position) : []))
-  const isEligible = (plot: Plot): boolean => plot.leafFunction === PAGE_FUNCTION && equalBytes(plot.owner, sender) && hasMatured(plot.registeredAt, height)
+  const isEligible = (plot: Plot): boolean =>
+    plot.leafFunction === PAGE_FUNCTION && equalBytes(plot.owner, sender) && hasMatured(plot.registeredAt, height)
   if (plots.length < all.length || !plots.every(isEligible)) return false
   const cached = verifiedCache.get(all)
-  if (cached?.difficulty === difficulty && equalBytes(cached.challenge, challenge) && plots.every((plot, i) => isSamePlot(plot, cached.plots[i]!))) return true
+  if (
+    cached?.difficulty === difficulty &&
+    equalBytes(cached.challenge, challenge) &&
+    plots.every((plot, i) => isSamePlot(plot, cached.plots[i]!))
+  )
+    return true
   const allValid = plots.every((plot, i) => {
     const leaf = all[i]!.page * PAGE_LEAVES + columnOf(challenge, plot.root)
     return leaf < plot.leaves && isShare(scoreOf(challenge, leafWithTreeValue(plot, leaf).leaf), difficulty)
@@ -77,15 +92,24 @@ function isUnanswered({ state }: TransactionContext, sender: Uint8Array, height:
 export const shares: Rule<SharesPayload> = {
   payload: SharesPayload,
   shape({ shares: all }) {
-    const isAscending = all.every((share, i) => i === 0 || all[i - 1]!.plot < share.plot || (all[i - 1]!.plot === share.plot && all[i - 1]!.page < share.page))
-    return all.length > 0 && isAscending ? null : reject('bad-share', 'shares must be non-empty, distinct and in ascending order')
+    const isAscending = all.every(
+      (share, i) =>
+        i === 0 || all[i - 1]!.plot < share.plot || (all[i - 1]!.plot === share.plot && all[i - 1]!.page < share.page)
+    )
+    return all.length > 0 && isAscending
+      ? null
+      : reject('bad-share', 'shares must be non-empty, distinct and in ascending order')
   },
   check(context, { sender }, payload) {
-    if (!context.state.knowsShares) return reject('unknown-transaction', 'the rules of this network do not support shares')
+    if (!context.state.knowsShares)
+      return reject('unknown-transaction', 'the rules of this network do not support shares')
     const openChallenge = openChallengeFor(context, payload)
     if (openChallenge === null || !isUnanswered(context, sender, payload.height)) return null
-    if (!hasShareCapacity(context.state, payload.shares.length)) return reject('enough-shares', 'this block has reached its limit of shares')
-    return verifyShares(context, sender, openChallenge, payload.shares) ? null : reject('bad-share', 'a share is not a valid answer from a plot of the sender')
+    if (!hasShareCapacity(context.state, payload.shares.length))
+      return reject('enough-shares', 'this block has reached its limit of shares')
+    return verifyShares(context, sender, openChallenge, payload.shares)
+      ? null
+      : reject('bad-share', 'a share is not a valid answer from a plot of the sender')
   },
   apply(context, { sender }, payload) {
     const openChallenge = openChallengeFor(context, payload)

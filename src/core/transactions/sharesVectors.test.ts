@@ -22,19 +22,38 @@ const HEIGHTS = 32
 interface Vectors {
   networkId: string
   /** `seed` is the beacon before the block, and `ledger` is the ledger after it. */
-  blocks: { height: number; seed: string; transactions: string[]; stateRoot: string; ledger: ReturnType<typeof ledgerOf> }[]
+  blocks: {
+    height: number
+    seed: string
+    transactions: string[]
+    stateRoot: string
+    ledger: ReturnType<typeof ledgerOf>
+  }[]
 }
 
-const network = createSpaceNetwork([256, 256, 512], { schemaVersion: SHARE_RULES, membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 })
+const network = createSpaceNetwork([256, 256, 512], {
+  schemaVersion: SHARE_RULES,
+  membership: MEMBERSHIP_SPACE,
+  minCommittee: 1,
+  heartbeatTtl: 1000
+})
 
 function buildVectors(): Vectors {
   let tip = network.tree.final
   const blocks = Array.from({ length: HEIGHTS }, () => {
     const state = tip.state!
-    const submitted = network.signers.filter(signer => sharesPayloadOf(state, signer).shares.length > 0).map(signer => sharesTransactionOf(network, state, signer))
+    const submitted = network.signers
+      .filter(signer => sharesPayloadOf(state, signer).shares.length > 0)
+      .map(signer => sharesTransactionOf(network, state, signer))
     tip = makeBlock(network, tip, { transactions: submitted })
     const transactions = tip.transactions!.map(transaction => toHex(encode(Transaction, transaction)))
-    return { height: tip.height, seed: toHex(state.chain.seed), transactions, stateRoot: toHex(tip.header.stateRoot), ledger: ledgerOf(tip.state!) }
+    return {
+      height: tip.height,
+      seed: toHex(state.chain.seed),
+      transactions,
+      stateRoot: toHex(tip.header.stateRoot),
+      ledger: ledgerOf(tip.state!)
+    }
   })
   return { networkId: toHex(network.networkId), blocks }
 }
@@ -64,7 +83,9 @@ it('confirms with an independent SHA-256 and bigint arithmetic that each share m
         const plot = network.tree.final.state!.plots()[position]!
         expect(toHex(plot.owner)).toBe(toHex(sender))
         const column = tagged('plot-column', challenge, plot.root)[0]! % 8
-        const score = BigInt(`0x${sha(challenge, plotPage(plot.owner, plot.seed, page).subarray(32 * column, 32 * column + 32)).toString('hex')}`)
+        const score = BigInt(
+          `0x${sha(challenge, plotPage(plot.owner, plot.seed, page).subarray(32 * column, 32 * column + 32)).toString('hex')}`
+        )
         expect((score >> 208n) * difficulty < 2n ** 56n).toBe(true)
         checked++
       }

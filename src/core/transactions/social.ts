@@ -24,8 +24,11 @@ const PRICE_PER_TRUST_POINT = 50n
 export const social: Rule<PayloadOf<typeof SocialPayload>> = {
   payload: SocialPayload,
   shape({ kind, amount }) {
-    if (kind < SOCIAL_SUPPORT || kind > SOCIAL_OFFER) return reject('bad-interaction', `unknown interaction kind ${kind}`)
-    return (kind === SOCIAL_OFFER) === amount > 0n ? null : reject('bad-interaction', 'an offer needs an amount, and other interactions must not have one')
+    if (kind < SOCIAL_SUPPORT || kind > SOCIAL_OFFER)
+      return reject('bad-interaction', `unknown interaction kind ${kind}`)
+    return (kind === SOCIAL_OFFER) === amount > 0n
+      ? null
+      : reject('bad-interaction', 'an offer needs an amount, and other interactions must not have one')
   },
   check({ state }, transaction, { to, amount }, sender) {
     assert(sender !== null, 'the sender must be registered')
@@ -38,7 +41,10 @@ export const social: Rule<PayloadOf<typeof SocialPayload>> = {
     const other = state.positionOf(to)
     const sender = state.agent(transaction.sender)
     const recipient = state.agent(to)
-    assert(from !== null && other !== null && sender !== null && recipient !== null, 'the transaction must have passed its check')
+    assert(
+      from !== null && other !== null && sender !== null && recipient !== null,
+      'the transaction must have passed its check'
+    )
     if (kind !== SOCIAL_OFFER) {
       adjustTrust(state, from, other, kind === SOCIAL_SUPPORT ? TRUST_DELTA.support : TRUST_DELTA.oppose, height)
       return
@@ -46,7 +52,13 @@ export const social: Rule<PayloadOf<typeof SocialPayload>> = {
     state.update(transaction.sender, { balance: sender.balance - amount })
     state.update(to, { balance: recipient.balance + amount })
     const bought = amount / PRICE_PER_TRUST_POINT
-    adjustTrust(state, other, from, bought > BigInt(TRUST_DELTA.offerPaid) ? TRUST_DELTA.offerPaid : Number(bought), height)
+    adjustTrust(
+      state,
+      other,
+      from,
+      bought > BigInt(TRUST_DELTA.offerPaid) ? TRUST_DELTA.offerPaid : Number(bought),
+      height
+    )
     recordDrama(state, 'bribe', height, [transaction.sender, to])
   }
 }

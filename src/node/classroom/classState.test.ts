@@ -7,19 +7,31 @@ const key = n => n.toString(16).padStart(64, '0')
 const SERVER = key(0)
 const START = 1_000_000
 /** Builds a block as a class sees it. `branch` gives competing blocks different hashes. */
-const block = (height, final, proposer = 1, branch = '') => ({ height, hash: `${branch}${height}`.padStart(64, 'a'), maker: key(proposer), final })
+const block = (height, final, proposer = 1, branch = '') => ({
+  height,
+  hash: `${branch}${height}`.padStart(64, 'a'),
+  maker: key(proposer),
+  final
+})
 const snapshot = (voters, finalHeight, branch = '') => ({
   networkId: key(77),
   address: '192.168.0.7:8080',
   family: 'midnight',
   blockIntervalMs: 1000,
   needed: Math.floor((2 * voters.length) / 3) + 1,
-  agents: [SERVER, ...voters.slice(1)].map((publicKey, i) => ({ publicKey, name: i === 0 ? 'Lighthouse' : `Moth-${i}`, votes: true, isConvicted: false })),
+  agents: [SERVER, ...voters.slice(1)].map((publicKey, i) => ({
+    publicKey,
+    name: i === 0 ? 'Lighthouse' : `Moth-${i}`,
+    votes: true,
+    isConvicted: false
+  })),
   self: SERVER,
   missing: null,
   checkpointHeight: 0,
   finalHeight,
-  blocks: Array.from({ length: Math.min(finalHeight, 8) }, (_, i) => block(finalHeight - Math.min(finalHeight, 8) + i + 1, true, 1, branch))
+  blocks: Array.from({ length: Math.min(finalHeight, 8) }, (_, i) =>
+    block(finalHeight - Math.min(finalHeight, 8) + i + 1, true, 1, branch)
+  )
 })
 
 describe('ClassState', () => {
@@ -50,7 +62,9 @@ describe('ClassState', () => {
       const { pupils: students } = classState.board(now)
       for (const { publicKey, part } of students) {
         classState.checkIn(publicKey, now)
-        const blocks = Array.from({ length: i }, (_, j) => block(base + 1 + j, isFinal(part), 1, part === 'left' ? 'b' : 'c'))
+        const blocks = Array.from({ length: i }, (_, j) =>
+          block(base + 1 + j, isFinal(part), 1, part === 'left' ? 'b' : 'c')
+        )
         classState.report(publicKey, { finalHeight: isFinal(part) ? base + i : base, blocks }, now)
       }
       classState.update(classState.snapshot, now)
@@ -101,7 +115,11 @@ describe('ClassState', () => {
     classState.execute({ kind: 'normal' }, now)
     expect([classState.shouldSuspendHost, classState.networkCommand(now)]).toEqual([false, null])
     // The right side's chain wins, and the server's node receives it.
-    for (let i = 1; i <= 22; i++) classState.update({ ...snapshot(voters, base + i, 'c'), blocks: [block(base + i, true, 1, i <= 20 ? 'c' : '')] }, (now += 100))
+    for (let i = 1; i <= 22; i++)
+      classState.update(
+        { ...snapshot(voters, base + i, 'c'), blocks: [block(base + i, true, 1, i <= 20 ? 'c' : '')] },
+        (now += 100)
+      )
     const { outcome } = classState.board(now)
     expect(outcome.halves.map(({ dropped }) => dropped)).toEqual([20, 0])
     expect(outcome).toMatchObject({ name: 'split', needed: 5, voters: 7 })
@@ -119,13 +137,19 @@ describe('ClassState', () => {
   it('ends every experiment after its duration without a command from the teacher', () => {
     for (const name of ['split', 'out', 'third', 'slow', 'pause', 'lie']) {
       expect(classState.execute({ kind: 'begin', name }, now).ok, name).toBe(true)
-      expect(classState.execute({ kind: 'begin', name: 'out' }, now), 'only one experiment runs at a time').toMatchObject({ code: 'busy' })
+      expect(
+        classState.execute({ kind: 'begin', name: 'out' }, now),
+        'only one experiment runs at a time'
+      ).toMatchObject({ code: 'busy' })
       const { until } = classState.board(now).experiment
       expect(until - now).toBeLessThanOrEqual(300_000)
       classState.update(classState.snapshot, until - 1)
       expect(classState.networkCommand(until - 1)).not.toBeNull()
       classState.update(classState.snapshot, (now = until))
-      expect([classState.networkCommand(now), classState.board(now).experiment, classState.shouldSuspendHost], name).toEqual([null, null, false])
+      expect(
+        [classState.networkCommand(now), classState.board(now).experiment, classState.shouldSuspendHost],
+        name
+      ).toEqual([null, null, false])
       classState.execute({ kind: 'clear' }, now)
       for (const student of voters.slice(1)) classState.checkIn(student, now)
     }
@@ -133,7 +157,10 @@ describe('ClassState', () => {
 
   it('lists missing validators by their class names, but reports no pause caused by a partition', () => {
     classState.name(key(1), 'Ada')
-    classState.update({ ...snapshot(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) }, now)
+    classState.update(
+      { ...snapshot(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) },
+      now
+    )
     expect(classState.board(now).paused).toEqual({ missing: ['Ada', 'Moth-9'] })
     classState.execute({ kind: 'begin', name: 'split', who: [] }, now)
     expect(classState.board(now).paused).toBeNull()
@@ -201,7 +228,9 @@ describe('ClassState', () => {
     classState.execute({ kind: 'remove', who: key(4), back: true }, now)
     expect(classState.networkCommand(now)).toBeNull()
     expect(classState.board(now)).toMatchObject({ pupils: { length: 6 }, removed: [] })
-    expect(classState.execute({ kind: 'remove', who: key(40), back: false }, now)).toMatchObject({ code: 'unknown-agent' })
+    expect(classState.execute({ kind: 'remove', who: key(40), back: false }, now)).toMatchObject({
+      code: 'unknown-agent'
+    })
     expect(classState.execute({ kind: 'dance' }, now)).toMatchObject({ code: 'unknown-wish' })
   })
 
@@ -211,7 +240,7 @@ describe('ClassState', () => {
     expect(classState.checkIn(key(100), now + 600_000)).toBe(true)
   })
 
-  it('increments the board\'s serial number only when the board changes', () => {
+  it("increments the board's serial number only when the board changes", () => {
     const board = classState.refreshBoard(now, null)
     expect(classState.refreshBoard(now + 100, board)).toBe(board)
     classState.name(key(1), 'Ada')
@@ -220,7 +249,9 @@ describe('ClassState', () => {
 })
 
 it('generates pronounceable six-letter codes that rarely collide', () => {
-  const letters = Array.from({ length: 200 }, (_, n) => pronounceableCodeOf(createHash('sha256').update(String(n)).digest('hex')))
+  const letters = Array.from({ length: 200 }, (_, n) =>
+    pronounceableCodeOf(createHash('sha256').update(String(n)).digest('hex'))
+  )
   for (const each of letters) expect(each).toMatch(/^([BDFGKLMNPRSTVWZ][AEIOU]){3}$/)
   expect(new Set(letters).size).toBeGreaterThan(195)
 })

@@ -4,7 +4,14 @@
  * The class learns about the room only from node reports. It can affect nodes only through a
  * temporary `NetworkCommand`, and has no control over their votes, keys or balances.
  */
-import type { ClassBoard, ClassQuestion, NetworkCommand, ClassStudent, StudentReport, TeacherCommand } from '../../bridge/classroom'
+import type {
+  ClassBoard,
+  ClassQuestion,
+  NetworkCommand,
+  ClassStudent,
+  StudentReport,
+  TeacherCommand
+} from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import { joinCodeOfAddress } from '../../core/classroom/joinCode'
 import { checkName } from '../../core/names'
@@ -85,7 +92,8 @@ export interface SavedClass {
 
 type AskedQuestion = Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> & { isRevealed: boolean }
 
-const isText = (value: unknown, maxLength: number): value is string => typeof value === 'string' && value.trim().length > 0 && value.length <= maxLength
+const isText = (value: unknown, maxLength: number): value is string =>
+  typeof value === 'string' && value.trim().length > 0 && value.length <= maxLength
 
 export class ClassState {
   readonly #members = new Map<Hex, Member>()
@@ -117,7 +125,8 @@ export class ClassState {
   ) {
     this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
     if (saved === null) return
-    for (const [key, member] of saved.members) this.#members.set(key, { ...member, seenAt: now - ASLEEP_AFTER_MS - 1, follows: true })
+    for (const [key, member] of saved.members)
+      this.#members.set(key, { ...member, seenAt: now - ASLEEP_AFTER_MS - 1, follows: true })
     for (const meme of saved.hidden) this.#hidden.add(meme)
     this.#question = saved.question
     this.#order = saved.order
@@ -127,7 +136,10 @@ export class ClassState {
   get saved(): SavedClass {
     return {
       networkId: this.snapshot.networkId,
-      members: [...this.#members].map(([key, { called, chosen, isRemoved, option }]) => [key, { called, chosen, isRemoved, option }]),
+      members: [...this.#members].map(([key, { called, chosen, isRemoved, option }]) => [
+        key,
+        { called, chosen, isRemoved, option }
+      ]),
       question: this.#question,
       hidden: [...this.#hidden],
       order: this.#order,
@@ -141,7 +153,8 @@ export class ClassState {
    * Records the latest snapshot from the server's node, and ends the experiment if its time is up.
    */
   update(snapshot: RoomSnapshot, now: number): void {
-    if (this.#experiment?.isOver === false && snapshot.checkpointHeight > this.snapshot.checkpointHeight) this.#experiment.hadCheckpoint = true
+    if (this.#experiment?.isOver === false && snapshot.checkpointHeight > this.snapshot.checkpointHeight)
+      this.#experiment.hadCheckpoint = true
     this.snapshot = snapshot
     this.#finals.record(snapshot, now, true)
     if (this.#experiment !== null && !this.#experiment.isOver && now >= this.#experiment.until) this.#end(now)
@@ -156,9 +169,17 @@ export class ClassState {
     const known = this.#members.get(publicKey)
     if (known !== undefined) known.seenAt = now
     else {
-      for (const [key, { seenAt }] of this.#members) if (this.#members.size >= MAX_STUDENTS && now - seenAt > GONE_AFTER_MS) this.#members.delete(key)
+      for (const [key, { seenAt }] of this.#members)
+        if (this.#members.size >= MAX_STUDENTS && now - seenAt > GONE_AFTER_MS) this.#members.delete(key)
       if (this.#members.size >= MAX_STUDENTS) return false
-      this.#members.set(publicKey, { chosen: null, called: validNameOf(called), seenAt: now, follows: true, isRemoved: false, option: null })
+      this.#members.set(publicKey, {
+        chosen: null,
+        called: validNameOf(called),
+        seenAt: now,
+        follows: true,
+        isRemoved: false,
+        option: null
+      })
     }
     this.#experiment?.admit(publicKey)
     return true
@@ -229,7 +250,9 @@ export class ClassState {
         return ok(null)
       case 'rename': {
         const member = this.#members.get(command.who)
-        return member === undefined ? fail('unknown-agent', 'no student in this class has that public key') : this.name(command.who, command.name)
+        return member === undefined
+          ? fail('unknown-agent', 'no student in this class has that public key')
+          : this.name(command.who, command.name)
       }
       case 'remove': {
         const member = this.#members.get(command.who)
@@ -240,10 +263,14 @@ export class ClassState {
       }
       case 'hide':
         if (command.back) this.#hidden.delete(command.meme)
-        else if (this.#hidden.size < MAX_HIDDEN_MEMES && /^[0-9a-f]{64}$/.test(command.meme)) this.#hidden.add(command.meme)
+        else if (this.#hidden.size < MAX_HIDDEN_MEMES && /^[0-9a-f]{64}$/.test(command.meme))
+          this.#hidden.add(command.meme)
         return ok(null)
       case 'order':
-        this.#order = { studioLocked: command.studioLocked ?? this.#order.studioLocked, namesHidden: command.namesHidden ?? this.#order.namesHidden }
+        this.#order = {
+          studioLocked: command.studioLocked ?? this.#order.studioLocked,
+          namesHidden: command.namesHidden ?? this.#order.namesHidden
+        }
         return ok(null)
       case 'wind':
         this.#woundTo = typeof command.to === 'number' ? command.to : null
@@ -258,10 +285,20 @@ export class ClassState {
 
   #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
     if (this.#experiment?.isOver === false) return fail('busy', 'an experiment is still running, so end it first')
-    const isValid = isText(text, MAX_QUESTION_LENGTH) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
+    const isValid =
+      isText(text, MAX_QUESTION_LENGTH) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
     if (!isValid || !options.every(option => isText(option, MAX_OPTION_LENGTH)))
-      return fail('bad-question', `a question must have at most ${MAX_QUESTION_LENGTH} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION_LENGTH} characters each`)
-    this.#question = { id: ++this.#lastQuestionId, about, text: text.trim(), options: options.map(option => option.trim()), isRevealed: false }
+      return fail(
+        'bad-question',
+        `a question must have at most ${MAX_QUESTION_LENGTH} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION_LENGTH} characters each`
+      )
+    this.#question = {
+      id: ++this.#lastQuestionId,
+      about,
+      text: text.trim(),
+      options: options.map(option => option.trim()),
+      isRevealed: false
+    }
     this.#experiment = null
     for (const member of this.#members.values()) member.option = null
     return ok(null)
@@ -275,7 +312,10 @@ export class ClassState {
     let [hit, sides]: [Hex[], Sides | null] = [chosen, null]
     if (name === 'split') {
       if (present.length < 2) return fail('too-few', 'this experiment needs at least two students to be present')
-      const left = chosen.length > 0 && chosen.length < present.length ? chosen : this.#pickRandom(present, Math.floor(present.length / 2))
+      const left =
+        chosen.length > 0 && chosen.length < present.length
+          ? chosen
+          : this.#pickRandom(present, Math.floor(present.length / 2))
       sides = { left: new Set(left), right: new Set(present.filter(key => !left.includes(key))) }
       hit = []
     } else if (name === 'pause' || name === 'lie') hit = []
@@ -283,7 +323,10 @@ export class ClassState {
       const voting = present.filter(key => this.#voterKeys.has(key))
       const from = voting.length > 0 ? voting : present
       if (from.length === 0) return fail('too-few', 'this experiment needs at least one student to be present')
-      hit = this.#pickRandom(from, name === 'third' ? Math.ceil(this.snapshot.agents.filter(({ votes }) => votes).length / 3) : 1)
+      hit = this.#pickRandom(
+        from,
+        name === 'third' ? Math.ceil(this.snapshot.agents.filter(({ votes }) => votes).length / 3) : 1
+      )
     }
     this.#convictedBefore = this.#convictedCount
     this.#experiment = new ExperimentRun(name, new Set(hit), sides, now, this.#finals)
@@ -314,7 +357,9 @@ export class ClassState {
   }
 
   #presentKeys(now: number): Hex[] {
-    return [...this.#members].flatMap(([key, { seenAt, isRemoved }]) => (now - seenAt <= ASLEEP_AFTER_MS && !isRemoved ? [key] : []))
+    return [...this.#members].flatMap(([key, { seenAt, isRemoved }]) =>
+      now - seenAt <= ASLEEP_AFTER_MS && !isRemoved ? [key] : []
+    )
   }
 
   /**
@@ -322,7 +367,9 @@ export class ClassState {
    * neither side, and must not conclude that the other nodes have left.
    */
   get shouldSuspendHost(): boolean {
-    return this.#experiment?.isOver === false && (this.#experiment.name === 'split' || this.#experiment.name === 'pause')
+    return (
+      this.#experiment?.isOver === false && (this.#experiment.name === 'split' || this.#experiment.name === 'pause')
+    )
   }
 
   /**
@@ -333,7 +380,10 @@ export class ClassState {
     const removed = [...this.#members].flatMap(([key, { isRemoved }]) => (isRemoved ? [key] : []))
     if (experiment === null && removed.length === 0) return null
     const hasOptedOut = (key: Hex): boolean => this.#members.get(key)?.follows === false
-    const hit = (...names: string[]): Hex[] => (experiment !== null && names.includes(experiment.name) ? [...experiment.affected].filter(key => !hasOptedOut(key)) : [])
+    const hit = (...names: string[]): Hex[] =>
+      experiment !== null && names.includes(experiment.name)
+        ? [...experiment.affected].filter(key => !hasOptedOut(key))
+        : []
     return {
       networkId: this.snapshot.networkId,
       serial: this.#commandSerial,
@@ -358,7 +408,11 @@ export class ClassState {
     const experiment = this.#experiment?.isOver === false ? this.#experiment : null
     // Students who are not registered yet get the indexes after the last registered agent.
     let next = places.size
-    const members = [...this.#members].map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
+    const members = [...this.#members].map(([publicKey, member]) => ({
+      publicKey,
+      member,
+      place: places.get(publicKey) ?? next++
+    }))
     const taken = new Set<string>()
     return members
       .sort((a, b) => a.place - b.place)
@@ -366,7 +420,8 @@ export class ClassState {
         const silentMs = now - member.seenAt
         const name = uniqueName(member.chosen ?? names.get(publicKey) ?? member.called ?? 'Student', taken)
         const isAffected = experiment?.affected.has(publicKey) === true && member.follows
-        const part = experiment === null ? null : isAffected ? EXPERIMENT_ROLES[experiment.name] : experiment.sideOf(publicKey)
+        const part =
+          experiment === null ? null : isAffected ? EXPERIMENT_ROLES[experiment.name] : experiment.sideOf(publicKey)
         const state = silentMs > GONE_AFTER_MS ? 'gone' : silentMs > ASLEEP_AFTER_MS ? 'asleep' : 'here'
         return { publicKey, name, place, state, votes: votes.has(publicKey), answered: member.option !== null, part }
       })
@@ -381,7 +436,11 @@ export class ClassState {
   #paused(students: readonly ClassStudent[], now: number): { missing: string[] } | null {
     const { missing } = this.snapshot
     if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
-    return { missing: missing.map(({ publicKey, name }) => students.find(student => student.publicKey === publicKey)?.name ?? name) }
+    return {
+      missing: missing.map(
+        ({ publicKey, name }) => students.find(student => student.publicKey === publicKey)?.name ?? name
+      )
+    }
   }
 
   board(now: number): ClassBoard {
@@ -408,7 +467,9 @@ export class ClassState {
       blocks: this.#finals.newest(SHOWN_BLOCKS),
       paused: this.#paused(allStudents, now),
       experiment: experiment === null || experiment.isOver ? null : experiment.view(votes),
-      outcome: experiment?.outcome(votes, votes.size, needed, Math.max(0, this.#convictedCount - this.#convictedBefore)) ?? null,
+      outcome:
+        experiment?.outcome(votes, votes.size, needed, Math.max(0, this.#convictedCount - this.#convictedBefore)) ??
+        null,
       question:
         open === null
           ? null
@@ -439,9 +500,15 @@ function validNameOf(called: unknown): string | null {
 
 const EXPERIMENT_ROLES = { split: null, pause: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
 
-const publicQuestionFields = ({ id, about, text, options }: AskedQuestion): Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> => ({ id, about, text, options })
+const publicQuestionFields = ({
+  id,
+  about,
+  text,
+  options
+}: AskedQuestion): Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> => ({ id, about, text, options })
 
-const sameBoard = (a: ClassBoard, b: ClassBoard): boolean => JSON.stringify({ ...a, serial: 0, at: 0 }) === JSON.stringify({ ...b, serial: 0, at: 0 })
+const sameBoard = (a: ClassBoard, b: ClassBoard): boolean =>
+  JSON.stringify({ ...a, serial: 0, at: 0 }) === JSON.stringify({ ...b, serial: 0, at: 0 })
 
 /** Appends a number to a name that is already taken, so two Annas become "Anna" and "Anna 2". */
 function uniqueName(name: string, taken: Set<string>): string {

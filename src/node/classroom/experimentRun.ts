@@ -2,12 +2,26 @@
  * One run of a classroom experiment, from its start until the first final block after its end. It
  * records the affected nodes, the reported blocks and the outcome.
  */
-import type { ClassBlock, Experiment, ExperimentName, PartitionSide, Outcome, StudentReport } from '../../bridge/classroom'
+import type {
+  ClassBlock,
+  Experiment,
+  ExperimentName,
+  PartitionSide,
+  Outcome,
+  StudentReport
+} from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import type { FinalBlockLog } from './finalBlockLog'
 
 /** The duration of each experiment. */
-const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = { split: 45_000, out: 30_000, third: 45_000, slow: 45_000, pause: 300_000, lie: 90_000 }
+const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
+  split: 45_000,
+  out: 30_000,
+  third: 45_000,
+  slow: 45_000,
+  pause: 300_000,
+  lie: 90_000
+}
 /**
  * Tabs receive a command within a second, and votes in flight still arrive. Blocks finalised this
  * soon after the start therefore count for the whole room, not for one side.
@@ -65,7 +79,10 @@ export class ExperimentRun {
   admit(publicKey: Hex): void {
     if (this.sides === null || this.isOver || this.sideOf(publicKey) !== null) return
     const { left, right } = this.sides
-    this.sides = left.size <= right.size ? { left: new Set([...left, publicKey]), right } : { left, right: new Set([...right, publicKey]) }
+    this.sides =
+      left.size <= right.size
+        ? { left: new Set([...left, publicKey]), right }
+        : { left, right: new Set([...right, publicKey]) }
   }
 
   recordReport(publicKey: Hex, { blocks }: StudentReport, now: number): void {
@@ -91,7 +108,9 @@ export class ExperimentRun {
     this.endedAt ??= now
     this.#heightAtEnd = Math.max(
       this.finals.height,
-      ...[...this.#halves.values()].flatMap(blocks => [...blocks.values()].flatMap(({ final, height }) => (final ? [height] : [])))
+      ...[...this.#halves.values()].flatMap(blocks =>
+        [...blocks.values()].flatMap(({ final, height }) => (final ? [height] : []))
+      )
     )
   }
 

@@ -27,7 +27,8 @@ export class FinalBlockLog {
     const finalBlocks = blocks.filter(block => block.final && block.height <= finalHeight)
     for (const { height, hash, maker: proposer } of finalBlocks) {
       const known = this.#byHeight.get(height)
-      if (known === undefined || (isTrusted && known.hash !== hash)) this.#byHeight.set(height, { hash, proposer, at: known?.at ?? now })
+      if (known === undefined || (isTrusted && known.hash !== hash))
+        this.#byHeight.set(height, { hash, proposer, at: known?.at ?? now })
     }
     this.height = Math.max(this.height, ...finalBlocks.map(({ height }) => height))
     for (const height of this.#byHeight.keys()) {
@@ -74,4 +75,7 @@ export class FinalBlockLog {
 /** The number of blocks used for the median interval, about half a minute in a fast room. */
 const MEDIAN_WINDOW_BLOCKS = 16
 
-const blockFieldsOf = ({ hash, proposer }: LoggedBlock): Pick<ClassBlock, 'hash' | 'maker'> => ({ hash, maker: proposer })
+const blockFieldsOf = ({ hash, proposer }: LoggedBlock): Pick<ClassBlock, 'hash' | 'maker'> => ({
+  hash,
+  maker: proposer
+})

@@ -8,10 +8,17 @@ import type { ChainView, Status } from '../../bridge/views'
  */
 const REPORTED_BLOCKS = 48
 
-export function studentReportOf({ finalHeight }: Pick<Status, 'finalHeight'>, chain: ChainView | undefined): StudentReport {
+export function studentReportOf(
+  { finalHeight }: Pick<Status, 'finalHeight'>,
+  chain: ChainView | undefined
+): StudentReport {
   const byHash = new Map(chain?.blocks.map(block => [block.hash, block]))
   const blocks: StudentReport['blocks'] = []
-  for (let block = byHash.get(chain?.headHash ?? ''); block !== undefined && blocks.length < REPORTED_BLOCKS; block = byHash.get(block.parent))
+  for (
+    let block = byHash.get(chain?.headHash ?? '');
+    block !== undefined && blocks.length < REPORTED_BLOCKS;
+    block = byHash.get(block.parent)
+  )
     blocks.unshift({ height: block.height, hash: block.hash, maker: block.proposer, final: block.status === 'final' })
   return { finalHeight, blocks }
 }

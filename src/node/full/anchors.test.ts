@@ -20,18 +20,31 @@ const AUTHORITY = signerAt(9)
 /** Two validators that agree with each other, and an authority that was partitioned from them. */
 class Room extends TestCluster {
   constructor() {
-    super({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000, authority: AUTHORITY.publicKey } })
+    super({
+      verify: check => verifier.verify(check),
+      founders: 2,
+      parameters: { minCommittee: 1, heartbeatTtl: 100_000, authority: AUTHORITY.publicKey }
+    })
   }
 
   /** Delivers to node 0 a checkpoint for a block that it has never seen. */
   receiveAnchor(height: number): void {
-    const payload = encode(ReanchorPayload, { height, hash: new Uint8Array(32).fill(7), validators: [{ publicKey: signerAt(0).publicKey, weight: 1 }] })
+    const payload = encode(ReanchorPayload, {
+      height,
+      hash: new Uint8Array(32).fill(7),
+      validators: [{ publicKey: signerAt(0).publicKey, weight: 1 }]
+    })
     const unsigned = { kind: TX_REANCHOR, sender: AUTHORITY.publicKey, nonce: 0, fee: 0n, payload }
     const value: Transaction = signTransaction(this.cores[0]!.networkId, unsigned, AUTHORITY)
-    this.give(0, { type: 'gossip', from: '1', message: { kind: 'transaction', value } as unknown as Verified<MessageOf<GossipName>> })
+    this.give(0, {
+      type: 'gossip',
+      from: '1',
+      message: { kind: 'transaction', value } as unknown as Verified<MessageOf<GossipName>>
+    })
   }
 
-  rejectedHeights = (): number[] => this.events[0]!.flatMap(event => (event.kind === 'anchor-refused' ? [event.height] : []))
+  rejectedHeights = (): number[] =>
+    this.events[0]!.flatMap(event => (event.kind === 'anchor-refused' ? [event.height] : []))
 }
 
 describe('a recovery checkpoint on a different chain', () => {
@@ -57,12 +70,20 @@ describe('a recovery checkpoint on a different chain', () => {
 
 describe('the validator set after a recovery checkpoint', () => {
   it('excludes an agent that is present but has no stake in a stake-based room', () => {
-    const agents = [10_000n, 0n].map((deposit, i) => ({ publicKey: signerAt(i).publicKey, name: nameToBytes(`Agent ${i}`), balance: 0n, deposit }))
+    const agents = [10_000n, 0n].map((deposit, i) => ({
+      publicKey: signerAt(i).publicKey,
+      name: nameToBytes(`Agent ${i}`),
+      balance: 0n,
+      deposit
+    }))
     const parameters = { membership: MEMBERSHIP_STAKE, minCommittee: 1, authority: signerAt(0).publicKey, agents }
     const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 2, parameters })
     cluster.run(2000 * (STAKE_MATURITY_BLOCKS + 4))
     cluster.submit(0, { kind: 'reanchor' })
-    expect(cluster.cores[0]!.presence(cluster.now), 'both nodes are online, but only the one with stake should be a validator').toMatchObject({ validators: 1 })
+    expect(
+      cluster.cores[0]!.presence(cluster.now),
+      'both nodes are online, but only the one with stake should be a validator'
+    ).toMatchObject({ validators: 1 })
     expect(cluster.events[0]!.find(({ kind }) => kind === 'anchored')).toMatchObject({ validators: 1 })
   })
 })

@@ -82,11 +82,17 @@ export class Anchors {
     const bytes = anchor === undefined ? null : fromHex(anchor)
     const transaction = bytes === null ? null : decode(Transaction, bytes)
     const payload = transaction?.ok === true ? decode(ReanchorPayload, transaction.value.payload) : null
-    if (transaction?.ok === true && payload?.ok === true) this.#activate(transaction.value, payload.value, this.context.tree.final, now)
+    if (transaction?.ok === true && payload?.ok === true)
+      this.#activate(transaction.value, payload.value, this.context.tree.final, now)
   }
 
   /** @param entry the block that the checkpoint finalises, or a descendant of it */
-  #activate(transaction: Transaction, { height, hash, validators }: ReanchorPayload, entry: BlockEntry, now: number): void {
+  #activate(
+    transaction: Transaction,
+    { height, hash, validators }: ReanchorPayload,
+    entry: BlockEntry,
+    now: number
+  ): void {
     this.newestHeight = Math.max(this.newestHeight, height)
     this.lastHeight = height
     this.#anchored = toHex(hash)
@@ -165,7 +171,8 @@ export class Anchors {
     if (this.#anchored === key) {
       // This may be the same checkpoint, signed again with a higher nonce (see `renew`).
       const active = this.active
-      if (active === null || !equalBytes(transaction.payload, active.payload) || transaction.nonce <= active.nonce) return fail('duplicate', 'that block already has a checkpoint')
+      if (active === null || !equalBytes(transaction.payload, active.payload) || transaction.nonce <= active.nonce)
+        return fail('duplicate', 'that block already has a checkpoint')
       this.active = transaction
       return null
     }
@@ -182,7 +189,11 @@ export class Anchors {
     this.#activate(transaction, payload.value, entry, now)
     // A block that is already final is not committed again, so update the final pointer here. The
     // new validator set must be stored before this node votes under it.
-    if (entry === final) context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: { height, hash: key, ...this.finalPointerFields() } } })
+    if (entry === final)
+      context.effect({
+        type: 'commit',
+        batch: { ...EMPTY_BATCH, final: { height, hash: key, ...this.finalPointerFields() } }
+      })
     context.upkeepAt = 0
     context.event({ kind: 'anchored', height, hash: key, validators: validators.length })
     return null
@@ -203,7 +214,13 @@ export class Anchors {
     const { context } = this
     const active = this.toIncludeAfter(context.head)
     const own = context.agent(context.publicKey)
-    if (active === null || own === null || !isAuthority(context.genesis, context.publicKey) || own.nonce <= active.nonce) return
+    if (
+      active === null ||
+      own === null ||
+      !isAuthority(context.genesis, context.publicKey) ||
+      own.nonce <= active.nonce
+    )
+      return
     this.active = signTransaction(context.networkId, { ...active, nonce: own.nonce }, context.signer)
     context.publish('tx', 'transaction', this.active)
   }
@@ -215,7 +232,10 @@ export class Anchors {
    * conflicting one.
    * @param request defaults to this node's head, with no agent excluded
    */
-  submit(now: number, request: AnchorRequest = { target: this.context.head, without: new Set() }): Result<{ id: string }> {
+  submit(
+    now: number,
+    request: AnchorRequest = { target: this.context.head, without: new Set() }
+  ): Result<{ id: string }> {
     const transaction = this.#compose(now, request)
     if (!transaction.ok) return transaction
     const failure = this.take(transaction.value, now)
@@ -250,7 +270,8 @@ export class Anchors {
 
   #compose(now: number, { target, without }: AnchorRequest): Result<Transaction> {
     const { context } = this
-    if (!isAuthority(context.genesis, context.publicKey)) return fail('not-authority', 'only the authority of this network can sign a checkpoint')
+    if (!isAuthority(context.genesis, context.publicKey))
+      return fail('not-authority', 'only the authority of this network can sign a checkpoint')
     let head = target
     // An honest node never builds more than this many tentative blocks.
     while (head.height > context.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = context.tree.get(head.parent)!
@@ -260,10 +281,15 @@ export class Anchors {
     if (own === null || head.height === 0) return fail('too-early', 'the chain has no block to checkpoint yet')
     const since = context.presentSince(now)
     const isEligible = (key: string): boolean => context.isPresent(key, since) && !without.has(key)
-    const present = state.agents().filter(({ status, publicKey }) => status === AGENT_ACTIVE && isEligible(toHex(publicKey)))
+    const present = state
+      .agents()
+      .filter(({ status, publicKey }) => status === AGENT_ACTIVE && isEligible(toHex(publicKey)))
     // Apply the room's membership rule. If voting weight must be earned, a newly created key must
     // not gain any just because other validators have left.
-    const voters = agentsWithWeight(present, spaceOf(state), head.height, context.genesis.membership).slice(0, MAX_VALIDATORS)
+    const voters = agentsWithWeight(present, spaceOf(state), head.height, context.genesis.membership).slice(
+      0,
+      MAX_VALIDATORS
+    )
     const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
     const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
     // A set of two or three would stall when the next tab closes. The authority could override them
@@ -273,7 +299,13 @@ export class Anchors {
     // far, it may sign above its own checkpoint.
     const validators = isTooFew ? self : named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
     const payload = encode(ReanchorPayload, { height: head.height, hash: head.hashBytes, validators })
-    return ok(signTransaction(context.networkId, { kind: TX_REANCHOR, sender: context.publicKey, nonce: own.nonce, fee: 0n, payload }, context.signer))
+    return ok(
+      signTransaction(
+        context.networkId,
+        { kind: TX_REANCHOR, sender: context.publicKey, nonce: own.nonce, fee: 0n, payload },
+        context.signer
+      )
+    )
   }
 }
 

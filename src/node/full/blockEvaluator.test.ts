@@ -23,7 +23,12 @@ import { BlockEvaluator } from './blockEvaluator'
 
 const CONFIG = playgroundConfig(chaos.defaultConfig(0))
 const withoutChaos = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })
-const INSATIABLE: Personality = { ...withoutChaos('greedy'), type: 'custom', weights: { technical: 0, social: 0, meme: 0, extra: 1000 }, threshold: 1000 }
+const INSATIABLE: Personality = {
+  ...withoutChaos('greedy'),
+  type: 'custom',
+  weights: { technical: 0, social: 0, meme: 0, extra: 1000 },
+  threshold: 1000
+}
 /** This agent is not a founder, so it never evaluates its own block. */
 const ONLOOKER = signerAt(90)
 
@@ -31,12 +36,20 @@ function setUp(personality: Personality | null, config = CONFIG, signer = ONLOOK
   const network = createNetwork(4, { config, heartbeatTtl: 1000 })
   const mempool = new Mempool()
   const mood = { stalled: false }
-  const evaluator = new BlockEvaluator({ tree: network.tree, mempool, networkId: network.networkId, signer, stalled: () => mood.stalled, personality: () => personality })
+  const evaluator = new BlockEvaluator({
+    tree: network.tree,
+    mempool,
+    networkId: network.networkId,
+    signer,
+    stalled: () => mood.stalled,
+    personality: () => personality
+  })
   return { network, mempool, mood, critic: evaluator }
 }
 
 const put = (network: TestNetwork, block: BlockEntry): BlockEntry => addBlock(network.tree, block)
-const proposerOf = (network: TestNetwork, { header }: BlockEntry) => network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))!
+const proposerOf = (network: TestNetwork, { header }: BlockEntry) =>
+  network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))!
 
 /** Returns the evaluator's latest unpublished opinion, with its points keyed by reason name. */
 function lastOpinion(evaluator: BlockEvaluator) {
@@ -66,7 +79,11 @@ describe('BlockEvaluator', () => {
       const header: Header = { ...good.header, stateRoot: new Uint8Array(32).fill(1) }
       const hash = blockHash(network.networkId, header)
       const signature = proposerOf(network, good).sign(proposalBytes(network.networkId, hash))
-      const bad = put(network, { ...rootEntry(hash, header, good.state!, signature), transactions: good.transactions, state: null })
+      const bad = put(network, {
+        ...rootEntry(hash, header, good.state!, signature),
+        transactions: good.transactions,
+        state: null
+      })
       expect(evaluator.delaySlotsFor(bad.header)).toBe(0)
       expect(bad.invalid).toMatchObject({ code: 'bad-state-root' })
       expect(evaluator.takeUnpublished()).toEqual([])
@@ -86,18 +103,33 @@ describe('BlockEvaluator', () => {
   it('returns no delay if the family ignores personalities or the node has none', () => {
     const otherNetwork = createNetwork(4)
     const { tree, networkId } = otherNetwork
-    const evaluator = new BlockEvaluator({ tree, mempool: new Mempool(), networkId, signer: ONLOOKER, stalled: () => false, personality: () => INSATIABLE })
-    expect(evaluator.delaySlotsFor(put(otherNetwork, makeBlock(otherNetwork, otherNetwork.tree.final)).header)).toBeNull()
+    const evaluator = new BlockEvaluator({
+      tree,
+      mempool: new Mempool(),
+      networkId,
+      signer: ONLOOKER,
+      stalled: () => false,
+      personality: () => INSATIABLE
+    })
+    expect(
+      evaluator.delaySlotsFor(put(otherNetwork, makeBlock(otherNetwork, otherNetwork.tree.final)).header)
+    ).toBeNull()
     const { network, critic: withoutPersonality } = setUp(null)
     expect(withoutPersonality.delaySlotsFor(put(network, makeBlock(network, network.tree.final)).header)).toBeNull()
   })
 
-  it.each([0, 3, 7])('caps the delay at the network’s limit of %i slots, and gives no opinion if the limit is zero', maxSlots => {
-    const { network, critic: evaluator } = setUp(INSATIABLE, { ...CONFIG, parameters: encodeParameters({ tasteSlots: maxSlots }) })
-    const entry = put(network, makeBlock(network, network.tree.final))
-    expect(evaluator.delaySlotsFor(entry.header)).toBe(maxSlots === 0 ? null : maxSlots)
-    expect(evaluator.takeUnpublished()).toHaveLength(maxSlots === 0 ? 0 : 1)
-  })
+  it.each([0, 3, 7])(
+    'caps the delay at the network’s limit of %i slots, and gives no opinion if the limit is zero',
+    maxSlots => {
+      const { network, critic: evaluator } = setUp(INSATIABLE, {
+        ...CONFIG,
+        parameters: encodeParameters({ tasteSlots: maxSlots })
+      })
+      const entry = put(network, makeBlock(network, network.tree.final))
+      expect(evaluator.delaySlotsFor(entry.header)).toBe(maxSlots === 0 ? null : maxSlots)
+      expect(evaluator.takeUnpublished()).toHaveLength(maxSlots === 0 ? 0 : 1)
+    }
+  )
 
   it('approves its own block regardless of the score', () => {
     const probe = createNetwork(4, { config: CONFIG, heartbeatTtl: 1000 })
@@ -118,7 +150,12 @@ describe('BlockEvaluator scoring', () => {
       const { network, critic: evaluator } = setUp(withoutChaos('greedy'))
       const [a, b] = network.signers
       evaluator.delaySlotsFor(
-        put(network, makeBlock(network, network.tree.final, { transactions: [compose.transfer(network.networkId, a!, 0, b!.publicKey, 1n, fee)] })).header
+        put(
+          network,
+          makeBlock(network, network.tree.final, {
+            transactions: [compose.transfer(network.networkId, a!, 0, b!.publicKey, 1n, fee)]
+          })
+        ).header
       )
       expect(lastOpinion(evaluator).points['fees'] ?? 0).toBe(points)
     }
@@ -134,7 +171,9 @@ describe('BlockEvaluator scoring', () => {
     // T = 0.4 · 500 + 0.6 · 1000 = 800; (800 − 550) · 650 / 1000 = 162.
     expect(lastOpinion(evaluator).points['technical']).toBe(162)
     evaluator.delaySlotsFor(put(network, makeBlock(network, first)).header)
-    expect(lastOpinion(evaluator).points['technical'], 'the pending transactions may already be in the parent').toBe(292)
+    expect(lastOpinion(evaluator).points['technical'], 'the pending transactions may already be in the parent').toBe(
+      292
+    )
   })
 
   it('penalises a block whose proposer has equivocated', () => {
@@ -152,7 +191,9 @@ describe('BlockEvaluator scoring', () => {
     const first = put(network, makeBlock(network, tree.final, { rank: 2 }))
     expect(tree.stateOf(first)).not.toBeNull()
     const second = put(network, makeBlock(network, first))
-    expect(toHex(second.header.proposer), 'the proposer should be the agent that missed its turn').toBe(toHex(ranking[1]!.publicKey))
+    expect(toHex(second.header.proposer), 'the proposer should be the agent that missed its turn').toBe(
+      toHex(ranking[1]!.publicKey)
+    )
     evaluator.delaySlotsFor(second.header)
     // One turn missed and none used: 1000 · 1 / 3 = 333; (333 − 550) · 200 / 1000 = −43.
     expect(lastOpinion(evaluator).points['record']).toBe(-43)
@@ -160,18 +201,34 @@ describe('BlockEvaluator scoring', () => {
 
   it('favours an ally’s block only if the alliance has the supportVote term', () => {
     for (const supportVote of [0, 1]) {
-      const { network, critic: evaluator } = setUp(withoutChaos('strategic'), CONFIG, createNetwork(4, { config: CONFIG }).signers[1])
+      const { network, critic: evaluator } = setUp(
+        withoutChaos('strategic'),
+        CONFIG,
+        createNetwork(4, { config: CONFIG }).signers[1]
+      )
       const { networkId, signers } = network
       const members = signers.map(({ publicKey }) => publicKey).sort(compareBytes)
       const sign = (who: number, kind: number, nonce: number, payload: Uint8Array) =>
         signTransaction(networkId, { kind, sender: signers[who]!.publicKey, nonce, fee: 0n, payload }, signers[who]!)
-      const offer = encode(AlliancePayload, { purpose: 1, label: new Uint8Array(32), members, terms: { ...TERMS, supportVote } })
-      const offered = put(network, makeBlock(network, network.tree.final, { transactions: [sign(0, TX_ALLIANCE, 0, offer)] }))
+      const offer = encode(AlliancePayload, {
+        purpose: 1,
+        label: new Uint8Array(32),
+        members,
+        terms: { ...TERMS, supportVote }
+      })
+      const offered = put(
+        network,
+        makeBlock(network, network.tree.final, { transactions: [sign(0, TX_ALLIANCE, 0, offer)] })
+      )
       const { id } = network.tree.stateOf(offered)!.view.social.alliances.getReadonly(0).toValue()
-      const joins = [1, 2, 3].map(who => sign(who, TX_ALLIANCE_SIGN, 0, encode(AllianceReferencePayload, { alliance: id })))
+      const joins = [1, 2, 3].map(who =>
+        sign(who, TX_ALLIANCE_SIGN, 0, encode(AllianceReferencePayload, { alliance: id }))
+      )
       const formed = put(network, makeBlock(network, offered, { transactions: joins }))
       expect(network.tree.stateOf(formed)!.view.social.alliances.getReadonly(0).toValue().status).toBe(ALLIANCE_ACTIVE)
-      const byOther = [0, 1].map(rank => makeBlock(network, formed, { rank })).find(({ header }) => toHex(header.proposer) !== toHex(signers[1]!.publicKey))!
+      const byOther = [0, 1]
+        .map(rank => makeBlock(network, formed, { rank }))
+        .find(({ header }) => toHex(header.proposer) !== toHex(signers[1]!.publicKey))!
       evaluator.delaySlotsFor(put(network, byOther).header)
       expect(lastOpinion(evaluator).points['ally'] ?? 0).toBe(supportVote * 150)
     }

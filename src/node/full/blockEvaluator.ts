@@ -77,13 +77,28 @@ export class BlockEvaluator {
     if (known === undefined) {
       known = { height: entry.height, judgement: this.#evaluate(personality, entry, entry.transactions, parent) }
       this.#evaluations.set(entry.hash, known)
-      this.#unpublished.push(createOpinion(this.view.networkId, { height: entry.height, hash: entry.hashBytes }, known.judgement, this.view.signer))
+      this.#unpublished.push(
+        createOpinion(
+          this.view.networkId,
+          { height: entry.height, hash: entry.hashBytes },
+          known.judgement,
+          this.view.signer
+        )
+      )
     }
     return Math.min(known.judgement.tasteSlots, maxSlots)
   }
 
-  #evaluate(personality: Personality, entry: BlockEntry, transactions: readonly Transaction[], parent: BlockEntry): BlockEvaluation {
-    return evaluateBlock(personality, this.#facts(entry, transactions, parent), { judge: this.view.signer.publicKey, block: entry.hashBytes })
+  #evaluate(
+    personality: Personality,
+    entry: BlockEntry,
+    transactions: readonly Transaction[],
+    parent: BlockEntry
+  ): BlockEvaluation {
+    return evaluateBlock(personality, this.#facts(entry, transactions, parent), {
+      judge: this.view.signer.publicKey,
+      block: entry.hashBytes
+    })
   }
 
   /**
@@ -133,14 +148,22 @@ export class BlockEvaluator {
    * agent, the drama at this height, and any alliance with the proposer that has the `supportVote`
    * term.
    */
-  #socialFacts(entry: BlockEntry, transactions: readonly Transaction[], parentState: WorldState | null): Partial<EvaluationFacts> {
+  #socialFacts(
+    entry: BlockEntry,
+    transactions: readonly Transaction[],
+    parentState: WorldState | null
+  ): Partial<EvaluationFacts> {
     const { tree, signer } = this.view
     const state = tree.stateOf(entry)
-    const [me, proposerIndex] = [parentState?.positionOf(signer.publicKey) ?? null, parentState?.positionOf(entry.header.proposer) ?? null]
+    const [me, proposerIndex] = [
+      parentState?.positionOf(signer.publicKey) ?? null,
+      parentState?.positionOf(entry.header.proposer) ?? null
+    ]
     if (parentState === null || state === null || me === null || proposerIndex === null) return {}
     const trust = trustIn(parentState, me, proposerIndex, parentState.height)
     const allied = activeAlliances(parentState, parentState.agentAt(me)).some(
-      ({ offer: { members, terms } }) => terms.supportVote === 1 && members.some(member => equalBytes(member, entry.header.proposer))
+      ({ offer: { members, terms } }) =>
+        terms.supportVote === 1 && members.some(member => equalBytes(member, entry.header.proposer))
     )
     return {
       social: 500 + Math.trunc(trust / 2),
@@ -148,8 +171,11 @@ export class BlockEvaluator {
       meme: bestMemeQuality(state, transactions, entry.header.proposer),
       drama: dramaOf(state, entry.height),
       offers: transactions.flatMap(({ kind, sender, payload }) => {
-        const paid = kind === TX_SOCIAL && equalBytes(sender, entry.header.proposer) ? decode(SocialPayload, payload) : null
-        return paid?.ok === true && paid.value.amount > 0n && equalBytes(paid.value.to, signer.publicKey) ? [{ amount: paid.value.amount, paid: true }] : []
+        const paid =
+          kind === TX_SOCIAL && equalBytes(sender, entry.header.proposer) ? decode(SocialPayload, payload) : null
+        return paid?.ok === true && paid.value.amount > 0n && equalBytes(paid.value.to, signer.publicKey)
+          ? [{ amount: paid.value.amount, paid: true }]
+          : []
       })
     }
   }

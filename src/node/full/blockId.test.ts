@@ -8,7 +8,12 @@ import { BlockQueries } from '../runtime/blocks/blockQueries'
 import { hashesWithPrefix, toBlockId } from './blockId'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
-const singleNodeCluster = () => new TestCluster({ verify: check => verifier.verify(check), founders: 1, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+const singleNodeCluster = () =>
+  new TestCluster({
+    verify: check => verifier.verify(check),
+    founders: 1,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+  })
 
 it('finds a block by height, hash or hash prefix in the common notations', async () => {
   const cluster = singleNodeCluster()

@@ -8,7 +8,8 @@ import { parseBlockId } from '../views/nodeViews'
  * @param id unvalidated input, for example from the console
  * @returns a height or a full hex hash, or null if the input is neither
  */
-export const toBlockId = (id: unknown): number | string | null => parseBlockId(typeof id === 'number' ? id : (parsePastedBlock(String(id)) ?? ''))
+export const toBlockId = (id: unknown): number | string | null =>
+  parseBlockId(typeof id === 'number' ? id : (parsePastedBlock(String(id)) ?? ''))
 
 /**
  * Returns all hashes with this prefix among the blocks in the tree and the final blocks recorded in

@@ -47,7 +47,12 @@ export class BlockIntake {
    * @returns null on success, or the reason for failure; `orphan` means that the block is held
    *   until its parent arrives
    */
-  takeAnnounce(announce: Announce, from: PeerId, now: number, isWanted: Wanted = this.context.rounds.isWanted): Failure | null {
+  takeAnnounce(
+    announce: Announce,
+    from: PeerId,
+    now: number,
+    isWanted: Wanted = this.context.rounds.isWanted
+  ): Failure | null {
     const { networkId, tree, rounds } = this.context
     const { header } = announce
     for (const certificate of announce.parentCertificate) rounds.addCertificate(certificate)
@@ -123,7 +128,8 @@ export class BlockIntake {
     const { proposer } = announce.header
     const parents = new Set<string>()
     for (const other of this.#orphans.values())
-      if (equalBytes(other.announce.header.proposer, proposer) && !this.#orphans.has(other.parent)) parents.add(other.parent)
+      if (equalBytes(other.announce.header.proposer, proposer) && !this.#orphans.has(other.parent))
+        parents.add(other.parent)
     return parents.has(parent) || parents.size < this.limits.parentsPerProposer
   }
 
@@ -135,7 +141,8 @@ export class BlockIntake {
   #leadsToCheckpoint(key: string): boolean {
     return this.anchors.missingBlocks().some(checkpointed => {
       let hash = checkpointed
-      for (let orphan = this.#orphans.get(hash); orphan !== undefined; orphan = this.#orphans.get(hash)) hash = orphan.parent
+      for (let orphan = this.#orphans.get(hash); orphan !== undefined; orphan = this.#orphans.get(hash))
+        hash = orphan.parent
       return hash === key
     })
   }
@@ -157,7 +164,8 @@ export class BlockIntake {
   /** Returns the hashes of the parents that orphans are waiting for and that have not arrived. */
   missingParents(): string[] {
     const missing: string[] = []
-    for (const { parent } of this.#orphans.values()) if (!this.#orphans.has(parent) && this.context.tree.get(parent) === undefined) missing.push(parent)
+    for (const { parent } of this.#orphans.values())
+      if (!this.#orphans.has(parent) && this.context.tree.get(parent) === undefined) missing.push(parent)
     return missing
   }
 }

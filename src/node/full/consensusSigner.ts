@@ -56,7 +56,8 @@ export class ConsensusSigner {
     if (this.#deferredVotes.length === 0) return
     const open = this.#deferredVotes.filter(row => row.height > context.tree.final.height)
     this.#deferredVotes = open.filter(row => !context.rounds.isValidator(row.height))
-    for (const row of open) if (!this.#deferredVotes.includes(row)) context.publish('vote', 'vote', this.#signAndCount(row))
+    for (const row of open)
+      if (!this.#deferredVotes.includes(row)) context.publish('vote', 'vote', this.#signAndCount(row))
   }
 
   vote(row: VoteRow, entry: BlockEntry): void {
@@ -113,21 +114,37 @@ export class ConsensusSigner {
   #announce(proposal: BlockEntry, now: number): void {
     const { context } = this
     // The node's own block bypasses the tree's admission filter.
-    const added = context.tree.add(proposal.hashBytes, proposal.header, proposal.signature, proposal.transactions, now, alwaysWanted)
+    const added = context.tree.add(
+      proposal.hashBytes,
+      proposal.header,
+      proposal.signature,
+      proposal.transactions,
+      now,
+      alwaysWanted
+    )
     if (!added.ok) return
     const { value: entry } = added
     context.tree.adoptState(entry, proposal.state!)
     this.intake.onAdded(entry, '', now)
     context.publish('announce', 'announce', announceOf(context.tree, context.rounds, entry, false))
     this.production.announced({ height: entry.height, tip: entry.parent }, now)
-    context.event({ kind: 'proposed', height: entry.height, hash: entry.hash, tentative: entry.height > context.rounds.round })
+    context.event({
+      kind: 'proposed',
+      height: entry.height,
+      hash: entry.hash,
+      tentative: entry.height > context.rounds.round
+    })
     this.turns.produced(entry)
   }
 
   #signAndCount(row: VoteRow): Vote {
     const { context } = this
     const kind = row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
-    const vote = signVote(context.networkId, { kind, height: row.height, hash: context.tree.get(row.hash)?.hashBytes ?? hashBytesOf(row.hash) }, context.signer)
+    const vote = signVote(
+      context.networkId,
+      { kind, height: row.height, hash: context.tree.get(row.hash)?.hashBytes ?? hashBytesOf(row.hash) },
+      context.signer
+    )
     context.rounds.addVote(vote, context.now)
     return vote
   }

@@ -82,13 +82,21 @@ export class Finality {
    */
   removeIfStale({ height, hash }: VoteRow): void {
     const final = this.context.finalAt(height)
-    if (final !== null && final !== hash) this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
+    if (final !== null && final !== hash)
+      this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
   }
 
   emitEvents(finals: readonly BlockEntry[]): void {
     for (const entry of finals) {
       const { height, hash, header } = entry
-      this.context.event({ kind: 'final', height, hash, rank: header.rank, proposer: header.proposer, transactions: entry.transactions?.length ?? 0 })
+      this.context.event({
+        kind: 'final',
+        height,
+        hash,
+        rank: header.rank,
+        proposer: header.proposer,
+        transactions: entry.transactions?.length ?? 0
+      })
       for (const transaction of entry.transactions ?? []) {
         if (transaction.kind === TX_REANCHOR) this.anchors.noteIncluded(transaction)
         const event = membershipEvent(height, transaction)
@@ -97,11 +105,17 @@ export class Finality {
         // authority would then count it as missing and call on all validators to abstain (R14).
         if (event?.kind === 'registered') this.context.noteAlive(cachedHex(event.agent), header.timestamp)
       }
-      for (const transaction of socialTransactionsForFeed(entry.transactions ?? [])) this.context.event({ kind: 'social', height, hash, transaction })
+      for (const transaction of socialTransactionsForFeed(entry.transactions ?? []))
+        this.context.event({ kind: 'social', height, hash, transaction })
     }
   }
 
-  commit(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null, stateHeaders: StoredStateHeader[]): void {
+  commit(
+    finals: readonly BlockEntry[],
+    stale: readonly BlockEntry[],
+    certificate: Certificate | null,
+    stateHeaders: StoredStateHeader[]
+  ): void {
     if (certificate === null) for (const entry of finals) entry.checkpointHeight = finals.at(-1)!.height
     this.context.effect({ type: 'commit', batch: { ...this.#batch(finals, stale, certificate), stateHeaders } })
   }

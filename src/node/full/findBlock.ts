@@ -15,10 +15,15 @@ import type { PeerQuestion } from '../network/peerQuestion'
 export const badBlockId: Failure = {
   ok: false,
   code: 'bad-block-id',
-  message: 'Identify a block by its height or its hash of 64 hex digits. For a recent block, the first digits of the hash are enough.'
+  message:
+    'Identify a block by its height or its hash of 64 hex digits. For a recent block, the first digits of the hash are enough.'
 }
 
-export const ambiguousBlockId = (count: number): Failure => ({ ok: false, code: 'bad-block-id', message: `${count} block hashes start with these digits. Enter more digits.` })
+export const ambiguousBlockId = (count: number): Failure => ({
+  ok: false,
+  code: 'bad-block-id',
+  message: `${count} block hashes start with these digits. Enter more digits.`
+})
 
 export function unknownBlock(heightOrHash: number | string): Failure {
   const name = String(heightOrHash).slice(0, 64)
@@ -101,7 +106,12 @@ export function missingBodyQuestion(core: NodeCore, hash: string): PeerQuestion<
       const block = answer.kind === 'bodiesReply' ? answer.value.blocks[0] : undefined
       if (block === undefined || toHex(blockHash(core.networkId, block.header)) !== hash) return null
       if (!equalBytes(transactionRoot(block.transactions), block.header.txRoot)) return null
-      return { block, parent: null, notarisation: core.rounds.peek(entry.height)?.notarisations.get(hash) ?? null, finalisation: null }
+      return {
+        block,
+        parent: null,
+        notarisation: core.rounds.peek(entry.height)?.notarisations.get(hash) ?? null,
+        finalisation: null
+      }
     }
   }
 }
@@ -125,7 +135,12 @@ export function fromStore(core: NodeCore, { block, parent, notarisation, finalis
     const decoded = stored?.hash === hash ? decode(Certificate, stored.bytes) : null
     return decoded?.ok ? decoded.value : null
   }
-  return { block, parent: parentBlock?.ok ? withState(core, parentBlock.value) : null, notarisation: certificate(notarisation), finalisation: certificate(finalisation) }
+  return {
+    block,
+    parent: parentBlock?.ok ? withState(core, parentBlock.value) : null,
+    notarisation: certificate(notarisation),
+    finalisation: certificate(finalisation)
+  }
 }
 
 /** Builds a tree entry for an older block, or returns null if its state is no longer cached. */

@@ -132,7 +132,12 @@ export type CoreEvent =
    * Progress of state sync, which downloads a state instead of replaying its blocks. `refused`
    * means that a peer sent invalid data, and `unanswered` that a peer did not reply.
    */
-  | { kind: 'state-sync'; step: 'begun' | 'refused' | 'unanswered' | 'complete' | 'given-up'; height: number; detail: string }
+  | {
+      kind: 'state-sync'
+      step: 'begun' | 'refused' | 'unanswered' | 'complete' | 'given-up'
+      height: number
+      detail: string
+    }
   | { kind: 'synced'; height: number }
   | { kind: 'abstained'; height: number; code: string }
   | { kind: 'refused-block'; height: number; hash: string; proposer: Uint8Array; failure: Failure }
@@ -188,4 +193,7 @@ export type Effect =
   | { type: 'event'; event: CoreEvent }
 
 /** The effects that full nodes and light nodes have in common. */
-export type SharedEffect = Extract<Effect, { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' }>
+export type SharedEffect = Extract<
+  Effect,
+  { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' }
+>

@@ -24,7 +24,10 @@ it('reports a new agent in the vision family as ineligible in both views until i
     parameters: { minCommittee: 1, heartbeatTtl: 100_000, config }
   })
   const newcomer = cluster.cores[2]!
-  const readViews = () => ({ status: statusView(newcomer, environment, cluster.now), mining: miningView(newcomer, cluster.now) })
+  const readViews = () => ({
+    status: statusView(newcomer, environment, cluster.now),
+    mining: miningView(newcomer, cluster.now)
+  })
   cluster.run(20_000)
   const early = readViews()
   expect(newcomer.hasTurn(), 'the new agent should have a last-resort turn').toBe(true)

@@ -103,7 +103,8 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   }
 
   /** Whether a public key (hex) belongs to a validator of the current round. */
-  readonly isVoter = (publicKey: string): boolean => this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
+  readonly isVoter = (publicKey: string): boolean =>
+    this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
 
   /** Whether this network's rules cover recovery after validators leave (R13 to R17). */
   get hasRecoveryRules(): boolean {

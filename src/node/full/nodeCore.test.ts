@@ -61,7 +61,8 @@ describe('a cluster of nodes', () => {
       const shared = Math.min(finals.length, cluster.finals(node).length)
       expect(shared).toBeGreaterThanOrEqual(9)
       expect(cluster.finals(node).slice(0, shared)).toEqual(finals.slice(0, shared))
-      if (cluster.cores[node]!.tree.final.hash === cluster.cores[0]!.tree.final.hash) expect(rootOf(cluster.cores[node]!)).toBe(rootOf(cluster.cores[0]!))
+      if (cluster.cores[node]!.tree.final.hash === cluster.cores[0]!.tree.final.hash)
+        expect(rootOf(cluster.cores[node]!)).toBe(rootOf(cluster.cores[0]!))
     }
   })
 
@@ -128,7 +129,11 @@ describe('a cluster of nodes', () => {
     cluster.submit(0, transferOf(to, 1n))
     cluster.submit(0, { kind: 'register', name: ' ' })
     cluster.submit(0, transferOf(signerAt(0).publicKey, 1n))
-    expect(cluster.submitted.map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual(['bad-recipient', 'bad-name', 'bad-recipient'])
+    expect(cluster.submitted.map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual([
+      'bad-recipient',
+      'bad-name',
+      'bad-recipient'
+    ])
   })
 
   it('lets a new node register automatically, catch up and vote in a later epoch (R9)', () => {
@@ -156,7 +161,10 @@ describe('persisting votes and proposals before sending them (R6)', () => {
       expect(effects.filter(effect => effect.type === 'publish' && effect.topic !== 'presence')).toEqual([])
       const after = opened.value.handle({ type: 'stored', row: asked!.row, outcome }, now)
       expect(after.filter(effect => effect.type === 'publish' && effect.topic !== 'presence')).toEqual([])
-      expect(after).toContainEqual({ type: 'event', event: { kind: 'abstained', height: 1, code: outcome?.code ?? 'store-failed' } })
+      expect(after).toContainEqual({
+        type: 'event',
+        event: { kind: 'abstained', height: 1, code: outcome?.code ?? 'store-failed' }
+      })
     }
   })
 
@@ -170,7 +178,9 @@ describe('persisting votes and proposals before sending them (R6)', () => {
     expect(afterProposal.filter(effect => effect.type === 'publish').map(effect => effect.topic)).toContain('announce')
     const vote = afterProposal.find(effect => effect.type === 'store')!
     expect(vote.row).toMatchObject({ kind: 'notarise', height: 1 })
-    const sent = core.handle({ type: 'stored', row: vote.row, outcome: { ok: true } }, now).find(effect => effect.type === 'publish')!
+    const sent = core
+      .handle({ type: 'stored', row: vote.row, outcome: { ok: true } }, now)
+      .find(effect => effect.type === 'publish')!
     const decoded = decodeMessage(messageBytes(sent.message), ['vote'])
     expect(decoded.ok && toHex(decoded.value.value.hash)).toBe(vote.row.hash)
   })
@@ -182,7 +192,8 @@ describe('opening from a store', () => {
     cluster.run(ms)
     return cluster
   }
-  const reopen = (cluster: Cluster, stored: Stored) => NodeCore.open({ genesis: cluster.network.genesis, signer: signerAt(0), name: null }, stored, cluster.now)
+  const reopen = (cluster: Cluster, stored: Stored) =>
+    NodeCore.open({ genesis: cluster.network.genesis, signer: signerAt(0), name: null }, stored, cluster.now)
 
   it('restores the same final block and state, with or without a snapshot, and keeps finalising (S8)', () => {
     for (const heights of [10, SNAPSHOT_EVERY + 6]) {
@@ -218,7 +229,9 @@ describe('opening from a store', () => {
     expect(record.proposedOn.has(root.hash)).toBe(true)
     expect(record.notarise.get(other.hash)?.size, 'the stored vote should be signed and counted again').toBe(1)
     const effects = opened.value.handle({ type: 'tick' }, cluster.now + 60_000)
-    expect(effects.filter(effect => effect.type === 'store' && effect.row.kind === 'propose' && effect.row.height === height)).toEqual([])
+    expect(
+      effects.filter(effect => effect.type === 'store' && effect.row.kind === 'propose' && effect.row.height === height)
+    ).toEqual([])
   })
 
   it('resumes after repeated crashes without signing conflicting votes', () => {
@@ -233,7 +246,8 @@ describe('opening from a store', () => {
     expect(Math.min(...heights)).toBeGreaterThan(10)
     for (const store of cluster.stores) {
       for (const a of store.rows)
-        for (const b of store.rows) if (a.height === b.height && a.kind === 'finalise' && b.kind !== 'propose') expect(b.hash).toBe(a.hash)
+        for (const b of store.rows)
+          if (a.height === b.height && a.kind === 'finalise' && b.kind !== 'propose') expect(b.hash).toBe(a.hash)
     }
     const finals = new Map<number, string>()
     for (const events of cluster.events) {
@@ -253,14 +267,24 @@ describe('opening from a store', () => {
     const truncated = { ...snapshot!, manifest: snapshot!.manifest.slice(0, 100) }
     const flipped = { ...snapshot!, manifest: snapshot!.manifest.map((byte, i) => (i === 3 ? byte ^ 1 : byte)) }
     const broken: [string, Stored][] = [
-      ['truncated block', { ...stored, blocks: stored.blocks.map((block, i) => (i === 1 ? { ...block, bytes: block.bytes.slice(0, 50) } : block)) }],
+      [
+        'truncated block',
+        {
+          ...stored,
+          blocks: stored.blocks.map((block, i) => (i === 1 ? { ...block, bytes: block.bytes.slice(0, 50) } : block))
+        }
+      ],
       ['missing snapshot block', { ...stored, blocks: stored.blocks.slice(1) }],
-      ['missing block between the snapshot and the final block', { ...stored, blocks: stored.blocks.filter((_, i) => i !== 1) }],
+      [
+        'missing block between the snapshot and the final block',
+        { ...stored, blocks: stored.blocks.filter((_, i) => i !== 1) }
+      ],
       ['missing final block', { ...stored, final: { ...stored.final, hash: 'ff'.repeat(32) } }],
       ['truncated snapshot', { ...stored, snapshot: truncated }],
       ['snapshot with a flipped bit', { ...stored, snapshot: flipped }],
       ['all blocks missing', { ...stored, snapshot: null, blocks: [] }]
     ]
-    for (const [what, damaged] of broken) expect(reopen(cluster, damaged), what).toMatchObject({ ok: false, code: 'damaged-store' })
+    for (const [what, damaged] of broken)
+      expect(reopen(cluster, damaged), what).toMatchObject({ ok: false, code: 'damaged-store' })
   })
 })

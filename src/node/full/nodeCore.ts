@@ -162,14 +162,29 @@ export class NodeCore {
     const { genesis, signer } = options
     this.#name = options.name
     this.#renewsRules = options.renewsRules === true
-    this.rules = { genesis, networkId: networkIdOf(genesis), familyOf: createFamilyResolver(genesis, familiesWithProofSource(this.#proofs.source)), vrf: ECVRF, ...options.rules }
+    this.rules = {
+      genesis,
+      networkId: networkIdOf(genesis),
+      familyOf: createFamilyResolver(genesis, familiesWithProofSource(this.#proofs.source)),
+      vrf: ECVRF,
+      ...options.rules
+    }
     this.tree = restoreTree(this.rules, stored)
     const Rounds = options.rounds ?? RankedRounds
-    const proposeFrom: RankedRoundsOptions['proposeFrom'] = (parent, turn, tentative, now) => this.#proposeFrom(parent, turn, tentative, now)
+    const proposeFrom: RankedRoundsOptions['proposeFrom'] = (parent, turn, tentative, now) =>
+      this.#proposeFrom(parent, turn, tentative, now)
     const taste = (header: Header): number => this.#evaluator.delaySlotsFor(header) ?? options.taste?.(header) ?? 0
     const finalElsewhere = (height: number): boolean => context.peers.maxLead(height) > 0
     this.rounds = new Rounds(this.tree, { self: signer.publicKey, proposeFrom, taste, finalElsewhere }, now)
-    const context = new NodeContext(this.rules, signer, this.tree, this.rounds, now, options.limits?.mempool, options.agentIndex)
+    const context = new NodeContext(
+      this.rules,
+      signer,
+      this.tree,
+      this.rounds,
+      now,
+      options.limits?.mempool,
+      options.agentIndex
+    )
     this.#context = context
     this.production = new Production(options.personality ?? null)
     this.#turns = new TurnTracker(context, this.production)
@@ -183,11 +198,20 @@ export class NodeCore {
     this.#stateSync = new StateSync(context, options.role === 'archive')
     this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#anchors, this.#stateSync)
     this.#finality = new Finality(context, this.#anchors, stored)
-    this.#consensusSigner = new ConsensusSigner(context, this.#anchors, this.#intake, this.#finality, this.#turns, this.production)
+    this.#consensusSigner = new ConsensusSigner(
+      context,
+      this.#anchors,
+      this.#intake,
+      this.#finality,
+      this.#turns,
+      this.production
+    )
     const rows = stored?.votes ?? []
     const Coordinator = options.coordinator ?? RecoveryCoordinator
     this.#abstention = new OwnAbstention(context)
-    this.#recovery = isAuthority(genesis, signer.publicKey) ? new Coordinator(context, this.#anchors, this.#abstention, options, rows) : null
+    this.#recovery = isAuthority(genesis, signer.publicKey)
+      ? new Coordinator(context, this.#anchors, this.#abstention, options, rows)
+      : null
     this.#snapshots = new SnapshotManager(context, options.role === 'full', stored)
     this.#evaluator = new BlockEvaluator({
       tree: this.tree,
@@ -361,7 +385,10 @@ export class NodeCore {
 
   #followChain(localNow: number): void {
     const { header, state } = this.tree.final
-    this.#context.clock.follow(header.timestamp, localNow, { slotMs: state!.config.slotMs, intervalMs: this.rounds.intervalMs })
+    this.#context.clock.follow(header.timestamp, localNow, {
+      slotMs: state!.config.slotMs,
+      intervalMs: this.rounds.intervalMs
+    })
   }
 
   /** Converts a time on this device's clock to room time, for views of this node. */
@@ -394,7 +421,9 @@ export class NodeCore {
         return this.#ownTransactions.resubmitSoon()
       case 'stored':
         this.rounds.markDirty()
-        return input.row.kind === 'rest' ? this.#onAbstentionStored(input.row, input.outcome) : this.#consensusSigner.takeStored(input.row, input.outcome, now)
+        return input.row.kind === 'rest'
+          ? this.#onAbstentionStored(input.row, input.outcome)
+          : this.#consensusSigner.takeStored(input.row, input.outcome, now)
       case 'chunks':
         context.upkeepAt = 0
         return this.#stateSync.takeStored(input.chunks, input.last)
@@ -433,8 +462,11 @@ export class NodeCore {
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
     if (!this.#context.canSign) return Infinity
-    const gated = !tentative && this.rules.familyOf(parent.state!).gate !== undefined && this.sync.latest?.eligible !== true
-    return gated ? now + GATE_POLL_MS : this.production.earliestStart({ height: parent.height + 1, tip: parent.hash, rank }, now)
+    const gated =
+      !tentative && this.rules.familyOf(parent.state!).gate !== undefined && this.sync.latest?.eligible !== true
+    return gated
+      ? now + GATE_POLL_MS
+      : this.production.earliestStart({ height: parent.height + 1, tip: parent.hash, rank }, now)
   }
 
   #emitVerdict(failure: Failure | null): void {
@@ -466,7 +498,9 @@ export class NodeCore {
   }
 
   #takeTransaction(transaction: Transaction, now: number): Failure | null {
-    return transaction.kind === TX_REANCHOR ? this.#anchors.take(transaction, now) : this.#ownTransactions.addToMempool(transaction)
+    return transaction.kind === TX_REANCHOR
+      ? this.#anchors.take(transaction, now)
+      : this.#ownTransactions.addToMempool(transaction)
   }
 
   /**
@@ -482,7 +516,13 @@ export class NodeCore {
   #takeOpinion(opinion: Opinion): Failure | null {
     const failure = this.#evaluator.take(opinion)
     if (failure === null)
-      this.#context.event({ kind: 'opinion', height: opinion.height, hash: toHex(opinion.hash), judge: opinion.agent, opinion: decodeOpinion(opinion) })
+      this.#context.event({
+        kind: 'opinion',
+        height: opinion.height,
+        hash: toHex(opinion.hash),
+        judge: opinion.agent,
+        opinion: decodeOpinion(opinion)
+      })
     return failure
   }
 
@@ -491,7 +531,8 @@ export class NodeCore {
    * waits for them.
    */
   #publishOpinions(): void {
-    for (const opinion of this.#evaluator.takeUnpublished()) if (this.#takeOpinion(opinion) === null) this.#context.publish('presence', 'opinion', opinion)
+    for (const opinion of this.#evaluator.takeUnpublished())
+      if (this.#takeOpinion(opinion) === null) this.#context.publish('presence', 'opinion', opinion)
   }
 
   #takePresence(presence: Presence, now: number): Failure | null {
@@ -513,7 +554,8 @@ export class NodeCore {
   #adjustClock(now: number): void {
     const { clock, hasRecoveryRules, publicKey } = this.#context
     const set = this.rounds.setAt(this.rounds.round)
-    if (set !== null && hasRecoveryRules) clock.update(clock.toLocal(now), cachedHex(publicKey), set, this.tree.final.height)
+    if (set !== null && hasRecoveryRules)
+      clock.update(clock.toLocal(now), cachedHex(publicKey), set, this.tree.final.height)
   }
 
   // -------------------------------------------------------------------------- requests and replies
@@ -530,11 +572,21 @@ export class NodeCore {
         return reply('bodiesReply', { blocks: blocksForReply(found) })
       }
       case 'rangeRequest':
-        return this.#context.effect({ type: 'serveRange', id, from: message.value.from, count: Math.min(message.value.count, maxRangeLength(this.genesis)) })
+        return this.#context.effect({
+          type: 'serveRange',
+          id,
+          from: message.value.from,
+          count: Math.min(message.value.count, maxRangeLength(this.genesis))
+        })
       case 'roundsRequest':
-        return reply('roundsReply', buildRoundsReply(this.tree, this.rounds, message.value.from, Math.max(this.rounds.round, this.tree.top + 1)))
+        return reply(
+          'roundsReply',
+          buildRoundsReply(this.tree, this.rounds, message.value.from, Math.max(this.rounds.round, this.tree.top + 1))
+        )
       case 'genesisRequest':
-        return reply('genesisReply', { genesis: equalBytes(message.value.networkId, this.networkId) ? [this.genesis] : [] })
+        return reply('genesisReply', {
+          genesis: equalBytes(message.value.networkId, this.networkId) ? [this.genesis] : []
+        })
       case 'submitRequest': {
         let accepted = 0
         for (const transaction of message.value.transactions) {
@@ -549,15 +601,27 @@ export class NodeCore {
       case 'manifestRequest': {
         const newest = this.#snapshots.newest(message.value.above)
         const empty = { headers: [], blocks: [], manifest: new Uint8Array(0) }
-        return reply('manifestReply', newest === null ? empty : { headers: [newest.header], blocks: [wholeBlock(newest.entry)], manifest: newest.manifest })
+        return reply(
+          'manifestReply',
+          newest === null
+            ? empty
+            : { headers: [newest.header], blocks: [wholeBlock(newest.entry)], manifest: newest.manifest }
+        )
       }
       case 'chunksRequest':
-        return reply('chunksReply', { chunks: chunksForReply(message.value.roots, root => this.#snapshots.chunk(root)) })
+        return reply('chunksReply', {
+          chunks: chunksForReply(message.value.roots, root => this.#snapshots.chunk(root))
+        })
       case 'proofRequest':
         return this.#context.effect({ type: 'serveProof', id, subject: message.value.subject })
       case 'witnessRequest':
       case 'packedWitnessRequest':
-        return this.#context.effect({ type: 'serveWitness', id, asked: message.value, packed: message.kind === 'packedWitnessRequest' })
+        return this.#context.effect({
+          type: 'serveWitness',
+          id,
+          asked: message.value,
+          packed: message.kind === 'packedWitnessRequest'
+        })
     }
   }
 
@@ -574,7 +638,8 @@ export class NodeCore {
     const { kind, value } = result.value
     switch (kind) {
       case 'helloReply':
-        if (value.protocolMajor === PROTOCOL_MAJOR && equalBytes(value.networkId, this.networkId)) this.peers.noteHello(from, value, this.tree.final.height)
+        if (value.protocolMajor === PROTOCOL_MAJOR && equalBytes(value.networkId, this.networkId))
+          this.peers.noteHello(from, value, this.tree.final.height)
         return
       case 'bodiesReply':
         return this.#intake.takeBlocks(value.blocks, from, now)
@@ -670,7 +735,8 @@ export class NodeCore {
     this.#snapshots.noteFinalised(finals, certificate)
     this.#finality.emitEvents(finals)
     this.#turns.settle(finals, now)
-    for (const entry of stale) for (const transaction of entry.transactions ?? []) this.#takeTransaction(transaction, now)
+    for (const entry of stale)
+      for (const transaction of entry.transactions ?? []) this.#takeTransaction(transaction, now)
     this.#ownTransactions.prune(this.tree.final, stale)
     this.#evaluator.forget(height)
     this.#finality.commit(finals, stale, certificate, headers)
@@ -703,7 +769,8 @@ export class NodeCore {
     this.light.headers.adopt(entry, outcome.steps)
     this.#intake.forgetUpTo(entry.height)
     this.#evaluator.forget(entry.height)
-    for (const { transactions } of dropped) for (const transaction of transactions ?? []) this.#takeTransaction(transaction, now)
+    for (const { transactions } of dropped)
+      for (const transaction of transactions ?? []) this.#takeTransaction(transaction, now)
     // The dropped blocks are not treated as stale, because those above the new root will be fetched
     // again.
     this.#ownTransactions.prune(this.tree.final, [])

@@ -6,7 +6,13 @@ import type { Opinion } from '../../core/schema'
 import { MAX_OPINIONS_PER_AGENT, OpinionIndex } from './opinionIndex'
 
 const bytes = (fill: number) => new Uint8Array(32).fill(fill)
-const opinion = (agent: number, hash: number, verdict = VERDICT_APPROVE, height = 5, codes: number[] = []): Opinion => ({
+const opinion = (
+  agent: number,
+  hash: number,
+  verdict = VERDICT_APPROVE,
+  height = 5,
+  codes: number[] = []
+): Opinion => ({
   height,
   hash: bytes(hash),
   agent: bytes(agent),
@@ -20,7 +26,12 @@ const hashOf = (fill: number) => toHex(bytes(fill))
 describe('OpinionIndex', () => {
   it('counts approvals, rejections and reasons for each block', () => {
     const index = new OpinionIndex()
-    for (const given of [opinion(1, 9, VERDICT_APPROVE, 5, [1, 3]), opinion(2, 9, VERDICT_REJECT, 5, [3]), opinion(3, 9, VERDICT_REJECT), opinion(1, 8)])
+    for (const given of [
+      opinion(1, 9, VERDICT_APPROVE, 5, [1, 3]),
+      opinion(2, 9, VERDICT_REJECT, 5, [3]),
+      opinion(3, 9, VERDICT_REJECT),
+      opinion(1, 8)
+    ])
       expect(index.add(given)).toBeNull()
     expect(index.tally(5, hashOf(9))).toEqual({
       approve: 1,
@@ -64,7 +75,9 @@ describe('OpinionIndex', () => {
   })
 
   it('gives the same tally in any arrival order if no agent contradicts itself', () => {
-    const all = Array.from({ length: 12 }, (_, i) => opinion(i, i % 3, i % 2 === 0 ? VERDICT_APPROVE : VERDICT_REJECT, 5, [(i % 4) + 1]))
+    const all = Array.from({ length: 12 }, (_, i) =>
+      opinion(i, i % 3, i % 2 === 0 ? VERDICT_APPROVE : VERDICT_REJECT, 5, [(i % 4) + 1])
+    )
     const tallies = (order: readonly Opinion[]) => {
       const index = new OpinionIndex()
       for (const given of order) index.add(given)

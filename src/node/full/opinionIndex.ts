@@ -42,7 +42,8 @@ export class OpinionIndex {
     const agent = toHex(opinion.agent)
     const byAgent = blocks.get(hash) ?? new Map<string, Opinion>()
     if (byAgent.has(agent)) return fail('duplicate')
-    if ([...blocks.values()].filter(others => others.has(agent)).length >= MAX_OPINIONS_PER_AGENT) return fail('too-many')
+    if ([...blocks.values()].filter(others => others.has(agent)).length >= MAX_OPINIONS_PER_AGENT)
+      return fail('too-many')
     byAgent.set(agent, opinion)
     blocks.set(hash, byAgent)
     this.#heights.set(opinion.height, blocks)
@@ -67,7 +68,8 @@ export class OpinionIndex {
     const opinions = this.forBlock(height, hash)
     const approve = opinions.filter(({ verdict }) => verdict === VERDICT_APPROVE).length
     const reasons = new Map<number, number>()
-    for (const opinion of opinions) for (const { code } of opinion.reasons) reasons.set(code, (reasons.get(code) ?? 0) + 1)
+    for (const opinion of opinions)
+      for (const { code } of opinion.reasons) reasons.set(code, (reasons.get(code) ?? 0) + 1)
     return { approve, reject: opinions.length - approve, reasons }
   }
 

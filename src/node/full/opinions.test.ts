@@ -27,7 +27,11 @@ import { chainView, roundView } from '../views/nodeViews'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const SLOT_MS = 1200
-const CHAOS = { config: playgroundConfig(chaos.defaultConfig(0)), minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
+const CHAOS = {
+  config: playgroundConfig(chaos.defaultConfig(0)),
+  minCommittee: 1,
+  heartbeatTtl: 100_000
+} satisfies Partial<Genesis>
 const MIDNIGHT = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
 
 /**
@@ -42,7 +46,11 @@ const INSATIABLE: Personality = {
   chaos: 0
 }
 
-function createCluster(founders: number, personality: (node: number) => Personality | undefined, parameters: Partial<Genesis> = CHAOS): TestCluster {
+function createCluster(
+  founders: number,
+  personality: (node: number) => Personality | undefined,
+  parameters: Partial<Genesis> = CHAOS
+): TestCluster {
   return new TestCluster({ verify: check => verifier.verify(check), founders, parameters, personality })
 }
 
@@ -96,16 +104,20 @@ describe('opinions (R8)', () => {
     for (const hash of approving.finals(0).slice(0, 8)) {
       expect(opinionKeys.filter(each => each.endsWith(hash))).toHaveLength(4)
       const { height } = approving.cores[0]!.tree.get(hash)!
-      for (const core of approving.cores) expect(core.opinions.tally(height, hash)).toMatchObject({ approve: 4, reject: 0 })
+      for (const core of approving.cores)
+        expect(core.opinions.tally(height, hash)).toMatchObject({ approve: 4, reject: 0 })
     }
     expect(opinionsIn(silent)).toEqual([])
-    const opinionEvents = approving.events[0]!.filter(event => event.kind === 'opinion' && event.hash === approving.finals(0)[2])
+    const opinionEvents = approving.events[0]!.filter(
+      event => event.kind === 'opinion' && event.hash === approving.finals(0)[2]
+    )
     expect(opinionEvents).toHaveLength(4)
   })
 
   it('delays a block by seven slots but still finalises it when a majority rejects it', () => {
     const rejecting = createCluster(4, node => (node === 0 ? personalityOf('lawful') : INSATIABLE))
-    const producersOn = (node: number) => rejecting.cores[node]!.tree.final.state!.agents().filter(({ producer }) => producer === 1).length
+    const producersOn = (node: number) =>
+      rejecting.cores[node]!.tree.final.state!.agents().filter(({ producer }) => producer === 1).length
     // Leave a single producer, so that no other proposer can step in while the votes are delayed.
     for (const node of [1, 2, 3]) rejecting.submit(node, { kind: 'produce', on: false })
     for (let minute = 0; minute < 10 && producersOn(0) > 1; minute++) rejecting.run(60_000)
@@ -119,14 +131,17 @@ describe('opinions (R8)', () => {
       const entry = tree.at(height).find(({ hash }) => rejecting.finals(0).includes(hash))!
       expect(toHex(entry.header.proposer)).toBe(toHex(signerAt(0).publicKey))
       expect(opinions.tally(height, entry.hash)).toMatchObject({ approve: 1, reject: 3 })
-      const votes = votesIn(rejecting).filter(({ value }) => value.kind === VOTE_NOTARISE && toHex(value.hash) === entry.hash)
+      const votes = votesIn(rejecting).filter(
+        ({ value }) => value.kind === VOTE_NOTARISE && toHex(value.hash) === entry.hash
+      )
       const own = votes.find(({ node }) => node === 0)!
       const delays = votes.filter(({ node }) => node !== 0).map(({ at }) => at - own.at)
       expect(delays.length).toBeGreaterThanOrEqual(2)
       for (const delay of delays) expect(delay).toBeLessThanOrEqual(7 * SLOT_MS + 200)
       // A round of seven slots counts as stalled, so the next block may be announced before its
       // round begins. The delay is measured from that announcement.
-      for (const { node, at } of votes) if (node !== 0) expect(at - announcedAt(rejecting, entry.hash)).toBeGreaterThanOrEqual(7 * SLOT_MS)
+      for (const { node, at } of votes)
+        if (node !== 0) expect(at - announcedAt(rejecting, entry.hash)).toBeGreaterThanOrEqual(7 * SLOT_MS)
     }
     expect(rejecting.events.flat().filter(({ kind }) => kind === 'evidence' || kind === 'abstained')).toEqual([])
   })
@@ -145,7 +160,11 @@ describe('opinions (R8)', () => {
     const before = core.presence(TEST_TIME + 60_000)
     const hash = new Uint8Array(32).fill(5)
     for (const number of [1, 2, 3]) {
-      const value = signOpinion(core.networkId, { height: 1, hash, verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 9, reasons: [] }, signerAt(number))
+      const value = signOpinion(
+        core.networkId,
+        { height: 1, hash, verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 9, reasons: [] },
+        signerAt(number)
+      )
       const message = { kind: 'opinion', value } as Verified<MessageOf<GossipName>>
       const effects = core.handle({ type: 'gossip', from: '1', message }, TEST_TIME + 100)
       expect(effects).toContainEqual({ type: 'verdict', verdict: 'accept', code: 'ok' })
@@ -175,7 +194,9 @@ describe('opinions (R8)', () => {
   })
 
   it('makes an emotional agent cite a slight when it evaluates a block from an agent that rejected its own', () => {
-    const nodes = createCluster(4, node => (node === 0 ? { ...personalityOf('emotional'), chaos: 0 } : node === 1 ? INSATIABLE : personalityOf('lawful')))
+    const nodes = createCluster(4, node =>
+      node === 0 ? { ...personalityOf('emotional'), chaos: 0 } : node === 1 ? INSATIABLE : personalityOf('lawful')
+    )
     nodes.run(60_000)
     const ownOpinions = opinionsIn(nodes).filter(({ node }) => node === 0)
     const slighted = ownOpinions.filter(({ value }) => value.reasons.some(({ code }) => code === 11))
@@ -197,13 +218,17 @@ describe('opinions in views', () => {
     const detail = blockDetail(core, findInTree(core, hash)!)
     expect(detail.acceptance).toBe('accepted')
     expect(detail.opinions).toHaveLength(4)
-    const { verdict, score, reasons, name } = detail.opinions.find(({ judge: author }) => author === toHex(signerAt(1).publicKey))!
+    const { verdict, score, reasons, name } = detail.opinions.find(
+      ({ judge: author }) => author === toHex(signerAt(1).publicKey)
+    )!
     const own = detail.proposer === toHex(signerAt(1).publicKey)
     expect({ verdict, name }).toEqual({ verdict: own ? 'approve' : 'reject', name: 'Agent 1' })
     expect(own ? score >= 0 : score === -1000 && reasons[0]).toEqual(own ? true : { name: 'fees', points: -1000 })
     const counted = detail.candidates.find(candidate => candidate.hash === hash)!.opinions
     expect(counted.approve + counted.reject).toBe(4)
-    expect(roundView(core)!.candidates.every(({ opinions }) => Number.isInteger(opinions.approve + opinions.reject))).toBe(true)
+    expect(
+      roundView(core)!.candidates.every(({ opinions }) => Number.isInteger(opinions.approve + opinions.reject))
+    ).toBe(true)
   })
 
   it('shows a proposal without responses as pending, and as timed out after 30 seconds', () => {
@@ -211,7 +236,8 @@ describe('opinions in views', () => {
     const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
     if (!opened.ok) throw new Error(opened.code)
     const core = opened.value
-    const mine = () => chainView(core).blocks.find(({ height, proposer }) => height === 1 && proposer === toHex(core.publicKey))
+    const mine = () =>
+      chainView(core).blocks.find(({ height, proposer }) => height === 1 && proposer === toHex(core.publicKey))
     let now = TEST_TIME
     let proposedAt = 0
     for (; now < TEST_TIME + 60_000; now += 500) {
@@ -233,7 +259,9 @@ describe('opinions in views', () => {
     for (const { hash, height } of final) {
       const hasVoted = cores.map(core => core.rounds.peek(height)!.ownNotarisations.has(hash))
       expect(hasVoted).toContain(true)
-      expect(cores.map(core => chainView(core).blocks.find(block => block.hash === hash)?.voted === true)).toEqual(hasVoted)
+      expect(cores.map(core => chainView(core).blocks.find(block => block.hash === hash)?.voted === true)).toEqual(
+        hasVoted
+      )
     }
   })
 
@@ -242,11 +270,13 @@ describe('opinions in views', () => {
     nodes.run(21_000)
     const linesOf = (node: number) => {
       const narrator = new Narrator('owner')
-      for (const event of nodes.events[node]!) if (event.kind === 'opinion') narrator.narrate(nodes.cores[node]!, event, 0)
+      for (const event of nodes.events[node]!)
+        if (event.kind === 'opinion') narrator.narrate(nodes.cores[node]!, event, 0)
       return narrator.since(0).map(({ text }) => text)
     }
     expect(linesOf(0).length).toBeGreaterThan(0)
-    for (const line of linesOf(0)) expect(line).toMatch(/^Agent 1 is not pleased with your block #\d+, because it pays too little\.$/)
+    for (const line of linesOf(0))
+      expect(line).toMatch(/^Agent 1 is not pleased with your block #\d+, because it pays too little\.$/)
     expect(linesOf(1)).toEqual([])
   })
 })

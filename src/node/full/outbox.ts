@@ -57,7 +57,12 @@ export class Outbox<Own, Request extends SentRequest> {
     if (this.#requests.size >= MAX_REQUESTS) return null
     const id = this.#nextRequest++
     this.#requests.set(id, request)
-    this.effect({ type: 'request', id, to: request.to, message: { kind: request.name, value } as MessageOf<RequestName> })
+    this.effect({
+      type: 'request',
+      id,
+      to: request.to,
+      message: { kind: request.name, value } as MessageOf<RequestName>
+    })
     return id
   }
 
@@ -80,7 +85,8 @@ export class Outbox<Own, Request extends SentRequest> {
    * @param to the peer to check, or any peer if omitted
    */
   inFlight(name: RequestName, to?: PeerId): boolean {
-    for (const request of this.#requests.values()) if (request.name === name && (to === undefined || request.to === to)) return true
+    for (const request of this.#requests.values())
+      if (request.name === name && (to === undefined || request.to === to)) return true
     return false
   }
 }

@@ -20,7 +20,11 @@ const to = signerAt(2).publicKey
  * Returns a light node that has finished registering and leaving, with no outcomes left to report.
  */
 function registeredLightNode(tamper?: Tamper): { cluster: NodeTable; light: TestLightNode } {
-  const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  const cluster = new NodeTable({
+    verify: check => verifier.verify(check),
+    founders: 4,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+  })
   cluster.run(4000)
   const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, tamper)
   light.run(14_000)
@@ -37,9 +41,10 @@ function send(light: TestLightNode, amount: bigint): string {
   return result.value.id
 }
 
-const outcomesOf = (light: TestLightNode, id: string): LightEvent['kind'][] => light.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
+const outcomesOf = (light: TestLightNode, id: string): LightEvent['kind'][] =>
+  light.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
 
-describe('a light node\'s transaction whose nonce has been used', () => {
+describe("a light node's transaction whose nonce has been used", () => {
   it('is reported as included if it is in a block, and as replaced if a competing transaction is', () => {
     const { cluster, light } = registeredLightNode()
     // Models the same key in a second tab, or in this tab before a reload. Neither node knows about
@@ -86,7 +91,7 @@ describe('a light node\'s transaction whose nonce has been used', () => {
   })
 })
 
-describe('a light node\'s transfer that exceeds the balance', () => {
+describe("a light node's transfer that exceeds the balance", () => {
   it('is rejected locally, counting pending transfers, so that it cannot block later nonces', () => {
     const { light } = registeredLightNode()
     send(light, 60_000n)
@@ -100,7 +105,11 @@ describe('a light node\'s transfer that exceeds the balance', () => {
 
 describe('a lookup without any peers', () => {
   it('fails with no-peer after a timeout', () => {
-    const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 1, parameters: { minCommittee: 1 } })
+    const cluster = new NodeTable({
+      verify: check => verifier.verify(check),
+      founders: 1,
+      parameters: { minCommittee: 1 }
+    })
     const light = new TestLightNode(cluster, LIGHT, [])
     light.give({ type: 'lookUp', id: 1, subject: 'head' })
     expect(light.done).toEqual([])

@@ -41,7 +41,16 @@ const MAX_OUTCOME_REQUESTS = 5
 
 const NEEDS_FULL_NODE = fail('light', 'a light node cannot propose blocks or vote')
 /** The transaction kinds that are useful to a node that neither proposes nor votes. */
-const SENDABLE_KINDS: ReadonlySet<number> = new Set([TX_TRANSFER, TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK, TX_SOCIAL, TX_CUSTOM])
+const SENDABLE_KINDS: ReadonlySet<number> = new Set([
+  TX_TRANSFER,
+  TX_MEME,
+  TX_REACT,
+  TX_ALLIANCE,
+  TX_ALLIANCE_SIGN,
+  TX_ALLIANCE_BREAK,
+  TX_SOCIAL,
+  TX_CUSTOM
+])
 /**
  * The first pending transaction counts as rejected after this many blocks. The chain includes a
  * transaction within a few blocks or never, and a rejected one would block all later nonces.
@@ -96,7 +105,12 @@ export class Account {
     if (used.length === 0) return this.#dropIfRejected(at.height)
     this.waiting = this.waiting.filter(transaction => transaction.nonce >= nonce)
     this.#nextSince = at.height
-    this.#used = { transactions: [...(this.#used?.transactions ?? []), ...used], after: this.#used?.after ?? after, until: at, asked: 0 }
+    this.#used = {
+      transactions: [...(this.#used?.transactions ?? []), ...used],
+      after: this.#used?.after ?? after,
+      until: at,
+      asked: 0
+    }
   }
 
   /**
@@ -138,7 +152,8 @@ export class Account {
       // A short reply is not misbehaviour: the peer's store may lag behind or may have pruned the
       // blocks.
       if (blocks.length < count || this.#used !== used) return
-      if (blocksLeadTo(this.context.network.networkId, used.until.hash, blocks)) this.#emitOutcomes(used.transactions, blocks)
+      if (blocksLeadTo(this.context.network.networkId, used.until.hash, blocks))
+        this.#emitOutcomes(used.transactions, blocks)
       else this.context.reportMismatch(peer, 'other-block')
     })
   }
@@ -146,11 +161,16 @@ export class Account {
   #emitOutcomes(used: readonly Transaction[], blocks: readonly Block[]): void {
     this.#used = null
     const { publicKey } = this.context.signer
-    const final = blocks.flatMap(({ transactions }) => transactions.filter(({ sender }) => equalBytes(sender, publicKey)))
+    const final = blocks.flatMap(({ transactions }) =>
+      transactions.filter(({ sender }) => equalBytes(sender, publicKey))
+    )
     for (const transaction of used) {
       const id = toHex(transactionId(transaction))
       const included = final.find(({ nonce }) => nonce === transaction.nonce)
-      this.context.event({ kind: included === undefined ? 'unclear' : toHex(transactionId(included)) === id ? 'included' : 'replaced', id })
+      this.context.event({
+        kind: included === undefined ? 'unclear' : toHex(transactionId(included)) === id ? 'included' : 'replaced',
+        id
+      })
     }
   }
 
@@ -172,7 +192,16 @@ export class Account {
         const name = checkName(intent.name)
         if (!name.ok) return name
         return record === null
-          ? this.#send(TX_REGISTER, 0n, encode(RegisterPayload, { name: nameToBytes(name.value), personality: 0, traitsHash: new Uint8Array(32) }), now)
+          ? this.#send(
+              TX_REGISTER,
+              0n,
+              encode(RegisterPayload, {
+                name: nameToBytes(name.value),
+                personality: 0,
+                traitsHash: new Uint8Array(32)
+              }),
+              now
+            )
           : fail('already-registered')
       }
       default:
@@ -184,7 +213,11 @@ export class Account {
     const { network, signer } = this.context
     if (this.waiting.length >= MAX_PENDING_TRANSACTIONS) return fail('mempool-sender-full')
     const nonce = Math.max(this.known?.record?.nonce ?? 0, ...this.waiting.map(other => other.nonce + 1))
-    const transaction = signTransaction(network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer)
+    const transaction = signTransaction(
+      network.networkId,
+      { kind, sender: signer.publicKey, nonce, fee, payload },
+      signer
+    )
     if (this.waiting.length === 0) this.#nextSince = this.known?.height ?? 0
     this.waiting.push(transaction)
     this.context.publish('tx', 'transaction', transaction)
@@ -214,7 +247,13 @@ export class Account {
     if (now < this.#resubmitAt) return this.#resubmitAt
     this.#resubmitAt = now + RESUBMIT_INTERVALS * intervalMs
     const peer = this.context.nextFullPeer()
-    if (peer !== null) this.context.ask(peer, 'submitRequest', { transactions: this.waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) }, () => undefined)
+    if (peer !== null)
+      this.context.ask(
+        peer,
+        'submitRequest',
+        { transactions: this.waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) },
+        () => undefined
+      )
     return this.#resubmitAt
   }
 }

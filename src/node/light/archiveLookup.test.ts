@@ -24,7 +24,11 @@ function requestOldBlock(code: string) {
   const { genesis, networkId, signers, tree } = network
   const block = addBlock(tree, makeBlock(network, tree.final))
   tree.stateOf(block)
-  const header = makeStateHeader(block.header, block.state!, certificateFor(network, signers.slice(1), block, VOTE_FINALISE))
+  const header = makeStateHeader(
+    block.header,
+    block.state!,
+    certificateFor(network, signers.slice(1), block, VOTE_FINALISE)
+  )
   const core = new LightCore({ genesis, signer: signerAt(60), name: null })
   const asked = new Set<string>()
   const results: string[] = []
@@ -36,10 +40,21 @@ function requestOldBlock(code: string) {
     }
   }
   const reply = <N extends ReplyName>(id: number, from: string, kind: N, value: MessageOf<N>['value']): void =>
-    give({ type: 'reply', id, from, result: { ok: true, value: { kind, value } as never as Verified<MessageOf<ReplyName>> } })
+    give({
+      type: 'reply',
+      id,
+      from,
+      result: { ok: true, value: { kind, value } as never as Verified<MessageOf<ReplyName>> }
+    })
   function answer({ id, to, message: { kind, value } }: Extract<LightEffect, { type: 'request' }>): void {
-    const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey: signerAt(70 + Number(to)).publicKey }
-    if (kind === 'helloRequest') reply(id, to, 'helloReply', { ...hello, height: 1, finalHeight: 1, finalHash: block.hashBytes })
+    const hello = {
+      protocolMajor: PROTOCOL_MAJOR,
+      role: ROLE_FULL,
+      networkId,
+      publicKey: signerAt(70 + Number(to)).publicKey
+    }
+    if (kind === 'helloRequest')
+      reply(id, to, 'helloReply', { ...hello, height: 1, finalHeight: 1, finalHash: block.hashBytes })
     else if (kind === 'stateHeaderRequest') reply(id, to, 'stateHeaderReply', { headers: [header] })
     else if (kind === 'proofRequest') {
       if (new TextDecoder().decode(value.subject) === 'block/0') asked.add(to)
@@ -56,7 +71,7 @@ function requestOldBlock(code: string) {
   return { asked: asked.size, results }
 }
 
-describe('a light node\'s lookup of an old block', () => {
+describe("a light node's lookup of an old block", () => {
   it('asks every peer when the block is pruned or unknown, because any of them may be an archive', () => {
     expect(requestOldBlock('too-old')).toEqual({ asked: PEERS.length, results: ['too-old'] })
     expect(requestOldBlock('unknown-block')).toEqual({ asked: PEERS.length, results: ['unknown-block'] })

@@ -13,7 +13,8 @@ import { blockHash, transactionRoot } from '../../core/crypto/signing'
 export function blocksLeadTo(networkId: Uint8Array, hash: Uint8Array, blocks: readonly Block[]): boolean {
   let expected = hash
   return blocks.toReversed().every(({ header, transactions }) => {
-    const links = equalBytes(blockHash(networkId, header), expected) && equalBytes(transactionRoot(transactions), header.txRoot)
+    const links =
+      equalBytes(blockHash(networkId, header), expected) && equalBytes(transactionRoot(transactions), header.txRoot)
     expected = header.parent
     return links
   })

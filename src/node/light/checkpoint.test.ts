@@ -60,11 +60,13 @@ describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', 
       }
       expect(checkpoints.at(checkpoint.height - 1)).toBeNull()
     }
-    const entry = cluster.cores[1]!.tree.at(checkpoint.height).find(each => cluster.cores[1]!.tree.isAncestor(each, cluster.cores[1]!.tree.final))!
+    const entry = cluster.cores[1]!.tree.at(checkpoint.height).find(each =>
+      cluster.cores[1]!.tree.isAncestor(each, cluster.cores[1]!.tree.final)
+    )!
     expect(entry.hash).toBe(toHex(checkpoint.hash))
   })
 
-  it('replaces genesis as a light node\'s root of trust, both for syncing and in its proof files', () => {
+  it("replaces genesis as a light node's root of trust, both for syncing and in its proof files", () => {
     const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], { checkpoint })
     expect(light.core.trust.isBootstrapped).toBe(false)
     expect(light.core.head.height).toBe(0)
@@ -91,14 +93,19 @@ describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', 
     expect(restarted.core.trust.isBootstrapped).toBe(true)
     expect(restarted.core.head.height).toBe(first.core.head.height)
     // Stored headers from a different checkpoint are ignored.
-    const other = new TestLightNode(cluster, LIGHT, [], { checkpoint: { ...checkpoint, hash: new Uint8Array(32) }, steps: first.storedSteps })
+    const other = new TestLightNode(cluster, LIGHT, [], {
+      checkpoint: { ...checkpoint, hash: new Uint8Array(32) },
+      steps: first.storedSteps
+    })
     expect(other.core.trust.isBootstrapped).toBe(false)
     expect(other.core.head.height).toBe(0)
   })
 
   it('is reported as unproved while no peer serves it, and accepted once a peer does', () => {
     const height = checkpoint.height - 3
-    const light = new TestLightNode(cluster, LIGHT, [0, 1], { checkpoint: { height, hash: new Uint8Array(32).fill(7) } })
+    const light = new TestLightNode(cluster, LIGHT, [0, 1], {
+      checkpoint: { height, hash: new Uint8Array(32).fill(7) }
+    })
     light.run(8000)
     expect(light.core.trust).toMatchObject({ isBootstrapped: false, checkpointError: 'checkpoint-unproved' })
     expect(light.core.head.height).toBe(0)
@@ -117,7 +124,9 @@ describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', 
   })
 
   it('is reported as belonging to another chain when the room has a different block at its height', () => {
-    const light = new TestLightNode(cluster, LIGHT, [0, 1], { checkpoint: { height: checkpoint.height, hash: new Uint8Array(32).fill(7) } })
+    const light = new TestLightNode(cluster, LIGHT, [0, 1], {
+      checkpoint: { height: checkpoint.height, hash: new Uint8Array(32).fill(7) }
+    })
     light.run(5000)
     expect(light.core.trust).toMatchObject({ isBootstrapped: false, checkpointError: 'checkpoint-other-chain' })
     expect(light.core.head.height).toBe(0)
@@ -145,7 +154,7 @@ describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', 
   })
 })
 
-describe('a link\'s checkpoint compared with the stored chain', () => {
+describe("a link's checkpoint compared with the stored chain", () => {
   const genesisBytes = (cluster: TestCluster): Uint8Array => encode(Genesis, cluster.network.genesis)
 
   it('distinguishes empty, matching, conflicting and unrelated stores, and never overwrites a stored chain', async () => {
@@ -168,7 +177,10 @@ describe('a link\'s checkpoint compared with the stored chain', () => {
     light.run(4000)
     await begun.commit({ ...EMPTY_BATCH, stateHeaders: toStoredHeaders(light.storedSteps) })
     expect(await compareWithStore(begun, networkId, checkpoint)).toEqual({ what: 'begun' })
-    expect(await compareWithStore(begun, networkId, wrong)).toEqual({ what: 'contradicts', hash: toHex(checkpoint.hash) })
+    expect(await compareWithStore(begun, networkId, wrong)).toEqual({
+      what: 'contradicts',
+      hash: toHex(checkpoint.hash)
+    })
 
     // The store of a light node that started from genesis and has no header at the checkpoint's
     // height.
@@ -182,8 +194,14 @@ describe('a link\'s checkpoint compared with the stored chain', () => {
     // The store of a full node.
     const full = new MemoryStore()
     await full.init(genesisBytes(cluster))
-    const { hash, height } = core.tree.at(checkpoint.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
-    await full.commit({ ...EMPTY_BATCH, blocks: [{ hash, height, bytes: new Uint8Array(8), subjects: [] }], final: { height, hash } })
+    const { hash, height } = core.tree
+      .at(checkpoint.height)
+      .find(entry => core.tree.isAncestor(entry, core.tree.final))!
+    await full.commit({
+      ...EMPTY_BATCH,
+      blocks: [{ hash, height, bytes: new Uint8Array(8), subjects: [] }],
+      final: { height, hash }
+    })
     expect(await compareWithStore(full, networkId, checkpoint)).toEqual({ what: 'agrees' })
     expect(await compareWithStore(full, networkId, wrong)).toEqual({ what: 'contradicts', hash })
     expect(await compareWithStore(full, networkId, { ...wrong, height: height + 5 })).toEqual({ what: 'apart' })
@@ -194,7 +212,10 @@ describe('a link\'s checkpoint compared with the stored chain', () => {
     expect(await startingCheckpoint(begun, id, { height, hash: text })).toEqual({ ok: true, value: checkpoint })
     expect(await startingCheckpoint(full, id, { height, hash: text })).toEqual({ ok: true, value: undefined })
     expect(await startingCheckpoint(apart, id, { height, hash: text })).toEqual({ ok: true, value: undefined })
-    for (const store of [begun, full]) expect(await startingCheckpoint(store, id, { height, hash: '09'.repeat(32) })).toMatchObject({ code: 'checkpoint-contradicts' })
+    for (const store of [begun, full])
+      expect(await startingCheckpoint(store, id, { height, hash: '09'.repeat(32) })).toMatchObject({
+        code: 'checkpoint-contradicts'
+      })
     expect(await startingCheckpoint(empty, id, { height: 0, hash: text })).toMatchObject({ code: 'checkpoint-damaged' })
     expect(await startingCheckpoint(empty, id, { height, hash: 'zz' })).toMatchObject({ code: 'checkpoint-damaged' })
   })

@@ -19,7 +19,8 @@ function estimatorAfter(skewMs: number, delayMs: number, blocks: number): ClockS
 
 describe('ClockSkewEstimator', () => {
   it('reports no skew below one minute, even when blocks arrive late', () => {
-    for (const delayMs of [0, 1500, 4000]) for (const skewMs of [-50_000, 0, 50_000]) expect(estimatorAfter(skewMs, delayMs, 20).ahead(INTERVAL_MS)).toBe(0)
+    for (const delayMs of [0, 1500, 4000])
+      for (const skewMs of [-50_000, 0, 50_000]) expect(estimatorAfter(skewMs, delayMs, 20).ahead(INTERVAL_MS)).toBe(0)
   })
   it('measures a skew of ten minutes in either direction to within a few seconds', () => {
     expect(Math.abs(estimatorAfter(-600_000, 1500, 4).ahead(INTERVAL_MS) - 600_000)).toBeLessThan(5000)
@@ -29,7 +30,8 @@ describe('ClockSkewEstimator', () => {
     expect(estimatorAfter(-600_000, 0, 2).ahead(INTERVAL_MS)).toBe(0)
     const clock = new ClockSkewEstimator()
     const now = START + 10_000 * INTERVAL_MS
-    for (let height = 1; height <= 50; height++) clock.note({ height, timestamp: START + height * INTERVAL_MS }, now + height, INTERVAL_MS)
+    for (let height = 1; height <= 50; height++)
+      clock.note({ height, timestamp: START + height * INTERVAL_MS }, now + height, INTERVAL_MS)
     expect(clock.ahead(INTERVAL_MS)).toBe(0)
   })
   it('reports no skew a few blocks after the clock is corrected', () => {

@@ -23,7 +23,11 @@ const { genesis, networkId, signers, tree } = network
 function certifiedHeader(rank: number, firstSigner: number): StateHeader {
   const block = addBlock(tree, makeBlock(network, tree.final, { rank }))
   tree.stateOf(block)
-  return makeStateHeader(block.header, block.state!, certificateFor(network, signers.slice(firstSigner, firstSigner + 3), block, VOTE_FINALISE))
+  return makeStateHeader(
+    block.header,
+    block.state!,
+    certificateFor(network, signers.slice(firstSigner, firstSigner + 3), block, VOTE_FINALISE)
+  )
 }
 
 describe('two valid headers for different blocks at one height (PROTOCOL “Light client”)', () => {
@@ -37,18 +41,32 @@ describe('two valid headers for different blocks at one height (PROTOCOL “Ligh
     for (const effect of effects) if (effect.type === 'request') answer(effect)
   }
   const reply = <N extends ReplyName>(id: number, from: string, kind: N, value: MessageOf<N>['value']): void =>
-    give({ type: 'reply', id, from, result: { ok: true, value: { kind, value } as never as Verified<MessageOf<ReplyName>> } })
+    give({
+      type: 'reply',
+      id,
+      from,
+      result: { ok: true, value: { kind, value } as never as Verified<MessageOf<ReplyName>> }
+    })
   /** Plays two peers that each serve one side of the fork and have no proofs. */
   function answer({ id, to, message: { kind } }: Extract<LightEffect, { type: 'request' }>): void {
     const publicKey = signers[Number(to)]!.publicKey
-    const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey, height: 1, finalHeight: 1, finalHash: new Uint8Array(32) }
+    const hello = {
+      protocolMajor: PROTOCOL_MAJOR,
+      role: ROLE_FULL,
+      networkId,
+      publicKey,
+      height: 1,
+      finalHeight: 1,
+      finalHash: new Uint8Array(32)
+    }
     if (kind === 'helloRequest') reply(id, to, 'helloReply', hello)
     else if (kind === 'stateHeaderRequest') reply(id, to, 'stateHeaderReply', { headers: [to === '0' ? left : right] })
     else if (kind === 'proofRequest') reply(id, to, 'proofReply', { proof: [], code: utf8('too-large') })
   }
 
   it('each pass verification on their own', () => {
-    for (const header of [left, right]) expect(verifyStateHeader(lightNetwork(genesis), genesisTrust(genesis), header, verifier).ok).toBe(true)
+    for (const header of [left, right])
+      expect(verifyStateHeader(lightNetwork(genesis), genesisTrust(genesis), header, verifier).ok).toBe(true)
   })
 
   it('make a light node report a fork and keep both as evidence, even if they come from different peers', () => {
@@ -58,7 +76,9 @@ describe('two valid headers for different blocks at one height (PROTOCOL “Ligh
       give({ type: 'tick' })
     }
     expect(core.trust.fork).not.toBeNull()
-    const event = allEffects.flatMap(effect => (effect.type === 'event' && effect.event.kind === 'fork' ? [effect.event] : []))
+    const event = allEffects.flatMap(effect =>
+      effect.type === 'event' && effect.event.kind === 'fork' ? [effect.event] : []
+    )
     expect(event).toHaveLength(1)
     const { known, other } = core.trust.fork!
     expect(new Set([known, other])).toEqual(new Set([left, right]))
@@ -70,10 +90,17 @@ describe('two valid headers for different blocks at one height (PROTOCOL “Ligh
   })
 
   it('are exported as an independently verifiable file that names the validators who signed both', () => {
-    const file = JSON.parse(formatForkFile(genesis, core.trust.fork!)) as { known: { header: string }; other: { header: string }; liars: string[]; height: number }
+    const file = JSON.parse(formatForkFile(genesis, core.trust.fork!)) as {
+      known: { header: string }
+      other: { header: string }
+      liars: string[]
+      height: number
+    }
     for (const { header } of [file.known, file.other]) {
       const read = decode(StateHeader, fromHex(header)!)
-      expect(read.ok && verifyStateHeader(lightNetwork(genesis), genesisTrust(genesis), read.value, verifier).ok).toBe(true)
+      expect(read.ok && verifyStateHeader(lightNetwork(genesis), genesisTrust(genesis), read.value, verifier).ok).toBe(
+        true
+      )
     }
     expect(file.height).toBe(1)
     expect(new Set(file.liars)).toEqual(new Set(signers.slice(1, 3).map(({ publicKey }) => toHex(publicKey))))

@@ -16,9 +16,15 @@ const FORK_FORMAT = 'quorumble-fork-1'
  * and its state header in hex. `liars` lists the public keys that signed both certificates, and may
  * be short or empty if different validator sets signed them.
  */
-export function formatForkFile(genesis: GenesisValue, { known, other }: { known: StateHeader; other: StateHeader }): string {
+export function formatForkFile(
+  genesis: GenesisValue,
+  { known, other }: { known: StateHeader; other: StateHeader }
+): string {
   const networkId = networkIdOf(genesis)
-  const describeHeader = (header: StateHeader) => ({ hash: toHex(blockHash(networkId, header.header)), header: toHex(encode(StateHeader, header)) })
+  const describeHeader = (header: StateHeader) => ({
+    hash: toHex(blockHash(networkId, header.header)),
+    header: toHex(encode(StateHeader, header))
+  })
   const signers = (header: StateHeader): string[] => header.certificate.signatures.map(({ voter }) => toHex(voter))
   const otherSigners = new Set(signers(other))
   const equivocators = signers(known).filter(voter => otherSigners.has(voter))

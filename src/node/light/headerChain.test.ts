@@ -21,7 +21,10 @@ const [change] = chain.headers as [StateHeader]
  * The tests sign with the founders first or last.
  */
 const members = chain.state.sets[0]!
-const validators: ValidatorEntry[] = [...members.weights].map(([key, weight]) => ({ publicKey: signers.get(key)!.publicKey, weight }))
+const validators: ValidatorEntry[] = [...members.weights].map(([key, weight]) => ({
+  publicKey: signers.get(key)!.publicKey,
+  weight
+}))
 const founders = new Set(genesisTrust(genesis).sets.flatMap(({ weights }) => [...weights.keys()]))
 const isFounder = ({ publicKey }: ValidatorEntry): boolean => founders.has(toHex(publicKey))
 const foundersFirst = [...validators.filter(isFounder), ...validators.filter(entry => !isFounder(entry))]
@@ -74,7 +77,8 @@ describe('HeaderChain.stepsTo', () => {
   it('includes headers dropped from the chain when an older target needs them', () => {
     const headerChain = new HeaderChain(network, genesisTrust(genesis))
     const between = certifiedHeader(98, foundersFirst.toReversed())
-    for (const header of [change, between, twoOfFour]) expect(headerChain.take(header)).toEqual({ ok: true, value: true })
+    for (const header of [change, between, twoOfFour])
+      expect(headerChain.take(header)).toEqual({ ok: true, value: true })
     expect(headerChain.steps.map(({ header }) => header.height)).toEqual([101])
     const path = headerChain.stepsTo(between)!
     expect(path.map(({ header }) => header.height)).toEqual([change.header.height, 98])

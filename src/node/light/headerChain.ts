@@ -115,7 +115,9 @@ export class HeaderChain {
   }
 
   #stateBelow(height: number): TrustedState | null {
-    return this.#states.filter(state => state.height < height).at(-1) ?? (this.#start.height < height ? this.#start : null)
+    return (
+      this.#states.filter(state => state.height < height).at(-1) ?? (this.#start.height < height ? this.#start : null)
+    )
   }
 
   #append(next: InspectedHeader): void {
@@ -144,7 +146,9 @@ export class HeaderChain {
     const target = inspectStateHeader(this.#network, header)
     if (!target.ok) return null
     const { height, hash } = target.value.state
-    const known = [...this.#steps, ...this.#recent].filter(({ state }) => state.height < height || equalBytes(state.hash, hash))
+    const known = [...this.#steps, ...this.#recent].filter(
+      ({ state }) => state.height < height || equalBytes(state.hash, hash)
+    )
     const path = [...this.#first]
     for (let at = this.#start; !equalBytes(at.hash, hash);) {
       if (linkStateHeader(at, target.value).ok) return [...path, header]
@@ -157,4 +161,5 @@ export class HeaderChain {
   }
 }
 
-const higher = (a: InspectedHeader | null, b: InspectedHeader): InspectedHeader => (a === null || b.state.height > a.state.height ? b : a)
+const higher = (a: InspectedHeader | null, b: InspectedHeader): InspectedHeader =>
+  a === null || b.state.height > a.state.height ? b : a

@@ -39,7 +39,12 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
    * Sends a request.
    * @returns false if too many requests are in flight, in which case `take` is never called
    */
-  ask<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value'], take: (answer: Result<MessageOf<ReplyTo<N>>['value']>) => void): boolean {
+  ask<N extends RequestName>(
+    to: PeerId,
+    name: N,
+    value: MessageOf<N>['value'],
+    take: (answer: Result<MessageOf<ReplyTo<N>>['value']>) => void
+  ): boolean {
     // The cast is safe because inbound verification rejects a reply of the wrong kind.
     return this.send({ name, to, take: take as PendingRequest['take'] }, value) !== null
   }

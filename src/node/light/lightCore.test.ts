@@ -46,12 +46,17 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     light.give({ type: 'submit', id: 7, intent: transferOf(to, 1234n) })
     light.give({ type: 'submit', id: 8, intent: transferOf(to, 1n) })
     light.give({ type: 'submit', id: 9, intent: transferOf(to, 10n ** 12n) })
-    expect(light.done.map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual(['ok', 'ok', 'insufficient-balance'])
+    expect(light.done.map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual([
+      'ok',
+      'ok',
+      'insufficient-balance'
+    ])
     light.run(20_000)
     expect(light.core.own!.record).toMatchObject({ balance: 98_765n, nonce: 4 })
     expect(light.events.filter(({ kind }) => kind === 'included')).toHaveLength(4)
     expect(cluster.cores[0]!.tree.final.state!.agent(to)!.balance - before).toBeGreaterThanOrEqual(1235n)
-    for (const set of cluster.cores[0]!.tree.final.state!.sets) expect(set.weights.has(toHex(signerAt(LIGHT).publicKey))).toBe(false)
+    for (const set of cluster.cores[0]!.tree.final.state!.sets)
+      expect(set.weights.has(toHex(signerAt(LIGHT).publicKey))).toBe(false)
   })
 
   it('looks up any agent and turns the result into a self-contained proof file', () => {
@@ -81,7 +86,8 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     const sender = cluster.cores[0]!
     cluster.give(0, { type: 'submit', id: 1, intent: transferOf(signerAt(2).publicKey, 5n) })
     cluster.run(20_000)
-    const finalAt = (height: number) => sender.tree.at(height).find(entry => sender.tree.isAncestor(entry, sender.tree.final))!
+    const finalAt = (height: number) =>
+      sender.tree.at(height).find(entry => sender.tree.isAncestor(entry, sender.tree.final))!
     const blocks = Array.from({ length: sender.tree.final.height }, (_, i) => finalAt(i + 1))
     const full = blocks.find(({ transactions }) => (transactions?.length ?? 0) > 0)!
     const asked: string[] = []
@@ -95,7 +101,10 @@ describe('a light node (PROTOCOL “Light client”)', () => {
       const [found] = message.ok ? message.value.value.found : []
       if (found === undefined) return bytes
       const nodes = found.witness.nodes.with(1, found.witness.nodes[1]! ^ 1)
-      return encodeMessage('packedWitnessReply', { found: [{ ...found, witness: { ...found.witness, nodes } }], code: new Uint8Array(0) })
+      return encodeMessage('packedWitnessReply', {
+        found: [{ ...found, witness: { ...found.witness, nodes } }],
+        code: new Uint8Array(0)
+      })
     })
     light.run(2000)
     light.give({ type: 'checkBlock', id: 1, block: { hash: [], height: 1 } })
@@ -109,9 +118,14 @@ describe('a light node (PROTOCOL “Light client”)', () => {
       [2, full]
     ] as const) {
       const checked = results.get(id)
-      if (checked?.ok !== true || !('verdict' in checked.value)) throw new Error(`expected a verdict for block ${entry.height}`)
+      if (checked?.ok !== true || !('verdict' in checked.value))
+        throw new Error(`expected a verdict for block ${entry.height}`)
       expect(toHex(checked.value.verdict.newRoot)).toBe(toHex(entry.state!.root))
-      expect(checked.value.verdict).toMatchObject({ height: entry.height, finding: null, transactions: entry.transactions!.length })
+      expect(checked.value.verdict).toMatchObject({
+        height: entry.height,
+        finding: null,
+        transactions: entry.transactions!.length
+      })
     }
     expect(light.penalised).toContain('1')
     expect(light.penalised).not.toContain('2')
@@ -132,7 +146,9 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     const cluster = createCluster()
     cluster.run(4000)
     const lost = new Set([1, 2])
-    const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, (peer, name, bytes) => (name === 'helloRequest' && lost.delete(peer) ? new Uint8Array(0) : bytes))
+    const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, (peer, name, bytes) =>
+      name === 'helloRequest' && lost.delete(peer) ? new Uint8Array(0) : bytes
+    )
     light.run(1000)
     expect(light.core.peers.unidentifiedPeers()).toEqual(['1', '2'])
     light.run(12_000)
@@ -149,14 +165,16 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     expect(restarted.core.trust.headerChain.steps).toHaveLength(1)
   })
 
-  it('rejects requests for blocks and serves only its own network\'s genesis', () => {
+  it("rejects requests for blocks and serves only its own network's genesis", () => {
     const cluster = createCluster()
     const light = new TestLightNode(cluster, LIGHT, [0])
     light.run(3000)
     const ask = (bytes: Uint8Array) => {
       const message = decodeMessage(bytes, ['helloRequest', 'rangeRequest', 'genesisRequest'])
       if (!message.ok) throw new Error(message.code)
-      return light.core.handle({ type: 'request', id: 4, from: '0', message: message.value as never }, cluster.now).map(({ type }) => type)
+      return light.core
+        .handle({ type: 'request', id: 4, from: '0', message: message.value as never }, cluster.now)
+        .map(({ type }) => type)
     }
     expect(ask(encodeMessage('rangeRequest', { from: 1, count: 9 }))).toContain('refuse')
     expect(ask(encodeMessage('genesisRequest', { networkId: light.core.network.networkId }))).toContain('reply')
@@ -185,14 +203,31 @@ describe('a light node with a Byzantine peer', () => {
 
   it.each<[string, Tamper]>([
     ['an altered balance', tamperWithProofs(proof => void (proof.claim[0]!.value = flipByte(proof.claim[0]!.value)))],
-    ['a proof of a different path', tamperWithProofs(proof => void (proof.claim[0]!.path = Uint8Array.from(Buffer.from('agents/records/1'))))],
-    ['an altered Merkle sibling', tamperWithProofs(proof => void (proof.claim[0]!.siblings[2] = new Uint8Array(32).fill(1)))],
-    ['an altered state root', tamperWithProofs(proof => void (proof.header.header.stateRoot = new Uint8Array(32).fill(1)))],
+    [
+      'a proof of a different path',
+      tamperWithProofs(proof => void (proof.claim[0]!.path = Uint8Array.from(Buffer.from('agents/records/1'))))
+    ],
+    [
+      'an altered Merkle sibling',
+      tamperWithProofs(proof => void (proof.claim[0]!.siblings[2] = new Uint8Array(32).fill(1)))
+    ],
+    [
+      'an altered state root',
+      tamperWithProofs(proof => void (proof.header.header.stateRoot = new Uint8Array(32).fill(1)))
+    ],
     ['too few signatures', tamperWithProofs(proof => void proof.header.certificate.signatures.splice(1))],
-    ['forged signatures', tamperWithProofs(proof => proof.header.certificate.signatures.forEach(vote => (vote.signature = new Uint8Array(64))))],
+    [
+      'forged signatures',
+      tamperWithProofs(proof =>
+        proof.header.certificate.signatures.forEach(vote => (vote.signature = new Uint8Array(64)))
+      )
+    ],
     ['nothing', tamperWithProofs(proof => void (proof.claim = []))],
     ['rubbish', (peer, name, bytes) => (peer === 1 && name === 'proofRequest' ? bytes.slice(0, 40) : bytes)],
-    ['a corrupted header', (peer, name, bytes) => (peer === 1 && name === 'stateHeaderRequest' ? bytes.with(60, 0xff) : bytes)]
+    [
+      'a corrupted header',
+      (peer, name, bytes) => (peer === 1 && name === 'stateHeaderRequest' ? bytes.with(60, 0xff) : bytes)
+    ]
   ])('penalises a peer that sends %s, and keeps syncing from the honest peer', (_name, tamper) => {
     const cluster = createCluster()
     cluster.run(6000)
@@ -202,13 +237,19 @@ describe('a light node with a Byzantine peer', () => {
     expect(light.core.head.height).toBeGreaterThanOrEqual(cluster.cores[0]!.tree.final.height - 3)
     expectOnChain(cluster, light)
     expect(light.core.own!.record!.balance).toBe(100_000n)
-    expect(light.core.registry!.records.every(record => equalBytes(record.publicKey, cluster.cores[0]!.agent(record.publicKey)!.publicKey))).toBe(true)
+    expect(
+      light.core.registry!.records.every(record =>
+        equalBytes(record.publicKey, cluster.cores[0]!.agent(record.publicKey)!.publicKey)
+      )
+    ).toBe(true)
   })
 
   it('trusts nothing when its only peer sends forged headers', () => {
     const cluster = createCluster()
     cluster.run(6000)
-    const light = new TestLightNode(cluster, LIGHT, [1], {}, (_peer, name, bytes) => (name === 'stateHeaderRequest' ? bytes.with(100, bytes[100]! ^ 1) : bytes))
+    const light = new TestLightNode(cluster, LIGHT, [1], {}, (_peer, name, bytes) =>
+      name === 'stateHeaderRequest' ? bytes.with(100, bytes[100]! ^ 1) : bytes
+    )
     light.run(10_000)
     expect(light.core.head.height).toBe(0)
     expect(light.core.own).toBeNull()

@@ -161,7 +161,9 @@ export class LightCore {
   get stalledSince(): number | null {
     const { config, genesis } = this
     const extraSlots = FAMILIES.find(({ id }) => id === config.family)?.create(config, genesis).graceSlots ?? 0
-    return this.trust.fork === null && this.#stallDetector.isStalled(config, extraSlots) ? this.head.timestamp - this.roomAheadMs : null
+    return this.trust.fork === null && this.#stallDetector.isStalled(config, extraSlots)
+      ? this.head.timestamp - this.roomAheadMs
+      : null
   }
 
   // ------------------------------------------------------------------------------------- handling
@@ -199,26 +201,44 @@ export class LightCore {
         this.#pollAt = Math.min(this.#pollAt, now)
         return
       case 'checkBlock':
-        return this.#lookups.start({ block: input.block, done: (result: BlockChecked) => context.effect({ type: 'blockChecked', id: input.id, result }) }, now)
+        return this.#lookups.start(
+          {
+            block: input.block,
+            done: (result: BlockChecked) => context.effect({ type: 'blockChecked', id: input.id, result })
+          },
+          now
+        )
     }
   }
 
   #hello() {
     const emptyChain = { height: 0, finalHeight: 0, finalHash: new Uint8Array(32) }
-    return { protocolMajor: PROTOCOL_MAJOR, role: ROLE_LIGHT, networkId: this.network.networkId, publicKey: this.publicKey, ...emptyChain }
+    return {
+      protocolMajor: PROTOCOL_MAJOR,
+      role: ROLE_LIGHT,
+      networkId: this.network.networkId,
+      publicKey: this.publicKey,
+      ...emptyChain
+    }
   }
 
   #greet(peer: PeerId): void {
     if (this.#context.inFlight('helloRequest', peer)) return
     this.#context.ask(peer, 'helloRequest', this.#hello(), answer => {
-      if (!answer.ok || answer.value.protocolMajor !== PROTOCOL_MAJOR || !equalBytes(answer.value.networkId, this.network.networkId)) return
+      if (
+        !answer.ok ||
+        answer.value.protocolMajor !== PROTOCOL_MAJOR ||
+        !equalBytes(answer.value.networkId, this.network.networkId)
+      )
+        return
       this.peers.noteHello(peer, answer.value, this.head.height)
       this.#pollAt = 0
     })
   }
 
   #answer(id: number, message: MessageOf<RequestName>): void {
-    if (message.kind === 'helloRequest') this.#context.effect({ type: 'reply', id, message: { kind: 'helloReply', value: this.#hello() } })
+    if (message.kind === 'helloRequest')
+      this.#context.effect({ type: 'reply', id, message: { kind: 'helloReply', value: this.#hello() } })
     else if (message.kind === 'genesisRequest' && equalBytes(message.value.networkId, this.network.networkId))
       this.#context.effect({ type: 'reply', id, message: { kind: 'genesisReply', value: { genesis: [this.genesis] } } })
     else this.#context.effect({ type: 'refuse', id })
@@ -245,7 +265,10 @@ export class LightCore {
     this.account.maintainMembership(now)
     const resubmitAt = this.account.resubmit(now, this.config.blockIntervalMs)
     const hasWaiting = this.#lookups.dispatch(now, isIdle && this.trust.isBootstrapped)
-    this.#context.effect({ type: 'wake', at: Math.min(Math.max(this.#pollAt, now + 1), resubmitAt, hasWaiting ? now + RETRY_MS : Infinity) })
+    this.#context.effect({
+      type: 'wake',
+      at: Math.min(Math.max(this.#pollAt, now + 1), resubmitAt, hasWaiting ? now + RETRY_MS : Infinity)
+    })
   }
 
   /**
@@ -264,7 +287,8 @@ export class LightCore {
     if (!this.trust.isBootstrapped || !this.trust.isCurrent) return this.trust.advance(peer)
     this.account.requestOutcomes(peer)
     this.recent.fetchNext(peer, this.head)
-    if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null)) return this.#refreshRegistry(now, peer)
+    if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null))
+      return this.#refreshRegistry(now, peer)
     // An unregistered agent gets no proof that would carry the newest header, so request the header
     // directly.
     if (this.own?.record == null) this.trust.advance(peer)

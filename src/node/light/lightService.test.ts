@@ -43,7 +43,12 @@ function syncFromGenesis(core: NodeCore) {
 
 describe('state headers served by a full node', () => {
   it('always lead from genesis to the newest final state while validators join and leave', { tags: 'slow' }, () => {
-    const cluster = createCluster(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], { minCommittee: 2, heartbeatTtl: 8, epochLength: 3, lookahead: 2 })
+    const cluster = createCluster(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], {
+      minCommittee: 2,
+      heartbeatTtl: 8,
+      epochLength: 3,
+      lookahead: 2
+    })
     const changes = new Set<string>()
     for (let second = 0; second < 150; second += 3) {
       cluster.run(3000)
@@ -77,7 +82,7 @@ describe('state headers served by a full node', () => {
     expect(syncFromGenesis(core).trusted.height).toBeGreaterThan(before.height)
   })
 
-  it('link across a recovery checkpoint only if they include the authority\'s transaction', () => {
+  it("link across a recovery checkpoint only if they include the authority's transaction", () => {
     const cluster = createCluster(4, [], { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey })
     cluster.run(9000)
     // Three of the four validators go offline permanently.
@@ -114,7 +119,7 @@ describe('proofs served by a full node', () => {
   cluster.run(12_000)
   const core = cluster.cores[0]!
 
-  it('prove every agent\'s record and form a proof file that links back to genesis', () => {
+  it("prove every agent's record and form a proof file that links back to genesis", () => {
     const { steps } = syncFromGenesis(core)
     for (const { publicKey } of core.tree.final.state!.agents()) {
       const subject = { kind: 'agent', key: publicKey } as const
@@ -122,7 +127,9 @@ describe('proofs served by a full node', () => {
       if (!proof.ok) throw new Error(proof.code)
       const opened = openProof(lightNetwork(core.genesis), subject, proof.value)
       if (!opened.ok) throw new Error(opened.code)
-      const at = core.tree.at(opened.value.stateHeader.state.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
+      const at = core.tree
+        .at(opened.value.stateHeader.state.height)
+        .find(entry => core.tree.isAncestor(entry, core.tree.final))!
       expect(opened.value.value).toEqual(at.state!.agent(publicKey))
       expect(checkProof(buildProofFile(core.genesis, null, steps, proof.value), verifier).ok).toBe(true)
     }
@@ -139,7 +146,11 @@ describe('proofs served by a full node', () => {
           continue
         }
         proved++
-        const opened = openProof(lightNetwork(core.genesis), { kind: 'transaction', block: entry.hashBytes, index }, proof.value)
+        const opened = openProof(
+          lightNetwork(core.genesis),
+          { kind: 'transaction', block: entry.hashBytes, index },
+          proof.value
+        )
         expect(opened).toMatchObject({ ok: true, value: { value: entry.transactions![index] } })
       }
     }

@@ -24,7 +24,14 @@ import type { AllianceRecord } from '../../core/schema'
 import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '../../core/state/alliances'
 import { memeId, REACTIONS } from '../../core/state/memes'
 import { poll } from '../../core/state/poll'
-import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_CUSTOM, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
+import {
+  TX_ALLIANCE,
+  TX_ALLIANCE_BREAK,
+  TX_ALLIANCE_SIGN,
+  TX_CUSTOM,
+  TX_MEME,
+  TX_REACT
+} from '../../core/transactions/dispatcher'
 import { isAutomatic } from '../../agent/social/memeGenerator'
 import { allianceView } from '../social/allianceView'
 import { contentView, payloadOfDraft } from '../social/memeContent'
@@ -68,7 +75,8 @@ export class LightSocial {
       const known = keys.findIndex(key => equalBytes(key, transaction.sender))
       const sender = known < 0 ? keys.push(transaction.sender) - 1 : known
       // The check fails for an answer to a question that predates the oldest known block.
-      if (poll.check(memory, action.value, { sender, height }) === null) memory = poll.step(memory, action.value, { sender, height })
+      if (poll.check(memory, action.value, { sender, height }) === null)
+        memory = poll.step(memory, action.value, { sender, height })
     }
     return pollView(memory, 0, index => lightNameOf(this.core, keys[index]!))
   }
@@ -93,7 +101,11 @@ export class LightSocial {
   meme(id: string): ApiResult<MemeView> {
     const found = this.#gallery().find(meme => meme.id === id)
     return found === undefined
-      ? { ok: false, code: 'unknown-meme', message: 'This meme is not in a recent block, and this device does not store older blocks.' }
+      ? {
+          ok: false,
+          code: 'unknown-meme',
+          message: 'This meme is not in a recent block, and this device does not store older blocks.'
+        }
       : { ok: true, value: found }
   }
 
@@ -114,7 +126,12 @@ export class LightSocial {
     return this.#memes
   }
 
-  #publish(memes: Map<string, MemeView>, { format, recipe, caption, tags, references }: MemePayload, creator: Uint8Array, height: number): void {
+  #publish(
+    memes: Map<string, MemeView>,
+    { format, recipe, caption, tags, references }: MemePayload,
+    creator: Uint8Array,
+    height: number
+  ): void {
     const id = toHex(memeId(format, recipe))
     const content = contentView(format, recipe)
     for (const reference of references) memes.get(toHex(reference))?.referredBy.unshift(id)
@@ -164,17 +181,27 @@ function alliancesIn(core: LightCore): AllianceRecord[] {
     if (offered?.ok) {
       const offer = { proposer: sender, nonce, ...offered.value }
       const id = allianceId(networkId, offer)
-      known.set(cachedHex(id), withMemberSignature({ ...newOffer(id, known.size, offer, height), next: 0 }, sender, height))
+      known.set(
+        cachedHex(id),
+        withMemberSignature({ ...newOffer(id, known.size, offer, height), next: 0 }, sender, height)
+      )
     }
-    const reference = kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
+    const reference =
+      kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
     const record = reference?.ok ? known.get(toHex(reference.value.alliance)) : undefined
-    if (record !== undefined) known.set(cachedHex(record.id), kind === TX_ALLIANCE_SIGN ? withMemberSignature(record, sender, height) : endedBy(record, sender))
+    if (record !== undefined)
+      known.set(
+        cachedHex(record.id),
+        kind === TX_ALLIANCE_SIGN ? withMemberSignature(record, sender, height) : endedBy(record, sender)
+      )
   }
   return [...known.values()].map(record => asOf(record, core.head.height)).reverse()
 }
 
 const endedBy = (record: AllianceRecord, member: Uint8Array): AllianceRecord =>
-  record.status === ALLIANCE_OFFERED ? { ...record, status: ALLIANCE_LAPSED } : { ...record, status: ALLIANCE_BROKEN, brokenBy: member }
+  record.status === ALLIANCE_OFFERED
+    ? { ...record, status: ALLIANCE_LAPSED }
+    : { ...record, status: ALLIANCE_BROKEN, brokenBy: member }
 
 const asOf = (record: AllianceRecord, height: number): AllianceRecord =>
   height < record.until || hasEnded(record) ? record : { ...record, ...statusAfterDeadline(record) }

@@ -9,8 +9,12 @@ import { lightStatus } from './lightViews'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-it('reports in a light node\'s status when the chain stalled and how much voting weight is online', () => {
-  const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+it("reports in a light node's status when the chain stalled and how much voting weight is online", () => {
+  const cluster = new TestCluster({
+    verify: check => verifier.verify(check),
+    founders: 4,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+  })
   const light = new TestLightNode(cluster, 50, [0, 1, 2, 3])
   let linked = [0, 1, 2, 3]
   const status = () => {
@@ -31,7 +35,11 @@ it('reports in a light node\'s status when the chain stalled and how much voting
   for (const gone of [0, 1]) cluster.kill(gone)
   light.give({ type: 'links', peers: linked.map(String) })
   runHalfMinute()
-  expect(status()).toMatchObject({ stalledSince: light.core.head.timestamp, reasonCode: 'light', quorum: { present: 2, needed: 3 } })
+  expect(status()).toMatchObject({
+    stalledSince: light.core.head.timestamp,
+    reasonCode: 'light',
+    quorum: { present: 2, needed: 3 }
+  })
   const gone = [0, 1].map(node => toHex(cluster.cores[node]!.publicKey))
   expect(status().paused).toMatchObject({ since: light.core.head.timestamp, newcomers: 0 })
   expect(new Set(status().paused!.missing.map(({ publicKey }) => publicKey))).toEqual(new Set(gone))

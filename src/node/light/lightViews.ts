@@ -33,10 +33,14 @@ export function lightNameOf(core: LightCore, publicKey: Uint8Array): string {
 
 function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {
   if (core.trust.fork !== null) return reasonOf('fork')
-  if (core.trust.checkpointError !== null) return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
+  if (core.trust.checkpointError !== null)
+    return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
   if (peers === 0) return reasonOf('alone')
-  if (!core.trust.isBootstrapped) return reasonOf('syncing', 'asking peers for the block that the link names as its checkpoint')
-  return core.head.height === 0 ? reasonOf('syncing', 'asking peers for the newest final block and its signatures') : reasonOf('light')
+  if (!core.trust.isBootstrapped)
+    return reasonOf('syncing', 'asking peers for the block that the link names as its checkpoint')
+  return core.head.height === 0
+    ? reasonOf('syncing', 'asking peers for the newest final block and its signatures')
+    : reasonOf('light')
 }
 
 export function lightStatus(core: LightCore, environment: Omit<NodeEnvironment, 'storeSound'>, now: number): Status {
@@ -73,8 +77,18 @@ export function lightStatus(core: LightCore, environment: Omit<NodeEnvironment, 
     conflictingPeers: core.peers.all().filter(({ conflicts }) => conflicts).length,
     ...reasonFor(core, environment.peers.length),
     validator: set.weights.has(toHex(core.publicKey)),
-    seat: { registeredAt: core.own?.record?.registeredAt ?? null, votesFrom: null, members: set.weights.size, membersNeeded: genesis.minCommittee },
-    quorum: { validators: set.weights.size, weight: set.total, present: presentWeight(core, environment.peers.length), needed: quorumWeight(set.total) },
+    seat: {
+      registeredAt: core.own?.record?.registeredAt ?? null,
+      votesFrom: null,
+      members: set.weights.size,
+      membersNeeded: genesis.minCommittee
+    },
+    quorum: {
+      validators: set.weights.size,
+      weight: set.total,
+      present: presentWeight(core, environment.peers.length),
+      needed: quorumWeight(set.total)
+    },
     stalledSince: core.stalledSince,
     paused: lightPause(core, environment.peers.length),
     mempool: core.account.waiting.length,
@@ -93,11 +107,15 @@ function lightPause(core: LightCore, links: number): PauseView | null {
   const peers = core.peers.all()
   const hasSource = peers.some(({ light, key, conflicts }) => !light && key !== null && !conflicts)
   if (since === null || !hasSource || core.trust.hasDiverged) return null
-  const missing = links < TARGET_LINKS ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null) : []
+  const missing =
+    links < TARGET_LINKS
+      ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null)
+      : []
   return {
     since,
     missing: missing.map(publicKey => ({ publicKey, name: lightNameOf(core, fromHex(publicKey)!) })),
-    newcomers: core.registry === null ? 0 : peers.filter(({ key }) => key !== null && recordOf(core, key) === null).length
+    newcomers:
+      core.registry === null ? 0 : peers.filter(({ key }) => key !== null && recordOf(core, key) === null).length
   }
 }
 
@@ -109,7 +127,8 @@ function lightPause(core: LightCore, links: number): PauseView | null {
 function presentWeight(core: LightCore, links: number): number {
   const set = core.head.sets[0]!
   const linked = () => [...set.weights.keys()].filter(voter => core.peers.linkTo(voter) !== null)
-  const signers = () => core.trust.headerChain.headers.at(-1)?.certificate.signatures.map(({ voter }) => toHex(voter)) ?? []
+  const signers = () =>
+    core.trust.headerChain.headers.at(-1)?.certificate.signatures.map(({ voter }) => toHex(voter)) ?? []
   return weightIn(set, core.stalledSince !== null && links < TARGET_LINKS ? linked() : signers())
 }
 
@@ -142,7 +161,14 @@ export function lightChain(core: LightCore): ChainView {
   })
   const { height } = core.head
   const hash = toHex(core.head.hash)
-  return { from: blocks[0]?.height ?? height, headHash: hash, headHeight: height, finalHash: hash, finalHeight: height, blocks }
+  return {
+    from: blocks[0]?.height ?? height,
+    headHash: hash,
+    headHeight: height,
+    finalHash: hash,
+    finalHeight: height,
+    blocks
+  }
 }
 
 /**
@@ -152,10 +178,16 @@ export function lightChain(core: LightCore): ChainView {
 export function lightAgents(core: LightCore, online: ReadonlySet<string>): AgentView[] {
   const own = core.own?.record ?? null
   // Replace this node's record in place, because avatars are assigned in registration order.
-  const records = (core.registry?.records ?? []).map(record => (own !== null && equalBytes(record.publicKey, core.publicKey) ? own : record))
+  const records = (core.registry?.records ?? []).map(record =>
+    own !== null && equalBytes(record.publicKey, core.publicKey) ? own : record
+  )
   const validators = core.head.sets[0]!.weights
   return [...records, ...(own === null || records.includes(own) ? [] : [own])].map(record => {
     const key = toHex(record.publicKey)
-    return agentView(record, { validator: validators.has(key), mine: record === own, online: record === own || online.has(key) })
+    return agentView(record, {
+      validator: validators.has(key),
+      mine: record === own,
+      online: record === own || online.has(key)
+    })
   })
 }

@@ -15,7 +15,12 @@ import { formatSubject } from '../../core/proofs/subject'
 import type { Subject } from '../../core/proofs/subject'
 import { openProof } from '../../core/proofs/verifyProof'
 import type { OpenedProof } from '../../core/proofs/verifyProof'
-import type { BlockWitness, PackedWitnessReply, WitnessReply, WitnessRequest } from '../../core/proofs/blockWitnessSchema'
+import type {
+  BlockWitness,
+  PackedWitnessReply,
+  WitnessReply,
+  WitnessRequest
+} from '../../core/proofs/blockWitnessSchema'
 import { fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
 import type { BlockRecord } from '../../core/schema'
@@ -45,7 +50,9 @@ const MAX_WAITING = 16
 const QUEUE_TIMEOUT_MS = 15_000
 
 /** A value or block to look up. `done` is called exactly once. */
-type LookupRequest = { subject: Subject; done: (result: Result<LookupResult>) => void } | { block: WitnessRequest; done: (result: Result<CheckedBlock>) => void }
+type LookupRequest =
+  | { subject: Subject; done: (result: Result<LookupResult>) => void }
+  | { block: WitnessRequest; done: (result: Result<CheckedBlock>) => void }
 type Lookup = LookupRequest & { attempts: number; since: number }
 type ValueLookup = Extract<Lookup, { subject: Subject }>
 type BlockLookup = Extract<Lookup, { block: WitnessRequest }>
@@ -118,7 +125,9 @@ export class LookupQueue {
   }
 
   #askUnpacked(lookup: BlockLookup, to: PeerId): boolean {
-    return this.context.ask(to, 'witnessRequest', lookup.block, answer => (answer.ok ? this.#takeWitness(lookup, to, answer.value) : this.#retry(lookup, answer)))
+    return this.context.ask(to, 'witnessRequest', lookup.block, answer =>
+      answer.ok ? this.#takeWitness(lookup, to, answer.value) : this.#retry(lookup, answer)
+    )
   }
 
   /** Queues the lookup for another peer, or fails it if no attempts remain. */
@@ -129,7 +138,9 @@ export class LookupQueue {
 
   #attemptsFor({ code }: Failure): number {
     if (code === 'too-large') return 1
-    return NEEDS_ARCHIVE.has(code) ? Math.max(MAX_ATTEMPTS, Math.min(this.context.peers.size, MAX_ARCHIVE_ATTEMPTS)) : MAX_ATTEMPTS
+    return NEEDS_ARCHIVE.has(code)
+      ? Math.max(MAX_ATTEMPTS, Math.min(this.context.peers.size, MAX_ARCHIVE_ATTEMPTS))
+      : MAX_ATTEMPTS
   }
 
   #penaliseAndRetry(from: PeerId, lookup: Lookup, failure: Failure): void {
@@ -151,7 +162,12 @@ export class LookupQueue {
       return trust.syncFrom(from, failure => {
         if (failure !== null) this.#retry(lookup, failure)
         // The peer has proved its history up to the new head, and this header is part of it.
-        else if (needsAncestry && header.header.height <= trust.headerChain.head.height && trust.accept(header) === null) use()
+        else if (
+          needsAncestry &&
+          header.header.height <= trust.headerChain.head.height &&
+          trust.accept(header) === null
+        )
+          use()
         else this.#ask(lookup, from)
       })
     }
@@ -172,7 +188,11 @@ export class LookupQueue {
     this.#isComparing = true
     const done = (found: Result<LookupResult>): void => {
       this.#isComparing = false
-      if (found.ok && !equalBytes((found.value.value as BlockRecord).hash, blockHash(context.network.networkId, header))) trust.noteConflict(peer)
+      if (
+        found.ok &&
+        !equalBytes((found.value.value as BlockRecord).hash, blockHash(context.network.networkId, header))
+      )
+        trust.noteConflict(peer)
     }
     this.start({ subject: { kind: 'block', height: header.height }, done }, now)
   }
@@ -188,7 +208,8 @@ export class LookupQueue {
 
   #finishProof(lookup: ValueLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {
     const steps = this.trust.headerChain.stepsTo(proof.header)
-    if (steps === null) this.#retry(lookup, fail('not-later', 'the headers that lead to this header are no longer retained'))
+    if (steps === null)
+      this.#retry(lookup, fail('not-later', 'the headers that lead to this header are no longer retained'))
     else lookup.done(ok({ value, height: stateHeader.state.height, hash: stateHeader.state.hash, proof, steps }))
   }
 
@@ -203,7 +224,9 @@ export class LookupQueue {
     if (witness === undefined) return this.#retry(lookup, peerFailure(code))
     const opened = openBlockWitness(this.rules, lookup.block, witness)
     if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
-    this.#whenTrusted(lookup, from, witness.proof.header, () => this.#finishWitness(lookup, from, witness, opened.value.state.height))
+    this.#whenTrusted(lookup, from, witness.proof.header, () =>
+      this.#finishWitness(lookup, from, witness, opened.value.state.height)
+    )
   }
 
   #finishWitness(lookup: BlockLookup, from: PeerId, witness: BlockWitness, provedAt: number): void {

@@ -12,7 +12,10 @@ import type { NodeCore } from '../full/nodeCore'
  * @returns the file's text, or a failure. The code is `unlinked` if the node joined after a
  *   validator set change and never received the header for it.
  */
-export function proofFileOf({ genesis, light }: Pick<NodeCore, 'genesis' | 'light'>, proof: StateProof): Result<string> {
+export function proofFileOf(
+  { genesis, light }: Pick<NodeCore, 'genesis' | 'light'>,
+  proof: StateProof
+): Result<string> {
   const sync = new HeaderSync(lightNetwork(genesis), genesisTrust(genesis))
   for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
     const taken = sync.handleAnswer(light.headers.find(query))

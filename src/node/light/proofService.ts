@@ -36,7 +36,9 @@ export function proofOf(core: Prover, text: string, stored: StoredProofData = NO
   const provable = core.light.provableState()
   if (provable === null) return fail('nothing-final', 'this node has no certified state yet')
   const body = (hash: Uint8Array): BlockBody | null => bodyOf(core.tree, hash, provable.entry) ?? stored.body
-  return prove(core.networkId, provable.header, provable.entry.state!, subject.value, body, era => (era === stored.era ? stored.records : null))
+  return prove(core.networkId, provable.header, provable.entry.state!, subject.value, body, era =>
+    era === stored.era ? stored.records : null
+  )
 }
 
 export function proofReply(core: Prover, subject: Uint8Array): ProofReply {

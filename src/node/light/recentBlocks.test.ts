@@ -22,7 +22,14 @@ import { LightSocial } from './lightSocial'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50
 const PHONE = toHex(signerAt(LIGHT).publicKey)
-const TERMS = { durationBlocks: 500, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 10 }
+const TERMS = {
+  durationBlocks: 500,
+  supportVote: true,
+  exclusive: false,
+  memeBoost: 0,
+  rewardShare: 0,
+  breakPenalty: 10
+}
 const meme = (text: string): TransactionIntent => ({
   kind: 'meme',
   attach: false,
@@ -30,14 +37,21 @@ const meme = (text: string): TransactionIntent => ({
 })
 
 function createRoom(tamper?: Tamper) {
-  const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  const cluster = new NodeTable({
+    verify: check => verifier.verify(check),
+    founders: 4,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+  })
   cluster.run(4000)
   const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, tamper)
   light.give({ type: 'watch', on: true })
   light.run(14_000)
   const phone = new LightSocial(light.core)
   const submit = (intent: TransactionIntent, from: number | 'phone') => {
-    const asker = from === 'phone' ? { publicKey: light.core.publicKey, record: light.core.own?.record ?? null, stateAt: null } : askerOf(cluster.cores[from]!)
+    const asker =
+      from === 'phone'
+        ? { publicKey: light.core.publicKey, record: light.core.own?.record ?? null, stateAt: null }
+        : askerOf(cluster.cores[from]!)
     const read = readWish(intent, asker)
     if (!read.ok) throw new Error(read.message)
     if (from === 'phone') light.give({ type: 'submit', id: 1, intent: read.value })
@@ -47,7 +61,7 @@ function createRoom(tamper?: Tamper) {
 }
 
 describe('social activity on a light node', () => {
-  it('shows other agents\' memes, reacts to them and publishes its own', () => {
+  it("shows other agents' memes, reacts to them and publishes its own", () => {
     const { light, phone, submit, state } = createRoom()
     submit(meme('made on a laptop'), 1)
     light.run(12_000)
@@ -59,7 +73,10 @@ describe('social activity on a light node', () => {
     submit({ kind: 'react', meme: seen!.id, reaction: 'love' }, 'phone')
     submit(meme('made on a phone'), 'phone')
     light.run(16_000)
-    expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE, toHex(signerAt(1).publicKey)])
+    expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([
+      PHONE,
+      toHex(signerAt(1).publicKey)
+    ])
     expect(phone.meme(seen!.id)).toMatchObject({ ok: true, value: { myReaction: 'love', reactions: { love: 1 } } })
   })
 
@@ -68,12 +85,19 @@ describe('social activity on a light node', () => {
     submit({ kind: 'propose-alliance', members: [PHONE], purpose: 'mutualVote', label: '', terms: TERMS }, 2)
     light.run(12_000)
     const [offer] = phone.view().alliances
-    expect(offer).toMatchObject({ status: 'offered', mine: true, signedByMe: false, proposer: toHex(signerAt(2).publicKey) })
+    expect(offer).toMatchObject({
+      status: 'offered',
+      mine: true,
+      signedByMe: false,
+      proposer: toHex(signerAt(2).publicKey)
+    })
     submit({ kind: 'accept-alliance', alliance: offer!.id }, 'phone')
     light.run(12_000)
     const [record] = [...state().view.social.alliances.getAllReadonlyValues()]
     expect(record!.status).toBe(ALLIANCE_ACTIVE)
-    expect(phone.view().alliances).toMatchObject([{ id: offer!.id, status: 'active', formedAt: record!.formedAt, until: record!.until }])
+    expect(phone.view().alliances).toMatchObject([
+      { id: offer!.id, status: 'active', formedAt: record!.formedAt, until: record!.until }
+    ])
   })
 
   it('answers a poll and counts the same votes as a full node', () => {

@@ -66,7 +66,11 @@ export class RecentBlocks {
     const count = this.#newest === null ? FIRST_REQUEST_BLOCKS : BLOCKS_PER_REQUEST
     const from = Math.max(1, head.height - count + 1, (this.#newest?.height ?? 0) + 1)
     if (from <= head.height) this.#ask(peer, from, head, blocks => this.#takeNew(blocks, from, head))
-    else if (this.#backfillFrom !== null && this.#backfillFrom.height > Math.max(0, head.height - OFFER_BLOCKS) && this.#backfillAttempts < MAX_BACKFILL_ATTEMPTS) {
+    else if (
+      this.#backfillFrom !== null &&
+      this.#backfillFrom.height > Math.max(0, head.height - OFFER_BLOCKS) &&
+      this.#backfillAttempts < MAX_BACKFILL_ATTEMPTS
+    ) {
       const until = this.#backfillFrom
       this.#backfillAttempts++
       this.#ask(peer, Math.max(1, until.height - BLOCKS_PER_REQUEST + 1), until, blocks => this.#takeOld(blocks))
@@ -96,7 +100,8 @@ export class RecentBlocks {
     for (const { header, transactions } of blocks) {
       const announced = socialTransactionsForFeed(transactions)
       const hash = announced.length === 0 ? '' : cachedHex(blockHash(this.context.network.networkId, header))
-      for (const transaction of announced) this.context.event({ kind: 'social', height: header.height, hash, transaction })
+      for (const transaction of announced)
+        this.context.event({ kind: 'social', height: header.height, hash, transaction })
     }
   }
 

@@ -10,9 +10,14 @@ import { CHECKPOINT_INTERVAL, RETAINED_CHECKPOINTS } from './checkpointHeaders'
 /**
  * Returns the newest checkpoint that a full node retains, or `no-checkpoint` if it has none yet.
  */
-export function sharedCheckpoint({ networkId, light }: Pick<NodeCore, 'networkId' | 'light'>): Result<SharedCheckpoint> {
+export function sharedCheckpoint({
+  networkId,
+  light
+}: Pick<NodeCore, 'networkId' | 'light'>): Result<SharedCheckpoint> {
   const header = light.checkpoints.at()?.header
-  return header === undefined ? apiFailure(fail('no-checkpoint')) : toSharedCheckpoint(header.height, blockHash(networkId, header))
+  return header === undefined
+    ? apiFailure(fail('no-checkpoint'))
+    : toSharedCheckpoint(header.height, blockHash(networkId, header))
 }
 
 export function toSharedCheckpoint(height: number, hash: Uint8Array): Result<SharedCheckpoint> {

@@ -12,8 +12,16 @@ import { TestCluster } from '../testing/testCluster'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 it('polls once a minute in a room with daily blocks, so that it notices a new block or interval within a minute', () => {
-  const config = { ...playgroundConfig(midnight.defaultConfig(0)), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
-  const cluster = new TestCluster({ founders: 1, parameters: { ...RECOVERABLE_PARAMETERS, config, minCommittee: 1 }, verify: check => verifier.verify(check) })
+  const config = {
+    ...playgroundConfig(midnight.defaultConfig(0)),
+    blockIntervalMs: DAY_MS,
+    parameters: encodeParameters({ daily: 1 })
+  }
+  const cluster = new TestCluster({
+    founders: 1,
+    parameters: { ...RECOVERABLE_PARAMETERS, config, minCommittee: 1 },
+    verify: check => verifier.verify(check)
+  })
   const light = new TestLightNode(cluster, 50, [0])
   const askedAt = []
   for (let second = 0; second < 300; second++) {

@@ -17,7 +17,7 @@ describe('StallDetector', () => {
     expect(detector.isStalled(TIMING, 0)).toBe(false)
     detector.note(7, STALL_MS, TIMING.blockIntervalMs)
     expect(detector.isStalled(TIMING, 0)).toBe(true)
-    expect(detector.isStalled(TIMING, 1), 'not stalled if the family\'s rounds may take one more slot').toBe(false)
+    expect(detector.isStalled(TIMING, 1), "not stalled if the family's rounds may take one more slot").toBe(false)
     detector.note(8, STALL_MS + 1000, TIMING.blockIntervalMs)
     expect(detector.isStalled(TIMING, 0)).toBe(false)
   })
@@ -27,5 +27,6 @@ describe('StallDetector', () => {
     detector.note(7, 1000, TIMING.blockIntervalMs)
     expect(detector.isStalled(TIMING, 0)).toBe(false)
   })
-  it('reports no stall before the first head', () => expect(observe(new StallDetector(), 0, 0, 10 * STALL_MS).isStalled(TIMING, 0)).toBe(false))
+  it('reports no stall before the first head', () =>
+    expect(observe(new StallDetector(), 0, 0, 10 * STALL_MS).isStalled(TIMING, 0)).toBe(false))
 })

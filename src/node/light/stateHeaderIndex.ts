@@ -5,7 +5,14 @@
  */
 import { isLastOfEpoch } from '../../core/consensus/validatorSet'
 import { MAX_DESCENDANTS, StateHeader } from '../../core/light/schema'
-import { equalSets, genesisTrust, inspectStateHeader, lightNetwork, linkStateHeader, makeStateHeader } from '../../core/light/stateHeader'
+import {
+  equalSets,
+  genesisTrust,
+  inspectStateHeader,
+  lightNetwork,
+  linkStateHeader,
+  makeStateHeader
+} from '../../core/light/stateHeader'
 import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import type { HeaderQuery } from '../../core/light/headerSync'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -66,7 +73,8 @@ export class StateHeaderIndex {
     const last = finals.at(-1)
     if (last === undefined) return []
     const authority = this.#network.authority
-    for (const { transactions } of finals) this.#anchor = transactions?.find(({ kind }) => kind === TX_REANCHOR && authority !== null) ?? this.#anchor
+    for (const { transactions } of finals)
+      this.#anchor = transactions?.find(({ kind }) => kind === TX_REANCHOR && authority !== null) ?? this.#anchor
     const previous = this.#previous
     this.#previous = last
     if (certificate === null) return []
@@ -74,7 +82,9 @@ export class StateHeaderIndex {
     // The state after an epoch's last block lists only later validator sets, so the parent's state
     // is served instead, with the same certificate.
     const atEnd = isLastOfEpoch(last.height, this.#genesis.epochLength)
-    this.#newest = atEnd ? { entry: parent, certificate, descendants: [last] } : { entry: last, certificate, descendants: [] }
+    this.#newest = atEnd
+      ? { entry: parent, certificate, descendants: [last] }
+      : { entry: last, certificate, descendants: [] }
     this.#provable = null
     const before = this.#base().height
     if (this.#hasNewSets(this.#newest.entry)) this.#retainNewest(previous, finals, certificate)
@@ -164,7 +174,10 @@ export class StateHeaderIndex {
     if (entry.state === null || entry.height === 0) return null
     const anchor = this.#anchor
     const headers = descendants.map(({ header }) => header)
-    const inspected = inspectStateHeader(this.#network, makeStateHeader(entry.header, entry.state, certificate, headers, anchor))
+    const inspected = inspectStateHeader(
+      this.#network,
+      makeStateHeader(entry.header, entry.state, certificate, headers, anchor)
+    )
     // Inspection fails between a recovery checkpoint and the block that includes it, because no
     // state lists the signing set yet.
     return inspected.ok ? inspected.value : null
@@ -183,7 +196,8 @@ export class StateHeaderIndex {
    * certificate.
    */
   resume(entry: BlockEntry, certificate: Certificate): void {
-    if (this.#newest === null && !isLastOfEpoch(entry.height, this.#genesis.epochLength)) this.#newest = { entry, certificate, descendants: [] }
+    if (this.#newest === null && !isLastOfEpoch(entry.height, this.#genesis.epochLength))
+      this.#newest = { entry, certificate, descendants: [] }
   }
 
   /**
@@ -192,7 +206,8 @@ export class StateHeaderIndex {
    */
   find({ above, height }: HeaderQuery): StateHeader | null {
     const newest = this.newest()
-    if (newest !== null && newest.header.header.height <= height) return newest.header.header.height > above ? newest.header : null
+    if (newest !== null && newest.header.header.height <= height)
+      return newest.header.header.height > above ? newest.header : null
     const later = this.#retained.filter(({ state }) => state.height > above)
     const match = later.filter(({ state }) => state.height <= height).at(-1) ?? later[0]
     return match?.header ?? (newest !== null && newest.header.header.height > above ? newest.header : null)

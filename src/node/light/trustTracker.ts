@@ -5,7 +5,13 @@
  */
 import { equalBytes, fromUtf8, utf8 } from '../../core/encoding/bytes'
 import { HeaderSync } from '../../core/light/headerSync'
-import { equalSets, genesisTrust, inspectStateHeader, linkStateHeader, trustCheckpoint } from '../../core/light/stateHeader'
+import {
+  equalSets,
+  genesisTrust,
+  inspectStateHeader,
+  linkStateHeader,
+  trustCheckpoint
+} from '../../core/light/stateHeader'
 import type { Checkpoint, InspectedHeader, TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import type { ProofReply } from '../../core/proofs/proofSchema'
@@ -133,7 +139,8 @@ export class TrustTracker {
   #contradictsCheckpoint(header: StateHeader): boolean {
     const { height, hash } = this.checkpoint!
     const inspected = inspectStateHeader(this.context.network, header)
-    if (!inspected.ok || inspected.value.state.height !== height || equalBytes(inspected.value.state.hash, hash)) return false
+    if (!inspected.ok || inspected.value.state.height !== height || equalBytes(inspected.value.state.hash, hash))
+      return false
     return linkStateHeader(genesisTrust(this.context.genesis), inspected.value).ok
   }
 
@@ -223,7 +230,10 @@ export class TrustTracker {
       case 'conflicting':
         return this.#isEquivocation(inspected.value) ? this.accept(header) : this.noteConflict(from)
       case 'unknown':
-        return fail(header.header.height > this.headerChain.head.height ? 'ancestry-unknown' : 'not-later', 'the block is not known to be on the trusted chain')
+        return fail(
+          header.header.height > this.headerChain.head.height ? 'ancestry-unknown' : 'not-later',
+          'the block is not known to be on the trusted chain'
+        )
     }
   }
 

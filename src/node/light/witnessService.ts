@@ -22,16 +22,21 @@ const FRAME_BYTES = 64
  * block is newer than the newest provable state), `state-gone` (the parent's state is no longer in
  * memory), `too-old` or `too-large`.
  */
-function buildWitness({ tree, rules, networkId, light }: NodeCore, { hash: [hash], height }: WitnessRequest): Result<BlockWitness> {
+function buildWitness(
+  { tree, rules, networkId, light }: NodeCore,
+  { hash: [hash], height }: WitnessRequest
+): Result<BlockWitness> {
   const provable = light.provableState()
   if (provable === null) return fail('nothing-final', 'this node has no certified state yet')
   const isFinal = (entry: BlockEntry): boolean => entry === tree.final || tree.isAncestor(entry, tree.final)
   const entry = hash === undefined ? tree.at(height).find(isFinal) : tree.get(toHex(hash))
-  if (entry === undefined || entry.height === 0 || !isFinal(entry)) return fail('unknown-block', 'this node has no such final block in memory')
+  if (entry === undefined || entry.height === 0 || !isFinal(entry))
+    return fail('unknown-block', 'this node has no such final block in memory')
   if (entry.height > provable.entry.height) return fail('not-yet', 'the block is newer than the newest certified state')
   const parent = tree.get(entry.parent)
   const parentState = parent?.state ?? (parent === undefined ? null : tree.states.get(parent.header.stateRoot))
-  if (parent === undefined || parentState === null || entry.transactions === null) return fail('state-gone', 'the state before this block is no longer in memory')
+  if (parent === undefined || parentState === null || entry.transactions === null)
+    return fail('state-gone', 'the state before this block is no longer in memory')
   const subject = blockHashSubject(entry.height, entry === provable.entry)
   const proof = prove(networkId, provable.header, provable.entry.state!, subject, () => null)
   if (!proof.ok) return proof
@@ -65,7 +70,9 @@ function packedWitnessOf(core: NodeCore, request: WitnessRequest): Result<Packed
  * @param packed whether the peer asked for the packed format
  */
 export function witnessReply(core: NodeCore, request: WitnessRequest, packed: boolean): Uint8Array {
-  return packed ? encodeMessage('packedWitnessReply', replyOf(packedWitnessOf(core, request))) : encodeMessage('witnessReply', replyOf(witnessOf(core, request)))
+  return packed
+    ? encodeMessage('packedWitnessReply', replyOf(packedWitnessOf(core, request)))
+    : encodeMessage('witnessReply', replyOf(witnessOf(core, request)))
 }
 
 function replyOf<T>(found: Result<T>): { found: T[]; code: Uint8Array } {

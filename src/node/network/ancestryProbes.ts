@@ -32,7 +32,8 @@ export class AncestryProbes {
   constructor(readonly context: NodeContext) {}
 
   add(peer: PeerId): void {
-    if (!this.isOpen(peer)) this.#open.push({ peer, kind: 'range', id: null, attempts: 0 }, { peer, kind: 'header', id: null, attempts: 0 })
+    if (!this.isOpen(peer))
+      this.#open.push({ peer, kind: 'range', id: null, attempts: 0 }, { peer, kind: 'header', id: null, attempts: 0 })
   }
 
   isOpen(peer: PeerId): boolean {
@@ -67,7 +68,8 @@ export class AncestryProbes {
     if (probe === undefined) return false
     this.#open = this.#open.filter(open => open !== probe)
     const own = header === undefined ? null : this.context.finalAt(header.header.height)
-    if (own !== null && own !== toHex(blockHash(this.context.networkId, header!.header))) this.context.peers.noteConflict(probe.peer)
+    if (own !== null && own !== toHex(blockHash(this.context.networkId, header!.header)))
+      this.context.peers.noteConflict(probe.peer)
     return true
   }
 

@@ -6,7 +6,12 @@ import { rootEntry } from '../../core/chain/blockTree'
 import { encode } from '../../core/encoding/codec'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
-import { HEIGHT_WINDOW, MAX_PROPOSALS_PER_HEIGHT, MAX_ROUND_ANNOUNCES, MAX_PARENTS_PER_PROPOSER } from '../../core/limits'
+import {
+  HEIGHT_WINDOW,
+  MAX_PROPOSALS_PER_HEIGHT,
+  MAX_ROUND_ANNOUNCES,
+  MAX_PARENTS_PER_PROPOSER
+} from '../../core/limits'
 import { ok } from '../../core/result'
 import { ReanchorPayload, ROLE_FULL, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { Announce, Certificate, Transaction } from '../../core/schema'
@@ -77,7 +82,12 @@ class Victim {
 
   /** Answers one of this node's pending requests. */
   answer<N extends ReplyName>(id: number, from: string, kind: N, value: MessageOf<N>['value']): Effect[] {
-    return this.handle({ type: 'reply', id, from, result: ok({ kind, value } as unknown as Verified<MessageOf<ReplyName>>) })
+    return this.handle({
+      type: 'reply',
+      id,
+      from,
+      result: ok({ kind, value } as unknown as Verified<MessageOf<ReplyName>>)
+    })
   }
 
   /** Advances the node's clock and passes each request that it makes to `reply`. */
@@ -127,7 +137,11 @@ function withForeignProposer(network: TestNetwork, block: BlockEntry, number: nu
 
 describe('recovery checkpoints', () => {
   function anchorBy(network: TestNetwork, block: BlockEntry, sender: Uint8Array): Transaction {
-    const payload = encode(ReanchorPayload, { height: block.height, hash: block.hashBytes, validators: [{ publicKey: signerAt(66).publicKey, weight: 1 }] })
+    const payload = encode(ReanchorPayload, {
+      height: block.height,
+      hash: block.hashBytes,
+      validators: [{ publicKey: signerAt(66).publicKey, weight: 1 }]
+    })
     return { kind: TX_REANCHOR, sender, nonce: 0, fee: 0n, payload, signature: UNIVERSAL_SIGNATURE }
   }
 
@@ -137,7 +151,13 @@ describe('recovery checkpoints', () => {
     const anchor = anchorBy(network, block, SMALL_ORDER_KEY)
     // Confirm that the signature verifies, so that only the authority rule can reject the
     // checkpoint.
-    expect(verifier.verify({ publicKey: SMALL_ORDER_KEY, message: transactionBytes(network.networkId, anchor), signature: UNIVERSAL_SIGNATURE })).toBe(true)
+    expect(
+      verifier.verify({
+        publicKey: SMALL_ORDER_KEY,
+        message: transactionBytes(network.networkId, anchor),
+        signature: UNIVERSAL_SIGNATURE
+      })
+    ).toBe(true)
     const victim = new Victim(network, 1)
     victim.receiveGossip('announce', announceOf(block))
     victim.receiveGossip('transaction', anchor)
@@ -151,7 +171,11 @@ describe('catching up', () => {
   const chain = chainOf(network, 8)
   const voters = network.signers.slice(0, 3)
   const strangers = [50, 51, 52].map(signerAt)
-  const block = ({ header, signature, transactions }: BlockEntry) => ({ header, signature, transactions: transactions! })
+  const block = ({ header, signature, transactions }: BlockEntry) => ({
+    header,
+    signature,
+    transactions: transactions!
+  })
   const range = (from: number, to: number, signers = voters) => ({
     blocks: chain.slice(from - 1, to).map(block),
     certificate: [certificateFor(network, signers, chain[to - 1]!, VOTE_FINALISE)]
@@ -198,13 +222,20 @@ describe('catching up', () => {
         message: { kind }
       } = request
       if (kind === 'helloRequest') {
-        victim.answer(id, to, 'helloReply', hello(signerAt(to === ADVERSARY ? 66 : 0).publicKey, to === ADVERSARY ? 1_000_000 : 8))
-      } else if (kind === 'roundsRequest') victim.answer(id, to, 'roundsReply', { announces: [], votes: [], certificates: [] })
+        victim.answer(
+          id,
+          to,
+          'helloReply',
+          hello(signerAt(to === ADVERSARY ? 66 : 0).publicKey, to === ADVERSARY ? 1_000_000 : 8)
+        )
+      } else if (kind === 'roundsRequest')
+        victim.answer(id, to, 'roundsReply', { announces: [], votes: [], certificates: [] })
       else if (kind === 'bodiesRequest') victim.answer(id, to, 'bodiesReply', { blocks: [] })
       // Neither peer has a snapshot: eight blocks are too few for one, and the Byzantine peer has
       // no chain.
       else if (kind === 'stateHeaderRequest') victim.answer(id, to, 'stateHeaderReply', { headers: [] })
-      else if (kind === 'manifestRequest') victim.answer(id, to, 'manifestReply', { headers: [], blocks: [], manifest: new Uint8Array(0) })
+      else if (kind === 'manifestRequest')
+        victim.answer(id, to, 'manifestReply', { headers: [], blocks: [], manifest: new Uint8Array(0) })
       else if (kind === 'rangeRequest') {
         if (to === ADVERSARY) adversaryReply(victim, request)
         else victim.answer(id, to, 'rangeReply', range(victim.core.tree.final.height + 1, 8))
@@ -214,8 +245,14 @@ describe('catching up', () => {
   }
 
   it.each([
-    ['a certificate signed by non-validators', (victim: Victim, id: number) => victim.answer(id, ADVERSARY, 'rangeReply', range(1, 4, strangers))],
-    ['nothing', (victim: Victim, id: number) => victim.answer(id, ADVERSARY, 'rangeReply', { blocks: [], certificate: [] })],
+    [
+      'a certificate signed by non-validators',
+      (victim: Victim, id: number) => victim.answer(id, ADVERSARY, 'rangeReply', range(1, 4, strangers))
+    ],
+    [
+      'nothing',
+      (victim: Victim, id: number) => victim.answer(id, ADVERSARY, 'rangeReply', { blocks: [], certificate: [] })
+    ],
     [
       'no reply',
       (victim: Victim, id: number) => {
@@ -244,7 +281,8 @@ describe('catching up', () => {
     const victim = new Victim(createNetwork(4, { ...PARAMETERS, heartbeatTtl: 6 }), 3)
     expect(victim.core.peers.behind(0, () => true)).toBe(0)
     victim.handle({ type: 'links', peers: [ADVERSARY, '1', '2'] })
-    for (const [i, peer] of [ADVERSARY, '1', '2'].entries()) victim.core.peers.noteHello(peer, hello(signerAt(i).publicKey, peer === ADVERSARY ? 1_000_000 : 3), 3)
+    for (const [i, peer] of [ADVERSARY, '1', '2'].entries())
+      victim.core.peers.noteHello(peer, hello(signerAt(i).publicKey, peer === ADVERSARY ? 1_000_000 : 3), 3)
     expect(victim.core.peers.behind(3, () => true)).toBe(0)
   })
 })
@@ -255,9 +293,16 @@ describe('floods', () => {
     const [first] = chainOf(network, 1) as [BlockEntry]
     const victim = new Victim(network, 3)
     victim.now = TEST_TIME + 2000
-    const junk = Array.from({ length: MAX_PROPOSALS_PER_HEIGHT }, (_, i) => announceOf(withForeignProposer(network, first, 1000 + i)))
+    const junk = Array.from({ length: MAX_PROPOSALS_PER_HEIGHT }, (_, i) =>
+      announceOf(withForeignProposer(network, first, 1000 + i))
+    )
     victim.run(20_000, ({ id, to, message: { kind } }) => {
-      if (kind === 'roundsRequest') victim.answer(id, to, 'roundsReply', { announces: junk.splice(0, MAX_ROUND_ANNOUNCES), votes: [], certificates: [] })
+      if (kind === 'roundsRequest')
+        victim.answer(id, to, 'roundsReply', {
+          announces: junk.splice(0, MAX_ROUND_ANNOUNCES),
+          votes: [],
+          certificates: []
+        })
     })
     expect(junk, 'the whole flood was delivered').toEqual([])
     victim.receiveGossip('announce', announceOf(first), HONEST_PEER)
@@ -271,7 +316,12 @@ describe('floods', () => {
     const header = { ...first.header, height: 2, parent: new Uint8Array(32).fill(0xee) }
     const hash = blockHash(network.networkId, header)
     const signer = signerAt(0)
-    victim.receiveGossip('announce', { header, signature: signer.sign(proposalBytes(network.networkId, hash)), parentCertificate: [], body: [[]] })
+    victim.receiveGossip('announce', {
+      header,
+      signature: signer.sign(proposalBytes(network.networkId, hash)),
+      parentCertificate: [],
+      body: [[]]
+    })
     victim.run(12_000, ({ id, to, message: { kind } }) => {
       if (kind === 'bodiesRequest') victim.answer(id, to, 'bodiesReply', { blocks: [] })
     })
@@ -285,7 +335,12 @@ describe('floods', () => {
     const victim = new Victim(network, 3)
     const signer = signerAt(0)
     const orphan = (number: number) => {
-      const header = { ...first.header, height: 2, parent: taggedHash('nobody', u32le(number)), proposer: signer.publicKey }
+      const header = {
+        ...first.header,
+        height: 2,
+        parent: taggedHash('nobody', u32le(number)),
+        proposer: signer.publicKey
+      }
       const signature = signer.sign(proposalBytes(network.networkId, blockHash(network.networkId, header)))
       return { header, signature, parentCertificate: [], body: [[]] }
     }
@@ -299,7 +354,12 @@ describe('floods', () => {
     expect(victim.asked('bodiesRequest').length).toBeGreaterThan(0)
     expect(victim.asked('bodiesRequest').length).toBeLessThan(40)
     // An orphan from another proposer is still accepted.
-    const other = { ...first.header, height: 2, parent: taggedHash('nobody', u32le(1000)), proposer: signerAt(1).publicKey }
+    const other = {
+      ...first.header,
+      height: 2,
+      parent: taggedHash('nobody', u32le(1000)),
+      proposer: signerAt(1).publicKey
+    }
     const signature = signerAt(1).sign(proposalBytes(network.networkId, blockHash(network.networkId, other)))
     const before = victim.core.orphanCount
     victim.receiveGossip('announce', { header: other, signature, parentCertificate: [], body: [[]] })
@@ -318,7 +378,9 @@ describe('floods', () => {
     const head = victim.core.head()
     expect(head.height).toBeGreaterThanOrEqual(before)
     expect(head.header.timestamp).toBeLessThanOrEqual(victim.now + head.state!.config.slotMs)
-    expect(chain.at(-1)!.header.timestamp, 'the chain extends far into the future').toBeGreaterThan(victim.now + HEIGHT_WINDOW)
+    expect(chain.at(-1)!.header.timestamp, 'the chain extends far into the future').toBeGreaterThan(
+      victim.now + HEIGHT_WINDOW
+    )
   })
 })
 
@@ -334,14 +396,21 @@ describe('ingress', () => {
   const strangers = Array.from({ length: 100 }, (_, i) => signerAt(2000 + i))
   const [first] = chainOf(network, 1) as [BlockEntry]
   const [a, b, c] = network.signers
-  const open = (topic: 'announce' | 'vote' | 'tx', bytes: Uint8Array) => new Ingress(context).openGossip(ADVERSARY, topic, bytes, messageId(bytes), 0)
+  const open = (topic: 'announce' | 'vote' | 'tx', bytes: Uint8Array) =>
+    new Ingress(context).openGossip(ADVERSARY, topic, bytes, messageId(bytes), 0)
 
   it('S3, S10: verifies no signature of a certificate by 100 non-validators, whether in gossip, a proposal or a reply', () => {
     const giant = certificateFor(network, strangers, first, VOTE_NOTARISE)
     expect(open('announce', encodeMessage('certificate', giant))).toMatchObject({ code: 'not-a-member' })
     const second = makeBlock(network, first)
-    expect(open('announce', encodeMessage('announce', announceOf(second, [giant])))).toMatchObject({ code: 'not-a-member' })
-    const reply = encodeMessage('roundsReply', { announces: [announceOf(second, [giant])], votes: [], certificates: [giant] })
+    expect(open('announce', encodeMessage('announce', announceOf(second, [giant])))).toMatchObject({
+      code: 'not-a-member'
+    })
+    const reply = encodeMessage('roundsReply', {
+      announces: [announceOf(second, [giant])],
+      votes: [],
+      certificates: [giant]
+    })
     const opened = new Ingress(context).openReply('roundsRequest', reply)
     if (isRejection(opened)) throw new Error(opened.code)
     expect(opened.checks, 'only the proposal signature is checked').toHaveLength(1)
@@ -351,7 +420,11 @@ describe('ingress', () => {
   it('drops certificates for heights with an unknown validator set from a reply before verifying signatures', () => {
     const far = { height: 40, hashBytes: first.hashBytes }
     const giant = certificateFor(network, strangers, far, VOTE_NOTARISE)
-    const reply = encodeMessage('roundsReply', { announces: [], votes: [], certificates: [giant, certificateFor(network, [a!, b!, c!], first)] })
+    const reply = encodeMessage('roundsReply', {
+      announces: [],
+      votes: [],
+      certificates: [giant, certificateFor(network, [a!, b!, c!], first)]
+    })
     const opened = new Ingress(context).openReply('roundsRequest', reply)
     if (isRejection(opened)) throw new Error(opened.code)
     expect(opened.checks).toHaveLength(3)

@@ -24,7 +24,8 @@ import type { StateSync } from './stateSync'
  * The maximum number of blocks in a range reply. A range must reach the next certificate, which
  * after an inactivity leak (R12) can be a whole tentative chain away.
  */
-export const maxRangeLength = ({ leakAfter }: Pick<Genesis, 'leakAfter'>): number => (leakAfter > 0 ? HEIGHT_WINDOW : MAX_RANGE_BLOCKS)
+export const maxRangeLength = ({ leakAfter }: Pick<Genesis, 'leakAfter'>): number =>
+  leakAfter > 0 ? HEIGHT_WINDOW : MAX_RANGE_BLOCKS
 
 /**
  * The number of consecutive ranges requested in parallel. With short epochs each range holds only a
@@ -66,7 +67,11 @@ export class CatchUp {
 
   fetchBodies(now: number): void {
     const { context } = this
-    const missing = [...context.rounds.missingBodies(), ...this.anchors.missingBlocks(), ...this.intake.missingParents()]
+    const missing = [
+      ...context.rounds.missingBodies(),
+      ...this.anchors.missingBlocks(),
+      ...this.intake.missingParents()
+    ]
     if (missing.length + this.#bodyRequests.size === 0) return
     const wanted = new Set(missing)
     for (const hash of this.#bodyRequests.keys()) if (!wanted.has(hash)) this.#bodyRequests.delete(hash)
@@ -83,7 +88,8 @@ export class CatchUp {
     }
     for (const [peer, hashes] of this.#assignPeers(due)) {
       if (context.request(peer, 'bodiesRequest', { hashes: hashes.map(hashBytesOf) }, { hashes }) === null) return
-      for (const hash of hashes) this.#bodyRequests.set(hash, { times: (this.#bodyRequests.get(hash)?.times ?? 0) + 1, at: now })
+      for (const hash of hashes)
+        this.#bodyRequests.set(hash, { times: (this.#bodyRequests.get(hash)?.times ?? 0) + 1, at: now })
     }
   }
 
@@ -139,10 +145,13 @@ export class CatchUp {
       if (this.#buffered.size > 0) this.#buffered.clear()
       return false
     }
-    if (behind > 2 && this.#target === 0) context.event({ kind: 'syncing', height: final.height, target: best.finalHeight })
+    if (behind > 2 && this.#target === 0)
+      context.event({ kind: 'syncing', height: final.height, target: best.finalHeight })
     this.#target = best.finalHeight
     const { epochLength, lookahead } = context.genesis
-    const asked = new Set([...context.pendingRequests()].flatMap(({ name, from }) => (name === 'rangeRequest' ? [from] : [])))
+    const asked = new Set(
+      [...context.pendingRequests()].flatMap(({ name, from }) => (name === 'rangeRequest' ? [from] : []))
+    )
     // Buffered ranges that do not start at an expected height are left over from a short reply, and
     // are dropped.
     const buffered = new Map(this.#buffered)
@@ -205,8 +214,10 @@ export class CatchUp {
     const wasLongRange = this.#longRangeAbove !== null
     this.#longRangeAbove = null
     const hashes = reply.blocks.map(block => blockHash(context.networkId, block.header))
-    if (certificate.kind !== VOTE_FINALISE || !equalBytes(certificate.hash, hashes.at(-1)!)) return reject('range lacks a matching certificate')
-    for (let i = 1; i < reply.blocks.length; i++) if (!equalBytes(reply.blocks[i]!.header.parent, hashes[i - 1]!)) return reject('range is not a chain')
+    if (certificate.kind !== VOTE_FINALISE || !equalBytes(certificate.hash, hashes.at(-1)!))
+      return reject('range lacks a matching certificate')
+    for (let i = 1; i < reply.blocks.length; i++)
+      if (!equalBytes(reply.blocks[i]!.header.parent, hashes[i - 1]!)) return reject('range is not a chain')
     // A range that ends below the requested height does not support the peer's claim. A range that
     // this node finalised while waiting is not the peer's fault.
     if (certificate.height < asked) return context.peers.noteClaim(from, false)
@@ -215,11 +226,13 @@ export class CatchUp {
     // leak the set depends on the blocks themselves. In both cases the blocks must be imported
     // first.
     const leaks = context.genesis.leakAfter > 0 && context.rounds.setAt(certificate.height) === null
-    if (leaks || reply.blocks.some(block => this.anchors.isIncludedIn(block))) this.intake.takeBlocks(reply.blocks, from, now)
+    if (leaks || reply.blocks.some(block => this.anchors.isIncludedIn(block)))
+      this.intake.takeBlocks(reply.blocks, from, now)
     const failure = context.rounds.addCertificate(certificate)
     // A recovery checkpoint has just finalised more blocks, but it determines the set for only a
     // limited number of heights. The next request starts above it.
-    if (failure?.code === 'unknown-set' && context.tree.final.height >= asked) return context.peers.noteClaim(from, true)
+    if (failure?.code === 'unknown-set' && context.tree.final.height >= asked)
+      return context.peers.noteClaim(from, true)
     // This node asked for more than it can verify, so the peer is not at fault.
     if (failure?.code === 'unknown-set' && wasLongRange) return
     if (failure !== null && failure.code !== 'duplicate' && failure.code !== 'below-final') {

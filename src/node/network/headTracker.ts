@@ -27,7 +27,8 @@ export class HeadTracker {
     const before = context.head
     context.head = head
     if (head !== before && !context.tree.isAncestor(before, head) && before.height > 0) this.#reportReorg(before, head)
-    if (head !== before && head.height > context.tree.final.height + heartbeatLag(context.genesis)) this.#dropInvalidHeartbeats(head)
+    if (head !== before && head.height > context.tree.final.height + heartbeatLag(context.genesis))
+      this.#dropInvalidHeartbeats(head)
     const stalled = context.rounds.stalledSince(now) !== null
     if (stalled === this.#stalled) return
     this.#stalled = stalled
@@ -61,6 +62,12 @@ export class HeadTracker {
     // A lower head on the same branch means that a stalled round has ended, which is not a
     // reorganisation.
     if (ancestor === head) return
-    this.context.event({ kind: 'reorg', height: head.height, hash: head.hash, depth: before.height - ancestorHeight, ancestorHeight })
+    this.context.event({
+      kind: 'reorg',
+      height: head.height,
+      hash: head.hash,
+      depth: before.height - ancestorHeight,
+      ancestorHeight
+    })
   }
 }

@@ -9,7 +9,8 @@ import type { Genesis } from '../../core/schema'
  * Returns false if conflicting blocks can be finalised only when at least a third of the voting
  * weight is Byzantine.
  */
-export const historiesCanConflict = ({ authority, leakAfter }: Genesis): boolean => !isZeroKey(authority) || leakAfter > 0
+export const historiesCanConflict = ({ authority, leakAfter }: Genesis): boolean =>
+  !isZeroKey(authority) || leakAfter > 0
 
 /** The warning for a node whose history conflicts with the authority's. */
 export const CONFLICT_WITH_AUTHORITY =

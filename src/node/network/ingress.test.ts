@@ -5,15 +5,39 @@ import { encode } from '../../core/encoding/codec'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '../../core/limits'
-import { POINTS_OFFSET, ABSTENTION_BEGIN, VERDICT_APPROVE, VERDICT_REJECT, Vote, VOTE_FINALISE } from '../../core/schema'
+import {
+  POINTS_OFFSET,
+  ABSTENTION_BEGIN,
+  VERDICT_APPROVE,
+  VERDICT_REJECT,
+  Vote,
+  VOTE_FINALISE
+} from '../../core/schema'
 import type { Opinion, Presence } from '../../core/schema'
-import { blockHash, messageId, presenceBytes, signOpinion, signAbstention, signTransaction, signVote } from '../../core/crypto/signing'
+import {
+  blockHash,
+  messageId,
+  presenceBytes,
+  signOpinion,
+  signAbstention,
+  signTransaction,
+  signVote
+} from '../../core/crypto/signing'
 import { certificateFor, compose, createNetwork, makeBlock, signerAt, voteFor } from '../../core/testing/network'
 import { sampleOf } from '../../core/testing/sample'
 import { encodeMessage, MESSAGES } from '../../core/encoding/wire'
 import type { MessageName } from '../../core/encoding/wire'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
-import { Ingress, isRejection, MAX_GOSSIP_BYTES, MESSAGE_COST_BYTES, PEER_BURST_BYTES, PEER_BYTES_PER_SECOND, readGossip, LazyMessage } from './ingress'
+import {
+  Ingress,
+  isRejection,
+  MAX_GOSSIP_BYTES,
+  MESSAGE_COST_BYTES,
+  PEER_BURST_BYTES,
+  PEER_BYTES_PER_SECOND,
+  readGossip,
+  LazyMessage
+} from './ingress'
 import type { OpenedMessage, Rejection } from './ingress'
 import { REQUEST_NAMES, TOPIC_KINDS } from '../full/messages'
 import type { GossipName } from '../full/messages'
@@ -40,35 +64,63 @@ const context = {
 }
 
 /** A template for proposals at any height. Ingress checks do not depend on the state. */
-const template = makeBlock(network, network.tree.final, { transactions: [compose.transfer(network.networkId, alice, 0, bob.publicKey, 5n)] })
+const template = makeBlock(network, network.tree.final, {
+  transactions: [compose.transfer(network.networkId, alice, 0, bob.publicKey, 5n)]
+})
 
 function announceAt(height: number, signer = alice) {
   const header = { ...template.header, height, proposer: signer.publicKey }
   const hash = blockHash(network.networkId, header)
   const parent = { height: height - 1, hashBytes: header.parent }
   const proposal = concat(new TextEncoder().encode('quorumble/proposal/1'), network.networkId, hash)
-  return { header, signature: signer.sign(proposal), parentCertificate: [certificateFor(network, [alice, bob, carol], parent)], body: [template.transactions!] }
+  return {
+    header,
+    signature: signer.sign(proposal),
+    parentCertificate: [certificateFor(network, [alice, bob, carol], parent)],
+    body: [template.transactions!]
+  }
 }
 
 function presenceOf(signer = alice): Presence {
-  const presence = { sender: signer.publicKey, time: 1, height: 11, finalHeight: 10, finalHash: new Uint8Array(32), signature: new Uint8Array(64) }
+  const presence = {
+    sender: signer.publicKey,
+    time: 1,
+    height: 11,
+    finalHeight: 10,
+    finalHash: new Uint8Array(32),
+    signature: new Uint8Array(64)
+  }
   return { ...presence, signature: signer.sign(presenceBytes(network.networkId, presence)) }
 }
 
 /** @param change field overrides that make the opinion invalid */
 function opinionOf(signer = alice, height = FINAL + 1, change: Partial<Opinion> = {}): Opinion {
-  const unsigned = { height, hash: new Uint8Array(32).fill(height), verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 12, reasons: [], ...change }
+  const unsigned = {
+    height,
+    hash: new Uint8Array(32).fill(height),
+    verdict: VERDICT_APPROVE,
+    score: POINTS_OFFSET + 12,
+    reasons: [],
+    ...change
+  }
   return signOpinion(network.networkId, unsigned, signer)
 }
 
 const abstentionOf = (signer = alice) =>
-  signAbstention(network.networkId, { what: ABSTENTION_BEGIN, height: FINAL + 1, until: FINAL + 1, number: 1, about: new Uint8Array(32) }, signer)
+  signAbstention(
+    network.networkId,
+    { what: ABSTENTION_BEGIN, height: FINAL + 1, until: FINAL + 1, number: 1, about: new Uint8Array(32) },
+    signer
+  )
 
 const at = (height: number) => ({ height, hashBytes: new Uint8Array(32).fill(height) })
 const VALID: Record<GossipName, { topic: Topic; bytes: Uint8Array }> = {
   vote: { topic: 'vote', bytes: encodeMessage('vote', voteFor(network, alice, at(FINAL + 1))) },
   announce: { topic: 'announce', bytes: encodeMessage('announce', announceAt(FINAL + 1)) },
-  certificate: { topic: 'announce', bytes: encodeMessage('certificate', certificateFor(network, [alice, bob, dave], at(FINAL + 1))) },
+  certificate: {
+    topic: 'announce',
+    bytes: encodeMessage('certificate', certificateFor(network, [alice, bob, dave], at(FINAL + 1)))
+  },
   transaction: { topic: 'tx', bytes: encodeMessage('transaction', template.transactions![0]!) },
   presence: { topic: 'presence', bytes: encodeMessage('presence', presenceOf()) },
   opinion: { topic: 'presence', bytes: encodeMessage('opinion', opinionOf()) },
@@ -152,13 +204,17 @@ describe('gossip admission (PROTOCOL §5)', () => {
         finalHeight: 1,
         finalHash: new Uint8Array(32)
       })
-      for (const topic of TOPICS) expect(gossip(topic, bytes, { receiver: new Ingress(context) })).toMatchObject(rejection('reject', 'unexpected-kind'))
+      for (const topic of TOPICS)
+        expect(gossip(topic, bytes, { receiver: new Ingress(context) })).toMatchObject(
+          rejection('reject', 'unexpected-kind')
+        )
     }
   })
 
   it('ignores messages below or above the height window, with exact boundaries', () => {
     const vote = (height: number) => encodeMessage('vote', voteFor(network, alice, at(height)))
-    const certificate = (height: number) => encodeMessage('certificate', certificateFor(network, [alice, bob, carol], at(height)))
+    const certificate = (height: number) =>
+      encodeMessage('certificate', certificateFor(network, [alice, bob, carol], at(height)))
     const announce = (height: number) => encodeMessage('announce', announceAt(height))
     for (const [topic, make] of [
       ['vote', vote],
@@ -174,16 +230,28 @@ describe('gossip admission (PROTOCOL §5)', () => {
   })
 
   it('ignores non-validators, unregistered proposers and senders, and heights with an unknown validator set', () => {
-    expect(gossip('vote', encodeMessage('vote', voteFor(network, stranger, at(FINAL + 1))))).toMatchObject(rejection('ignore', 'not-a-member'))
-    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 101))))).toMatchObject(rejection('ignore', 'unknown-set'))
-    expect(gossip('announce', encodeMessage('announce', announceAt(FINAL + 1, stranger)))).toMatchObject(rejection('ignore', 'unknown-proposer'))
-    expect(gossip('presence', encodeMessage('presence', presenceOf(stranger)))).toMatchObject(rejection('ignore', 'unknown-sender'))
+    expect(gossip('vote', encodeMessage('vote', voteFor(network, stranger, at(FINAL + 1))))).toMatchObject(
+      rejection('ignore', 'not-a-member')
+    )
+    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 101))))).toMatchObject(
+      rejection('ignore', 'unknown-set')
+    )
+    expect(gossip('announce', encodeMessage('announce', announceAt(FINAL + 1, stranger)))).toMatchObject(
+      rejection('ignore', 'unknown-proposer')
+    )
+    expect(gossip('presence', encodeMessage('presence', presenceOf(stranger)))).toMatchObject(
+      rejection('ignore', 'unknown-sender')
+    )
   })
 
   it('rejects a message that is unsigned, signed by another key or signed for another network', () => {
     const vote = voteFor(network, alice, at(FINAL + 1))
-    expect(gossip('vote', encodeMessage('vote', { ...vote, signature: new Uint8Array(64) }))).toMatchObject(rejection('reject', 'bad-signature'))
-    expect(gossip('vote', encodeMessage('vote', { ...vote, voter: bob.publicKey }))).toMatchObject(rejection('reject', 'bad-signature'))
+    expect(gossip('vote', encodeMessage('vote', { ...vote, signature: new Uint8Array(64) }))).toMatchObject(
+      rejection('reject', 'bad-signature')
+    )
+    expect(gossip('vote', encodeMessage('vote', { ...vote, voter: bob.publicKey }))).toMatchObject(
+      rejection('reject', 'bad-signature')
+    )
     const elsewhere = signVote(new Uint8Array(32).fill(1), vote, alice)
     expect(gossip('vote', encodeMessage('vote', elsewhere))).toMatchObject(rejection('reject', 'bad-signature'))
     const unsigned = template.transactions![0]!
@@ -194,44 +262,66 @@ describe('gossip admission (PROTOCOL §5)', () => {
   it('rejects a certificate, announcement or body that contains one invalid signature', () => {
     const certificate = certificateFor(network, [alice, bob, carol], at(FINAL + 1), VOTE_FINALISE)
     certificate.signatures[1] = { ...certificate.signatures[1]!, signature: new Uint8Array(64) }
-    expect(gossip('announce', encodeMessage('certificate', certificate))).toMatchObject(rejection('reject', 'bad-signature'))
+    expect(gossip('announce', encodeMessage('certificate', certificate))).toMatchObject(
+      rejection('reject', 'bad-signature')
+    )
     const announce = announceAt(FINAL + 1)
     const forged = { ...template.transactions![0]!, signature: new Uint8Array(64) }
-    expect(gossip('announce', encodeMessage('announce', { ...announce, body: [[forged]] }))).toMatchObject(rejection('reject', 'bad-signature'))
-    expect(gossip('announce', encodeMessage('announce', { ...announce, parentCertificate: [certificate] }))).toMatchObject(rejection('reject', 'bad-signature'))
+    expect(gossip('announce', encodeMessage('announce', { ...announce, body: [[forged]] }))).toMatchObject(
+      rejection('reject', 'bad-signature')
+    )
+    expect(
+      gossip('announce', encodeMessage('announce', { ...announce, parentCertificate: [certificate] }))
+    ).toMatchObject(rejection('reject', 'bad-signature'))
   })
 
   it('rejects an unknown vote kind and certificate signers that are not strictly ascending (S3)', () => {
-    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 1), 3)))).toMatchObject(rejection('reject', 'bad-vote-kind'))
-    expect(gossip('announce', encodeMessage('certificate', certificateFor(network, [alice], at(FINAL + 1), 0)))).toMatchObject(
+    expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 1), 3)))).toMatchObject(
       rejection('reject', 'bad-vote-kind')
     )
+    expect(
+      gossip('announce', encodeMessage('certificate', certificateFor(network, [alice], at(FINAL + 1), 0)))
+    ).toMatchObject(rejection('reject', 'bad-vote-kind'))
     const certificate = certificateFor(network, [alice, bob, carol], at(FINAL + 1))
     const doubled = { ...certificate, signatures: [certificate.signatures[0]!, ...certificate.signatures] }
     const reversed = { ...certificate, signatures: [...certificate.signatures].reverse() }
-    for (const wrong of [doubled, reversed]) expect(gossip('announce', encodeMessage('certificate', wrong))).toMatchObject(rejection('reject', 'certificate-order'))
+    for (const wrong of [doubled, reversed])
+      expect(gossip('announce', encodeMessage('certificate', wrong))).toMatchObject(
+        rejection('reject', 'certificate-order')
+      )
   })
 
   it('admits an opinion only if it is from a validator, within its window, validly signed and self-consistent (R8)', () => {
     const send = (opinion: Opinion) => gossip('presence', encodeMessage('opinion', opinion))
-    expect(isRejection(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))), 'a block may be finalised before all opinions arrive').toBe(false)
+    expect(
+      isRejection(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))),
+      'a block may be finalised before all opinions arrive'
+    ).toBe(false)
     expect(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS))).toMatchObject(rejection('ignore', 'below-final'))
     expect(send(opinionOf(alice, FINAL + HEIGHT_WINDOW + 1))).toMatchObject(rejection('ignore', 'above-window'))
     expect(send(opinionOf(alice, FINAL + 101))).toMatchObject(rejection('ignore', 'unknown-set'))
     expect(send(opinionOf(stranger))).toMatchObject(rejection('ignore', 'not-a-member'))
     expect(send({ ...opinionOf(), agent: bob.publicKey })).toMatchObject(rejection('reject', 'bad-signature'))
     expect(send({ ...opinionOf(), score: POINTS_OFFSET + 13 })).toMatchObject(rejection('reject', 'bad-signature'))
-    expect(send(opinionOf(alice, FINAL + 1, { verdict: VERDICT_REJECT }))).toMatchObject(rejection('reject', 'bad-opinion'))
+    expect(send(opinionOf(alice, FINAL + 1, { verdict: VERDICT_REJECT }))).toMatchObject(
+      rejection('reject', 'bad-opinion')
+    )
     const twice = { code: 1, points: POINTS_OFFSET }
-    expect(send(opinionOf(alice, FINAL + 1, { reasons: [twice, twice] }))).toMatchObject(rejection('reject', 'bad-opinion'))
-    const four = encodeMessage('opinion', opinionOf(alice, FINAL + 1, { reasons: [1, 2, 3, 4].map(code => ({ code, points: 0 })) }))
+    expect(send(opinionOf(alice, FINAL + 1, { reasons: [twice, twice] }))).toMatchObject(
+      rejection('reject', 'bad-opinion')
+    )
+    const four = encodeMessage(
+      'opinion',
+      opinionOf(alice, FINAL + 1, { reasons: [1, 2, 3, 4].map(code => ({ code, points: 0 })) })
+    )
     expect(isRejection(gossip('presence', four)), 'four reasons are allowed').toBe(false)
     expect(gossip('presence', concat(four, Uint8Array.of(5, 0, 0)))).toMatchObject(rejection('reject', 'malformed'))
   })
 
   it('rejects a transaction with an unknown kind or a malformed payload', () => {
     const base = template.transactions![0]!
-    const send = (change: object) => gossip('tx', encodeMessage('transaction', signTransaction(network.networkId, { ...base, ...change }, alice)))
+    const send = (change: object) =>
+      gossip('tx', encodeMessage('transaction', signTransaction(network.networkId, { ...base, ...change }, alice)))
     expect(send({ kind: 77 })).toMatchObject(rejection('reject', 'unknown-transaction'))
     expect(send({ payload: new Uint8Array(3) })).toMatchObject(rejection('reject', 'malformed'))
   })
@@ -290,7 +380,8 @@ describe('requests and replies', () => {
   }
 
   it('rejects gossip or a reply sent as a request, and a reply of the wrong kind', () => {
-    for (const name of NAMES) expect(ingress.openRequest('peer', VALID[name].bytes, 0)).toMatchObject(rejection('reject', 'unexpected-kind'))
+    for (const name of NAMES)
+      expect(ingress.openRequest('peer', VALID[name].bytes, 0)).toMatchObject(rejection('reject', 'unexpected-kind'))
     const reply = encodeMessage('helloReply', hello)
     expect(ingress.openRequest('peer', reply, 0)).toMatchObject(rejection('reject', 'unexpected-kind'))
     for (const request of REQUEST_NAMES) {
@@ -303,15 +394,29 @@ describe('requests and replies', () => {
     const forged = { ...template.transactions![0]!, signature: new Uint8Array(64) }
     const header = template.header
     const cases = [
-      ingress.openRequest('peer', encodeMessage('submitRequest', { transactions: [template.transactions![0]!, forged] }), 0),
-      ingress.openReply('bodiesRequest', encodeMessage('bodiesReply', { blocks: [{ header, signature: new Uint8Array(64), transactions: [] }] })),
+      ingress.openRequest(
+        'peer',
+        encodeMessage('submitRequest', { transactions: [template.transactions![0]!, forged] }),
+        0
+      ),
+      ingress.openReply(
+        'bodiesRequest',
+        encodeMessage('bodiesReply', { blocks: [{ header, signature: new Uint8Array(64), transactions: [] }] })
+      ),
       ingress.openReply(
         'rangeRequest',
-        encodeMessage('rangeReply', { blocks: [{ header, signature: template.signature, transactions: [forged] }], certificate: [] })
+        encodeMessage('rangeReply', {
+          blocks: [{ header, signature: template.signature, transactions: [forged] }],
+          certificate: []
+        })
       ),
       ingress.openReply(
         'roundsRequest',
-        encodeMessage('roundsReply', { announces: [], votes: [{ ...voteFor(network, alice, at(1)), signature: new Uint8Array(64) }], certificates: [] })
+        encodeMessage('roundsReply', {
+          announces: [],
+          votes: [{ ...voteFor(network, alice, at(1)), signature: new Uint8Array(64) }],
+          certificates: []
+        })
       )
     ]
     for (const opened of cases) {
@@ -330,11 +435,14 @@ describe('requests and replies', () => {
     const certificate = certificateFor(network, [alice, bob, carol], at(1))
     const reversed = { ...certificate, signatures: [...certificate.signatures].reverse() }
     expect(
-      ingress.openReply('roundsRequest', encodeMessage('roundsReply', { announces: [], votes: [voteFor(network, alice, at(1), 9)], certificates: [] }))
+      ingress.openReply(
+        'roundsRequest',
+        encodeMessage('roundsReply', { announces: [], votes: [voteFor(network, alice, at(1), 9)], certificates: [] })
+      )
     ).toMatchObject(rejection('reject', 'bad-vote-kind'))
-    expect(ingress.openReply('rangeRequest', encodeMessage('rangeReply', { blocks: [], certificate: [reversed] }))).toMatchObject(
-      rejection('reject', 'certificate-order')
-    )
+    expect(
+      ingress.openReply('rangeRequest', encodeMessage('rangeReply', { blocks: [], certificate: [reversed] }))
+    ).toMatchObject(rejection('reject', 'certificate-order'))
   })
 
   it('treats a missing verification result as an invalid signature', () => {
@@ -358,7 +466,9 @@ describe('a LazyMessage shared by several nodes', () => {
     expect(opened[0]).toBe(lazyMessage.opened)
     expect(opened[3]).toBe(opened[0])
     expect(opened.slice(1, 3)).toMatchObject([rejection('ignore', 'below-final'), rejection('ignore', 'not-a-member')])
-    expect(receivers[0]!.openGossip('peer', topic, bytes, 'id', 0, lazyMessage)).toMatchObject(rejection('ignore', 'duplicate'))
+    expect(receivers[0]!.openGossip('peer', topic, bytes, 'id', 0, lazyMessage)).toMatchObject(
+      rejection('ignore', 'duplicate')
+    )
     expect(lazyMessage.opened).toEqual(new Ingress(context).openGossip('peer', topic, bytes, 'id', 0))
   })
 
@@ -379,7 +489,8 @@ describe('a LazyMessage shared by several nodes', () => {
     ingress.openGossip('peer', 'vote', bytes, 'seen', 0)
     ingress.openGossip('peer', 'vote', new Uint8Array(MAX_GOSSIP_BYTES + 1), 'large', 0, lazyMessage)
     ingress.openGossip('peer', 'vote', bytes, 'seen', 0, lazyMessage)
-    const affordable = (length: number) => (ingress.openRequest('greedy', new Uint8Array(length), 0) as Rejection).code !== 'rate-limited'
+    const affordable = (length: number) =>
+      (ingress.openRequest('greedy', new Uint8Array(length), 0) as Rejection).code !== 'rate-limited'
     for (const length of [MAX_GOSSIP_BYTES, 4]) while (affordable(length)) continue
     ingress.openGossip('greedy', 'vote', bytes, 'new', 0, lazyMessage)
     expect(accessed).toEqual([])
@@ -397,8 +508,12 @@ describe('arbitrary input', () => {
         fc.boolean(),
         (body, kind, typed) => {
           const bytes = typed ? Uint8Array.of(kind, ...body) : body
-          for (const topic of TOPICS) expect(gossip(topic, bytes, { receiver: new Ingress(context) })).toBeTypeOf('object')
-          for (const opened of [ingress.openRequest('p', bytes, 0), ...REQUEST_NAMES.map(name => ingress.openReply(name, bytes))]) {
+          for (const topic of TOPICS)
+            expect(gossip(topic, bytes, { receiver: new Ingress(context) })).toBeTypeOf('object')
+          for (const opened of [
+            ingress.openRequest('p', bytes, 0),
+            ...REQUEST_NAMES.map(name => ingress.openReply(name, bytes))
+          ]) {
             if (isRejection(opened)) expect(opened.code).not.toBe('')
             else expect(opened.checks).toBeInstanceOf(Array)
           }
@@ -431,7 +546,9 @@ describe('arbitrary input', () => {
         const flipped = bytes.slice()
         const bit = seed % (bytes.length * 8)
         flipped[bit >> 3] = flipped[bit >> 3]! ^ (1 << (bit & 7))
-        expect(isRejection(gossip(topic, flipped, { receiver: new Ingress(context) })), `${name}, bit ${bit}`).toBe(true)
+        expect(isRejection(gossip(topic, flipped, { receiver: new Ingress(context) })), `${name}, bit ${bit}`).toBe(
+          true
+        )
       }),
       { numRuns: 600 }
     )

@@ -23,7 +23,14 @@ import type { SignatureCheck } from '../../core/crypto/ed25519'
 import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '../../core/limits'
 import { assert, fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
-import { blockHash, opinionBytes, presenceBytes, proposalBytes, abstentionBytes, voteBytes } from '../../core/crypto/signing'
+import {
+  blockHash,
+  opinionBytes,
+  presenceBytes,
+  proposalBytes,
+  abstentionBytes,
+  voteBytes
+} from '../../core/crypto/signing'
 import { inspectTransaction } from '../../core/transactions/dispatcher'
 import { checkOpinion } from '../../core/social/opinion'
 import { decodeMessage, MESSAGES } from '../../core/encoding/wire'
@@ -195,7 +202,11 @@ export class Ingress<Id = string> {
   #refilledBytes = 0
   #refilledAt = Infinity
 
-  constructor(context: IngressContext, seen: SeenIds<Id> = new GenerationMap(MAX_SEEN_MESSAGES), buckets: Buckets = new GenerationMap(MAX_BUCKETS)) {
+  constructor(
+    context: IngressContext,
+    seen: SeenIds<Id> = new GenerationMap(MAX_SEEN_MESSAGES),
+    buckets: Buckets = new GenerationMap(MAX_BUCKETS)
+  ) {
     this.#context = context
     this.#seen = seen
     this.#buckets = buckets
@@ -238,7 +249,9 @@ export class Ingress<Id = string> {
   ): OpenedMessage<RequestName> | Rejection {
     // The first byte is the message kind, so an expensive request is charged before it is decoded.
     const replyCost = ANSWER_COST_BYTES[bytes[0] ?? 0] ?? 0
-    return this.#spend(from, bytes.length + replyCost, now) ? lazyMessage.opened : reject('ignore', fail('rate-limited'))
+    return this.#spend(from, bytes.length + replyCost, now)
+      ? lazyMessage.opened
+      : reject('ignore', fail('rate-limited'))
   }
 
   /** Opens a reply, which must be well formed and of the kind that matches the request. */
@@ -251,7 +264,9 @@ export class Ingress<Id = string> {
     if (isRejection(opened) || opened.message.kind !== 'roundsReply') return opened
     const { certificates, announces } = opened.message.value
     const all = [...certificates, ...announces.flatMap(({ parentCertificate }) => parentCertificate)]
-    return all.every(certificate => this.#checkSigners(certificate) === null) ? opened : this.#withoutUnusableCertificates(opened.message)
+    return all.every(certificate => this.#checkSigners(certificate) === null)
+      ? opened
+      : this.#withoutUnusableCertificates(opened.message)
   }
 
   /**
@@ -266,7 +281,10 @@ export class Ingress<Id = string> {
     const { announces, votes, certificates } = message.value
     const isUsable = (certificate: Certificate): boolean => this.#checkSigners(certificate) === null
     const value = {
-      announces: announces.map(announce => ({ ...announce, parentCertificate: announce.parentCertificate.filter(isUsable) })),
+      announces: announces.map(announce => ({
+        ...announce,
+        parentCertificate: announce.parentCertificate.filter(isUsable)
+      })),
       votes,
       certificates: certificates.filter(isUsable)
     }
@@ -280,9 +298,14 @@ export class Ingress<Id = string> {
    * Returns the message as `Verified` if all its signatures are valid. Otherwise rejects it, since
    * no honest peer would have sent it.
    */
-  admit<N extends Message['kind']>(opened: OpenedMessage<N>, verdicts: readonly boolean[]): Verified<MessageOf<N>> | Rejection {
+  admit<N extends Message['kind']>(
+    opened: OpenedMessage<N>,
+    verdicts: readonly boolean[]
+  ): Verified<MessageOf<N>> | Rejection {
     const bad = opened.checks.findIndex((_, i) => verdicts[i] !== true)
-    return bad === -1 ? (opened.message as Verified<MessageOf<N>>) : reject('reject', fail('bad-signature', `signature ${bad + 1} of ${opened.checks.length}`))
+    return bad === -1
+      ? (opened.message as Verified<MessageOf<N>>)
+      : reject('reject', fail('bad-signature', `signature ${bad + 1} of ${opened.checks.length}`))
   }
 
   #spend(from: PeerId, bytes: number, now: number): boolean {
@@ -329,7 +352,10 @@ export class Ingress<Id = string> {
       case 'vote':
         return this.#checkWindow(message.value.height) ?? this.#checkMember(message.value.voter, message.value.height)
       case 'opinion':
-        return this.#checkWindow(message.value.height, LATE_OPINION_HEIGHTS) ?? this.#checkMember(message.value.agent, message.value.height)
+        return (
+          this.#checkWindow(message.value.height, LATE_OPINION_HEIGHTS) ??
+          this.#checkMember(message.value.agent, message.value.height)
+        )
       case 'announce': {
         const outside = this.#checkWindow(message.value.header.height)
         if (outside !== null) return outside
@@ -368,26 +394,39 @@ const NO_CHECKS = ok<SignatureCheck[]>([])
  * @returns the signature checks, or an error if the message is invalid regardless of the chain
  *   state
  */
-export function signatureChecksOf(networkId: Uint8Array, message: Message, isProven: (part: object) => boolean = () => false): Result<SignatureCheck[]> {
+export function signatureChecksOf(
+  networkId: Uint8Array,
+  message: Message,
+  isProven: (part: object) => boolean = () => false
+): Result<SignatureCheck[]> {
   const unlessProven =
     <T extends object>(check: (part: T) => Result<SignatureCheck[]>) =>
     (part: T): Result<SignatureCheck[]> =>
       isProven(part) ? NO_CHECKS : check(part)
   const proposal = (header: Announce['header'], signature: Uint8Array): Result<SignatureCheck[]> =>
-    isProven(header) ? NO_CHECKS : ok([{ publicKey: header.proposer, message: proposalBytes(networkId, blockHash(networkId, header)), signature }])
-  const transactions = unlessProven((list: readonly Transaction[]) => all(list.map(transaction => inspectTransaction(networkId, transaction))))
-  const block = ({ header, signature, transactions: body }: Block): Result<SignatureCheck[]> => all([proposal(header, signature), transactions(body)])
+    isProven(header)
+      ? NO_CHECKS
+      : ok([{ publicKey: header.proposer, message: proposalBytes(networkId, blockHash(networkId, header)), signature }])
+  const transactions = unlessProven((list: readonly Transaction[]) =>
+    all(list.map(transaction => inspectTransaction(networkId, transaction)))
+  )
+  const block = ({ header, signature, transactions: body }: Block): Result<SignatureCheck[]> =>
+    all([proposal(header, signature), transactions(body)])
   const announce = ({ header, signature, parentCertificate, body }: Announce): Result<SignatureCheck[]> =>
     all([proposal(header, signature), ...parentCertificate.map(certificate), ...body.map(transactions)])
-  const certificate = unlessProven((value: Certificate) => inspectCertificate(value) ?? ok(certificateChecks(networkId, value)))
-  const stateHeader = ({ certificate: proof, anchor }: StateHeader): Result<SignatureCheck[]> => all([certificate(proof), transactions(anchor)])
+  const certificate = unlessProven(
+    (value: Certificate) => inspectCertificate(value) ?? ok(certificateChecks(networkId, value))
+  )
+  const stateHeader = ({ certificate: proof, anchor }: StateHeader): Result<SignatureCheck[]> =>
+    all([certificate(proof), transactions(anchor)])
   const vote = unlessProven((value: Vote) =>
     value.kind === VOTE_NOTARISE || value.kind === VOTE_FINALISE
       ? ok([{ publicKey: value.voter, message: voteBytes(networkId, value), signature: value.signature }])
       : fail('bad-vote-kind')
   )
   const opinion = (value: Opinion): Result<SignatureCheck[]> =>
-    checkOpinion(value) ?? ok([{ publicKey: value.agent, message: opinionBytes(networkId, value), signature: value.signature }])
+    checkOpinion(value) ??
+    ok([{ publicKey: value.agent, message: opinionBytes(networkId, value), signature: value.signature }])
 
   switch (message.kind) {
     case 'vote':
@@ -399,11 +438,23 @@ export function signatureChecksOf(networkId: Uint8Array, message: Message, isPro
     case 'transaction':
       return transactions([message.value])
     case 'presence':
-      return ok([{ publicKey: message.value.sender, message: presenceBytes(networkId, message.value), signature: message.value.signature }])
+      return ok([
+        {
+          publicKey: message.value.sender,
+          message: presenceBytes(networkId, message.value),
+          signature: message.value.signature
+        }
+      ])
     case 'opinion':
       return opinion(message.value)
     case 'rest':
-      return ok([{ publicKey: message.value.signer, message: abstentionBytes(networkId, message.value), signature: message.value.signature }])
+      return ok([
+        {
+          publicKey: message.value.signer,
+          message: abstentionBytes(networkId, message.value),
+          signature: message.value.signature
+        }
+      ])
     case 'submitRequest':
       return transactions(message.value.transactions)
     case 'bodiesReply':
@@ -411,7 +462,11 @@ export function signatureChecksOf(networkId: Uint8Array, message: Message, isPro
     case 'rangeReply':
       return all([...message.value.blocks.map(block), ...message.value.certificate.map(certificate)])
     case 'roundsReply':
-      return all([...message.value.announces.map(announce), ...message.value.votes.map(vote), ...message.value.certificates.map(certificate)])
+      return all([
+        ...message.value.announces.map(announce),
+        ...message.value.votes.map(vote),
+        ...message.value.certificates.map(certificate)
+      ])
     case 'stateHeaderReply':
       return all(message.value.headers.map(stateHeader))
     case 'manifestReply':

@@ -26,7 +26,9 @@ describe('PeerBook', () => {
         keys.set(peer, key)
         peerBook.notePresence({ sender: hello(1, 0).publicKey, height: step, finalHeight: step }, 0)
         const reached = peerBook.all().filter(({ height }) => height === step)
-        expect(reached.map(note => note.peer).sort(), `seed ${seed}`).toEqual(links.filter(link => keys.get(link) === 1))
+        expect(reached.map(note => note.peer).sort(), `seed ${seed}`).toEqual(
+          links.filter(link => keys.get(link) === 1)
+        )
       }
     }
   })
@@ -116,7 +118,9 @@ describe('PeerBook', () => {
       for (const [i, peer] of free.entries()) peerBook.noteHello(peer, hello(2 + i, 1_000_000), 10)
       const votes = (publicKey: string) => publicKey.startsWith('01')
       expect(peerBook.leads(10, all, votes)).toEqual([0, 0, 0, 0])
-      expect(peerBook.leads(10, all, none), 'without a known voter, every claim counts').toEqual([0, 999_990, 999_990, 999_990])
+      expect(peerBook.leads(10, all, none), 'without a known voter, every claim counts').toEqual([
+        0, 999_990, 999_990, 999_990
+      ])
     })
 
     it('counts only connected peers that have sent a hello and answer requests', () => {
@@ -149,7 +153,14 @@ describe('PeerBook', () => {
       expect(peerBook.leads(13, all, all)).toEqual([2, 0, -6])
       expect(peerBook.leads(30, all, all)).toEqual([0, 0, -6])
       peerBook.notePresence(
-        { sender: new Uint8Array(32).fill(3), time: 0, height: 30, finalHeight: 29, finalHash: new Uint8Array(32), signature: new Uint8Array(64) },
+        {
+          sender: new Uint8Array(32).fill(3),
+          time: 0,
+          height: 30,
+          finalHeight: 29,
+          finalHash: new Uint8Array(32),
+          signature: new Uint8Array(64)
+        },
         30
       )
       expect(peerBook.leads(30, all, all)).toEqual([0, 0, -1])

@@ -135,10 +135,15 @@ export class PeerBook {
 
   /** @param ownFinal this node's current final height */
   notePresence(presence: Presence, ownFinal: number): void {
-    for (let note = this.#byKey.get(cachedHex(presence.sender)) ?? null; note !== null; note = note.nextWithSameKey) this.#noteHeights(note, presence, ownFinal)
+    for (let note = this.#byKey.get(cachedHex(presence.sender)) ?? null; note !== null; note = note.nextWithSameKey)
+      this.#noteHeights(note, presence, ownFinal)
   }
 
-  #noteHeights(note: PeerState, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
+  #noteHeights(
+    note: PeerState,
+    { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>,
+    ownFinal: number
+  ): void {
     // A lower final height means that the peer has discarded its history.
     if (finalHeight < note.finalHeight) note.conflicts = false
     note.height = height
@@ -262,7 +267,11 @@ export class PeerBook {
    * @param isVoter whether a public key (hex) has a vote. Keys are free to create, so if any voter
    *   is ready, every non-voter is given the voters' median lead.
    */
-  leads(ownFinal: number, reportsHeights: (publicKey: Uint8Array) => boolean, isVoter: (publicKey: string) => boolean): number[] {
+  leads(
+    ownFinal: number,
+    reportsHeights: (publicKey: Uint8Array) => boolean,
+    isVoter: (publicKey: string) => boolean
+  ): number[] {
     const ofVoters: number[] = []
     const ofOthers: number[] = []
     // Count each key once, so that extra connections give an agent no extra influence.
@@ -270,7 +279,8 @@ export class PeerBook {
       let ahead = -Infinity
       for (let note: PeerState | null = first; note !== null; note = note.nextWithSameKey) {
         const { light, conflicts, failures, emptyClaims, finalHeight, lead } = note
-        if (!light && !conflicts && failures < DISTRUST_AFTER) ahead = Math.max(ahead, lead, emptyClaims < DISTRUST_AFTER ? finalHeight - ownFinal : lead)
+        if (!light && !conflicts && failures < DISTRUST_AFTER)
+          ahead = Math.max(ahead, lead, emptyClaims < DISTRUST_AFTER ? finalHeight - ownFinal : lead)
       }
       if (ahead === -Infinity) return
       const leads = isVoter(publicKey) ? ofVoters : ofOthers
@@ -310,7 +320,8 @@ export class PeerBook {
   maxLead(finalHeight: number): number {
     if (this.#maxFinalHeight <= finalHeight) return 0
     let maxLead = 0
-    for (const note of this.#peers.values()) if (isCredible(note)) maxLead = Math.max(maxLead, note.finalHeight - finalHeight)
+    for (const note of this.#peers.values())
+      if (isCredible(note)) maxLead = Math.max(maxLead, note.finalHeight - finalHeight)
     return maxLead
   }
 }

@@ -69,8 +69,11 @@ export class PeerContact {
     const { rounds, publicKey, tree, genesis } = this.context
     const { height, state } = tree.final
     const set = rounds.setAt(rounds.round)
-    if (height === 0 || state === null || set === null || !isQuorum(set.weights.get(toHex(publicKey)) ?? 0, set.total)) return false
-    return state.agents().some(agent => !equalBytes(agent.publicKey, publicKey) && isAlive(agent, height, genesis.heartbeatTtl))
+    if (height === 0 || state === null || set === null || !isQuorum(set.weights.get(toHex(publicKey)) ?? 0, set.total))
+      return false
+    return state
+      .agents()
+      .some(agent => !equalBytes(agent.publicKey, publicKey) && isAlive(agent, height, genesis.heartbeatTtl))
   }
 
   /**
@@ -109,12 +112,17 @@ export class PeerContact {
     if (this.#awaitingPeersSince !== null) {
       const until = this.#awaitingPeersSince + PEER_WAIT_SLOTS * slotMs
       // Light nodes do not count, because they do not know what has been decided.
-      if (now < until && peers.all().every(({ publicKey, light }) => publicKey === null || light)) return rounds.stayPassiveUntil(until)
+      if (now < until && peers.all().every(({ publicKey, light }) => publicKey === null || light))
+        return rounds.stayPassiveUntil(until)
       this.#awaitingPeersSince = null
     }
     if (this.#reconnectedAt === null) return
     const behind = peers.maxLead(tree.final.height) > 1
-    const until = behind ? this.#reconnectedAt + CATCH_UP_WAIT_SLOTS * slotMs : peers.hasUnidentifiedPeers ? this.#reconnectedAt + HELLO_WAIT_SLOTS * slotMs : now
+    const until = behind
+      ? this.#reconnectedAt + CATCH_UP_WAIT_SLOTS * slotMs
+      : peers.hasUnidentifiedPeers
+        ? this.#reconnectedAt + HELLO_WAIT_SLOTS * slotMs
+        : now
     rounds.stayPassiveUntil(until)
     if (until <= now) this.#reconnectedAt = null
   }
@@ -132,7 +140,15 @@ export class PeerContact {
   hello(): Hello {
     const { networkId, publicKey, head, tree } = this.context
     const { height: finalHeight, hashBytes: finalHash } = tree.final
-    return { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey, height: head.height, finalHeight, finalHash }
+    return {
+      protocolMajor: PROTOCOL_MAJOR,
+      role: ROLE_FULL,
+      networkId,
+      publicKey,
+      height: head.height,
+      finalHeight,
+      finalHash
+    }
   }
 
   /**
@@ -146,8 +162,13 @@ export class PeerContact {
     if (this.#helloAt > now) return this.#helloAt
     const maxBackoffMs = POLL_INTERVAL_SLOTS * this.context.tree.final.state!.config.slotMs
     // On the first call, `takeLinks` has only just sent a hello.
-    if (this.#helloBackoffMs > 0) for (const peer of this.context.peers.unidentifiedPeers().slice(0, PEERS_PER_POLL)) this.context.requestOnce(peer, 'helloRequest', this.hello())
-    this.#helloBackoffMs = Math.min(maxBackoffMs, Math.max(2 * this.#helloBackoffMs, Math.ceil(maxBackoffMs * INITIAL_BACKOFF_FRACTION)))
+    if (this.#helloBackoffMs > 0)
+      for (const peer of this.context.peers.unidentifiedPeers().slice(0, PEERS_PER_POLL))
+        this.context.requestOnce(peer, 'helloRequest', this.hello())
+    this.#helloBackoffMs = Math.min(
+      maxBackoffMs,
+      Math.max(2 * this.#helloBackoffMs, Math.ceil(maxBackoffMs * INITIAL_BACKOFF_FRACTION))
+    )
     return (this.#helloAt = now + this.#helloBackoffMs)
   }
 
@@ -167,7 +188,10 @@ export class PeerContact {
     const late = Math.max(entered, tree.final.header.timestamp) + rounds.intervalMs + 2 * slotMs
     const due = Math.max(late, this.#pollAt)
     if (due > now) return due
-    this.#pollBackoffMs = Math.min(maxBackoffMs, Math.max(2 * this.#pollBackoffMs, Math.ceil(maxBackoffMs * INITIAL_BACKOFF_FRACTION)))
+    this.#pollBackoffMs = Math.min(
+      maxBackoffMs,
+      Math.max(2 * this.#pollBackoffMs, Math.ceil(maxBackoffMs * INITIAL_BACKOFF_FRACTION))
+    )
     this.#pollAt = now + this.#pollBackoffMs
     for (let i = 0; i < PEERS_PER_POLL; i++) {
       const peer = peers.next()
@@ -198,7 +222,10 @@ export class PeerContact {
       finalHash: final.hashBytes,
       signature: new Uint8Array(64)
     }
-    context.publish('presence', 'presence', { ...unsigned, signature: context.signer.sign(presenceBytes(context.networkId, unsigned)) })
+    context.publish('presence', 'presence', {
+      ...unsigned,
+      signature: context.signer.sign(presenceBytes(context.networkId, unsigned))
+    })
     return this.#presenceAt
   }
 }

@@ -24,5 +24,9 @@ export interface PeerQuestion<T> {
 export function submitPendingQuestion(core: NodeCore): PeerQuestion<true> | null {
   const transactions = core.mempool.of(core.publicKey).slice(-MAX_SUBMIT_TRANSACTIONS)
   if (transactions.length === 0) return null
-  return { name: 'submitRequest', request: messageBytes({ kind: 'submitRequest', value: { transactions } }), use: () => true }
+  return {
+    name: 'submitRequest',
+    request: messageBytes({ kind: 'submitRequest', value: { transactions } }),
+    use: () => true
+  }
 }

@@ -25,12 +25,15 @@ describe('R7: the reply about unfinalised rounds', () => {
     chain.push(block)
     rounds.noteBlock(block)
     const isLast = height === 12
-    for (const signer of signers.slice(0, isLast ? TOO_FEW : VALIDATORS)) rounds.addVote(voteFor(network, signer, block, VOTE_NOTARISE))
-    for (const signer of isLast ? [] : signers.slice(0, TOO_FEW)) rounds.addVote(voteFor(network, signer, block, VOTE_FINALISE))
+    for (const signer of signers.slice(0, isLast ? TOO_FEW : VALIDATORS))
+      rounds.addVote(voteFor(network, signer, block, VOTE_NOTARISE))
+    for (const signer of isLast ? [] : signers.slice(0, TOO_FEW))
+      rounds.addVote(voteFor(network, signer, block, VOTE_FINALISE))
     settle(block.header.timestamp)
   }
   // A Byzantine validator votes for hashes that no other node knows.
-  for (let i = 0; i < 16; i++) rounds.addVote(voteFor(network, signers[29]!, { height: 12, hashBytes: new Uint8Array(32).fill(i + 1) }))
+  for (let i = 0; i < 16; i++)
+    rounds.addVote(voteFor(network, signers[29]!, { height: 12, hashBytes: new Uint8Array(32).fill(i + 1) }))
 
   it('includes the votes of the current round, however many votes the earlier rounds have', () => {
     expect([tree.final.height, rounds.round]).toEqual([0, 12])
@@ -44,7 +47,9 @@ describe('R7: the reply about unfinalised rounds', () => {
   it('includes the proposals of the current round, however many proposals the earlier rounds have', () => {
     const all = buildRoundsReply(tree, rounds, 0, 13).announces
     const at = tree.at.bind(tree)
-    const crowd = vi.spyOn(tree, 'at').mockImplementation(height => (height < 12 ? Array.from({ length: 30 }, () => at(height)[0]!) : at(height)))
+    const crowd = vi
+      .spyOn(tree, 'at')
+      .mockImplementation(height => (height < 12 ? Array.from({ length: 30 }, () => at(height)[0]!) : at(height)))
     const { announces } = buildRoundsReply(tree, rounds, 0, 13)
     crowd.mockRestore()
     expect(announces).toHaveLength(MAX_ROUND_ANNOUNCES)
@@ -58,7 +63,12 @@ describe('R7: the reply about unfinalised rounds', () => {
   it('includes the executed proposal and its ancestors despite a flood of headers that claim the first rank', () => {
     const at = tree.at.bind(tree)
     const real = at(12)[0]!
-    const flood = Array.from({ length: 100 }, (_, i) => ({ ...real, hash: `${i}`, state: null, header: { ...real.header, rank: 0 } }))
+    const flood = Array.from({ length: 100 }, (_, i) => ({
+      ...real,
+      hash: `${i}`,
+      state: null,
+      header: { ...real.header, rank: 0 }
+    }))
     const honest = { ...real, header: { ...real.header, rank: 3 } }
     const crowd = vi.spyOn(tree, 'at').mockImplementation(height => (height === 12 ? [...flood, honest] : at(height)))
     const { announces } = buildRoundsReply(tree, rounds, 0, 13)

@@ -7,7 +7,14 @@ import { toHex } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import type { Ballot } from '../../core/consensus/ballot'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
-import { INLINE_BODY_BYTES, RETAINED_FINAL_BLOCKS, MAX_BLOCK_BYTES, MAX_ROUND_ANNOUNCES, MAX_ROUND_CERTIFICATES, MAX_ROUND_VOTES } from '../../core/limits'
+import {
+  INLINE_BODY_BYTES,
+  RETAINED_FINAL_BLOCKS,
+  MAX_BLOCK_BYTES,
+  MAX_ROUND_ANNOUNCES,
+  MAX_ROUND_CERTIFICATES,
+  MAX_ROUND_VOTES
+} from '../../core/limits'
 import { assert } from '../../core/result'
 import { Block, TransactionList } from '../../core/schema'
 import type { Announce, Certificate, Header, RoundsReply, Vote } from '../../core/schema'
@@ -43,7 +50,10 @@ export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: nu
   for (const height of [...current, ...decided.reverse(), ...later]) {
     const record = rounds.peek(height)
     if (record === undefined) continue
-    const proofs = [...(record.finalisation === null ? [] : [record.finalisation]), ...record.notarisations.values()].slice(0, certificatesLeft)
+    const proofs = [
+      ...(record.finalisation === null ? [] : [record.finalisation]),
+      ...record.notarisations.values()
+    ].slice(0, certificatesLeft)
     const cast = selectVotes([...record.notarise.values(), ...record.finalise.values()], votesLeft)
     certificatesLeft -= proofs.length
     votesLeft -= cast.length
@@ -54,8 +64,10 @@ export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: nu
   const budget = { bytes: 6 * MAX_BLOCK_BYTES, count: MAX_ROUND_ANNOUNCES }
   // The current round may use at most half of the announcements, so that a flood of headers cannot
   // crowd out their ancestors.
-  for (const height of current) announces.set(height, announcesAt(tree, rounds, height, budget, MAX_ROUND_ANNOUNCES / 2))
-  for (const height of heights) if (height !== rounds.round) announces.set(height, announcesAt(tree, rounds, height, budget, budget.count))
+  for (const height of current)
+    announces.set(height, announcesAt(tree, rounds, height, budget, MAX_ROUND_ANNOUNCES / 2))
+  for (const height of heights)
+    if (height !== rounds.round) announces.set(height, announcesAt(tree, rounds, height, budget, budget.count))
   const ascending = <T>(parts: ReadonlyMap<number, T[]>): T[] => heights.flatMap(height => parts.get(height) ?? [])
   return { announces: ascending(announces), votes: ascending(votes), certificates: ascending(certificates) }
 }
@@ -66,7 +78,13 @@ export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: nu
  * rank.
  * @param budget the space left in the reply, which this function reduces
  */
-function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, budget: { bytes: number; count: number }, max: number): Announce[] {
+function announcesAt(
+  tree: BlockTree,
+  rounds: RankedRounds,
+  height: number,
+  budget: { bytes: number; count: number },
+  max: number
+): Announce[] {
   const entries = tree.at(height).filter(entry => entry.invalid === null)
   const votes = rounds.peek(height)?.notarise
   const executed = ({ state }: BlockEntry): number => (state === null ? 0 : 1)
@@ -75,7 +93,9 @@ function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, budg
   const chosen =
     entries.length <= limit
       ? entries
-      : entries.sort((a, b) => executed(b) - executed(a) || votesFor(b) - votesFor(a) || a.header.rank - b.header.rank).slice(0, limit)
+      : entries
+          .sort((a, b) => executed(b) - executed(a) || votesFor(b) - votesFor(a) || a.header.rank - b.header.rank)
+          .slice(0, limit)
   const announces: Announce[] = []
   for (const entry of chosen.sort((a, b) => a.header.rank - b.header.rank)) {
     if (budget.bytes <= 0) break
@@ -109,9 +129,19 @@ export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEn
   const body = entry.transactions
   // A tentative block keeps its body, because nodes partitioned together with its proposer have no
   // other block.
-  const compact = !isRequested && entry.height <= rounds.round && entry.header.rank > 0 && parent?.state != null && tree.rules.familyOf(parent.state).compact
+  const compact =
+    !isRequested &&
+    entry.height <= rounds.round &&
+    entry.header.rank > 0 &&
+    parent?.state != null &&
+    tree.rules.familyOf(parent.state).compact
   const inline = body !== null && !compact && TransactionList.value_serializedSize(body) <= INLINE_BODY_BYTES
-  return { header: entry.header, signature: entry.signature, parentCertificate: proof === null ? [] : [proof], body: inline ? [body] : [] }
+  return {
+    header: entry.header,
+    signature: entry.signature,
+    parentCertificate: proof === null ? [] : [proof],
+    body: inline ? [body] : []
+  }
 }
 
 /** Returns as many complete blocks as fit into one reply. */
@@ -132,7 +162,10 @@ export function wholeBlock(entry: BlockEntry): Block {
  * Returns as many state chunks as fit into one reply. A chunk that is unknown or does not fit is
  * returned as empty bytes.
  */
-export function chunksForReply(roots: readonly Uint8Array[], chunkOf: (root: string) => Uint8Array | null): Uint8Array[] {
+export function chunksForReply(
+  roots: readonly Uint8Array[],
+  chunkOf: (root: string) => Uint8Array | null
+): Uint8Array[] {
   let budget = CHUNKS_REPLY_BYTES
   return roots.map(root => {
     const bytes = budget > 0 ? chunkOf(toHex(root)) : null

@@ -85,12 +85,15 @@ describe('RoomClock', () => {
       const random = new Random(seed, 1)
       const [cached, uncached] = [new RoomClock(), new RoomClock()]
       const names = ['a', 'b', 'c', 'd', 'e']
-      const errors = new Map(names.map(name => [name, random.chance(700) ? random.between(-200, 200) : random.between(-5000, 5000)]))
+      const errors = new Map(
+        names.map(name => [name, random.chance(700) ? random.between(-200, 200) : random.between(-5000, 5000)])
+      )
       let votes = setOf({ a: 1, b: 1, c: 1, d: 1 })
       for (let step = 0, time = 1_000_000; step < 60; step++, time += random.between(100, 9000)) {
         const sender = random.pick(names)
         if (random.chance(50)) errors.set(sender, random.between(-2000, 2000))
-        if (random.chance(50)) votes = setOf(Object.fromEntries(names.map(name => [name, random.between(1, 3)]).slice(random.between(0, 2))))
+        if (random.chance(50))
+          votes = setOf(Object.fromEntries(names.map(name => [name, random.between(1, 3)]).slice(random.between(0, 2))))
         for (const clock of [cached, uncached]) clock.addSample(sender, sample(time + errors.get(sender)!), time + 50)
         cached.update(time + 50, 'a', votes, 1)
         // A new weights map forces the clock to recompute the median.

@@ -162,15 +162,26 @@ export class RoomClock {
    * Updates the offset for the current validator set, which includes this node if it votes.
    * @param finalHeight this node's final height
    */
-  update(own: number, self: string, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
+  update(
+    own: number,
+    self: string,
+    { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>,
+    finalHeight: number
+  ): void {
     if (this.#agreedWeights === weights) {
-      if (!weights.has(this.#lastSender)) this.#samples[SAMPLE_LENGTH * this.agentIndex.numberOf(this.#lastSender) + CLOCK] = NaN
+      if (!weights.has(this.#lastSender))
+        this.#samples[SAMPLE_LENGTH * this.agentIndex.numberOf(this.#lastSender) + CLOCK] = NaN
       return
     }
     this.#recomputeOffset(own, weights.get(self) ?? 0, { total, weights }, finalHeight)
   }
 
-  #recomputeOffset(own: number, ownWeight: number, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
+  #recomputeOffset(
+    own: number,
+    ownWeight: number,
+    { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>,
+    finalHeight: number
+  ): void {
     const offsets = [{ ahead: 0, weight: ownWeight }]
     let areNear = this.#isNear(0)
     const samples = this.#samples
@@ -181,7 +192,11 @@ export class RoomClock {
       if (weight === undefined) return void (samples[base + CLOCK] = NaN)
       const ahead = samples[base + AHEAD]!
       areNear &&= this.#isNear(ahead)
-      if (Math.abs(own - samples[base + AT]!) <= SAMPLE_EXPIRY_MS && samples[base + FINAL_HEIGHT]! + MAX_SAMPLE_LAG_BLOCKS >= finalHeight) offsets.push({ ahead, weight })
+      if (
+        Math.abs(own - samples[base + AT]!) <= SAMPLE_EXPIRY_MS &&
+        samples[base + FINAL_HEIGHT]! + MAX_SAMPLE_LAG_BLOCKS >= finalHeight
+      )
+        offsets.push({ ahead, weight })
     })
     const isQuorum = 3 * offsets.reduce((sum, { weight }) => sum + weight, 0) > 2 * total
     if (!isQuorum && this.#hasSeenQuorum) return

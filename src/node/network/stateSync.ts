@@ -144,7 +144,12 @@ export class StateSync {
     if (behind === 0) return
     this.#prunedPeers.clear()
     this.#chunksSince = null
-    this.#sync = new SnapshotSync(lightNetwork(genesis), trustedStateOf(final), final.state, final.height + MIN_LAG_BLOCKS - 1)
+    this.#sync = new SnapshotSync(
+      lightNetwork(genesis),
+      trustedStateOf(final),
+      final.state,
+      final.height + MIN_LAG_BLOCKS - 1
+    )
     this.context.event({ kind: 'state-sync', step: 'begun', height: final.height, detail: `${behind} blocks behind` })
   }
 
@@ -164,7 +169,12 @@ export class StateSync {
     this.probes.clear()
     this.#retryAt = retryAt
     if (retryAt > 0)
-      this.context.event({ kind: 'state-sync', step: 'given-up', height: this.context.tree.final.height, detail: 'no peer has a verifiable snapshot' })
+      this.context.event({
+        kind: 'state-sync',
+        step: 'given-up',
+        height: this.context.tree.final.height,
+        detail: 'no peer has a verifiable snapshot'
+      })
   }
 
   // ------------------------------------------------------------------------------ Handling replies
@@ -173,10 +183,20 @@ export class StateSync {
     const sync = this.#sync
     this.probes.failed(id)
     if (sync?.failed(id, now) !== true) return
-    this.context.event({ kind: 'state-sync', step: 'unanswered', height: this.context.tree.final.height, detail: from.slice(-8) })
+    this.context.event({
+      kind: 'state-sync',
+      step: 'unanswered',
+      height: this.context.tree.final.height,
+      detail: from.slice(-8)
+    })
   }
 
-  take(id: number, from: PeerId, { kind, value }: MessageOf<'stateHeaderReply' | 'manifestReply' | 'chunksReply'>, now: number): void {
+  take(
+    id: number,
+    from: PeerId,
+    { kind, value }: MessageOf<'stateHeaderReply' | 'manifestReply' | 'chunksReply'>,
+    now: number
+  ): void {
     const sync = this.#sync
     if (sync === null || (kind === 'stateHeaderReply' && this.probes.takeHeader(id, value.headers[0]))) return
     const before = sync.phase
@@ -190,7 +210,12 @@ export class StateSync {
     // penalised.
     if (reason !== null && !(reason === DIFFERENT_SET && this.#checksAncestry)) {
       this.context.penalise(from, reason)
-      this.context.event({ kind: 'state-sync', step: 'refused', height: this.context.tree.final.height, detail: `${from.slice(-8)}: ${reason}` })
+      this.context.event({
+        kind: 'state-sync',
+        step: 'refused',
+        height: this.context.tree.final.height,
+        detail: `${from.slice(-8)}: ${reason}`
+      })
     }
     const fresh = sync.drainNewChunks()
     if (fresh.length > 0) this.context.effect({ type: 'keepChunks', chunks: fresh })
@@ -269,5 +294,11 @@ function contradicts(later: WorldState, final: BlockEntry): boolean {
 
 /** Uses a block that this node has executed itself as the trusted starting point. */
 function trustedStateOf({ height, hash, header, state }: BlockEntry): TrustedState {
-  return { height, hash: hashBytesOf(hash), stateRoot: header.stateRoot, timestamp: header.timestamp, sets: state!.sets }
+  return {
+    height,
+    hash: hashBytesOf(hash),
+    stateRoot: header.stateRoot,
+    timestamp: header.timestamp,
+    sets: state!.sets
+  }
 }

@@ -37,18 +37,25 @@ async function createTimedPlots(readTimesMs) {
     folderOf: async () => folder,
     yieldToEventLoop: () => new Promise(resolve => setImmediate(resolve)),
     now: () => now,
-    spawnHelper: () => ({ thread: { pages: async (...wanted) => plotPages(...wanted), scan: async (...wanted) => scanLeavesFast(...wanted) }, end: () => undefined }),
+    spawnHelper: () => ({
+      thread: {
+        pages: async (...wanted) => plotPages(...wanted),
+        scan: async (...wanted) => scanLeavesFast(...wanted)
+      },
+      end: () => undefined
+    }),
     gpuGenerator: async () => null,
     gpuScanner: async () => null
   })
   await thread.open(owner)
   for (const number of readTimesMs.keys()) await thread.make(plotSeedAt(number), LEAVES)
-  while ((await thread.plots()).some(({ state }) => state !== 'whole')) await new Promise(resolve => setImmediate(resolve))
+  while ((await thread.plots()).some(({ state }) => state !== 'whole'))
+    await new Promise(resolve => setImmediate(resolve))
   const roots = (await thread.plots()).map(({ root }) => root)
   return { thread, roots, reads: () => reads }
 }
 
-describe('an agent\'s plots', () => {
+describe("an agent's plots", () => {
   it('are read fastest first, and the slowest are skipped when time runs short', async () => {
     const { thread, roots } = await createTimedPlots([30, 45, 1])
     // Read every plot once to measure its speed.
@@ -60,7 +67,11 @@ describe('an agent\'s plots', () => {
       [1, 1, 0]
     ])
     expect(known[2].bytesPerSecond / known[0].bytesPerSecond).toBeCloseTo(30, 3)
-    for (let i = 2; i < 6; i++) expect(await thread.answer([question(i)], roots, 50), 'the plots that were read still give an answer').not.toContain(null)
+    for (let i = 2; i < 6; i++)
+      expect(
+        await thread.answer([question(i)], roots, 50),
+        'the plots that were read still give an answer'
+      ).not.toContain(null)
     expect((await thread.plots()).map(({ reads, missed }) => [reads, missed])).toEqual([
       [5, 0],
       [1, 4],
@@ -112,7 +123,10 @@ describe('an agent\'s plots', () => {
     const before = reads()
     expect(await thread.answer([question(1)], roots)).toEqual([withShares])
     expect(reads()).toBe(before)
-    expect(await thread.answer([{ ...question(1), difficulty: 256 * 32 }], roots), 'a lower difficulty yields more shares').not.toEqual([withShares])
+    expect(
+      await thread.answer([{ ...question(1), difficulty: 256 * 32 }], roots),
+      'a lower difficulty yields more shares'
+    ).not.toEqual([withShares])
   })
 
   it('answer both of two challenges that share one timeout', async () => {
@@ -127,7 +141,9 @@ describe('an agent\'s plots', () => {
     expect(describePlotStats(stats, true)).toBe(
       'Read 41 times since start-up at 91 MB/s, gave your best answer 12 times, produced 3 blocks, missed a challenge twice, first in reading order.'
     )
-    expect(describePlotStats({ ...stats, reads: 1, missed: 0, wins: 0 }, false)).toBe('Read once since start-up at 91 MB/s, produced no blocks.')
+    expect(describePlotStats({ ...stats, reads: 1, missed: 0, wins: 0 }, false)).toBe(
+      'Read once since start-up at 91 MB/s, produced no blocks.'
+    )
     expect(describePlotStats({ ...stats, reads: 0, missed: 0 }, true)).toBeNull()
   })
 })

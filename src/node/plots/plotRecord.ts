@@ -62,7 +62,12 @@ export class PlotRecord {
 
   get stats(): Omit<PlotStats, 'rank' | 'wins'> {
     const { reads, missed, proofs } = this
-    return { reads, missed, proofs, bytesPerSecond: this.#speed === null ? null : Math.round(1000 * HASH_BYTES * this.#speed) }
+    return {
+      reads,
+      missed,
+      proofs,
+      bytesPerSecond: this.#speed === null ? null : Math.round(1000 * HASH_BYTES * this.#speed)
+    }
   }
 }
 
@@ -79,7 +84,10 @@ const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? '
  * Summarises a plot's statistics in one sentence for the user.
  * @param hasOtherPlots whether the agent has more than one plot
  */
-export function describePlotStats({ rank, reads, missed, proofs, wins, bytesPerSecond }: PlotStats, hasOtherPlots: boolean): string | null {
+export function describePlotStats(
+  { rank, reads, missed, proofs, wins, bytesPerSecond }: PlotStats,
+  hasOtherPlots: boolean
+): string | null {
   if (reads + missed === 0) return null
   const speed = bytesPerSecond === null ? '' : ` at ${Math.max(1, Math.round(bytesPerSecond / 1e6))} MB/s`
   return (
@@ -88,7 +96,9 @@ export function describePlotStats({ rank, reads, missed, proofs, wins, bytesPerS
       ...(hasOtherPlots ? [`gave your best answer ${times(proofs)}`] : []),
       `produced ${wins === 0 ? 'no blocks' : wins === 1 ? 'one block' : `${wins} blocks`}`,
       ...(missed === 0 ? [] : [`missed a challenge ${times(missed)}`]),
-      ...(hasOtherPlots && rank !== null ? [rank === 1 ? 'first in reading order' : `number ${rank} in reading order`] : [])
+      ...(hasOtherPlots && rank !== null
+        ? [rank === 1 ? 'first in reading order' : `number ${rank} in reading order`]
+        : [])
     ].join(', ') + '.'
   )
 }

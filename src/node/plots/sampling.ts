@@ -22,7 +22,9 @@ const WANTED_PROOFS = 3
 function adaptive(state: WorldState): Sampling {
   const memory = decode(SpaceMemory, state.memory)
   // Fall back to a full scan if the active family records no difficulty.
-  return memory.ok && memory.value.difficulty > 0n ? { kind: 'adaptive', difficulty: memory.value.difficulty, proofs: WANTED_PROOFS } : { kind: 'full' }
+  return memory.ok && memory.value.difficulty > 0n
+    ? { kind: 'adaptive', difficulty: memory.value.difficulty, proofs: WANTED_PROOFS }
+    : { kind: 'full' }
 }
 
 const SAMPLINGS: Readonly<Record<ScanName, (state: WorldState) => Sampling>> = {

@@ -26,7 +26,9 @@ export function spaceStandingOf(core: NodeCore): SpaceStanding {
   const share = counts || votes ? spaceFractionOf(state, publicKey) : null
   return {
     counts,
-    countedBytes: counts ? maxCountedLeaves(decodeTrusted(SpaceParameters, state.config.parameters), state) * HASH_BYTES : null,
+    countedBytes: counts
+      ? maxCountedLeaves(decodeTrusted(SpaceParameters, state.config.parameters), state) * HASH_BYTES
+      : null,
     votes,
     share,
     expectedWaitMs: counts && share !== null && share > 0 ? state.config.blockIntervalMs / share : null,
@@ -40,7 +42,8 @@ export function spaceStandingOf(core: NodeCore): SpaceStanding {
  */
 function spaceFractionOf(state: WorldState, publicKey: Uint8Array): number | null {
   const proved = provedPages(state)
-  const amounts = proved === null ? state.plots().map(({ owner, leaves }) => [toHex(owner), leaves] as const) : [...proved]
+  const amounts =
+    proved === null ? state.plots().map(({ owner, leaves }) => [toHex(owner), leaves] as const) : [...proved]
   const sum = (of: typeof amounts): number => of.reduce((total, [, amount]) => total + amount, 0)
   const all = sum(amounts)
   return all === 0 ? null : sum(amounts.filter(([owner]) => owner === toHex(publicKey))) / all
@@ -52,7 +55,9 @@ function spaceFractionOf(state: WorldState, publicKey: Uint8Array): number | nul
  */
 function poolOf(state: WorldState, publicKey: Uint8Array): SpaceView['pool'] {
   const record = state.agent(publicKey)
-  const [offer] = (record === null ? [] : activeAlliances(state, record)).map(({ offer }) => offer).sort((a, b) => b.terms.rewardShare - a.terms.rewardShare)
+  const [offer] = (record === null ? [] : activeAlliances(state, record))
+    .map(({ offer }) => offer)
+    .sort((a, b) => b.terms.rewardShare - a.terms.rewardShare)
   if (offer === undefined || offer.terms.rewardShare === 0 || !isPool(offer, state.knowsShares)) return null
   const parts = rewardWeightsOf(state, offer, publicKey)
   const all = Number(parts.reduce((sum, { weight }) => sum + weight, 0n))

@@ -29,7 +29,8 @@ function runSingleNode(config: ChainConfig | undefined, heights: number): NodeCo
     for (const effects = core.handle({ type: 'tick' }, now); effects.length > 0;) {
       const effect = effects.shift()!
       if (effect.type === 'wake') wake = effect.at
-      if (effect.type === 'store') effects.push(...core.handle({ type: 'stored', row: effect.row, outcome: { ok: true } }, now))
+      if (effect.type === 'store')
+        effects.push(...core.handle({ type: 'stored', row: effect.row, outcome: { ok: true } }, now))
     }
     now = Math.max(now + 1, wake)
   }

@@ -10,9 +10,24 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import { midnight } from '../../core/families/midnight/rules'
 import { INLINE_BODY_BYTES, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../../core/limits'
-import { Block, HeartbeatPayload, Transaction, VERDICT_APPROVE, VERDICT_REJECT, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import {
+  Block,
+  HeartbeatPayload,
+  Transaction,
+  VERDICT_APPROVE,
+  VERDICT_REJECT,
+  VOTE_FINALISE,
+  VOTE_NOTARISE
+} from '../../core/schema'
 import type { Announce, Vote } from '../../core/schema'
-import { blockHash, messageId, signTransaction, signVote, transactionId, transactionRoot } from '../../core/crypto/signing'
+import {
+  blockHash,
+  messageId,
+  signTransaction,
+  signVote,
+  transactionId,
+  transactionRoot
+} from '../../core/crypto/signing'
 import { TX_HEARTBEAT, TX_LEAVE } from '../../core/transactions/dispatcher'
 import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '../../core/testing/network'
 import { decodeMessage, encodeMessage, messageBytes } from '../../core/encoding/wire'
@@ -36,7 +51,9 @@ function createCluster(founders: number, mode = 0): TestCluster {
 const publishedMessages = <K extends 'announce' | 'vote'>(cluster: TestCluster, kind: K) =>
   cluster.published.flatMap(({ node, at, bytes }) => {
     const decoded = decodeMessage(bytes, [kind])
-    return decoded.ok ? [{ node, at, value: (decoded.value as { value: unknown }).value as K extends 'vote' ? Vote : Announce }] : []
+    return decoded.ok
+      ? [{ node, at, value: (decoded.value as { value: unknown }).value as K extends 'vote' ? Vote : Announce }]
+      : []
   })
 
 describe('proposing and voting on schedule', () => {
@@ -59,21 +76,35 @@ describe('proposing and voting on schedule', () => {
   it('announces only the header when the body is too large to include', () => {
     const network = createNetwork(4, PARAMETERS)
     const [alice, bob] = network.signers
-    const transactions = Array.from({ length: 60 }, (_, nonce) => compose.transfer(network.networkId, alice!, nonce, bob!.publicKey, 1n))
+    const transactions = Array.from({ length: 60 }, (_, nonce) =>
+      compose.transfer(network.networkId, alice!, nonce, bob!.publicKey, 1n)
+    )
     const many = Array.from({ length: 4 }, (_, i) =>
-      Array.from({ length: 60 }, (_, nonce) => compose.transfer(network.networkId, network.signers[i]!, nonce, network.signers[(i + 1) % 4]!.publicKey, 1n))
+      Array.from({ length: 60 }, (_, nonce) =>
+        compose.transfer(network.networkId, network.signers[i]!, nonce, network.signers[(i + 1) % 4]!.publicKey, 1n)
+      )
     ).flat()
-    const [short, long] = [makeBlock(network, network.tree.final, { transactions }), makeBlock(network, network.tree.final, { rank: 1, transactions: many })]
+    const [short, long] = [
+      makeBlock(network, network.tree.final, { transactions }),
+      makeBlock(network, network.tree.final, { rank: 1, transactions: many })
+    ]
     const cluster = createCluster(1)
     for (const block of [short, long]) {
       const entry = addBlock(network.tree, block)
       const announce = announceOf(network.tree, cluster.cores[0]!.rounds, entry)
-      const fits = Block.value_serializedSize({ header: block.header, signature: block.signature, transactions: block.transactions! }) <= INLINE_BODY_BYTES
+      const fits =
+        Block.value_serializedSize({
+          header: block.header,
+          signature: block.signature,
+          transactions: block.transactions!
+        }) <= INLINE_BODY_BYTES
       expect(announce.body.length).toBe(fits ? 1 : 0)
       expect(toHex(blockHash(network.networkId, announce.header))).toBe(block.hash)
     }
     expect(announceOf(network.tree, cluster.cores[0]!.rounds, long).body).toEqual([])
-    expect(encodeMessage('announce', announceOf(network.tree, cluster.cores[0]!.rounds, long)).length).toBeLessThan(1000)
+    expect(encodeMessage('announce', announceOf(network.tree, cluster.cores[0]!.rounds, long)).length).toBeLessThan(
+      1000
+    )
   })
 
   it('each node signs one notarise vote per height, for the block that becomes final', () => {
@@ -81,7 +112,9 @@ describe('proposing and voting on schedule', () => {
     cluster.run(12 * INTERVAL_MS)
     const finals = cluster.finals(0)
     expect(finals.length).toBeGreaterThan(8)
-    const votes = publishedMessages(cluster, 'vote').filter(({ value }) => value.kind === VOTE_NOTARISE && value.height <= finals.length)
+    const votes = publishedMessages(cluster, 'vote').filter(
+      ({ value }) => value.kind === VOTE_NOTARISE && value.height <= finals.length
+    )
     for (let height = 1; height <= finals.length; height++) {
       const here = votes.filter(({ value }) => value.height === height)
       expect(here.map(({ node }) => node).sort(), `height ${height}`).toEqual([0, 1, 2, 3])
@@ -89,7 +122,7 @@ describe('proposing and voting on schedule', () => {
     }
   })
 
-  it('logs the leader\'s proposal and each backup\'s wait in leader mode, and nothing when all propose simultaneously', () => {
+  it("logs the leader's proposal and each backup's wait in leader mode, and nothing when all propose simultaneously", () => {
     const cluster = createCluster(4, midnight.modes.indexOf('leader'))
     cluster.run(5 * INTERVAL_MS)
     const lines = cluster.events.map(events => events.flatMap(event => miningLogLine(event) ?? []))
@@ -123,7 +156,9 @@ describe('block contents', () => {
       const parent = core.tree.get(first!.parent)!
       const again = executeBlock(core.rules, parent.state!, parent.hashBytes, first!.header, first!.transactions!)
       expect(again.ok && toHex(again.value.root)).toBe(toHex(first!.header.stateRoot))
-      expect(first!.state!.agent(to)!.balance - core.tree.get(first!.parent)!.state!.agent(to)!.balance).toBeGreaterThanOrEqual(6n)
+      expect(
+        first!.state!.agent(to)!.balance - core.tree.get(first!.parent)!.state!.agent(to)!.balance
+      ).toBeGreaterThanOrEqual(6n)
       expect(core.mempool.size).toBe(0)
     }
   })
@@ -142,13 +177,15 @@ describe('block contents', () => {
     expect(core!.tree.final.transactions!.map(({ kind }) => kind)).toEqual([TX_HEARTBEAT])
   })
 
-  it('fills the nonce of a dropped transaction so that the node\'s later transactions are included', () => {
+  it("fills the nonce of a dropped transaction so that the node's later transactions are included", () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
     const state = core!.tree.final.state!
     const nonce = state.agent(core!.publicKey)!.nonce
-    const [dropped, behind] = [nonce, nonce + 1].map(each => compose.transfer(core!.networkId, signerAt(0), each, signerAt(1).publicKey, 1n))
+    const [dropped, behind] = [nonce, nonce + 1].map(each =>
+      compose.transfer(core!.networkId, signerAt(0), each, signerAt(1).publicKey, 1n)
+    )
     core!.mempool.add(dropped!)
     core!.mempool.add(behind!)
     core!.mempool.remove(toHex(transactionId(dropped!)))
@@ -163,7 +200,10 @@ describe('block contents', () => {
     const [core] = cluster.cores
     const nonce = core!.tree.final.state!.agent(core!.publicKey)!.nonce
     const good = [2, 5, 7]
-    for (let i = 0; i < 8; i++) core!.mempool.add(compose.transfer(core!.networkId, signerAt(0), nonce + i, signerAt(good.includes(i) ? 1 : 99).publicKey, 1n))
+    for (let i = 0; i < 8; i++)
+      core!.mempool.add(
+        compose.transfer(core!.networkId, signerAt(0), nonce + i, signerAt(good.includes(i) ? 1 : 99).publicKey, 1n)
+      )
     cluster.run(3 * INTERVAL_MS)
     const { state } = core!.tree.final
     expect(state!.agent(core!.publicKey)!.nonce).toBe(nonce + 8)
@@ -186,7 +226,11 @@ describe('block contents', () => {
 
   it('names the final block in a heartbeat until the tentative chain is longer than half the heartbeat TTL', () => {
     const named = [5, 7].map(blocks => {
-      const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: { ...PARAMETERS, heartbeatTtl: 10 } })
+      const cluster = new TestCluster({
+        verify: check => verifier.verify(check),
+        founders: 4,
+        parameters: { ...PARAMETERS, heartbeatTtl: 10 }
+      })
       cluster.run(2 * INTERVAL_MS - 100)
       cluster.kill(2)
       cluster.kill(3)
@@ -209,31 +253,45 @@ describe('block contents', () => {
     const { rules, tree, networkId, signers } = network
     const state = tree.final.state!
     const turn = rules.familyOf(state).turnOf(state, signers[0]!.publicKey, { start: 0, anchor: 0, slotMs: 1 })!
-    const build = (candidates: Transaction[]) => buildBlock(rules, state, tree.final.hashBytes, signers[0]!, turn, state.timestamp + INTERVAL_MS, candidates)
+    const build = (candidates: Transaction[]) =>
+      buildBlock(rules, state, tree.final.hashBytes, signers[0]!, turn, state.timestamp + INTERVAL_MS, candidates)
     const transfers = signers.flatMap((signer, i) =>
-      Array.from({ length: 40 }, (_, nonce) => compose.transfer(networkId, signer, nonce, signers[(i + 1) % 16]!.publicKey, 1n))
+      Array.from({ length: 40 }, (_, nonce) =>
+        compose.transfer(networkId, signer, nonce, signers[(i + 1) % 16]!.publicKey, 1n)
+      )
     )
     expect(transfers.length).toBeGreaterThan(MAX_BLOCK_TRANSACTIONS)
     expect(build(transfers).transactions).toHaveLength(MAX_BLOCK_TRANSACTIONS)
     expect(MAX_BLOCK_TRANSACTIONS, 'the original design allows 500').toBeGreaterThanOrEqual(500)
     // The byte limit skips a transaction that does not fit, but still admits smaller ones after it.
-    const bulky = signTransaction(networkId, { kind: TX_LEAVE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload: new Uint8Array(0) }, signers[0]!)
+    const bulky = signTransaction(
+      networkId,
+      { kind: TX_LEAVE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload: new Uint8Array(0) },
+      signers[0]!
+    )
     const { transactions } = build([...transfers, bulky])
-    expect(transactions.reduce((sum, each) => sum + Transaction.value_serializedSize(each) + 4, 0)).toBeLessThanOrEqual(MAX_BLOCK_BYTES)
+    expect(transactions.reduce((sum, each) => sum + Transaction.value_serializedSize(each) + 4, 0)).toBeLessThanOrEqual(
+      MAX_BLOCK_BYTES
+    )
   })
 
-  it('accepts a body that arrives later only if it matches the header\'s transaction root', () => {
+  it("accepts a body that arrives later only if it matches the header's transaction root", () => {
     const network = createNetwork(4, PARAMETERS)
     const block = makeBlock(network, network.tree.final, {
       transactions: [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, 5n)]
     })
     const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS })
     const core = cluster.cores[3]!
-    const deliver = (value: Announce) => core.handle({ type: 'gossip', from: 'x', message: { kind: 'announce', value } as never }, TEST_TIME + INTERVAL_MS)
+    const deliver = (value: Announce) =>
+      core.handle({ type: 'gossip', from: 'x', message: { kind: 'announce', value } as never }, TEST_TIME + INTERVAL_MS)
     const announce = { header: block.header, signature: block.signature, parentCertificate: [] }
     deliver({ ...announce, body: [] })
     const other = [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, 6n)]
-    expect(deliver({ ...announce, body: [other] })).toContainEqual({ type: 'verdict', verdict: 'ignore', code: 'bad-transaction-root' })
+    expect(deliver({ ...announce, body: [other] })).toContainEqual({
+      type: 'verdict',
+      verdict: 'ignore',
+      code: 'bad-transaction-root'
+    })
     expect(core.tree.get(block.hash)!.transactions).toBeNull()
     deliver({ ...announce, body: [block.transactions!] })
     const added = core.tree.get(block.hash)!
@@ -252,50 +310,73 @@ describe('block propagation', () => {
       for (const effect of effects) {
         if (effect.type !== 'request' || effect.message.kind !== 'bodiesRequest') continue
         const message = decodeMessage(messageBytes(effect.message), ['bodiesRequest'])
-        if (message.ok) for (const hash of message.value.value.hashes) asked.push({ node, to: effect.to, hash: toHex(hash) })
+        if (message.ok)
+          for (const hash of message.value.value.hashes) asked.push({ node, to: effect.to, hash: toHex(hash) })
       }
       return effects
     }
     cluster.run(INTERVAL_MS - 200)
-    for (const node of [0, 1, 2, 3]) for (let i = 0; i < 60; i++) cluster.submit(node, transferOf(signerAt((node + 1) % 4).publicKey, 1n, 1n))
+    for (const node of [0, 1, 2, 3])
+      for (let i = 0; i < 60; i++) cluster.submit(node, transferOf(signerAt((node + 1) % 4).publicKey, 1n, 1n))
     cluster.run(2 * INTERVAL_MS)
     const [final] = cluster.finals(0)
-    const announced = publishedMessages(cluster, 'announce').find(({ value }) => toHex(blockHash(cluster.network.networkId, value.header)) === final)!
+    const announced = publishedMessages(cluster, 'announce').find(
+      ({ value }) => toHex(blockHash(cluster.network.networkId, value.header)) === final
+    )!
     const { header, body } = announced.value
     expect(body).toEqual([])
-    expect([header.height, header.timestamp, toHex(header.proposer)]).toEqual([1, TEST_TIME + INTERVAL_MS, toHex(signerAt(announced.node).publicKey)])
+    expect([header.height, header.timestamp, toHex(header.proposer)]).toEqual([
+      1,
+      TEST_TIME + INTERVAL_MS,
+      toHex(signerAt(announced.node).publicKey)
+    ])
     const askers = asked.filter(({ hash }) => hash === final)
     expect(askers.map(({ node }) => node).sort()).toEqual(cluster.others(announced.node))
     expect(new Set(askers.map(({ to }) => to))).toEqual(new Set([String(announced.node)]))
     for (const core of cluster.cores) expect(core.tree.get(final!)!.transactions!.length).toBeGreaterThan(100)
     // The proposer still serves the body some time after the block became final.
     const hashes = [header].map(each => blockHash(cluster.network.networkId, each))
-    const [reply] = cluster.give(announced.node, { type: 'request', id: 1e6, from: '9', message: { kind: 'bodiesRequest', value: { hashes } } as never })
+    const [reply] = cluster.give(announced.node, {
+      type: 'request',
+      id: 1e6,
+      from: '9',
+      message: { kind: 'bodiesRequest', value: { hashes } } as never
+    })
     const answer = reply?.type === 'reply' ? decodeMessage(messageBytes(reply.message), ['bodiesReply']) : null
-    expect(answer?.ok === true && answer.value.value.blocks.map(block => toHex(blockHash(cluster.network.networkId, block.header)))).toEqual([final])
+    expect(
+      answer?.ok === true &&
+        answer.value.value.blocks.map(block => toHex(blockHash(cluster.network.networkId, block.header)))
+    ).toEqual([final])
   })
 
   it('fetches only the rank 1 body, in time for its slot, when all propose simultaneously and rank 0 is offline', async () => {
     const cluster = createCluster(4)
     const { ranking } = midnight.create(cluster.network.genesis.config, cluster.network.genesis)
-    const nodesByRank = ranking(cluster.network.tree.final.state!).map(({ publicKey }) => [0, 1, 2, 3].find(i => equalBytes(signerAt(i).publicKey, publicKey))!)
+    const nodesByRank = ranking(cluster.network.tree.final.state!).map(({ publicKey }) =>
+      [0, 1, 2, 3].find(i => equalBytes(signerAt(i).publicKey, publicKey))!
+    )
     cluster.kill(nodesByRank[0]!)
     const asked: string[] = []
     const give = cluster.give.bind(cluster)
     cluster.give = (node, input) => {
       const effects = give(node, input)
       for (const effect of effects)
-        if (effect.type === 'request' && effect.message.kind === 'bodiesRequest') asked.push(...effect.message.value.hashes.map(toHex))
+        if (effect.type === 'request' && effect.message.kind === 'bodiesRequest')
+          asked.push(...effect.message.value.hashes.map(toHex))
       return effects
     }
     cluster.run(INTERVAL_MS + 2500)
     const hashOf = (node: number): string => {
-      const { value } = publishedMessages(cluster, 'announce').find(each => each.node === node && each.value.header.height === 1)!
+      const { value } = publishedMessages(cluster, 'announce').find(
+        each => each.node === node && each.value.header.height === 1
+      )!
       expect(value.body).toEqual([])
       return toHex(blockHash(cluster.network.networkId, value.header))
     }
     const [second, third] = [hashOf(nodesByRank[1]!), hashOf(nodesByRank[2]!)]
-    expect(new Set(asked.filter(hash => cluster.cores[nodesByRank[1]!]!.tree.get(hash)?.height === 1))).toEqual(new Set([second]))
+    expect(new Set(asked.filter(hash => cluster.cores[nodesByRank[1]!]!.tree.get(hash)?.height === 1))).toEqual(
+      new Set([second])
+    )
     expect(cluster.cores[nodesByRank[3]!]!.tree.get(second)!.transactions).not.toBeNull()
     const notarised = cluster.events[nodesByRank[3]!]!.find(event => event.kind === 'notarised')
     expect(notarised).toMatchObject({ height: 1, hash: second, rank: 1 })
@@ -306,7 +387,9 @@ describe('block propagation', () => {
     const question = missingBodyQuestion(cluster.cores[nodesByRank[3]!]!, third)!
     const request = decodeMessage(question.request, ['bodiesRequest'])
     const ask = (peer: number) => {
-      const [reply] = request.ok ? cluster.give(peer, { type: 'request', id: 1, from: '9', message: request.value as never }) : []
+      const [reply] = request.ok
+        ? cluster.give(peer, { type: 'request', id: 1, from: '9', message: request.value as never })
+        : []
       return reply?.type === 'reply' ? question.use(reply.message) : null
     }
     expect(ask(nodesByRank[1]!)).toBeNull()
@@ -319,12 +402,19 @@ describe('block propagation', () => {
     const cluster = createCluster(4)
     const { network } = cluster
     const { ranking } = midnight.create(network.genesis.config, network.genesis)
-    const nodesByRank = ranking(network.tree.final.state!).map(({ publicKey }) => [0, 1, 2, 3].find(i => equalBytes(signerAt(i).publicKey, publicKey))!)
+    const nodesByRank = ranking(network.tree.final.state!).map(({ publicKey }) =>
+      [0, 1, 2, 3].find(i => equalBytes(signerAt(i).publicKey, publicKey))!
+    )
     cluster.kill(nodesByRank[0]!)
     const early = makeBlock(network, network.tree.final, { timestamp: TEST_TIME + 3_600_000 })
     const announce = { header: early.header, signature: early.signature, parentCertificate: [], body: [] }
     cluster.run(INTERVAL_MS - 100)
-    for (const node of nodesByRank.slice(1)) cluster.give(node, { type: 'gossip', from: String(nodesByRank[0]), message: { kind: 'announce', value: announce } as never })
+    for (const node of nodesByRank.slice(1))
+      cluster.give(node, {
+        type: 'gossip',
+        from: String(nodesByRank[0]),
+        message: { kind: 'announce', value: announce } as never
+      })
     cluster.run(2600)
     const notarised = cluster.events[nodesByRank[3]!]!.find(event => event.kind === 'notarised')
     expect(notarised).toMatchObject({ height: 1, rank: 1 })
@@ -333,15 +423,28 @@ describe('block propagation', () => {
   it('stores one vote per validator before the block arrives, and notarises the block as soon as the quorum is complete', () => {
     const network = createNetwork(4, PARAMETERS)
     const block = makeBlock(network, network.tree.final)
-    const core = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS }).cores[3]!
+    const core = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS })
+      .cores[3]!
     const deliver = (kind: 'vote' | 'announce', value: unknown) =>
-      core.handle({ type: 'gossip', from: 'x', message: { kind, value } as never }, TEST_TIME + INTERVAL_MS).filter(({ type }) => type === 'event')
-    const vote = (signer: number) => signVote(network.networkId, { kind: VOTE_NOTARISE, height: 1, hash: block.hashBytes }, signerAt(signer))
+      core
+        .handle({ type: 'gossip', from: 'x', message: { kind, value } as never }, TEST_TIME + INTERVAL_MS)
+        .filter(({ type }) => type === 'event')
+    const vote = (signer: number) =>
+      signVote(network.networkId, { kind: VOTE_NOTARISE, height: 1, hash: block.hashBytes }, signerAt(signer))
     for (const signer of [0, 1, 1, 1, 0]) expect(deliver('vote', vote(signer))).toEqual([])
-    const announce = { header: block.header, signature: block.signature, parentCertificate: [], body: [block.transactions!] }
-    expect(deliver('announce', announce)).not.toContainEqual(expect.objectContaining({ event: expect.objectContaining({ kind: 'notarised' }) as object }))
+    const announce = {
+      header: block.header,
+      signature: block.signature,
+      parentCertificate: [],
+      body: [block.transactions!]
+    }
+    expect(deliver('announce', announce)).not.toContainEqual(
+      expect.objectContaining({ event: expect.objectContaining({ kind: 'notarised' }) as object })
+    )
     expect(core.rounds.weights(core.tree.get(block.hash)!).notarised).toBe(2)
-    expect(deliver('vote', vote(2))).toContainEqual(expect.objectContaining({ event: expect.objectContaining({ kind: 'notarised', height: 1 }) as object }))
+    expect(deliver('vote', vote(2))).toContainEqual(
+      expect.objectContaining({ event: expect.objectContaining({ kind: 'notarised', height: 1 }) as object })
+    )
   })
 })
 
@@ -376,7 +479,9 @@ describe('votes', () => {
     const cluster = finalsOf(false)
     expect(finalsOf(true).finals(0)).toEqual(cluster.finals(0))
     const [core] = cluster.cores
-    const votes = publishedMessages(cluster, 'vote').filter(({ value }) => value.height === 2 && value.kind === VOTE_NOTARISE && toHex(value.hash) === cluster.finals(0)[1])
+    const votes = publishedMessages(cluster, 'vote').filter(
+      ({ value }) => value.height === 2 && value.kind === VOTE_NOTARISE && toHex(value.hash) === cluster.finals(0)[1]
+    )
     expect(votes).toHaveLength(4)
     const ballot = core.rounds.peek(2).ballot(VOTE_NOTARISE, cluster.finals(0)[1])
     for (const { at, value } of votes) expect(ballot.receivedAt(toHex(value.voter))).toBeGreaterThanOrEqual(at)

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { ClaimLedger, MAX_RETAINED_CLAIMS } from './claimLedger'
 
-const claim = (height: number, tipHash = `tip${height}`, slotIndex = 0) => ({ winnerId: 'me', height, tipHash, claimedAt: 1000 * height, slotIndex })
+const claim = (height: number, tipHash = `tip${height}`, slotIndex = 0) => ({
+  winnerId: 'me',
+  height,
+  tipHash,
+  claimedAt: 1000 * height,
+  slotIndex
+})
 const final = (height: number, hash: string, parent = `tip${height}`, rank = 0) => ({ height, hash, parent, rank })
 
 describe('ClaimLedger', () => {
@@ -11,22 +17,40 @@ describe('ClaimLedger', () => {
     expect(ledger.recordClaim(claim(5, 'tip5', 2))).toBe(true)
     expect(ledger.isHeightClaimed(5, 'tip5')).toBe(true)
     expect(ledger.recent()).toEqual([
-      { winnerId: 'me', height: 5, tipHash: 'tip5', claimedAt: 5000, slotIndex: 2, status: 'claimed', hash: null, reason: null }
+      {
+        winnerId: 'me',
+        height: 5,
+        tipHash: 'tip5',
+        claimedAt: 5000,
+        slotIndex: 2,
+        status: 'claimed',
+        hash: null,
+        reason: null
+      }
     ])
   })
 
   it('allows one claim per height and parent', () => {
     const ledger = new ClaimLedger()
-    expect([ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5, 'other'))]).toEqual([true, false, true])
+    expect([ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5, 'other'))]).toEqual(
+      [true, false, true]
+    )
     expect(ledger.totals.claimed).toBe(2)
   })
 
   it('closes a claim with its outcome and retains the receipt', () => {
     const ledger = new ClaimLedger()
     for (const height of [1, 2, 3, 4]) ledger.recordClaim(claim(height))
-    for (const height of [1, 2]) expect(ledger.markProduced(height, `tip${height}`, `mine${height}`)).toMatchObject({ status: 'produced' })
-    expect(ledger.closeClaim(3, 'tip3', 'failed', 'store-failed')).toMatchObject({ status: 'failed', reason: 'store-failed' })
-    expect(ledger.settle([final(1, 'mine1'), final(2, 'theirs', 'tip2', 1)]).map(({ status }) => status)).toEqual(['accepted', 'lost'])
+    for (const height of [1, 2])
+      expect(ledger.markProduced(height, `tip${height}`, `mine${height}`)).toMatchObject({ status: 'produced' })
+    expect(ledger.closeClaim(3, 'tip3', 'failed', 'store-failed')).toMatchObject({
+      status: 'failed',
+      reason: 'store-failed'
+    })
+    expect(ledger.settle([final(1, 'mine1'), final(2, 'theirs', 'tip2', 1)]).map(({ status }) => status)).toEqual([
+      'accepted',
+      'lost'
+    ])
     expect(ledger.recent().map(({ height, status }) => [height, status])).toEqual([
       [4, 'claimed'],
       [3, 'failed'],

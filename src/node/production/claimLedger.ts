@@ -99,7 +99,12 @@ export class ClaimLedger {
    * Closes a claim with its outcome and retains the receipt.
    * @returns the updated receipt, or null if there is no open claim
    */
-  closeClaim(height: number, tipHash: string, status: 'accepted' | 'lost' | 'failed', reason: string | null = null): ClaimReceipt | null {
+  closeClaim(
+    height: number,
+    tipHash: string,
+    status: 'accepted' | 'lost' | 'failed',
+    reason: string | null = null
+  ): ClaimReceipt | null {
     return this.#updateOpen(height, tipHash, { status, reason })
   }
 

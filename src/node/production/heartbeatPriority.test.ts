@@ -23,7 +23,11 @@ const BLOCK_CAPACITY = 4
 
 describe('a member who pays to fill every block', () => {
   it('R9: cannot push the other members out of the validator set', () => {
-    const cluster = new TestCluster({ founders: 4, parameters: { heartbeatTtl: 8, epochLength: 4 }, verify: check => verifier.verify(check) })
+    const cluster = new TestCluster({
+      founders: 4,
+      parameters: { heartbeatTtl: 8, epochLength: 4 },
+      verify: check => verifier.verify(check)
+    })
     for (const node of [0, 1, 2]) {
       // A node that has a name sends heartbeats automatically.
       cluster.open(node, null, `Member ${node}`)
@@ -42,16 +46,27 @@ describe('a member who pays to fill every block', () => {
       for (; core!.mempool.of(adversary.publicKey).length < 3 * BLOCK_CAPACITY; nonce++) {
         const { height, hashBytes } = tree.final
         const heartbeat = compose.heartbeat(networkId, adversary, nonce, height, hashBytes, fee--)
-        const transaction = nonce % BLOCK_CAPACITY === 0 ? heartbeat : compose.transfer(networkId, adversary, nonce, signerAt(0).publicKey, 1n, fee--)
+        const transaction =
+          nonce % BLOCK_CAPACITY === 0
+            ? heartbeat
+            : compose.transfer(networkId, adversary, nonce, signerAt(0).publicKey, 1n, fee--)
         for (const node of [0, 1, 2])
-          cluster.give(node, { type: 'gossip', from: '3', message: { kind: 'transaction', value: transaction } as unknown as Verified<MessageOf<GossipName>> })
+          cluster.give(node, {
+            type: 'gossip',
+            from: '3',
+            message: { kind: 'transaction', value: transaction } as unknown as Verified<MessageOf<GossipName>>
+          })
         if (!core!.mempool.has(toHex(transactionId(transaction)))) break
       }
       cluster.run(1000)
     }
     const { currentSet } = tree.final.state!
-    for (const node of [0, 1, 2]) expect(currentSet.weights.has(toHex(signerAt(node).publicKey)), `node ${node}`).toBe(true)
-    expect(tree.final.state!.agent(adversary.publicKey)!.nonce, 'the paying transactions are included too').toBeGreaterThan(32)
+    for (const node of [0, 1, 2])
+      expect(currentSet.weights.has(toHex(signerAt(node).publicKey)), `node ${node}`).toBe(true)
+    expect(
+      tree.final.state!.agent(adversary.publicKey)!.nonce,
+      'the paying transactions are included too'
+    ).toBeGreaterThan(32)
   })
 })
 
@@ -61,7 +76,9 @@ describe('a member who has dropped out of every validator set', () => {
     const { genesis, networkId, signers, tree } = network
     let head = tree.final
     for (let nonce = 0; nonce < 24; nonce++) {
-      const heartbeats = signers.slice(0, 3).map(signer => compose.heartbeat(networkId, signer, nonce, head.height, head.hashBytes))
+      const heartbeats = signers
+        .slice(0, 3)
+        .map(signer => compose.heartbeat(networkId, signer, nonce, head.height, head.hashBytes))
       head = addBlock(tree, makeBlock(network, head, { transactions: heartbeats }))
       expect(tree.stateOf(head)).not.toBeNull()
     }
@@ -71,11 +88,18 @@ describe('a member who has dropped out of every validator set', () => {
     // Heartbeats in tentative blocks stay in the mempool, but must not use up the sender's share of
     // the next block.
     const payer = signers[0]!
-    const used = Array.from({ length: 24 }, (_, nonce) => compose.heartbeat(networkId, signers[1]!, nonce, 0, networkId))
+    const used = Array.from({ length: 24 }, (_, nonce) =>
+      compose.heartbeat(networkId, signers[1]!, nonce, 0, networkId)
+    )
     const next = compose.heartbeat(networkId, signers[1]!, 24, head.height, head.hashBytes)
     const returning = compose.heartbeat(networkId, absent, 0, head.height, head.hashBytes)
-    const paid = Array.from({ length: 12 }, (_, i) => compose.transfer(networkId, payer, 24 + i, absent.publicKey, 1n, 900n))
-    const first = prioritiseDuties([...paid, ...used, next, returning], head.state!, genesis, { maxBytes: 100_000, maxTransactions: 12 })
+    const paid = Array.from({ length: 12 }, (_, i) =>
+      compose.transfer(networkId, payer, 24 + i, absent.publicKey, 1n, 900n)
+    )
+    const first = prioritiseDuties([...paid, ...used, next, returning], head.state!, genesis, {
+      maxBytes: 100_000,
+      maxTransactions: 12
+    })
     expect(first.slice(0, 2)).toEqual([returning, next])
   })
 })
@@ -84,34 +108,66 @@ describe('heartbeat priority', () => {
   const network = createNetwork(4)
   const { state } = network.tree.final
   const transactionFrom = (node: number, nonce: number, kind?: number): Transaction => {
-    const transfer = compose.transfer(network.networkId, network.signers[node]!, nonce, network.signers[0]!.publicKey, 1n)
+    const transfer = compose.transfer(
+      network.networkId,
+      network.signers[node]!,
+      nonce,
+      network.signers[0]!.publicKey,
+      1n
+    )
     return kind === undefined ? transfer : { ...transfer, kind }
   }
   const limits = { maxBytes: 100_000, maxTransactions: 12 }
   const names = (transactions: readonly Transaction[]) =>
-    transactions.map(({ sender, nonce }) => `${network.signers.findIndex(signer => toHex(signer.publicKey) === toHex(sender))}/${nonce}`)
-  const transfersFrom = (node: number, from: number, count: number) => Array.from({ length: count }, (_, i) => transactionFrom(node, from + i))
+    transactions.map(
+      ({ sender, nonce }) =>
+        `${network.signers.findIndex(signer => toHex(signer.publicKey) === toHex(sender))}/${nonce}`
+    )
+  const transfersFrom = (node: number, from: number, count: number) =>
+    Array.from({ length: count }, (_, i) => transactionFrom(node, from + i))
 
   it('keeps the given order when all transactions fit', () => {
     const all = [transactionFrom(1, 0), transactionFrom(2, 0), transactionFrom(0, 0, TX_HEARTBEAT)]
     expect(prioritiseDuties(all, state!, network.genesis, limits)).toBe(all)
   })
 
-  it('prioritises a heartbeat and its sender\'s earlier nonces, but not later ones', () => {
-    const all = [...transfersFrom(1, 0, 9), transactionFrom(2, 1), transactionFrom(2, 2, TX_HEARTBEAT), transactionFrom(2, 3), transactionFrom(2, 0), transactionFrom(0, 0, TX_HEARTBEAT)]
-    expect(names(prioritiseDuties(all, state!, network.genesis, limits)).slice(0, 5)).toEqual(['2/0', '2/1', '2/2', '0/0', '1/0'])
+  it("prioritises a heartbeat and its sender's earlier nonces, but not later ones", () => {
+    const all = [
+      ...transfersFrom(1, 0, 9),
+      transactionFrom(2, 1),
+      transactionFrom(2, 2, TX_HEARTBEAT),
+      transactionFrom(2, 3),
+      transactionFrom(2, 0),
+      transactionFrom(0, 0, TX_HEARTBEAT)
+    ]
+    expect(names(prioritiseDuties(all, state!, network.genesis, limits)).slice(0, 5)).toEqual([
+      '2/0',
+      '2/1',
+      '2/2',
+      '0/0',
+      '1/0'
+    ])
   })
 
   it('limits each member to an equal share of bytes and count, so a heartbeat cannot prioritise a full block', () => {
     const all = [...transfersFrom(1, 0, 20), transactionFrom(1, 20, TX_HEARTBEAT), transactionFrom(0, 0, TX_HEARTBEAT)]
-    expect(names(prioritiseDuties(all, state!, network.genesis, { maxBytes: 3000, maxTransactions: 512 }))[0]).toBe('0/0')
+    expect(names(prioritiseDuties(all, state!, network.genesis, { maxBytes: 3000, maxTransactions: 512 }))[0]).toBe(
+      '0/0'
+    )
     expect(names(prioritiseDuties(all, state!, network.genesis, limits))[0]).toBe('0/0')
   })
 
-  it('uses the chain\'s byte limit when the producer has configured a higher one', () => {
+  it("uses the chain's byte limit when the producer has configured a higher one", () => {
     const large = transfersFrom(1, 0, 17).map(transaction => ({ ...transaction, payload: new Uint8Array(15_100) }))
     const bytes = TransactionList.value_serializedSize(large)
     expect([bytes > CHAIN_LIMITS.maxBytes, bytes < MAX_BLOCK_BYTES]).toEqual([true, true])
-    expect(names(prioritiseDuties([...large, transactionFrom(0, 0, TX_HEARTBEAT)], state!, network.genesis, { maxBytes: MAX_BLOCK_BYTES, maxTransactions: 512 }))[0]).toBe('0/0')
+    expect(
+      names(
+        prioritiseDuties([...large, transactionFrom(0, 0, TX_HEARTBEAT)], state!, network.genesis, {
+          maxBytes: MAX_BLOCK_BYTES,
+          maxTransactions: 512
+        })
+      )[0]
+    ).toBe('0/0')
   })
 })

@@ -30,7 +30,10 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
   const { family } = context.rounds
   // A transaction in a tentative block stays in the mempool until the block is final, but it does
   // not count as pending.
-  const isPending = (transactionKind: number): boolean => context.mempool.of(context.publicKey).some(({ kind, nonce }) => kind === transactionKind && nonce >= (record?.nonce ?? 0))
+  const isPending = (transactionKind: number): boolean =>
+    context.mempool
+      .of(context.publicKey)
+      .some(({ kind, nonce }) => kind === transactionKind && nonce >= (record?.nonce ?? 0))
   const intent = membershipIntent({
     record,
     height: context.head.height + 1,
@@ -54,7 +57,10 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
   if ((intent === null && plot === null) || context.blocksBehind > 1) return
   if (plot !== null) {
     const leafFunction = leafFunctionFor(context.head.state?.requiresPagedPlots ?? true)
-    own.submit({ kind: 'plot', ...plot, leafFunction, root: plotRoot(context.publicKey, plot.seed, plot.leaves, leafFunction) }, now)
+    own.submit(
+      { kind: 'plot', ...plot, leafFunction, root: plotRoot(context.publicKey, plot.seed, plot.leaves, leafFunction) },
+      now
+    )
   } else if (intent === 'register') own.submit({ kind: 'register', name }, now)
   else if (intent === 'produce') own.submit({ kind: 'produce', on: true }, now)
   else if (intent !== null) own.submit({ kind: intent }, now)

@@ -37,7 +37,11 @@ class StandaloneNode {
       this.effects.push(effect)
       if (effect.type === 'wake') this.#wakeAt = effect.at
       if (effect.type === 'store')
-        this.#unanswered.push({ type: 'stored', row: effect.row, outcome: this.storeFails ? fail('conflicting-vote') : { ok: true } } as Input)
+        this.#unanswered.push({
+          type: 'stored',
+          row: effect.row,
+          outcome: this.storeFails ? fail('conflicting-vote') : { ok: true }
+        } as Input)
     }
     for (const answer of this.#unanswered.splice(0)) this.give(answer)
   }
@@ -53,7 +57,9 @@ class StandaloneNode {
   }
 
   events<K extends CoreEvent['kind']>(kind: K): Extract<CoreEvent, { kind: K }>[] {
-    return this.effects.flatMap(effect => (effect.type === 'event' && effect.event.kind === kind ? [effect.event as Extract<CoreEvent, { kind: K }>] : []))
+    return this.effects.flatMap(effect =>
+      effect.type === 'event' && effect.event.kind === kind ? [effect.event as Extract<CoreEvent, { kind: K }>] : []
+    )
   }
 
   log(): string[] {
@@ -65,7 +71,11 @@ describe('a node in a family that requires proof of sync', () => {
   it('becomes eligible after its sync streak, then produces a block every two seconds', () => {
     const node = new StandaloneNode()
     node.run(1500)
-    expect(miningView(node.core, node.now)).toMatchObject({ eligible: false, eligible_streak: 2, failing_checks: ['streak'] })
+    expect(miningView(node.core, node.now)).toMatchObject({
+      eligible: false,
+      eligible_streak: 2,
+      failing_checks: ['streak']
+    })
     node.run(18_500)
     expect(miningView(node.core, node.now)).toMatchObject({ eligible: true, failing_checks: [] })
     // Twenty seconds allow nine heights, but jitter may delay the last one.
@@ -97,12 +107,27 @@ describe('a node in a family that requires proof of sync', () => {
     node.run(20_000)
     const before = node.core.tree.final.height
     node.give({ type: 'links', peers: ['1', '2', '3', '4'] })
-    const asked = node.effects.filter(effect => effect.type === 'request' && effect.message.kind === 'helloRequest') as Extract<Effect, { type: 'request' }>[]
+    const asked = node.effects.filter(
+      effect => effect.type === 'request' && effect.message.kind === 'helloRequest'
+    ) as Extract<Effect, { type: 'request' }>[]
     for (const { id, to } of asked) {
       const { networkId, tree } = node.core
       const { publicKey } = signerAt(Number(to))
-      const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey, height: 0, finalHeight: 0, finalHash: tree.final.hashBytes }
-      node.give({ type: 'reply', id, from: to, result: { ok: true, value: { kind: 'helloReply', value: hello } } } as Input)
+      const hello = {
+        protocolMajor: PROTOCOL_MAJOR,
+        role: ROLE_FULL,
+        networkId,
+        publicKey,
+        height: 0,
+        finalHeight: 0,
+        finalHash: tree.final.hashBytes
+      }
+      node.give({
+        type: 'reply',
+        id,
+        from: to,
+        result: { ok: true, value: { kind: 'helloReply', value: hello } }
+      } as Input)
     }
     node.run(20_000)
     expect(node.core.tree.final.height).toBeGreaterThanOrEqual(before + 8)
@@ -136,7 +161,9 @@ describe('a node in a family that requires proof of sync', () => {
   it('claims each height at most once per parent', () => {
     const node = new StandaloneNode()
     node.run(40_000)
-    const claimKeys = node.events('claim').flatMap(({ receipt }) => (receipt.status === 'claimed' ? [`${receipt.height}/${receipt.tipHash}`] : []))
+    const claimKeys = node
+      .events('claim')
+      .flatMap(({ receipt }) => (receipt.status === 'claimed' ? [`${receipt.height}/${receipt.tipHash}`] : []))
     expect(new Set(claimKeys).size).toBe(claimKeys.length)
   })
 
@@ -166,14 +193,22 @@ describe('a node in a family that requires proof of sync', () => {
 
   it('logs a backup turn, a lost turn and a changed tip', () => {
     const receipt = { winnerId: 'me', height: 9, tipHash: 'a', claimedAt: 0, slotIndex: 2, hash: null, reason: null }
-    expect(miningLogLine({ kind: 'turn', height: 9, rank: 2, waitMs: 2523 })).toBe('backup 2 for height 9, waiting 2523 ms')
-    expect(miningLogLine({ kind: 'claim', transactions: null, receipt: { ...receipt, status: 'lost' } })).toBe('height 9 was produced by another')
-    expect(miningLogLine({ kind: 'claim', transactions: null, receipt: { ...receipt, status: 'failed', reason: 'tip-changed' } })).toBe(
-      'failed to produce block 9: tip-changed'
+    expect(miningLogLine({ kind: 'turn', height: 9, rank: 2, waitMs: 2523 })).toBe(
+      'backup 2 for height 9, waiting 2523 ms'
     )
+    expect(miningLogLine({ kind: 'claim', transactions: null, receipt: { ...receipt, status: 'lost' } })).toBe(
+      'height 9 was produced by another'
+    )
+    expect(
+      miningLogLine({
+        kind: 'claim',
+        transactions: null,
+        receipt: { ...receipt, status: 'failed', reason: 'tip-changed' }
+      })
+    ).toBe('failed to produce block 9: tip-changed')
   })
 
-  it('does not produce a burst of catch-up blocks after an hour\'s suspension without a quorum', () => {
+  it("does not produce a burst of catch-up blocks after an hour's suspension without a quorum", () => {
     const node = new StandaloneNode(4, { minReadyPeers: 0 })
     node.run(30_000)
     const before = node.core.head().height
@@ -214,7 +249,13 @@ describe('a node in a family that requires proof of sync', () => {
   it('retains at most 100 receipts after a day of turns, and wakes fewer than 12 times a second while waiting', () => {
     const ledger = new ClaimLedger()
     for (let height = 1; height <= 43_200; height++) {
-      ledger.recordClaim({ height, tipHash: 'ab'.repeat(32), winnerId: 'cd'.repeat(32), claimedAt: height, slotIndex: height % 7 })
+      ledger.recordClaim({
+        height,
+        tipHash: 'ab'.repeat(32),
+        winnerId: 'cd'.repeat(32),
+        claimedAt: height,
+        slotIndex: height % 7
+      })
       ledger.markProduced(height, 'ab'.repeat(32), 'ef'.repeat(32))
     }
     const retained = ledger.recent(1_000_000)
@@ -247,7 +288,10 @@ describe('a node in a family that requires proof of sync', () => {
     const network = createNetwork(6, { heartbeatTtl: 100_000, config: vision.defaultConfig(0) })
     const family = network.rules.familyOf(network.tree.final.state!)
     const rankingsAfter = (amount: bigint): string[] => {
-      const transactions = amount === 0n ? [] : [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, amount)]
+      const transactions =
+        amount === 0n
+          ? []
+          : [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, amount)]
       const first = makeBlock(network, network.tree.final, { transactions })
       return [first, makeBlock(network, first)].map(tip =>
         family
@@ -269,7 +313,7 @@ describe('a node in a family that requires proof of sync', () => {
 })
 
 describe('the mining status', () => {
-  it('reports the winner, the backups, the node\'s own slot and the pool from the chain state', () => {
+  it("reports the winner, the backups, the node's own slot and the pool from the chain state", () => {
     const node = new StandaloneNode(9, { minReadyPeers: 0 })
     node.run(500)
     const { core } = node
@@ -295,7 +339,7 @@ describe('the mining status', () => {
     })
   })
 
-  it('reports the node\'s own claims and the winning slots', () => {
+  it("reports the node's own claims and the winning slots", () => {
     const node = new StandaloneNode()
     node.run(40_000)
     const view = miningView(node.core, node.now)
@@ -319,7 +363,14 @@ describe('the mining status', () => {
     const node = new StandaloneNode(1, {}, 'midnight')
     node.run(10_000)
     const view = miningView(node.core, node.now)
-    expect(view).toMatchObject({ my_slot: 0, current_winner: view.my_node_id, backups: [], eligible: true, failing_checks: [], eligible_pool_size: 1 })
+    expect(view).toMatchObject({
+      my_slot: 0,
+      current_winner: view.my_node_id,
+      backups: [],
+      eligible: true,
+      failing_checks: [],
+      eligible_pool_size: 1
+    })
     expect(view.claims_total).toBeGreaterThan(2)
     expect(node.core.sync.latest).toBeNull()
     expect(node.log()).toEqual([])

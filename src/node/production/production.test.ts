@@ -20,7 +20,16 @@ import { TestCluster } from '../testing/testCluster'
 import { transferOf } from '../transactions/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
-const DECISION: Decision = { produce: true, maxTransactions: null, ordering: null, weights: null, transfers: [], social: null, memory: null, note: '' }
+const DECISION: Decision = {
+  produce: true,
+  maxTransactions: null,
+  ordering: null,
+  weights: null,
+  transfers: [],
+  social: null,
+  memory: null,
+  note: ''
+}
 /** The block interval of the test cluster. */
 const INTERVAL_MS = 2000
 
@@ -47,7 +56,7 @@ class Cluster extends TestCluster {
   }
 }
 
-describe('a producer\'s own block interval', () => {
+describe("a producer's own block interval", () => {
   it('starts blocks at least one interval apart, measured from start to start', () => {
     const cluster = new Cluster()
     cluster.configure({ blockIntervalMs: 5 * INTERVAL_MS + 300 })
@@ -61,20 +70,26 @@ describe('a producer\'s own block interval', () => {
     }
   })
 
-  it('marks a delayed turn as passed, with the reason, when another node\'s block becomes final', () => {
+  it("marks a delayed turn as passed, with the reason, when another node's block becomes final", () => {
     const cluster = new Cluster(4)
     cluster.configure({ blockIntervalMs: 3_600_000 })
     cluster.run(40_000)
-    const { attempts, metrics } = { attempts: cluster.cores[0]!.production.attempts(), metrics: cluster.cores[0]!.production.metrics(0) }
+    const { attempts, metrics } = {
+      attempts: cluster.cores[0]!.production.attempts(),
+      metrics: cluster.cores[0]!.production.metrics(0)
+    }
     expect(metrics.blocksMade).toBe(1)
     expect(metrics.passed).toBeGreaterThan(1)
-    expect(attempts.find(({ outcome }) => outcome === 'passed')).toMatchObject({ reason: 'interval', steps: [{ name: 'result' }] })
+    expect(attempts.find(({ outcome }) => outcome === 'passed')).toMatchObject({
+      reason: 'interval',
+      steps: [{ name: 'result' }]
+    })
     expect(cluster.cores[0]!.tree.final.height).toBeGreaterThan(5)
   })
 })
 
 describe('block limits changed at run time', () => {
-  it('applies new limits from the node\'s next block without a restart', () => {
+  it("applies new limits from the node's next block without a restart", () => {
     const cluster = new Cluster(2)
     cluster.run(4500)
     cluster.configure({ maxTransactions: 2 })
@@ -116,7 +131,14 @@ describe('the trace of an attempt', () => {
     cluster.run(5000)
     const attempt = cluster.cores[0]!.production.attempts().at(-1)!
     expect(attempt.outcome).toBe('accepted')
-    expect(attempt.steps.map(({ name }) => name)).toEqual(['select', 'build', 'store', 'announce', 'notarised', 'result'])
+    expect(attempt.steps.map(({ name }) => name)).toEqual([
+      'select',
+      'build',
+      'store',
+      'announce',
+      'notarised',
+      'result'
+    ])
     expect(attempt.steps.map(({ at }) => at)).toEqual(attempt.steps.map(({ at }) => at).sort((a, b) => a - b))
   })
 
@@ -163,7 +185,8 @@ describe('the trace of an attempt', () => {
     const all = cluster.cores.map(core => core.production.metrics(0))
     const accepted = all.reduce((sum, metrics) => sum + metrics.accepted, 0)
     expect(accepted).toBeGreaterThanOrEqual(cluster.cores[0]!.tree.final.height - 1)
-    for (const metrics of all) expect(metrics.accepted + metrics.lost + metrics.failed).toBeLessThanOrEqual(metrics.blocksMade + metrics.failed)
+    for (const metrics of all)
+      expect(metrics.accepted + metrics.lost + metrics.failed).toBeLessThanOrEqual(metrics.blocksMade + metrics.failed)
   })
 })
 
@@ -176,7 +199,13 @@ describe('script decisions', () => {
     cluster.give(0, { type: 'decide', height, decision: { ...DECISION, produce: false, note: 'not now' } })
     cluster.run(10_000)
     expect(core.tree.final.height).toBe(height - 1)
-    expect(core.production.attempts()[0]).toMatchObject({ height, outcome: 'waiting', reason: 'script', scripted: true, note: 'not now' })
+    expect(core.production.attempts()[0]).toMatchObject({
+      height,
+      outcome: 'waiting',
+      reason: 'script',
+      scripted: true,
+      note: 'not now'
+    })
     cluster.give(0, { type: 'decide', height, decision: null })
     cluster.run(4000)
     expect(core.tree.final.height).toBeGreaterThan(height)
@@ -187,7 +216,11 @@ describe('script decisions', () => {
     cluster.run(4500)
     cluster.transfers(5)
     for (const node of [0, 1])
-      cluster.give(node, { type: 'decide', height: cluster.cores[node]!.rounds.round, decision: { ...DECISION, maxTransactions: 1, ordering: 'age' } })
+      cluster.give(node, {
+        type: 'decide',
+        height: cluster.cores[node]!.rounds.round,
+        decision: { ...DECISION, maxTransactions: 1, ordering: 'age' }
+      })
     const height = cluster.cores[0]!.rounds.round
     cluster.run(10_000)
     const bodies = cluster.bodies()
@@ -205,32 +238,35 @@ describe('script decisions', () => {
 })
 
 describe('proposer selection', () => {
-  it.each(FAMILIES.map(family => [family.name, family] as const))('%s: the family\'s turnOf is called at every height and determines whether the node proposes', (_, family) => {
-    const cluster = new TestCluster({
-      verify: check => verifier.verify(check),
-      founders: 4,
-      parameters: { config: playgroundConfig(family.defaultConfig(0)), minCommittee: 1, heartbeatTtl: 100_000 }
-    })
-    cluster.run(20_000)
-    const [core] = cluster.cores
-    const asked: number[] = []
-    const { turnOf } = core!.rounds.family
-    const rules = vi.spyOn(core!.rounds.family, 'turnOf').mockImplementation((parent, self, clock) => {
-      asked.push(parent.height + 1)
-      return turnOf(parent, self, clock)
-    })
-    const from = core!.tree.final.height
-    cluster.run(30_000)
-    expect(core!.tree.final.height).toBeGreaterThan(from + 3)
-    for (let height = from + 3; height <= core!.tree.final.height; height++) expect(asked).toContain(height)
-    // When the family gives the node no turns, it stops proposing and the other nodes continue.
-    rules.mockImplementation(() => null)
-    cluster.run(4000)
-    const made = core!.production.metrics(0).blocksMade
-    const before = core!.tree.final.height
-    cluster.run(30_000)
-    expect(core!.production.metrics(0).blocksMade).toBe(made)
-    expect(core!.tree.final.height).toBeGreaterThan(before)
-    rules.mockRestore()
-  })
+  it.each(FAMILIES.map(family => [family.name, family] as const))(
+    "%s: the family's turnOf is called at every height and determines whether the node proposes",
+    (_, family) => {
+      const cluster = new TestCluster({
+        verify: check => verifier.verify(check),
+        founders: 4,
+        parameters: { config: playgroundConfig(family.defaultConfig(0)), minCommittee: 1, heartbeatTtl: 100_000 }
+      })
+      cluster.run(20_000)
+      const [core] = cluster.cores
+      const asked: number[] = []
+      const { turnOf } = core!.rounds.family
+      const rules = vi.spyOn(core!.rounds.family, 'turnOf').mockImplementation((parent, self, clock) => {
+        asked.push(parent.height + 1)
+        return turnOf(parent, self, clock)
+      })
+      const from = core!.tree.final.height
+      cluster.run(30_000)
+      expect(core!.tree.final.height).toBeGreaterThan(from + 3)
+      for (let height = from + 3; height <= core!.tree.final.height; height++) expect(asked).toContain(height)
+      // When the family gives the node no turns, it stops proposing and the other nodes continue.
+      rules.mockImplementation(() => null)
+      cluster.run(4000)
+      const made = core!.production.metrics(0).blocksMade
+      const before = core!.tree.final.height
+      cluster.run(30_000)
+      expect(core!.production.metrics(0).blocksMade).toBe(made)
+      expect(core!.tree.final.height).toBeGreaterThan(before)
+      rules.mockRestore()
+    }
+  )
 })

@@ -5,7 +5,13 @@
  */
 import { DEFAULT_CONFIG } from '../../agent/config/config'
 import type { ProducerConfig } from '../../agent/config/config'
-import { NEVER, orderTransactions, earliestProductionTime, selectionFor, effectivePersonality } from '../../agent/producer'
+import {
+  NEVER,
+  orderTransactions,
+  earliestProductionTime,
+  selectionFor,
+  effectivePersonality
+} from '../../agent/producer'
 import type { Selection } from '../../agent/producer'
 import type { Decision } from '../../agent/script/decision'
 import type { AttemptOutcome, AttemptStep, AttemptView, ProducerMetrics } from '../../bridge/views'
@@ -93,7 +99,12 @@ export class Production {
   }
 
   /** Starts an attempt, and returns the candidate transactions and the limits for the block. */
-  select(position: AttemptPosition, mempool: Mempool, self: Uint8Array, now: number): { candidates: readonly Transaction[]; limits: Selection } {
+  select(
+    position: AttemptPosition,
+    mempool: Mempool,
+    self: Uint8Array,
+    now: number
+  ): { candidates: readonly Transaction[]; limits: Selection } {
     this.#lastStart = now
     const decision = this.#decisionAt(position.height)
     const limits = selectionFor(this.#config, decision)
@@ -131,7 +142,8 @@ export class Production {
     this.#attempts.delete(key)
     this.#attempts.set(key, attempt)
     // A Map iterates in insertion order, so the oldest attempts are evicted first.
-    for (const oldest of this.#attempts.keys()) if (this.#attempts.size > MAX_RETAINED_ATTEMPTS) this.#attempts.delete(oldest)
+    for (const oldest of this.#attempts.keys())
+      if (this.#attempts.size > MAX_RETAINED_ATTEMPTS) this.#attempts.delete(oldest)
     return attempt
   }
 
@@ -169,24 +181,32 @@ export class Production {
 
   /** Records that one of this node's blocks was notarised. */
   notarised(height: number, hash: string, now: number): void {
-    for (const attempt of this.#attempts.values()) if (attempt.height === height && attempt.hash === hash) this.#recordStep(attempt, 'notarised', now)
+    for (const attempt of this.#attempts.values())
+      if (attempt.height === height && attempt.hash === hash) this.#recordStep(attempt, 'notarised', now)
   }
 
   /** Closes the attempts that correspond to these newly closed claims. */
   close(receipts: readonly ClaimReceipt[], now: number): void {
     for (const { height, tipHash, status, reason } of receipts) {
       const attempt = this.#attempts.get(keyOf({ height, tip: tipHash }))
-      if (attempt?.outcome === 'open' && (status === 'accepted' || status === 'lost' || status === 'failed')) this.#closeAttempt(attempt, status, reason, now)
+      if (attempt?.outcome === 'open' && (status === 'accepted' || status === 'lost' || status === 'failed'))
+        this.#closeAttempt(attempt, status, reason, now)
     }
   }
 
   /** Marks unused turns at or below this height as passed. */
   settle(finalHeight: number, now: number): void {
     for (const attempt of this.#attempts.values())
-      if (attempt.outcome === 'waiting' && attempt.height <= finalHeight) this.#closeAttempt(attempt, 'passed', attempt.reason, now)
+      if (attempt.outcome === 'waiting' && attempt.height <= finalHeight)
+        this.#closeAttempt(attempt, 'passed', attempt.reason, now)
   }
 
-  #closeAttempt(attempt: Attempt, outcome: Exclude<AttemptOutcome, 'waiting' | 'open'>, reason: string | null, now: number): void {
+  #closeAttempt(
+    attempt: Attempt,
+    outcome: Exclude<AttemptOutcome, 'waiting' | 'open'>,
+    reason: string | null,
+    now: number
+  ): void {
     attempt.outcome = outcome
     attempt.reason = reason
     this.#recordStep(attempt, 'result', now)
@@ -228,6 +248,14 @@ function permilleOf(used: number, limit: number): number {
 function orderCandidates({ ordering }: Selection, mempool: Mempool, self: Uint8Array): readonly Transaction[] {
   if (ordering === 'fee') return mempool.ordered()
   const withOrderingKeys = (transactions: readonly Transaction[]) =>
-    transactions.map(transaction => ({ transaction, bytes: Transaction.value_serializedSize(transaction), own: equalBytes(transaction.sender, self) }))
-  return orderTransactions(ordering, withOrderingKeys(mempool.ordered()), withOrderingKeys(mempool.inArrivalOrder())).map(({ transaction }) => transaction)
+    transactions.map(transaction => ({
+      transaction,
+      bytes: Transaction.value_serializedSize(transaction),
+      own: equalBytes(transaction.sender, self)
+    }))
+  return orderTransactions(
+    ordering,
+    withOrderingKeys(mempool.ordered()),
+    withOrderingKeys(mempool.inArrivalOrder())
+  ).map(({ transaction }) => transaction)
 }

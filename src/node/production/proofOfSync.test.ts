@@ -10,18 +10,24 @@ const facts = (leads: readonly number[], solo = false): SyncFacts => ({ localHei
 /** Takes one snapshot per second, using the peer leads given for that second. */
 function series(seconds: readonly (readonly number[])[], rules = RULES, solo = false): NetworkSnapshot[] {
   const taken: NetworkSnapshot[] = []
-  seconds.forEach((leads, second) => taken.push(takeSnapshot(taken.at(-1) ?? null, facts(leads, solo), rules, 1000 * second)))
+  seconds.forEach((leads, second) =>
+    taken.push(takeSnapshot(taken.at(-1) ?? null, facts(leads, solo), rules, 1000 * second))
+  )
   return taken
 }
 
 describe('the network height', () => {
   it('stays within the range of the honest peers when one of three or more peers is Byzantine', () => {
     fc.assert(
-      fc.property(fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 2, maxLength: 9 }), fc.integer({ min: -1_000_000, max: 1_000_000 }), (honest, byzantineLead) => {
-        const lead = medianLead([...honest, byzantineLead])!
-        expect(lead).toBeGreaterThanOrEqual(Math.min(...honest, 0))
-        expect(lead).toBeLessThanOrEqual(Math.max(...honest, 0))
-      })
+      fc.property(
+        fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 2, maxLength: 9 }),
+        fc.integer({ min: -1_000_000, max: 1_000_000 }),
+        (honest, byzantineLead) => {
+          const lead = medianLead([...honest, byzantineLead])!
+          expect(lead).toBeGreaterThanOrEqual(Math.min(...honest, 0))
+          expect(lead).toBeLessThanOrEqual(Math.max(...honest, 0))
+        }
+      )
     )
   })
 
@@ -33,13 +39,25 @@ describe('the network height', () => {
 
   it('is unknown when there are no peers', () => {
     expect(medianLead([])).toBeNull()
-    expect(takeSnapshot(null, facts([]), RULES, 0)).toMatchObject({ networkHeight: null, lag: 0, state: 'Isolated', readyPeers: 0 })
+    expect(takeSnapshot(null, facts([]), RULES, 0)).toMatchObject({
+      networkHeight: null,
+      lag: 0,
+      state: 'Isolated',
+      readyPeers: 0
+    })
   })
 })
 
 describe('a sync snapshot', () => {
   it('contains the head, the number of ready peers and a signed lag', () => {
-    expect(takeSnapshot(null, facts([1, 1, 1]), RULES, 7)).toMatchObject({ at: 7, localHeight: 100, tipHash: 'aa', readyPeers: 3, networkHeight: 101, lag: 1 })
+    expect(takeSnapshot(null, facts([1, 1, 1]), RULES, 7)).toMatchObject({
+      at: 7,
+      localHeight: 100,
+      tipHash: 'aa',
+      readyPeers: 3,
+      networkHeight: 101,
+      lag: 1
+    })
     expect(takeSnapshot(null, facts([-4]), RULES, 7)).toMatchObject({ networkHeight: 96, lag: -4 })
   })
 
@@ -62,7 +80,9 @@ describe('a sync snapshot', () => {
   })
 
   it('extends the streak within the tolerance and resets it outside', () => {
-    expect(series([[0], [0], [1], [0], [3], [0], [-3], [2]]).map(({ eligibleStreak }) => eligibleStreak)).toEqual([1, 2, 3, 4, 0, 1, 0, 1])
+    expect(series([[0], [0], [1], [0], [3], [0], [-3], [2]]).map(({ eligibleStreak }) => eligibleStreak)).toEqual([
+      1, 2, 3, 4, 0, 1, 0, 1
+    ])
   })
 
   it('resets the streak after a gap of more than three intervals or when the clock moves backwards', () => {
@@ -90,7 +110,9 @@ describe('eligibility to propose', () => {
           const { eligible, failing } = afterStreak(streak, lag, peers)
           const within = peers > 0 && Math.abs(lag) <= 2
           const expected = { lag: peers > 0 && !within, peers: peers < 1, streak: !within || streak < 3 }
-          expect(failing, `${peers} peers, lag ${lag}, streak ${streak}`).toEqual((['lag', 'peers', 'streak'] as const).filter(check => expected[check]))
+          expect(failing, `${peers} peers, lag ${lag}, streak ${streak}`).toEqual(
+            (['lag', 'peers', 'streak'] as const).filter(check => expected[check])
+          )
           expect(eligible).toBe(peers >= 1 && within && streak >= 3)
         }
   })
@@ -129,17 +151,33 @@ describe('eligibility to propose', () => {
   it('ends when the node is disconnected, and returns three snapshots after it catches up', () => {
     const taken = series([[0], [0], [0], [], [], [5], [1], [0], [0]])
     expect(taken.map(({ eligible }) => eligible)).toEqual([false, false, true, false, false, false, false, false, true])
-    expect(taken.map(({ state }) => state)).toEqual(['AtTip', 'AtTip', 'AtTip', 'Isolated', 'Isolated', 'Behind', 'CatchingUp', 'AtTip', 'AtTip'])
+    expect(taken.map(({ state }) => state)).toEqual([
+      'AtTip',
+      'AtTip',
+      'AtTip',
+      'Isolated',
+      'Isolated',
+      'Behind',
+      'CatchingUp',
+      'AtTip',
+      'AtTip'
+    ])
   })
 
   it('needs no peers if none are required or the node is the only validator', () => {
-    expect(series([[], [], []], { ...RULES, minReadyPeers: 0 }).map(({ eligible }) => eligible)).toEqual([false, false, true])
+    expect(series([[], [], []], { ...RULES, minReadyPeers: 0 }).map(({ eligible }) => eligible)).toEqual([
+      false,
+      false,
+      true
+    ])
     expect(series([[], [], []], RULES, true).map(({ eligible }) => eligible)).toEqual([false, false, true])
     expect(series([[], [], []]).map(({ eligible }) => eligible)).toEqual([false, false, false])
   })
 
   it('is never reached by a node that falls behind in every third snapshot', () => {
-    expect(series(Array.from({ length: 30 }, (_, second) => (second % 3 === 2 ? [9] : [0]))).some(({ eligible }) => eligible)).toBe(false)
+    expect(
+      series(Array.from({ length: 30 }, (_, second) => (second % 3 === 2 ? [9] : [0]))).some(({ eligible }) => eligible)
+    ).toBe(false)
   })
 })
 
@@ -153,11 +191,15 @@ describe('the snapshot schedule', () => {
 
   it('takes one snapshot per second however often it is polled', () => {
     const pollTimes = Array.from({ length: 41 }, (_, i) => i * 250)
-    expect(observeAt(new ProofOfSync(), pollTimes)).toEqual([0, 1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000, 9000, 10_000])
+    expect(observeAt(new ProofOfSync(), pollTimes)).toEqual([
+      0, 1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000, 9000, 10_000
+    ])
   })
 
   it('uses the configured interval', () => {
-    expect(observeAt(new ProofOfSync(), [0, 200, 500, 700, 1000], { ...RULES, snapshotMs: 500 })).toEqual([0, 500, 1000])
+    expect(observeAt(new ProofOfSync(), [0, 200, 500, 700, 1000], { ...RULES, snapshotMs: 500 })).toEqual([
+      0, 500, 1000
+    ])
   })
 
   it('continues after the clock moves backwards', () => {
@@ -179,7 +221,9 @@ describe('the snapshot schedule', () => {
 
   it('returns a snapshot only when the state or eligibility changes', () => {
     const sync = new ProofOfSync()
-    const reported = [[0], [0], [0], [0], [1], [1], []].map((leads, second) => sync.observe(RULES, () => facts(leads), 1000 * second)?.state ?? null)
+    const reported = [[0], [0], [0], [0], [1], [1], []].map(
+      (leads, second) => sync.observe(RULES, () => facts(leads), 1000 * second)?.state ?? null
+    )
     expect(reported).toEqual(['AtTip', null, 'AtTip', null, 'CatchingUp', null, 'Isolated'])
   })
 })

@@ -85,7 +85,12 @@ export function syncStateOf(readyPeers: number, lag: number, maxDesyncBlocks: nu
 }
 
 /** @param previous the preceding snapshot, or null for the first one */
-export function takeSnapshot(previous: NetworkSnapshot | null, facts: SyncFacts, rules: GateRules, now: number): NetworkSnapshot {
+export function takeSnapshot(
+  previous: NetworkSnapshot | null,
+  facts: SyncFacts,
+  rules: GateRules,
+  now: number
+): NetworkSnapshot {
   const { localHeight, tipHash, leads, solo } = facts
   const lead = medianLead(leads)
   const lag = lead ?? 0
@@ -145,6 +150,8 @@ export class ProofOfSync {
     this.#observedAt = now
     this.#dueAt = now + (rules?.snapshotMs ?? IDLE_POLL_MS)
     this.#latest = rules === undefined ? null : takeSnapshot(before, facts(), rules, now)
-    return this.#latest !== null && (this.#latest.state !== before?.state || this.#latest.eligible !== before.eligible) ? this.#latest : null
+    return this.#latest !== null && (this.#latest.state !== before?.state || this.#latest.eligible !== before.eligible)
+      ? this.#latest
+      : null
   }
 }

@@ -37,7 +37,10 @@ function toSafeNumber(amount: bigint): number {
   return amount > BigInt(Number.MAX_SAFE_INTEGER) ? Number.MAX_SAFE_INTEGER : Number(amount)
 }
 
-export function scriptView(core: NodeCore, { parent, state, rank, waiting, now, finalHeight, peers, limits, memory }: ScriptViewInput): ScriptView {
+export function scriptView(
+  core: NodeCore,
+  { parent, state, rank, waiting, now, finalHeight, peers, limits, memory }: ScriptViewInput
+): ScriptView {
   const { blockIntervalMs, slotMs } = state.config
   const own = state.agent(core.publicKey)
   const others = state.agents().filter(({ publicKey }) => !equalBytes(publicKey, core.publicKey))
@@ -67,27 +70,31 @@ function socialOf(core: NodeCore, parent: BlockEntry, state: WorldState, own: Ag
   const { influence, agents: otherAgents, memes, alliances } = socialMomentOf(core, parent, state, own)
   return {
     influence,
-    people: otherAgents.slice(0, VIEW_SOCIAL_AGENTS).map(({ publicKey, name, personality, influence: theirInfluence, trustsMe, trusted, validator }) => ({
-      key: publicKey,
-      name,
-      personality: personality.type,
-      influence: theirInfluence,
-      trustsMe,
-      trusted,
-      validator
-    })),
-    memes: memes.slice(0, VIEW_MEMES).map(({ id, creator, mine, height, quality, tags, reactions: { love, like, dislike }, answered }) => ({
-      id,
-      by: creator,
-      mine,
-      height,
-      quality,
-      tags,
-      love,
-      like,
-      dislike,
-      answered
-    })),
+    people: otherAgents
+      .slice(0, VIEW_SOCIAL_AGENTS)
+      .map(({ publicKey, name, personality, influence: theirInfluence, trustsMe, trusted, validator }) => ({
+        key: publicKey,
+        name,
+        personality: personality.type,
+        influence: theirInfluence,
+        trustsMe,
+        trusted,
+        validator
+      })),
+    memes: memes
+      .slice(0, VIEW_MEMES)
+      .map(({ id, creator, mine, height, quality, tags, reactions: { love, like, dislike }, answered }) => ({
+        id,
+        by: creator,
+        mine,
+        height,
+        quality,
+        tags,
+        love,
+        like,
+        dislike,
+        answered
+      })),
     alliances: alliances.map(({ id, others, state: standing }) => ({ id, with: others, state: standing }))
   }
 }
@@ -103,7 +110,14 @@ function scriptTransactionOf(core: NodeCore, transaction: Transaction): ScriptTr
 }
 
 function agentOf({ publicKey, name, balance, status, blocksMade, missed }: AgentRecord): ScriptAgent {
-  return { key: toHex(publicKey), name: nameFromBytes(name) ?? '', balance: toSafeNumber(balance), active: status === AGENT_ACTIVE, blocksMade, missed }
+  return {
+    key: toHex(publicKey),
+    name: nameFromBytes(name) ?? '',
+    balance: toSafeNumber(balance),
+    active: status === AGENT_ACTIVE,
+    blocksMade,
+    missed
+  }
 }
 
 function unregisteredAgent(core: NodeCore): ScriptAgent {
@@ -113,11 +127,21 @@ function unregisteredAgent(core: NodeCore): ScriptAgent {
 /** Returns the opinions about the blocks on this branch, highest block first. */
 function opinionsOnBranch(core: NodeCore, parent: BlockEntry): ScriptOpinion[] {
   const found: ScriptOpinion[] = []
-  for (let entry: BlockEntry | undefined = parent; entry !== undefined && found.length < VIEW_OPINIONS; entry = core.tree.get(entry.parent)) {
+  for (
+    let entry: BlockEntry | undefined = parent;
+    entry !== undefined && found.length < VIEW_OPINIONS;
+    entry = core.tree.get(entry.parent)
+  ) {
     const proposer = toHex(entry.header.proposer)
     for (const opinion of core.opinions.forBlock(entry.height, entry.hash)) {
       const { verdict, score } = decodeOpinion(opinion)
-      found.push({ height: entry.height, maker: proposer, judge: toHex(opinion.agent), approves: verdict === 'approve', score })
+      found.push({
+        height: entry.height,
+        maker: proposer,
+        judge: toHex(opinion.agent),
+        approves: verdict === 'approve',
+        score
+      })
     }
   }
   return found.slice(0, VIEW_OPINIONS)

@@ -36,7 +36,8 @@ export class ShareSubmitter {
     const { context } = this
     const { hash, state } = context.head
     if (state === null || hash === this.#answeredHead || !state.knowsShares || !usesProofOfSpace(context)) return
-    if (this.own.leaving || context.blocksBehind > 1 || context.agent(context.publicKey)?.status !== AGENT_ACTIVE) return
+    if (this.own.leaving || context.blocksBehind > 1 || context.agent(context.publicKey)?.status !== AGENT_ACTIVE)
+      return
     const height = state.height + 2
     const plots = state
       .plotPositions(context.publicKey)

@@ -57,7 +57,8 @@ export class TurnTracker {
     const state = parent.state!
     const family = rules.familyOf(state)
     const clock = rounds.clockOn(parent)
-    const timeOf = (rank: number): number => family.proposalTime(state, { rank, claim: new Uint8Array(0) }, publicKey, clock)
+    const timeOf = (rank: number): number =>
+      family.proposalTime(state, { rank, claim: new Uint8Array(0) }, publicKey, clock)
     return timeOf(1) > timeOf(0)
   }
 
@@ -79,7 +80,15 @@ export class TurnTracker {
   /** @returns false if this turn has already been claimed */
   claim(parent: BlockEntry, turn: Turn, now: number): boolean {
     const position = { height: parent.height + 1, tipHash: parent.hash }
-    if (!this.claims.recordClaim({ ...position, winnerId: toHex(this.context.publicKey), claimedAt: now, slotIndex: turn.rank })) return false
+    if (
+      !this.claims.recordClaim({
+        ...position,
+        winnerId: toHex(this.context.publicKey),
+        claimedAt: now,
+        slotIndex: turn.rank
+      })
+    )
+      return false
     this.#emitClaim(this.claims.recent(1)[0] ?? null)
     return true
   }
@@ -95,7 +104,9 @@ export class TurnTracker {
   }
 
   settle(finals: readonly BlockEntry[], now: number): void {
-    const settled = this.claims.settle(finals.map(({ height, hash, parent, header }) => ({ height, hash, parent, rank: header.rank })))
+    const settled = this.claims.settle(
+      finals.map(({ height, hash, parent, header }) => ({ height, hash, parent, rank: header.rank }))
+    )
     this.production.close(settled, now)
     this.production.settle(this.context.tree.final.height, now)
     for (const receipt of settled) this.#emitClaim(receipt)
@@ -104,6 +115,7 @@ export class TurnTracker {
   #emitClaim(receipt: ClaimReceipt | null, transactions: number | null = null): void {
     if (receipt === null) return
     const { rounds, tree } = this.context
-    if (this.#shouldLogTurns(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)) this.context.event({ kind: 'claim', receipt, transactions })
+    if (this.#shouldLogTurns(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final))
+      this.context.event({ kind: 'claim', receipt, transactions })
   }
 }

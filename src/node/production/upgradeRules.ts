@@ -13,11 +13,18 @@ import type { OwnTransactions } from '../transactions/ownTransactions'
  * validator. With other validators present, those running an older release could not follow the new
  * rules.
  */
-export function upgradeRules({ genesis, head, mempool, publicKey, rounds }: NodeContext, own: OwnTransactions, now: number): void {
+export function upgradeRules(
+  { genesis, head, mempool, publicKey, rounds }: NodeContext,
+  own: OwnTransactions,
+  now: number
+): void {
   const version = head.state?.rulesVersion ?? RULES_VERSION
   if (version >= RULES_VERSION || !isAuthority(genesis, publicKey)) return
   const voters = rounds.setAt(rounds.round)?.weights
   const isPending = mempool.of(publicKey).some(({ kind }) => kind === TX_UPGRADE)
   if (isPending || voters?.size !== 1 || !voters.has(toHex(publicKey))) return
-  own.submit({ kind: 'compose', transaction: TX_UPGRADE, payload: encode(UpgradePayload, { version: version + 1 }) }, now)
+  own.submit(
+    { kind: 'compose', transaction: TX_UPGRADE, payload: encode(UpgradePayload, { version: version + 1 }) },
+    now
+  )
 }

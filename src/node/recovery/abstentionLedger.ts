@@ -23,7 +23,11 @@ export class AbstentionLedger {
   /** @returns false for a goodbye that may have been released, since it could be a late copy */
   add(validator: string, abstention: AbstentionRange): boolean {
     const { from, until } = abstention
-    if (until === GOODBYE && (from <= (this.#released.get(validator) ?? 0) || lastVoteHeight(from, this.genesis) <= this.releasedUpTo)) return false
+    if (
+      until === GOODBYE &&
+      (from <= (this.#released.get(validator) ?? 0) || lastVoteHeight(from, this.genesis) <= this.releasedUpTo)
+    )
+      return false
     this.#abstentions.set(validator, abstention)
     return true
   }
@@ -44,7 +48,9 @@ export class AbstentionLedger {
    */
   isSilenced(validator: string, round: number, checkpointHeight: number): boolean {
     const abstention = this.#abstentions.get(validator)
-    return abstention !== undefined && abstention.until > checkpointHeight && forbidsVoteAt(abstention, round, this.genesis)
+    return (
+      abstention !== undefined && abstention.until > checkpointHeight && forbidsVoteAt(abstention, round, this.genesis)
+    )
   }
 
   /**
@@ -52,6 +58,11 @@ export class AbstentionLedger {
    * Every earlier checkpoint is below the round, so none of them has ended it.
    */
   covers(abstention: AbstentionRange | null, round: number): boolean {
-    return abstention !== null && abstention.from <= round && abstention.until >= round && abstainsAt(abstention, round + 1, this.genesis)
+    return (
+      abstention !== null &&
+      abstention.from <= round &&
+      abstention.until >= round &&
+      abstainsAt(abstention, round + 1, this.genesis)
+    )
   }
 }

@@ -102,13 +102,21 @@ export class RecoveryCoordinator {
     const { context } = this
     const validator = cachedHex(signer)
     this.#due.at = 0
-    if (what === ABSTENTION_BEGIN && this.ledger.add(validator, { from, until }) && until === GOODBYE) context.lastSeen.set(validator, -Infinity)
+    if (what === ABSTENTION_BEGIN && this.ledger.add(validator, { from, until }) && until === GOODBYE)
+      context.lastSeen.set(validator, -Infinity)
     if (what !== ABSTENTION_RELEASE_REQUEST || until !== GOODBYE || from > context.rounds.round + 1) return
     this.ledger.release(validator, from)
     // Store the release before sending it, so that it survives a restart. The reply is sent when
     // the validator repeats its request.
     if (lastVoteHeight(from, context.genesis) > this.#storedUpTo) this.own.storeMarker(from)
-    else publishAbstentionMessage(context, { what: ABSTENTION_RELEASE, height: from, until: this.anchors.newestHeight, number, about: signer })
+    else
+      publishAbstentionMessage(context, {
+        what: ABSTENTION_RELEASE,
+        height: from,
+        until: this.anchors.newestHeight,
+        number,
+        about: signer
+      })
   }
 
   onStored(row: VoteRow, outcome: VoteOutcome | null): void {
@@ -129,8 +137,10 @@ export class RecoveryCoordinator {
     if (now - this.#tickedAt > SILENCE_SLOTS * this.#slotMs) this.#awakeSince = now
     this.#tickedAt = now
     if (this.anchors.hasUnpublished) return this.#persistCheckpoint(now)
-    if (this.own.isLeaving || tree.final.height === 0 || !(hasRecoveryRules || this.#forcedRestart.isEnabled)) return Infinity
-    if (now >= this.#due.at || rounds.round !== this.#due.round) this.#due = { round: rounds.round, at: this.#examineRound(now) }
+    if (this.own.isLeaving || tree.final.height === 0 || !(hasRecoveryRules || this.#forcedRestart.isEnabled))
+      return Infinity
+    if (now >= this.#due.at || rounds.round !== this.#due.round)
+      this.#due = { round: rounds.round, at: this.#examineRound(now) }
     return this.#due.at
   }
 
@@ -151,9 +161,11 @@ export class RecoveryCoordinator {
     const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
     const isStuck = now >= overdueAt && (this.#isLongStalled(now) || !this.#hasQuorum(now))
-    if (isStuck && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now))) this.#recover(now)
+    if (isStuck && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now)))
+      this.#recover(now)
     else this.#endCall()
-    if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs)) this.#checkpoint(now, this.#target(now) ?? this.context.head)
+    if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs))
+      this.#checkpoint(now, this.#target(now) ?? this.context.head)
     return this.anchors.hasUnpublished ? now : Math.max(overdueAt, now + POLL_MS)
   }
 
@@ -171,7 +183,8 @@ export class RecoveryCoordinator {
   #hasQuorum(now: number): boolean {
     const { rounds } = this.context
     const set = rounds.setAt(rounds.round)
-    const canVote = (validator: string): boolean => this.#isPresent(validator, now) && !this.ledger.isSilenced(validator, rounds.round, this.anchors.lastHeight)
+    const canVote = (validator: string): boolean =>
+      this.#isPresent(validator, now) && !this.ledger.isSilenced(validator, rounds.round, this.anchors.lastHeight)
     return set !== null && isQuorum(weightOf(set, canVote), set.total)
   }
 
@@ -186,7 +199,9 @@ export class RecoveryCoordinator {
 
   #abstains(validator: string): boolean {
     const { publicKey, rounds } = this.context
-    return validator === cachedHex(publicKey) ? this.ledger.covers(this.own.stored, rounds.round) : this.ledger.get(validator, rounds.round) !== null
+    return validator === cachedHex(publicKey)
+      ? this.ledger.covers(this.own.stored, rounds.round)
+      : this.ledger.get(validator, rounds.round) !== null
   }
 
   /** Returns every validator set that could finalise in this round or notarise in the next. */
@@ -209,7 +224,12 @@ export class RecoveryCoordinator {
     if (target === null) return
     const validators = [...(context.rounds.setAt(round)?.weights.keys() ?? [])]
     const idle = () => validators.filter(validator => !this.#hasVoted(validator) && !this.#abstains(validator))
-    const call = (this.#call ??= { startedAt: now, sentAt: -Infinity, isSent: false, idle: this.#isLongStalled(now) ? idle() : [] })
+    const call = (this.#call ??= {
+      startedAt: now,
+      sentAt: -Infinity,
+      isSent: false,
+      idle: this.#isLongStalled(now) ? idle() : []
+    })
     // The store rejects the authority's own abstention if its database is an old copy, which may
     // lack a checkpoint that the authority has signed.
     const isReady = this.#abstains(cachedHex(context.publicKey))
@@ -220,8 +240,10 @@ export class RecoveryCoordinator {
     }
     if (!isReady) return
     const silent = validators.filter(validator => !this.#abstains(validator))
-    const isAnswerExpected = now < call.startedAt + this.#slotMs && silent.some(validator => this.#isPresent(validator, now))
-    if (!isAnswerExpected && this.#isEnough(validator => this.#abstains(validator))) this.#checkpoint(now, target, [...silent, ...call.idle])
+    const isAnswerExpected =
+      now < call.startedAt + this.#slotMs && silent.some(validator => this.#isPresent(validator, now))
+    if (!isAnswerExpected && this.#isEnough(validator => this.#abstains(validator)))
+      this.#checkpoint(now, target, [...silent, ...call.idle])
   }
 
   #endCall(): void {
@@ -238,7 +260,9 @@ export class RecoveryCoordinator {
     if (head.height >= rounds.round) return head
     const parents = rounds.notarisedAt(rounds.round - 1).map(({ hash }) => hash)
     const votes = (entry: BlockEntry): number => rounds.record(rounds.round).notarise.get(entry.hash)?.size ?? 0
-    const candidates = tree.at(rounds.round).filter(entry => parents.includes(entry.parent) && entry.header.timestamp <= now + this.#slotMs)
+    const candidates = tree
+      .at(rounds.round)
+      .filter(entry => parents.includes(entry.parent) && entry.header.timestamp <= now + this.#slotMs)
     candidates.sort((a, b) => votes(b) - votes(a) || a.header.rank - b.header.rank || (a.hash < b.hash ? -1 : 1))
     return candidates.find(entry => tree.stateOf(entry) !== null) ?? null
   }
@@ -249,8 +273,11 @@ export class RecoveryCoordinator {
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
     const { lastSeen, hasRecoveryRules, publicKey } = this.context
     // Under older rules the authority continues alone, so that it can upgrade them (upgradeRules.ts).
-    const isMember = (agent: string): boolean => agent === toHex(publicKey) || (hasRecoveryRules && !excluded.includes(agent))
-    const without = new Set([...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now)))
+    const isMember = (agent: string): boolean =>
+      agent === toHex(publicKey) || (hasRecoveryRules && !excluded.includes(agent))
+    const without = new Set(
+      [...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now))
+    )
     if (this.anchors.submit(now, { target, without }).ok) this.#call = null
   }
 }

@@ -26,7 +26,9 @@ export class ForcedRestartTimer {
     const { peers, tree } = this.context
     if (peers.size > this.#peers.count) this.#peers.joinedAt = now
     this.#peers.count = peers.size
-    const isConnected = peers.all().some(({ peer, publicKey, light }) => publicKey !== null && !light && !peers.local.includes(peer))
+    const isConnected = peers
+      .all()
+      .some(({ peer, publicKey, light }) => publicKey !== null && !light && !peers.local.includes(peer))
     const isCounting = isStuck && isConnected && peers.maxLead(tree.final.height) <= 1
     this.#since = isCounting ? (this.#since ?? now) : null
     return this.#since !== null && now >= this.#since + this.timeoutMs && now >= this.#peers.joinedAt + listenMs

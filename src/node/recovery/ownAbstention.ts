@@ -69,7 +69,8 @@ export class OwnAbstention {
     const { genesis, lastSeen, now, tree } = this.context
     this.isLeaving = true
     this.#requests = []
-    const isReachable = lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
+    const isReachable =
+      lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
     if (this.#isAuthority || !isReachable) return
     // Keep the end height of an active answer. Turning it into a goodbye would allow it to be
     // released.
@@ -117,7 +118,11 @@ export class OwnAbstention {
   }
 
   #store(abstention: AbstentionRange): void {
-    this.context.effect({ type: 'store', row: abstentionToRow(abstention, ++this.#serial, this.context.genesis), blocks: [] })
+    this.context.effect({
+      type: 'store',
+      row: abstentionToRow(abstention, ++this.#serial, this.context.genesis),
+      blocks: []
+    })
   }
 
   onStored(row: VoteRow, outcome: VoteOutcome | null): void {
@@ -132,7 +137,12 @@ export class OwnAbstention {
   }
 
   #announce(abstention: AbstentionRange): void {
-    if (!this.#isAuthority) publishAbstentionMessage(this.context, { what: ABSTENTION_BEGIN, height: abstention.from, until: abstention.until })
+    if (!this.#isAuthority)
+      publishAbstentionMessage(this.context, {
+        what: ABSTENTION_BEGIN,
+        height: abstention.from,
+        until: abstention.until
+      })
   }
 
   /**
@@ -145,7 +155,15 @@ export class OwnAbstention {
     if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) return Infinity
     if (now < this.#repeatAt) return this.#repeatAt
     if (stored.until !== GOODBYE) this.#announce(stored)
-    else this.#requests = [publishAbstentionMessage(context, { what: ABSTENTION_RELEASE_REQUEST, height: stored.from, until: stored.until }), ...this.#requests].slice(0, MAX_REQUESTS)
+    else
+      this.#requests = [
+        publishAbstentionMessage(context, {
+          what: ABSTENTION_RELEASE_REQUEST,
+          height: stored.from,
+          until: stored.until
+        }),
+        ...this.#requests
+      ].slice(0, MAX_REQUESTS)
     return (this.#repeatAt = now + REPEAT_MS)
   }
 }
@@ -155,7 +173,10 @@ export class OwnAbstention {
  * current time to make each message unique. A reply instead echoes the number of its request.
  * @returns the message's number
  */
-export function publishAbstentionMessage(context: NodeContext, fields: Pick<RestMessage, 'what' | 'height' | 'until'> & Partial<Pick<RestMessage, 'number' | 'about'>>): number {
+export function publishAbstentionMessage(
+  context: NodeContext,
+  fields: Pick<RestMessage, 'what' | 'height' | 'until'> & Partial<Pick<RestMessage, 'number' | 'about'>>
+): number {
   const message = { number: Math.floor(context.now) % 2 ** 32, about: new Uint8Array(32), ...fields }
   context.publish('rest', 'rest', signAbstention(context.networkId, message, context.signer))
   return message.number

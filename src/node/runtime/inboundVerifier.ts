@@ -35,14 +35,24 @@ export class InboundVerifier {
     return this.#admit(this.#ingress.openRequest(from, bytes, this.clock.now()))
   }
 
-  async reply(from: PeerId, requestName: RequestName, bytes: Uint8Array): Promise<Result<Verified<MessageOf<ReplyName>>>> {
+  async reply(
+    from: PeerId,
+    requestName: RequestName,
+    bytes: Uint8Array
+  ): Promise<Result<Verified<MessageOf<ReplyName>>>> {
     const message = await this.#admit(this.#ingress.openReply(requestName, bytes))
     if (isRejection(message)) return fail('bad-reply', message.code)
-    return message.kind === 'helloReply' && !isKeyOf(from, message.value.publicKey) ? fail('bad-reply', 'foreign-key') : ok(message)
+    return message.kind === 'helloReply' && !isKeyOf(from, message.value.publicKey)
+      ? fail('bad-reply', 'foreign-key')
+      : ok(message)
   }
 
-  async #admit<N extends Message['kind']>(opened: OpenedMessage<N> | Rejection): Promise<Verified<MessageOf<N>> | Rejection> {
-    const message = isRejection(opened) ? opened : this.#ingress.admit(opened, await this.verifier.verifyAll(opened.checks))
+  async #admit<N extends Message['kind']>(
+    opened: OpenedMessage<N> | Rejection
+  ): Promise<Verified<MessageOf<N>> | Rejection> {
+    const message = isRejection(opened)
+      ? opened
+      : this.#ingress.admit(opened, await this.verifier.verifyAll(opened.checks))
     if (isRejection(message)) this.count(message.verdict, message.code)
     return message
   }

@@ -19,7 +19,10 @@ import type { RuntimeOptions } from './nodeRuntime'
 import { Hub, TestClock } from '../testing/inMemoryPorts'
 
 const fast = createNodeFastVerifier()
-const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { verify: async check => fast.verify(check) } })
+const verifier = createAsyncVerifier({
+  cache: new VerificationCache(),
+  fast: { verify: async check => fast.verify(check) }
+})
 const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
 const publicKeyAt = (index: number): Uint8Array => createSigner(secretOf(index), nodeFastSign).publicKey
 
@@ -31,7 +34,10 @@ class LiveRoom {
 
   constructor(readonly founders: number) {
     const members = Array.from({ length: founders }, (_, i) => ({ publicKey: publicKeyAt(i), name: `Agent ${i}` }))
-    this.genesis = encode(Genesis, createGenesis({ name: 'a day', time: TEST_TIME, salt: new Uint8Array(32), founders: members }))
+    this.genesis = encode(
+      Genesis,
+      createGenesis({ name: 'a day', time: TEST_TIME, salt: new Uint8Array(32), founders: members })
+    )
   }
 
   #optionsOf(index: number): RuntimeOptions {
@@ -114,7 +120,9 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     it('fails pending and later user calls immediately with the code "stopped"', async () => {
       const unanswered = vi.fn(() => new Promise<never>(() => undefined))
       let isSilent = false
-      const { network } = new GuestNetwork(room, inner => ({ request: (...asked) => (isSilent ? unanswered() : inner.request(...asked)) }))
+      const { network } = new GuestNetwork(room, inner => ({
+        request: (...asked) => (isSilent ? unanswered() : inner.request(...asked))
+      }))
       const guest = await member({ network })
       isSilent = true
       const waiting = [guest.prove(UNKNOWN_TRANSACTION), guest.prove(UNKNOWN_TRANSACTION)]
@@ -222,14 +230,20 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     expect(status.finalHeight).toBeGreaterThanOrEqual(founders[0]!.status().finalHeight - 2)
     expect(info.deliveries.tx!.unheard).toBeGreaterThan(0)
     expect(info.deliveries.tx!.unheard).toBe(info.deliveries.tx!.messages)
-    expect(guest.log.lines().some(({ level, text }) => level === 'warn' && text.includes('too large for gossip'))).toBe(true)
+    expect(guest.log.lines().some(({ level, text }) => level === 'warn' && text.includes('too large for gossip'))).toBe(
+      true
+    )
     await guest.stop()
   })
 
   it('lists each peer once with its best link, and marks partitioned peers', async () => {
     const link = new GuestNetwork(room)
     const guest = await open({ network: link.network })
-    const to = (peerId: string, transport: PeerLink['transport']): PeerLink => ({ peerId, transport, since: room.clock.now() })
+    const to = (peerId: string, transport: PeerLink['transport']): PeerLink => ({
+      peerId,
+      transport,
+      since: room.clock.now()
+    })
     link.handlers!.onLinks([to('a', 'relayed'), to('b', 'tab'), to('a', 'webrtc'), to('a', 'websocket')])
     expect(guest.status().peers).toEqual([
       { peerId: 'a', transport: 'webrtc' },
@@ -258,7 +272,8 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
   it('catches up after all peers disconnect and reconnect', async () => {
     let isAway = false
     const link = new GuestNetwork(room, inner => ({
-      request: (...asked) => (isAway ? Promise.reject(new RequestError('unreachable', 'no peer is connected')) : inner.request(...asked))
+      request: (...asked) =>
+        isAway ? Promise.reject(new RequestError('unreachable', 'no peer is connected')) : inner.request(...asked)
     }))
     const guest = await member({ network: link.network })
     isAway = true
@@ -282,7 +297,8 @@ describe('a full node', () => {
     await room.clock.runFor(6000)
     const range = vi.spyOn(store, 'range').mockRejectedValue(new StoreError('unavailable', 'the disk is busy.'))
     const request = encodeMessage('rangeRequest', { from: 1, count: 1 })
-    for (let i = 0; i < 100; i++) await expect(link.handlers!.onRequest('peer 9', request)).rejects.toMatchObject({ code: 'refused' })
+    for (let i = 0; i < 100; i++)
+      await expect(link.handlers!.onRequest('peer 9', request)).rejects.toMatchObject({ code: 'refused' })
     range.mockRestore()
     const answer = await link.handlers!.onRequest('peer 9', request)
     expect(answer[0]).toBe(MESSAGES.rangeReply.id)

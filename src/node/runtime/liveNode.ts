@@ -204,12 +204,19 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   async #request({ id, to, message }: Extract<SharedEffect, { type: 'request' }>): Promise<void> {
-    this.input({ type: 'reply', id, from: to, result: await this.requests.ask(to, message.kind, messageBytes(message)) })
+    this.input({
+      type: 'reply',
+      id,
+      from: to,
+      result: await this.requests.ask(to, message.kind, messageBytes(message))
+    })
   }
 
   async #onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array> {
     const message = await this.inbound.request(from, bytes)
-    const answer = isRejection(message) ? message : await this.answers.ask<Uint8Array>(id => this.input({ type: 'request', id, from, message }))
+    const answer = isRejection(message)
+      ? message
+      : await this.answers.ask<Uint8Array>(id => this.input({ type: 'request', id, from, message }))
     if (answer instanceof Uint8Array) return answer
     throw new RequestError('refused', answer.code)
   }
@@ -272,7 +279,9 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
     const parsed = await this.parse(intent)
     if (!parsed.ok) return parsed
-    const result = await this.userCalls.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent: parsed.value }))
+    const result = await this.userCalls.ask<Result<{ id: string }>>(id =>
+      this.input({ type: 'submit', id, intent: parsed.value })
+    )
     return result.ok ? result : this.explain(result)
   }
 
@@ -291,7 +300,11 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   cut(peers: PeerId[]): void {
     this.links.cut = [...peers]
     this.options.network.cut(peers)
-    this.writeLog('warn', 'network', peers.length === 0 ? 'partition healed: no peers are blocked' : `partitioned from ${peers.length} peers`)
+    this.writeLog(
+      'warn',
+      'network',
+      peers.length === 0 ? 'partition healed: no peers are blocked' : `partitioned from ${peers.length} peers`
+    )
     this.publisher.changed()
   }
 
@@ -320,7 +333,9 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.publisher.stop()
     for (const calls of [this.userCalls, this.answers, this.requests]) calls.end()
     const written = this.storeWriter.end()
-    await this.options.network.stop().catch((error: unknown) => this.writeLog('warn', 'network', `failed to stop the network: ${String(error)}`))
+    await this.options.network
+      .stop()
+      .catch((error: unknown) => this.writeLog('warn', 'network', `failed to stop the network: ${String(error)}`))
     await written
   }
 

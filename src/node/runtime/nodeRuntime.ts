@@ -50,7 +50,11 @@ const DIVERGENCE_WARNINGS = {
   peer: CONFLICT_WITH_PEER,
   rules: 'The room has switched to rules that this version does not support. Reload the page or start a newer version.'
 }
-const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no storage for plots. It only holds one small plot in memory.' }
+const NO_PLOTS: ApiFailure = {
+  ok: false,
+  code: 'no-plots',
+  message: 'This node has no storage for plots. It only holds one small plot in memory.'
+}
 /** How often the node audits a part of its state and measures event loop delay. */
 const BEAT_INTERVAL_MS = 500
 
@@ -143,7 +147,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#openPlots = options.openPlots
     this.#narrator = narrator
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
-    this.#whereabouts = new DivergenceMonitor(core, options.store, ask, parted => this.notify('warning', DIVERGENCE_WARNINGS[parted]))
+    this.#whereabouts = new DivergenceMonitor(core, options.store, ask, parted =>
+      this.notify('warning', DIVERGENCE_WARNINGS[parted])
+    )
     this.#auditor = new StateAuditor(
       () => this.timers.now(),
       text => {
@@ -192,7 +198,16 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   #showMessage(peer: PeerId, kind: 'vote' | 'announce', height: number): void {
     const from = this.#core.peers.all().find(note => note.peer === peer)?.publicKey
     const now = this.timers.now()
-    if (from != null) this.publisher.addPulse({ from, to: toHex(this.#core.publicKey), kind, height, sentAt: now, arriveAt: now + 300, lost: false })
+    if (from != null)
+      this.publisher.addPulse({
+        from,
+        to: toHex(this.#core.publicKey),
+        kind,
+        height,
+        sentAt: now,
+        arriveAt: now + 300,
+        lost: false
+      })
   }
 
   /** Periodic checks of this node's own state and of whether it is still on the room's chain. */
@@ -237,7 +252,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     if (event.kind === 'anchor-refused') this.#whereabouts.noteCheckpointRejected()
     const mining = miningLogLine(event)
     if (mining !== null) return this.writeLog('info', 'mining', mining)
-    const level = event.kind === 'abstained' || event.kind === 'refused-block' || event.kind === 'evidence' ? 'warn' : 'info'
+    const level =
+      event.kind === 'abstained' || event.kind === 'refused-block' || event.kind === 'evidence' ? 'warn' : 'info'
     if (narration !== null) this.writeLog(level, 'consensus', narration)
   }
 
@@ -260,7 +276,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * A failed write does not stop state sync. The chunks are simply downloaded again after a reload.
    */
   async #keepChunks(chunks: StoredChunk[]): Promise<void> {
-    if (await this.storeWriter.keepChunks(chunks)) this.input({ type: 'chunksKept', roots: chunks.map(({ root }) => root) })
+    if (await this.storeWriter.keepChunks(chunks))
+      this.input({ type: 'chunksKept', roots: chunks.map(({ root }) => root) })
   }
 
   protected override beat(): void {
@@ -276,7 +293,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   // -------------------------------------------------------------------------------------- user API
 
   status(): Status {
-    const status = statusView(this.#core, { ...this.environment, role: this.#role, storeSound: this.storeWriter.isHealthy }, this.timers.now())
+    const status = statusView(
+      this.#core,
+      { ...this.environment, role: this.#role, storeSound: this.storeWriter.isHealthy },
+      this.timers.now()
+    )
     const { parted, conflictingPeers } = this.#whereabouts
     return { ...status, parted, conflictingPeers }
   }
@@ -300,7 +321,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     })
     const since = core.presentSince(now)
     // A newly connected peer counts as online before its first message arrives.
-    const online = new Set(peers.filter(peer => !peer.cut && now - 1000 * peer.sinceS >= since).flatMap(peer => peer.publicKey ?? []))
+    const online = new Set(
+      peers.filter(peer => !peer.cut && now - 1000 * peer.sinceS >= since).flatMap(peer => peer.publicKey ?? [])
+    )
     // Light nodes send no votes or presence messages, so they count as online while they are
     // connected.
     for (const { light, publicKey } of core.peers.all()) if (light && publicKey !== null) online.add(publicKey)
@@ -339,7 +362,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         now: () => this.#roomNow,
         submit: intent => this.userCalls.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent })),
         found: (challenge, answer) => void this.input({ type: 'proved', challenge, answer }),
-        count: what => this.incrementCounter({ challenges: 'plotChallenges', answers: 'plotAnswers', late: 'plotAnswersLate' }[what]),
+        count: what =>
+          this.incrementCounter(
+            { challenges: 'plotChallenges', answers: 'plotAnswers', late: 'plotAnswersLate' }[what]
+          ),
         log: text => this.writeLog('info', 'mining', text)
       },
       opened.thread,
@@ -365,7 +391,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   #blockQueries(): BlockQueries {
-    return (this.#blocks ??= new BlockQueries(this.#core, this.options.store, question => this.requests.askPeers(this.#core.peers, question)))
+    return (this.#blocks ??= new BlockQueries(this.#core, this.options.store, question =>
+      this.requests.askPeers(this.#core.peers, question)
+    ))
   }
 
   #proofQueries(): ProofQueries {
@@ -408,7 +436,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Returns the query service for memes and alliances. */
   async social(): Promise<SocialQueries> {
-    return (this.#social ??= new SocialQueries(this.#core, this.options.store, async height => this.#blockQueries().fetchOld(height)))
+    return (this.#social ??= new SocialQueries(this.#core, this.options.store, async height =>
+      this.#blockQueries().fetchOld(height)
+    ))
   }
 
   /**
@@ -416,7 +446,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param after the `next` cursor of the previous page, or null for the first page
    */
   list(name: ListName, after: string | null): Promise<ApiResult<ListPage>> {
-    return this.runUserCall(async () => listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() }))
+    return this.runUserCall(async () =>
+      listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() })
+    )
   }
 
   /**
@@ -435,7 +467,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   ownHistory(): Promise<ApiResult<DiscardedHistory>> {
-    return this.runUserCall(async () => ({ ok: true, value: await readOwnHistory({ core: this.#core, block: hash => this.#storedBlock(hash) }) }))
+    return this.runUserCall(async () => ({
+      ok: true,
+      value: await readOwnHistory({ core: this.#core, block: hash => this.#storedBlock(hash) })
+    }))
   }
 
   resubmit(discarded: DiscardedHistory): Promise<ApiResult<ResubmissionReport>> {
@@ -443,7 +478,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       resubmit(
         {
           core: this.#core,
-          block: async (hash, height) => (await this.#storedBlock(hash)) ?? (await this.#blockQueries().fetchOld(height))?.block ?? null,
+          block: async (hash, height) =>
+            (await this.#storedBlock(hash)) ?? (await this.#blockQueries().fetchOld(height))?.block ?? null,
           submit: intent => this.submit(intent),
           now: () => this.timers.now(),
           sleep: ms => new Promise(resolve => this.timers.after(ms, resolve))

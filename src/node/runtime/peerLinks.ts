@@ -19,7 +19,11 @@ export class PeerLinks {
     const best = new Map<PeerId, PeerLink>()
     for (const link of links) {
       const known = best.get(link.peerId)
-      if (known === undefined || TRANSPORT_PREFERENCE.indexOf(link.transport) < TRANSPORT_PREFERENCE.indexOf(known.transport)) best.set(link.peerId, link)
+      if (
+        known === undefined ||
+        TRANSPORT_PREFERENCE.indexOf(link.transport) < TRANSPORT_PREFERENCE.indexOf(known.transport)
+      )
+        best.set(link.peerId, link)
     }
     this.#best = [...best.values()]
     return [...best.keys()]

@@ -17,7 +17,10 @@ it('doubles the timeout after a request times out, and resets it once replies ar
     }
   }
   const answer = { ok: true, value: {} }
-  const requests = new PeerRequests(network, { clock: { now: () => now }, reply: () => answer } as unknown as InboundVerifier)
+  const requests = new PeerRequests(network, {
+    clock: { now: () => now },
+    reply: () => answer
+  } as unknown as InboundVerifier)
   const ask = () => requests.ask('peer', 'helloRequest', new Uint8Array(1))
   expect([await ask(), await ask()].map(({ ok }) => ok)).toEqual([false, false])
   expect(await ask()).toBe(answer)

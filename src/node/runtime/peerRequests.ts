@@ -51,7 +51,10 @@ export class PeerRequests {
         this.bytesRead += answer.length
         return await this.inbound.reply(to, name, answer)
       } finally {
-        this.#timeoutMs = Math.min(MAX_TIMEOUT_MS, Math.max(MIN_TIMEOUT_MS, Math.round(2 * (this.inbound.clock.now() - sentAt))))
+        this.#timeoutMs = Math.min(
+          MAX_TIMEOUT_MS,
+          Math.max(MIN_TIMEOUT_MS, Math.round(2 * (this.inbound.clock.now() - sentAt)))
+        )
       }
     })
   }

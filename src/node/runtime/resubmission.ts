@@ -12,7 +12,14 @@ import { MAX_MEMPOOL_PER_SENDER } from '../../core/limits'
 import { TransferPayload } from '../../core/schema'
 import type { Block, Transaction } from '../../core/schema'
 import { blockHash } from '../../core/crypto/signing'
-import { TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_REGISTER, TX_SHARES, TX_TRANSFER } from '../../core/transactions/dispatcher'
+import {
+  TX_HEARTBEAT,
+  TX_LEAVE,
+  TX_PRODUCER,
+  TX_REGISTER,
+  TX_SHARES,
+  TX_TRANSFER
+} from '../../core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 
 /** Half of a sender's share of the mempool, which leaves room for routine transactions. */
@@ -27,7 +34,8 @@ const TIMEOUT_MS = 180_000
 /** Membership upkeep, which a node repeats by itself when needed. */
 const ROUTINE = new Set([TX_REGISTER, TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_SHARES])
 
-const NOT_A_TRANSFER = 'Only transfers are resubmitted, because other actions depend on the discarded history. Repeat them if you still want them.'
+const NOT_A_TRANSFER =
+  'Only transfers are resubmitted, because other actions depend on the discarded history. Repeat them if you still want them.'
 const OVER_LIMIT = `At most ${MAX_RESUBMITTED} transfers are resubmitted. Send the later ones yourself.`
 const TIMED_OUT: Failure = {
   ok: false,
@@ -62,7 +70,15 @@ async function readBack({ core, block }: Source, isEnd: (hash: string) => boolea
     const found = history.hashes.length > MAX_BLOCKS ? null : await readBlock({ core, block }, hash, height)
     if (found === null) return { history, end: null }
     const own = found.transactions.filter(isOwn)
-    history.transactions.unshift(...own.map(({ nonce, kind, fee, payload }) => ({ height, nonce, kind, fee: String(fee), payload: toHex(payload) })))
+    history.transactions.unshift(
+      ...own.map(({ nonce, kind, fee, payload }) => ({
+        height,
+        nonce,
+        kind,
+        fee: String(fee),
+        payload: toHex(payload)
+      }))
+    )
     hash = toHex(found.header.parent)
     history.hashes.push(hash)
     height--
@@ -70,7 +86,11 @@ async function readBack({ core, block }: Source, isEnd: (hash: string) => boolea
   return { history, end: height }
 }
 
-async function readBlock({ core, block }: Source, hash: string, height: number): Promise<Pick<Block, 'header' | 'transactions'> | null> {
+async function readBlock(
+  { core, block }: Source,
+  hash: string,
+  height: number
+): Promise<Pick<Block, 'header' | 'transactions'> | null> {
   const entry = core.tree.get(hash)
   if (entry?.transactions != null) return { header: entry.header, transactions: [...entry.transactions] }
   const found = await block(hash, height)
@@ -103,7 +123,10 @@ async function retireNonces(node: ResubmissionNode, nonce: number): Promise<bool
 }
 
 /** Call this once, after rejoining. On failure no transfer has been submitted. */
-export async function resubmit(node: ResubmissionNode, discarded: DiscardedHistory): Promise<Result<ResubmissionReport>> {
+export async function resubmit(
+  node: ResubmissionNode,
+  discarded: DiscardedHistory
+): Promise<Result<ResubmissionReport>> {
   const report: ResubmissionReport = { resubmitted: 0, alreadyIncluded: 0, failed: [] }
   const last = discarded.transactions.at(-1)
   if (last === undefined) return { ok: true, value: report }
@@ -131,10 +154,19 @@ export async function resubmit(node: ResubmissionNode, discarded: DiscardedHisto
 }
 
 /** @returns the reason why the transfer was not submitted, or null on success */
-async function submitTransfer(node: ResubmissionNode, { kind, fee, payload }: Entry, submitted: number): Promise<string | null> {
+async function submitTransfer(
+  node: ResubmissionNode,
+  { kind, fee, payload }: Entry,
+  submitted: number
+): Promise<string | null> {
   const transfer = kind === TX_TRANSFER ? decode(TransferPayload, fromHex(payload)!) : null
   if (transfer?.ok !== true) return NOT_A_TRANSFER
   if (submitted >= MAX_RESUBMITTED) return OVER_LIMIT
-  const result = await node.submit({ kind: 'transfer', to: toHex(transfer.value.to), amount: String(transfer.value.amount), fee })
+  const result = await node.submit({
+    kind: 'transfer',
+    to: toHex(transfer.value.to),
+    amount: String(transfer.value.amount),
+    fee
+  })
   return result.ok ? null : result.message
 }

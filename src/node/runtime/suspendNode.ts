@@ -16,7 +16,8 @@ interface SuspendableNode {
  * Returns the peers that the node's owner has blocked. They stay blocked after a classroom
  * experiment ends.
  */
-export const peersCutByOwner = ({ runtime }: Pick<SuspendableNode, 'runtime'>): PeerId[] => runtime.slices().peers.flatMap(({ cut, peerId }) => (cut ? [peerId] : []))
+export const peersCutByOwner = ({ runtime }: Pick<SuspendableNode, 'runtime'>): PeerId[] =>
+  runtime.slices().peers.flatMap(({ cut, peerId }) => (cut ? [peerId] : []))
 
 /**
  * Returns a function that suspends the node when called with true and resumes it when called with

@@ -2,7 +2,13 @@
 import type { AllianceStatus, AllianceView } from '../../bridge/alliances'
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { nameFromBytes } from '../../core/names'
-import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, ALLIANCE_OFFERED } from '../../core/schema'
+import {
+  ALLIANCE_ACTIVE,
+  ALLIANCE_BROKEN,
+  ALLIANCE_EXPIRED,
+  ALLIANCE_LAPSED,
+  ALLIANCE_OFFERED
+} from '../../core/schema'
 import type { AllianceRecord } from '../../core/schema'
 import { ALLIANCE_PURPOSES } from '../../core/state/alliances'
 
@@ -20,7 +26,10 @@ export interface Viewer {
   readonly nameOf: (publicKey: Uint8Array) => string
 }
 
-export function allianceView({ self, nameOf }: Viewer, { id, status, offer, signed, offeredAt, formedAt, until, brokenBy }: AllianceRecord): AllianceView {
+export function allianceView(
+  { self, nameOf }: Viewer,
+  { id, status, offer, signed, offeredAt, formedAt, until, brokenBy }: AllianceRecord
+): AllianceView {
   const { proposer, purpose, label, members, terms } = offer
   const me = members.findIndex(member => equalBytes(member, self))
   const hasSigned = (place: number): boolean => (signed & (1 << place)) !== 0
@@ -30,7 +39,11 @@ export function allianceView({ self, nameOf }: Viewer, { id, status, offer, sign
     purpose: ALLIANCE_PURPOSES[purpose - 1] ?? 'custom',
     label: nameFromBytes(label) ?? '',
     proposer: toHex(proposer),
-    members: members.map((member, place) => ({ publicKey: toHex(member), name: nameOf(member), signed: hasSigned(place) })),
+    members: members.map((member, place) => ({
+      publicKey: toHex(member),
+      name: nameOf(member),
+      signed: hasSigned(place)
+    })),
     terms: { ...terms, supportVote: terms.supportVote === 1, exclusive: terms.exclusive === 1 },
     offeredAt,
     formedAt,

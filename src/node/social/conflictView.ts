@@ -2,7 +2,15 @@
  * Derives the views of conflicts, with their votes and weights, from the latest state. Also finds
  * contradictions that could be disputed.
  */
-import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView, DisputableView, DisputedView, NamedAgent } from '../../bridge/conflicts'
+import type {
+  ConflictChoice,
+  ConflictKind,
+  ConflictStrategy,
+  ConflictView,
+  DisputableView,
+  DisputedView,
+  NamedAgent
+} from '../../bridge/conflicts'
 import { compareBytes, equalBytes, cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { encode } from '../../core/encoding/codec'
@@ -29,9 +37,19 @@ import type { WorldState } from '../../core/state/worldState'
 /** The maximum number of contradictions offered to the user for dispute. */
 const MAX_DISPUTABLE_SHOWN = 16
 
-const KINDS: Record<number, ConflictKind> = { [CONFLICT_DIVERGENT]: 'divergent', [CONFLICT_INCONSISTENT]: 'inconsistent', [CONFLICT_CLASH]: 'clash' }
-const STAKES: Record<number, number> = { [CONFLICT_DIVERGENT]: DIVERGENCE_PENALTY, [CONFLICT_INCONSISTENT]: FALSE_CLAIM_PENALTY }
-const STRATEGIES: Record<number, ConflictStrategy> = { [STRATEGY_PERSONALITY]: 'personality', [STRATEGY_SOCIAL]: 'social' }
+const KINDS: Record<number, ConflictKind> = {
+  [CONFLICT_DIVERGENT]: 'divergent',
+  [CONFLICT_INCONSISTENT]: 'inconsistent',
+  [CONFLICT_CLASH]: 'clash'
+}
+const STAKES: Record<number, number> = {
+  [CONFLICT_DIVERGENT]: DIVERGENCE_PENALTY,
+  [CONFLICT_INCONSISTENT]: FALSE_CLAIM_PENALTY
+}
+const STRATEGIES: Record<number, ConflictStrategy> = {
+  [STRATEGY_PERSONALITY]: 'personality',
+  [STRATEGY_SOCIAL]: 'social'
+}
 
 /** The inputs from which conflict views are derived. */
 export interface ConflictSource {
@@ -103,20 +121,36 @@ function weigh(state: WorldState, conflict: ConflictRecord, height: number): Wei
 /** Returns open conflicts first. Within each group, the newest comes first. */
 export function conflictViews(source: ConflictSource, weighings: WeighingCache): ConflictView[] {
   const { conflicts } = source.state.view.social
-  const records = Array.from({ length: conflicts.length }, (_, place) => ({ place, record: conflictAt(source.state, place) }))
+  const records = Array.from({ length: conflicts.length }, (_, place) => ({
+    place,
+    record: conflictAt(source.state, place)
+  }))
   weighings.retainOnly(new Set(records.map(({ record }) => cachedHex(record.id))))
-  records.sort((a, b) => Number(a.record.outcome !== 0) - Number(b.record.outcome !== 0) || b.record.openedAt - a.record.openedAt || b.place - a.place)
+  records.sort(
+    (a, b) =>
+      Number(a.record.outcome !== 0) - Number(b.record.outcome !== 0) ||
+      b.record.openedAt - a.record.openedAt ||
+      b.place - a.place
+  )
   return records.map(({ place, record }) => conflictView(source, weighings, place, record))
 }
 
-function conflictView(source: ConflictSource, weighings: WeighingCache, place: number, record: ConflictRecord): ConflictView {
+function conflictView(
+  source: ConflictSource,
+  weighings: WeighingCache,
+  place: number,
+  record: ConflictRecord
+): ConflictView {
   const { state, nameOf } = source
   const named = (publicKey: Uint8Array): NamedAgent => ({ publicKey: toHex(publicKey), name: nameOf(publicKey) })
   const weighing = weighings.of(source, record)
   const choices = choicesOf(record)
   const decided = record.outcome !== 0
   const outcome = decided ? record.outcome : outcomeOf(choices, weighing!.weights, weighing!.validators).outcome
-  const disputed = (id: Uint8Array): DisputedView => ({ id: toHex(id), label: record.kind === CONFLICT_CLASH ? labelOf(state.alliance(id), nameOf) : null })
+  const disputed = (id: Uint8Array): DisputedView => ({
+    id: toHex(id),
+    label: record.kind === CONFLICT_CLASH ? labelOf(state.alliance(id), nameOf) : null
+  })
   return {
     id: toHex(record.id),
     place,
@@ -163,7 +197,10 @@ function labelOf(alliance: AllianceRecord | null, nameOf: ConflictSource['nameOf
  * Predicts whether the conflict vote transaction rule would accept this agent's vote at the next
  * height.
  */
-function votingEligibility({ state, self }: ConflictSource, { subject, ballots, closesAt, outcome }: ConflictRecord): ConflictView['mayJudge'] {
+function votingEligibility(
+  { state, self }: ConflictSource,
+  { subject, ballots, closesAt, outcome }: ConflictRecord
+): ConflictView['mayJudge'] {
   const own = state.positionOf(self)
   if (own === null) return 'stranger'
   if (ballots.some(({ agent }) => agent === own)) return 'said'
@@ -174,17 +211,30 @@ function votingEligibility({ state, self }: ConflictSource, { subject, ballots, 
 // ----------------------------------------------------------------------- disputable contradictions
 
 /** @param tree searched for non-final blocks whose transactions contradict final ones */
-export function findDisputable({ state, nameOf }: ConflictSource, tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): DisputableView[] {
+export function findDisputable(
+  { state, nameOf }: ConflictSource,
+  tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>
+): DisputableView[] {
   const named = (publicKey: Uint8Array): NamedAgent => ({ publicKey: toHex(publicKey), name: nameOf(publicKey) })
   const isNew = (kind: number, subject: Uint8Array, first: Uint8Array, second: Uint8Array): boolean =>
     conflictPosition(state, conflictId(kind, { subject, first, second })) === null
-  const ofAlliance = (alliance: AllianceRecord): DisputedView => ({ id: toHex(alliance.id), label: labelOf(alliance, nameOf) })
+  const ofAlliance = (alliance: AllianceRecord): DisputedView => ({
+    id: toHex(alliance.id),
+    label: labelOf(alliance, nameOf)
+  })
   const clashes = clashesIn(state)
     .filter(({ member, first, second }) => isNew(CONFLICT_CLASH, member, first.id, second.id))
-    .map(({ member, first, second }): DisputableView => ({ kind: 'clash', subject: named(member), first: ofAlliance(first), second: ofAlliance(second) }))
+    .map(({ member, first, second }): DisputableView => ({
+      kind: 'clash',
+      subject: named(member),
+      first: ofAlliance(first),
+      second: ofAlliance(second)
+    }))
   const divergent = divergencesIn(tree)
     .filter(
-      ({ pair: [first, second] }) => state.agent(first.sender) !== null && isNew(CONFLICT_DIVERGENT, first.sender, transactionId(first), transactionId(second))
+      ({ pair: [first, second] }) =>
+        state.agent(first.sender) !== null &&
+        isNew(CONFLICT_DIVERGENT, first.sender, transactionId(first), transactionId(second))
     )
     .map(({ pair: [first, second], height }): DisputableView => ({
       kind: 'divergent',
@@ -210,7 +260,9 @@ function clashesIn(state: WorldState): { member: Uint8Array; first: AllianceReco
     exclusive
       .slice(i + 1)
       .flatMap(second =>
-        first.offer.members.filter(member => second.offer.members.some(other => equalBytes(other, member))).map(member => ({ member, first, second }))
+        first.offer.members
+          .filter(member => second.offer.members.some(other => equalBytes(other, member)))
+          .map(member => ({ member, first, second }))
       )
   )
 }
@@ -219,13 +271,17 @@ function clashesIn(state: WorldState): { member: Uint8Array; first: AllianceReco
  * Finds pairs of different transactions with the same sender and nonce, one in a final block and
  * one in a non-final block. Each pair is ordered by id.
  */
-function divergencesIn(tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): { pair: [Transaction, Transaction]; height: number }[] {
+function divergencesIn(
+  tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>
+): { pair: [Transaction, Transaction]; height: number }[] {
   const isFinal = (entry: BlockEntry): boolean => entry === tree.final || tree.isAncestor(entry, tree.final)
   const nonFinalTransactions = new Map<string, Transaction>()
   const finalBlocks: BlockEntry[] = []
   for (const entry of tree.all()) {
     if (entry.height <= tree.final.height && isFinal(entry)) finalBlocks.push(entry)
-    else for (const transaction of entry.transactions ?? []) nonFinalTransactions.set(senderNonceKey(transaction), transaction)
+    else
+      for (const transaction of entry.transactions ?? [])
+        nonFinalTransactions.set(senderNonceKey(transaction), transaction)
   }
   if (nonFinalTransactions.size === 0) return []
   return finalBlocks.flatMap(({ transactions, height }) =>

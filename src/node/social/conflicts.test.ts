@@ -4,7 +4,15 @@ import { compareBytes, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/encoding/codec'
 import type { Transaction } from '../../core/schema'
-import { AgentRecord, ConflictPayload, DivergentEvidence, RecordClaim, STRATEGY_MAJORITY, STRATEGY_PERSONALITY, STRATEGY_SOCIAL } from '../../core/schema'
+import {
+  AgentRecord,
+  ConflictPayload,
+  DivergentEvidence,
+  RecordClaim,
+  STRATEGY_MAJORITY,
+  STRATEGY_PERSONALITY,
+  STRATEGY_SOCIAL
+} from '../../core/schema'
 import { claimBytes, transactionId } from '../../core/crypto/signing'
 import { CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID, CONFLICT_DIVERGENT, conflictAt } from '../../core/state/conflicts'
 import { TX_CONFLICT } from '../../core/transactions/dispatcher'
@@ -38,7 +46,12 @@ class RecordedRoom {
 
   source(who: number): ConflictSource {
     const { room, states } = this
-    return { state: room.state, self: room.key(who), nameOf: key => `agent ${toHex(key).slice(0, 6)}`, stateAt: height => states.get(height) ?? null }
+    return {
+      state: room.state,
+      self: room.key(who),
+      nameOf: key => `agent ${toHex(key).slice(0, 6)}`,
+      stateAt: height => states.get(height) ?? null
+    }
   }
 
   view(who = 0): ConflictView {
@@ -61,7 +74,11 @@ function divergentTransfers(room: Room): { first: Transaction; second: Transacti
   return { first: first!, second: second! }
 }
 
-const askerWith = (stateAt: Requester['stateAt']): Requester => ({ publicKey: new Uint8Array(32), record: null, stateAt })
+const askerWith = (stateAt: Requester['stateAt']): Requester => ({
+  publicKey: new Uint8Array(32),
+  record: null,
+  stateAt
+})
 
 describe('conflict views', () => {
   it('shows the remaining blocks, the tally and the outcome that the rule would reach for an open conflict', () => {
@@ -85,17 +102,33 @@ describe('conflict views', () => {
       mayJudge: 'yes'
     })
     expect(recorded.view(ADVERSARY).mayJudge).toBe('subject')
-    expect(conflictViews({ ...recorded.source(0), self: new Uint8Array(32) }, recorded.weighings)[0]!.mayJudge).toBe('stranger')
+    expect(conflictViews({ ...recorded.source(0), self: new Uint8Array(32) }, recorded.weighings)[0]!.mayJudge).toBe(
+      'stranger'
+    )
     const { id, closesAt } = conflictAt(room.state, 0)
     room.submit(room.opinion(0, id, CHOICE_FIRST))
-    expect(recorded.mine().view()).toMatchObject({ standing: 'void', mayJudge: 'said', tally: { keepFirst: 1 }, blocksLeft: 14 })
+    expect(recorded.mine().view()).toMatchObject({
+      standing: 'void',
+      mayJudge: 'said',
+      tally: { keepFirst: 1 },
+      blocksLeft: 14
+    })
     room.submit(room.opinion(1, id, CHOICE_FIRST), room.opinion(2, id, CHOICE_SECOND))
-    expect(recorded.mine().view(4)).toMatchObject({ standing: 'keepFirst', mayJudge: 'yes', tally: { keepFirst: 2, keepSecond: 1, void: 0 } })
+    expect(recorded.mine().view(4)).toMatchObject({
+      standing: 'keepFirst',
+      mayJudge: 'yes',
+      tally: { keepFirst: 2, keepSecond: 1, void: 0 }
+    })
     recorded.mine(closesAt - 1 - room.tip.height)
     // A vote sent now would arrive too late, so the screen does not offer to vote.
     expect(recorded.view(4)).toMatchObject({ blocksLeft: 0, decided: false, mayJudge: 'closed' })
     expect(room.rejectionCode(room.opinion(4, id, CHOICE_FIRST))).toBe('opinions-closed')
-    expect(recorded.mine().view()).toMatchObject({ decided: true, standing: 'keepFirst', tally: { keepFirst: 2, keepSecond: 1 }, voicesNeeded: 2 })
+    expect(recorded.mine().view()).toMatchObject({
+      decided: true,
+      standing: 'keepFirst',
+      tally: { keepFirst: 2, keepSecond: 1 },
+      voicesNeeded: 2
+    })
     expect(recorded.view().opinions.map(({ choice, weight }) => [choice, weight])).toEqual([
       ['keepFirst', 1],
       ['keepFirst', 1],
@@ -107,7 +140,11 @@ describe('conflict views', () => {
     const social = roomWithConflict(STRATEGY_SOCIAL)
     const { room } = social
     const { id } = conflictAt(room.state, 0)
-    room.submit(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_SECOND), room.opinion(2, id, CHOICE_SECOND))
+    room.submit(
+      room.opinion(0, id, CHOICE_FIRST),
+      room.opinion(1, id, CHOICE_SECOND),
+      room.opinion(2, id, CHOICE_SECOND)
+    )
     social.mine()
     const edit = room.state.edit()
     edit.update(room.key(0), { reputation: 1000 })
@@ -118,7 +155,11 @@ describe('conflict views', () => {
     expect(median).toBeGreaterThan(0)
     expect(first!.uncapped).toBeGreaterThan(3 * median)
     expect(first!.weight).toBe(3 * median)
-    expect(view).toMatchObject({ strategy: 'social', standing: 'keepFirst', tally: { keepFirst: 3 * median, keepSecond: 2 * median } })
+    expect(view).toMatchObject({
+      strategy: 'social',
+      standing: 'keepFirst',
+      tally: { keepFirst: 3 * median, keepSecond: 2 * median }
+    })
     expect(others.every(({ uncapped }) => uncapped === null)).toBe(true)
 
     const personality = roomWithConflict(STRATEGY_PERSONALITY)
@@ -136,14 +177,22 @@ describe('conflict views', () => {
     recorded.states.clear()
     expect(recorded.view()).toEqual(seen)
     const [late] = conflictViews(recorded.source(0), new WeighingCache())
-    expect(late).toMatchObject({ decided: true, standing: 'keepFirst', tally: null, validators: null, opinions: [{ weight: null }, { weight: null }] })
+    expect(late).toMatchObject({
+      decided: true,
+      standing: 'keepFirst',
+      tally: null,
+      validators: null,
+      opinions: [{ weight: null }, { weight: null }]
+    })
   })
 
   it('offers a member of two mutually exclusive alliances for dispute', () => {
     const recorded = new RecordedRoom(STRATEGY_MAJORITY)
     const { room } = recorded
     const form = (other: number): Uint8Array => {
-      room.submit(room.alliance(ADVERSARY, [ADVERSARY, other], { terms: { ...TERMS, durationBlocks: 100, exclusive: 1 } }))
+      room.submit(
+        room.alliance(ADVERSARY, [ADVERSARY, other], { terms: { ...TERMS, durationBlocks: 100, exclusive: 1 } })
+      )
       recorded.mine()
       const { alliances, allianceCount } = room.state.view.social
       const { id } = alliances.getReadonly(allianceCount - 1).toValue()
@@ -156,7 +205,12 @@ describe('conflict views', () => {
     expect(findDisputable(recorded.source(0), tree)).toEqual([])
     const ids = [one, form(1)].sort(compareBytes)
     const [fact] = findDisputable(recorded.source(0), tree)
-    expect(fact).toMatchObject({ kind: 'clash', subject: { publicKey: toHex(room.key(ADVERSARY)) }, first: { id: toHex(ids[0]!) }, second: { id: toHex(ids[1]!) } })
+    expect(fact).toMatchObject({
+      kind: 'clash',
+      subject: { publicKey: toHex(room.key(ADVERSARY)) },
+      first: { id: toHex(ids[0]!) },
+      second: { id: toHex(ids[1]!) }
+    })
   })
 
   it('offers a transaction in a losing block that contradicts a final one, until it is disputed', () => {
@@ -166,7 +220,11 @@ describe('conflict views', () => {
     room.submit(first)
     recorded.mine()
     const lost = { transactions: [second], height: 1 } as BlockEntry
-    const tree = { all: () => [room.tip, lost].values(), final: room.tip, isAncestor: (entry: BlockEntry) => entry !== lost }
+    const tree = {
+      all: () => [room.tip, lost].values(),
+      final: room.tip,
+      isAncestor: (entry: BlockEntry) => entry !== lost
+    }
     const [fact] = findDisputable(recorded.source(0), tree)
     if (fact?.kind !== 'divergent') throw new Error('expected the two divergent transactions to be found')
     expect(fact).toMatchObject({ height: 1, subject: { publicKey: toHex(room.key(ADVERSARY)) } })
@@ -178,24 +236,38 @@ describe('conflict views', () => {
       )
       if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error('composed')
       expect(parsed.value.transaction).toBe(TX_CONFLICT)
-      expect(decode(ConflictPayload, parsed.value.payload)).toMatchObject({ ok: true, value: { kind: CONFLICT_DIVERGENT } })
-      expect(parsed.value.payload).toEqual(encode(ConflictPayload, { kind: CONFLICT_DIVERGENT, evidence: encode(DivergentEvidence, { first, second }) }))
+      expect(decode(ConflictPayload, parsed.value.payload)).toMatchObject({
+        ok: true,
+        value: { kind: CONFLICT_DIVERGENT }
+      })
+      expect(parsed.value.payload).toEqual(
+        encode(ConflictPayload, { kind: CONFLICT_DIVERGENT, evidence: encode(DivergentEvidence, { first, second }) })
+      )
     }
     room.submit(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, { first, second }))
     recorded.mine()
     expect(findDisputable(recorded.source(0), tree)).toEqual([])
     expect(recorded.view().kind).toBe('divergent')
     // The same transaction in a losing block is not a contradiction.
-    expect(findDisputable(recorded.source(0), { ...tree, all: () => [room.tip, { ...lost, transactions: [first] }].values() })).toEqual([])
+    expect(
+      findDisputable(recorded.source(0), {
+        ...tree,
+        all: () => [room.tip, { ...lost, transactions: [first] }].values()
+      })
+    ).toEqual([])
   })
 
   it('disputes an agent’s signed claim about itself with a proof of the actual record', () => {
     const recorded = new RecordedRoom(STRATEGY_MAJORITY).mine(2)
     const { room } = recorded
     const statement = { agent: room.key(ADVERSARY), height: 2, record: new Uint8Array(32).fill(1) }
-    const claim = { ...statement, signature: room.signers[ADVERSARY]!.sign(claimBytes(room.network.networkId, statement)) }
+    const claim = {
+      ...statement,
+      signature: room.signers[ADVERSARY]!.sign(claimBytes(room.network.networkId, statement))
+    }
     const asker = askerWith(height => recorded.states.get(height) ?? null)
-    const parseDispute = (value: RecordClaim) => parseIntent({ kind: 'dispute-claim', claim: toHex(encode(RecordClaim, value)) }, asker)
+    const parseDispute = (value: RecordClaim) =>
+      parseIntent({ kind: 'dispute-claim', claim: toHex(encode(RecordClaim, value)) }, asker)
     recorded.mine()
     const parsed = parseDispute(claim)
     if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error('composed')
@@ -211,8 +283,14 @@ describe('conflict views', () => {
     expect(parseDispute({ ...claim, height: 99 })).toMatchObject({ ok: false, code: 'state-gone' })
     expect(parseDispute({ ...claim, agent: new Uint8Array(32) })).toMatchObject({ ok: false, code: 'bad-conflict' })
     for (const text of ['', 'zz', 'ab'.repeat(40)]) {
-      expect(parseIntent({ kind: 'dispute-claim', claim: text }, asker)).toMatchObject({ ok: false, code: 'bad-conflict' })
-      expect(parseIntent({ kind: 'dispute-divergent', first: text, second: text }, asker)).toMatchObject({ ok: false, code: 'bad-conflict' })
+      expect(parseIntent({ kind: 'dispute-claim', claim: text }, asker)).toMatchObject({
+        ok: false,
+        code: 'bad-conflict'
+      })
+      expect(parseIntent({ kind: 'dispute-divergent', first: text, second: text }, asker)).toMatchObject({
+        ok: false,
+        code: 'bad-conflict'
+      })
     }
   })
 })

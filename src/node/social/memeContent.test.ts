@@ -14,7 +14,10 @@ const draft = (content: MemeContentView, change: Partial<MemeDraft> = {}): MemeD
   targets: [],
   ...change
 })
-const picture = (layers: MemeLayer[], template = 1): MemeContentView => ({ format: 'picture', picture: { template, ground: 0, layers } })
+const picture = (layers: MemeLayer[], template = 1): MemeContentView => ({
+  format: 'picture',
+  picture: { template, ground: 0, layers }
+})
 const placed = {
   x: fc.integer({ min: -500, max: 1500 }),
   y: fc.integer({ min: -500, max: 1500 }),
@@ -42,7 +45,10 @@ const layers: fc.Arbitrary<MemeLayer> = fc.oneof(
     size: fc.integer({ min: 4, max: 120 }),
     turn: fc.constant(0),
     steps: fc
-      .array(fc.tuple(fc.integer({ min: -128, max: 127 }), fc.integer({ min: -128, max: 127 })), { minLength: 1, maxLength: 20 })
+      .array(fc.tuple(fc.integer({ min: -128, max: 127 }), fc.integer({ min: -128, max: 127 })), {
+        minLength: 1,
+        maxLength: 20
+      })
       .map(steps => steps.flat())
   })
 )
@@ -76,31 +82,51 @@ describe('conversion between meme drafts and payloads', () => {
     ['text without a visible character', draft({ format: 'text', text: ' \u200b\n' })],
     ['five tags', draft({ format: 'text', text: 'gm' }, { tags: ['a', 'b', 'c', 'd', 'e'] })],
     ['a reference that is not a hash', draft({ format: 'text', text: 'gm' }, { references: ['<script>'] })],
-    ['nine targets', draft({ format: 'text', text: 'gm' }, { targets: Array.from({ length: 9 }, (_, i) => String(i).repeat(64)) })],
-    ['a fractional coordinate', draft(picture([{ kind: 'sticker', x: 0.5, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
-    ['a NaN coordinate', draft(picture([{ kind: 'sticker', x: NaN, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
+    [
+      'nine targets',
+      draft({ format: 'text', text: 'gm' }, { targets: Array.from({ length: 9 }, (_, i) => String(i).repeat(64)) })
+    ],
+    [
+      'a fractional coordinate',
+      draft(picture([{ kind: 'sticker', x: 0.5, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))
+    ],
+    [
+      'a NaN coordinate',
+      draft(picture([{ kind: 'sticker', x: NaN, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))
+    ],
     ['a template number above 255', draft(picture([], 256))]
   ])('rejects %s', (_, bad) => expect(payloadOfDraft(bad).ok).toBe(false))
 })
 
 describe('arbitrary text in any field', () => {
-  it.each(Object.entries(TYPED_TEXT))('turns %s into either a valid payload or a rejection with a code', (_, { verdict, make }) => {
-    fc.assert(
-      fc.property(fc.gen(), g => {
-        const text = make(below => g(fc.nat, { max: below - 1 }))
-        const layer: MemeLayer = { kind: 'text', x: 0, y: 0, size: 60, turn: 0, colour: 0, text, style: 'bold' }
-        for (const content of [picture([layer]), { format: 'text', text }, { format: 'ascii', text }] as MemeContentView[]) {
-          const payload = payloadOfDraft(draft(content, { caption: text, tags: [text] }))
-          if (!payload.ok) {
-            expect(payload.code).toMatch(/^(empty-text|text-too-long)$/)
-            expect(content.format === 'text' && verdict !== 'open', 'text with a visible character must be accepted').toBe(false)
-            continue
+  it.each(Object.entries(TYPED_TEXT))(
+    'turns %s into either a valid payload or a rejection with a code',
+    (_, { verdict, make }) => {
+      fc.assert(
+        fc.property(fc.gen(), g => {
+          const text = make(below => g(fc.nat, { max: below - 1 }))
+          const layer: MemeLayer = { kind: 'text', x: 0, y: 0, size: 60, turn: 0, colour: 0, text, style: 'bold' }
+          for (const content of [
+            picture([layer]),
+            { format: 'text', text },
+            { format: 'ascii', text }
+          ] as MemeContentView[]) {
+            const payload = payloadOfDraft(draft(content, { caption: text, tags: [text] }))
+            if (!payload.ok) {
+              expect(payload.code).toMatch(/^(empty-text|text-too-long)$/)
+              expect(
+                content.format === 'text' && verdict !== 'open',
+                'text with a visible character must be accepted'
+              ).toBe(false)
+              continue
+            }
+            expect(decodeContent(payload.value.format, payload.value.recipe).ok).toBe(true)
+            if (verdict === 'plain' && content.format !== 'ascii')
+              expect(contentView(payload.value.format, payload.value.recipe)).toEqual(content)
+            for (const bytes of [payload.value.caption, ...payload.value.tags]) expect(fromUtf8(bytes)).not.toBeNull()
           }
-          expect(decodeContent(payload.value.format, payload.value.recipe).ok).toBe(true)
-          if (verdict === 'plain' && content.format !== 'ascii') expect(contentView(payload.value.format, payload.value.recipe)).toEqual(content)
-          for (const bytes of [payload.value.caption, ...payload.value.tags]) expect(fromUtf8(bytes)).not.toBeNull()
-        }
-      })
-    )
-  })
+        })
+      )
+    }
+  )
 })

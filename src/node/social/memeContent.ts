@@ -32,11 +32,21 @@ const STYLES: readonly TextStyle[] = ['bold', 'outlined', 'mono', 'plate']
 
 /** @returns null for a text layer without a visible character, which is dropped */
 function layerOf(layer: MemeLayer): Layer | null {
-  const placed = { x: layer.x + ORIGIN, y: layer.y + ORIGIN, size: layer.size, turn: layer.turn, colour: layer.colour, style: 0, data: new Uint8Array(0) }
+  const placed = {
+    x: layer.x + ORIGIN,
+    y: layer.y + ORIGIN,
+    size: layer.size,
+    turn: layer.turn,
+    colour: layer.colour,
+    style: 0,
+    data: new Uint8Array(0)
+  }
   switch (layer.kind) {
     case 'text': {
       const text = sanitiseMemeText(layer.text, LAYER_TEXT_RULE)
-      return checkMemeText(text, LAYER_TEXT_RULE) === null ? { ...placed, kind: LAYER_TEXT, style: STYLES.indexOf(layer.style), data: utf8(text) } : null
+      return checkMemeText(text, LAYER_TEXT_RULE) === null
+        ? { ...placed, kind: LAYER_TEXT, style: STYLES.indexOf(layer.style), data: utf8(text) }
+        : null
     }
     case 'sticker':
       return { ...placed, kind: LAYER_STICKER, style: layer.sticker }
@@ -47,7 +57,8 @@ function layerOf(layer: MemeLayer): Layer | null {
 
 function layerView({ kind, x, y, size, turn, colour, style, data }: Layer): MemeLayer {
   const placed = { x: x - ORIGIN, y: y - ORIGIN, size, turn, colour }
-  if (kind === LAYER_TEXT) return { ...placed, kind: 'text', text: fromUtf8(data) ?? '', style: STYLES[style] ?? 'bold' }
+  if (kind === LAYER_TEXT)
+    return { ...placed, kind: 'text', text: fromUtf8(data) ?? '', style: STYLES[style] ?? 'bold' }
   if (kind === LAYER_STICKER) return { ...placed, kind: 'sticker', sticker: style }
   return { ...placed, kind: 'stroke', steps: [...new Int8Array(data.buffer, data.byteOffset, data.length)] }
 }
@@ -68,7 +79,8 @@ function contentOf(view: MemeContentView, remix: boolean): MemeContent {
 export function contentView(format: number, recipe: Uint8Array): MemeContentView | null {
   const content = decodeContent(format, recipe)
   if (!content.ok) return null
-  if ('text' in content.value) return { format: content.value.format === FORMAT_ASCII ? 'ascii' : 'text', text: content.value.text }
+  if ('text' in content.value)
+    return { format: content.value.format === FORMAT_ASCII ? 'ascii' : 'text', text: content.value.text }
   const { template, ground, layers } = content.value.recipe
   return { format: 'picture', picture: { template, ground, layers: layers.map(layerView) } }
 }
@@ -83,10 +95,16 @@ export function payloadOfDraft({ content, caption, tags, references, targets }: 
   const made = contentOf(content, references.length > 0)
   const recipe = encodeContent(made)
   if (!recipe.ok) return recipe
-  const validTags = [...new Set(tags.map(tag => sanitiseMemeText(tag, TAG_RULE).trim()))].filter(tag => checkMemeText(tag, TAG_RULE) === null)
+  const validTags = [...new Set(tags.map(tag => sanitiseMemeText(tag, TAG_RULE).trim()))].filter(
+    tag => checkMemeText(tag, TAG_RULE) === null
+  )
   if (validTags.length > MAX_MEME_TAGS) return fail('bad-meme', `a meme can have at most ${MAX_MEME_TAGS} tags`)
   const named = { references: parseIds(references, MAX_MEME_REFERENCES), targets: parseIds(targets, MAX_MEME_TARGETS) }
-  if (named.references === null || named.targets === null) return fail('bad-meme', `a meme can have at most ${MAX_MEME_REFERENCES} references and ${MAX_MEME_TARGETS} targets, each given as 64 hex digits`)
+  if (named.references === null || named.targets === null)
+    return fail(
+      'bad-meme',
+      `a meme can have at most ${MAX_MEME_REFERENCES} references and ${MAX_MEME_TARGETS} targets, each given as 64 hex digits`
+    )
   const tidyCaption = sanitiseMemeText(caption, CAPTION_RULE)
   return ok({
     format: made.format,

@@ -44,12 +44,16 @@ export function latestState(core: NodeCore): WorldState {
 }
 
 /** @param before only memes with a lower number are returned; null starts at the newest */
-export function memesBelow(state: WorldState, before: number | null): { records: MemeRecord[]; total: number; next: number | null } {
+export function memesBelow(
+  state: WorldState,
+  before: number | null
+): { records: MemeRecord[]; total: number; next: number | null } {
   const { count: total, records } = state.view.memes
   const from = Math.min(before ?? total, total)
   const oldestNumber = Math.max(0, total - records.length)
   const page: MemeRecord[] = []
-  for (let number = from - 1; number >= oldestNumber && page.length < MEME_PAGE_SIZE; number--) page.push(memeAt(state, number % MAX_MEMES))
+  for (let number = from - 1; number >= oldestNumber && page.length < MEME_PAGE_SIZE; number--)
+    page.push(memeAt(state, number % MAX_MEMES))
   const last = from - page.length
   return { records: page, total, next: last > oldestNumber ? last : null }
 }
@@ -106,7 +110,12 @@ function nameOfReaction(kind: number): ReactionName | null {
   return name === undefined || name === 'reference' ? null : name
 }
 
-function suggestionFor(state: WorldState, viewer: AgentRecord, place: number, { creator, quality, relevance }: MemeRecord): MemeView['suggestion'] {
+function suggestionFor(
+  state: WorldState,
+  viewer: AgentRecord,
+  place: number,
+  { creator, quality, relevance }: MemeRecord
+): MemeView['suggestion'] {
   const personality = personalityOfRecord(viewer)
   const creatorIndex = state.positionOf(creator)
   const trust = creatorIndex === null ? 0 : trustIn(state, place, creatorIndex, state.height)
@@ -117,7 +126,12 @@ function suggestionFor(state: WorldState, viewer: AgentRecord, place: number, { 
  * Returns the scores from when the meme was published. Scoring it again would compare it with
  * itself and find it unoriginal.
  */
-const ratingOf = ({ creativity, relevance, virality, quality }: MemeRecord): MemeQuality => ({ creativity, relevance, virality, quality })
+const ratingOf = ({ creativity, relevance, virality, quality }: MemeRecord): MemeQuality => ({
+  creativity,
+  relevance,
+  virality,
+  quality
+})
 
 /** Scores a payload against the latest state, using the same functions as block execution. */
 export function inspectMeme(core: NodeCore, payload: MemePayload): MemeInspection {

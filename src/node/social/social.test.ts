@@ -25,7 +25,11 @@ const NODES = 4
 
 let cluster: TestCluster
 beforeEach(() => {
-  cluster = new TestCluster({ verify: check => verifier.verify(check), founders: NODES, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  cluster = new TestCluster({
+    verify: check => verifier.verify(check),
+    founders: NODES,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+  })
   cluster.run(3000)
 })
 
@@ -33,7 +37,8 @@ const keyOf = (node: number) => cluster.cores[node]!.publicKey
 const hexOf = (node: number) => toHex(keyOf(node))
 const storedBlocks = async (node: number, from: number, count: number) =>
   [...cluster.stores[node]!.blocks.values()].filter(({ height }) => height >= from && height < from + count)
-const galleryOf = (node: number) => new Gallery(cluster.cores[node]!, { range: (from, count) => storedBlocks(node, from, count) }, async () => null)
+const galleryOf = (node: number) =>
+  new Gallery(cluster.cores[node]!, { range: (from, count) => storedBlocks(node, from, count) }, async () => null)
 const socialOf = (node: number) => new SocialViewCache(cluster.cores[node]!).view()
 const draftOf = (text: string, change: Partial<MemeDraft> = {}): MemeDraft => ({
   content: { format: 'text', text },
@@ -59,7 +64,8 @@ function submit(node: number, intent: TransactionIntent): string | null {
 /** Returns the node's feed entries about memes and alliances, oldest first. */
 function feedOf(node: number) {
   const narrator = new Narrator('owner')
-  for (const event of cluster.events[node]!) if (event.kind === 'social') narrator.narrate(cluster.cores[node]!, event, 0)
+  for (const event of cluster.events[node]!)
+    if (event.kind === 'social') narrator.narrate(cluster.cores[node]!, event, 0)
   return narrator.since(0)
 }
 
@@ -74,7 +80,11 @@ describe('memes', () => {
     const draft = draftOf('Roses are red,\nblocks are final')
     const inspection = galleryOf(0).inspect(draft)
     if (!inspection.ok) throw new Error(inspection.code)
-    expect(inspection.value).toMatchObject({ sizeBytes: 31, published: false, quality: { creativity: 1000, relevance: 0, virality: 300, quality: 390 } })
+    expect(inspection.value).toMatchObject({
+      sizeBytes: 31,
+      published: false,
+      quality: { creativity: 1000, relevance: 0, virality: 300, quality: 390 }
+    })
     expect(submit(0, { kind: 'meme', draft, attach: false })).toBeNull()
     cluster.run(8000)
     for (let node = 0; node < NODES; node++) {
@@ -109,9 +119,13 @@ describe('memes', () => {
         return has && block.ok ? { block: block.value, parent: null, notarisation: null, finalisation: null } : null
       })
     const [served, unserved] = [gallery(true), gallery(false)]
-    for (const each of [served, served]) expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: draft.content, caption: 'so true' }] } })
+    for (const each of [served, served])
+      expect(await each.page(null)).toMatchObject({
+        value: { memes: [{ content: draft.content, caption: 'so true' }] }
+      })
     expect(asked).toHaveLength(1)
-    for (const each of [unserved, unserved]) expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
+    for (const each of [unserved, unserved])
+      expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
     expect(asked).toHaveLength(2)
   })
 
@@ -175,7 +189,8 @@ describe('memes', () => {
       expect(entry).toMatchObject({ kind: 'social', agents: [hexOf(0)] })
       expect(entry!.text).toMatch(new RegExp(`^#${entry!.height}: .+ publishes a meme \\(text\\): “see #1”\\.$`))
     }
-    for (let i = 0; i < 20; i++) expect(submit(1, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
+    for (let i = 0; i < 20; i++)
+      expect(submit(1, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
     cluster.run(8000)
     const perBlock = new Map<number, number>()
     for (const { height } of feedOf(2)) perBlock.set(height!, (perBlock.get(height!) ?? 0) + 1)
@@ -184,7 +199,8 @@ describe('memes', () => {
 
   it('pages through all memes from newest to oldest without repeats', async () => {
     const count = 30
-    for (let i = 0; i < count; i++) expect(submit(i % NODES, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
+    for (let i = 0; i < count; i++)
+      expect(submit(i % NODES, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
     cluster.run(20_000)
     const numbers: number[] = []
     for (let before: number | null = null; ;) {
@@ -213,7 +229,15 @@ describe('alliances', () => {
   function propose() {
     const [best] = socialOf(0).suggestions
     if (best === undefined) throw new Error('expected at least one suggested ally')
-    expect(submit(0, { kind: 'propose-alliance', members: [best.publicKey], purpose: 'blockProduction', label: '', terms: best.terms })).toBeNull()
+    expect(
+      submit(0, {
+        kind: 'propose-alliance',
+        members: [best.publicKey],
+        purpose: 'blockProduction',
+        label: '',
+        terms: best.terms
+      })
+    ).toBeNull()
     cluster.run(6000)
     return { best, target: [0, 1, 2, 3].find(node => hexOf(node) === best.publicKey)! }
   }
@@ -222,7 +246,13 @@ describe('alliances', () => {
     const { best, target } = propose()
     expect(best.terms.durationBlocks).toBe(Math.ceil(3_600_000 / cluster.network.genesis.config.blockIntervalMs))
     const [offer] = socialOf(target).alliances
-    expect(offer).toMatchObject({ status: 'offered', purpose: 'blockProduction', mine: true, signedByMe: false, terms: best.terms })
+    expect(offer).toMatchObject({
+      status: 'offered',
+      purpose: 'blockProduction',
+      mine: true,
+      signedByMe: false,
+      terms: best.terms
+    })
     // An agent that already has an offer is not suggested again.
     expect(socialOf(0).suggestions.some(({ publicKey }) => publicKey === best.publicKey)).toBe(false)
     expect(submit(target, { kind: 'accept-alliance', alliance: offer!.id })).toBeNull()

@@ -40,7 +40,9 @@ beforeEach(() => {
 })
 
 const hexOf = (node: number): string => toHex(cluster.cores[node]!.publicKey)
-const configOf = (change: { meme?: Partial<ProducerConfig['meme']>; social?: Partial<ProducerConfig['social']> } = {}): ProducerConfig => ({
+const configOf = (
+  change: { meme?: Partial<ProducerConfig['meme']>; social?: Partial<ProducerConfig['social']> } = {}
+): ProducerConfig => ({
   ...DEFAULT_CONFIG,
   meme: { ...DEFAULT_CONFIG.meme, enabled: true, qualityThreshold: 0, ...change.meme },
   social: { ...DEFAULT_CONFIG.social, allianceFormation: true, influenceThreshold: 0, ...change.social }
@@ -77,9 +79,15 @@ describe('interaction with validators', () => {
     for (const core of cluster.cores) {
       const { final } = core.tree
       expect(core.rounds.peek(final.height)!.finalisation!.signatures.length).toBeGreaterThanOrEqual(3)
-      const opinions = Array.from({ length: 5 }, (_, i) => core.tree.at(final.height - i)[0]!).flatMap(entry => core.opinions.forBlock(entry.height, entry.hash))
+      const opinions = Array.from({ length: 5 }, (_, i) => core.tree.at(final.height - i)[0]!).flatMap(entry =>
+        core.opinions.forBlock(entry.height, entry.hash)
+      )
       expect(new Set(opinions.map(({ agent }) => toHex(agent))).size).toBe(NODES)
-      const kinds = new Set(cluster.events[cluster.cores.indexOf(core)]!.flatMap(event => (event.kind === 'social' ? [event.transaction.kind] : [])))
+      const kinds = new Set(
+        cluster.events[cluster.cores.indexOf(core)]!.flatMap(event =>
+          event.kind === 'social' ? [event.transaction.kind] : []
+        )
+      )
       expect(kinds.size, 'memes and reactions to them').toBeGreaterThanOrEqual(2)
     }
   })
@@ -88,11 +96,14 @@ describe('interaction with validators', () => {
 describe('trust and influence', () => {
   it('lists the same trust relations on every node and changes influence over time', () => {
     for (let node = 0; node < NODES; node++) configure(node, configOf())
-    const before = cluster.cores.map(core => new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence]))
+    const before = cluster.cores.map(core =>
+      new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence])
+    )
     runAgents(60_000)
     cluster.run(6000)
     const views = cluster.cores.map(core => new SocialViewCache(core).view())
-    const relations = (view: (typeof views)[number]) => view.trust.map(({ from, to, trust }) => `${from}>${to}: ${trust}`).sort()
+    const relations = (view: (typeof views)[number]) =>
+      view.trust.map(({ from, to, trust }) => `${from}>${to}: ${trust}`).sort()
     expect(relations(views[0]!).length).toBeGreaterThan(3)
     expect(new Set(views[0]!.trust.map(({ from }) => from)).size).toBe(NODES)
     for (const view of views) expect(relations(view)).toEqual(relations(views[0]!))
@@ -101,7 +112,7 @@ describe('trust and influence', () => {
 })
 
 describe('updates from other agents', () => {
-  it('shows an agent\'s status and excludes it from the meme audience unless it is active', () => {
+  it("shows an agent's status and excludes it from the meme audience unless it is active", () => {
     configure(0, configOf())
     const statusOf = (node: number) => cluster.cores.map(core => core.agent(cluster.cores[node]!.publicKey)?.status)
     const audience = () => agents[0]!.life().preferences.map(({ publicKey }) => publicKey)
@@ -115,12 +126,14 @@ describe('updates from other agents', () => {
       send(1, { kind: 'profile', status })
       runAgents(10_000, [0])
       expect(statusOf(1)).toEqual(Array.from({ length: NODES }, () => number))
-      expect(agentsView(cluster.cores[2]!, new Set()).find(({ publicKey }) => publicKey === hexOf(1))?.status).toBe(status)
+      expect(agentsView(cluster.cores[2]!, new Set()).find(({ publicKey }) => publicKey === hexOf(1))?.status).toBe(
+        status
+      )
       expect(audience().includes(hexOf(1))).toBe(status === 'active')
     }
   })
 
-  it('drops an invalid transaction without affecting the other agents\' updates', () => {
+  it("drops an invalid transaction without affecting the other agents' updates", () => {
     configure(0, configOf())
     runAgents(6000, [0])
     // Node 1 cannot react to a meme that does not exist. That must not delay the transactions of
@@ -130,13 +143,15 @@ describe('updates from other agents', () => {
     send(2, { kind: 'profile', personality: 'greedy' })
     send(3, { kind: 'profile', personality: 'strategic' })
     runAgents(10_000, [0])
-    const types = Object.fromEntries(agents[0]!.life().preferences.map(({ publicKey, personality }) => [publicKey, personality]))
+    const types = Object.fromEntries(
+      agents[0]!.life().preferences.map(({ publicKey, personality }) => [publicKey, personality])
+    )
     expect([types[hexOf(2)], types[hexOf(3)]]).toEqual(['greedy', 'strategic'])
   })
 })
 
 describe('configuration', () => {
-  it('follows the node\'s current configuration for both memes and alliances', () => {
+  it("follows the node's current configuration for both memes and alliances", () => {
     configure(0, configOf({ meme: { enabled: false }, social: { allianceFormation: false } }))
     expect(cluster.cores[0]!.production.config.meme.enabled).toBe(false)
     const quiet = runAgents(15_000, [0])[0]!.map(({ kind }) => kind)
@@ -154,7 +169,10 @@ describe('configuration', () => {
     const intents = runAgents(30_000, [0, 1])
     expect(intents[0]!.some(({ kind }) => kind === 'meme')).toBe(true)
     expect(intents[1]!.some(({ kind }) => kind === 'meme' || kind === 'interact' || kind === 'react')).toBe(false)
-    expect([agents[0]!.life().memeStrategy, cluster.cores[1]!.production.config.social.relationshipStrategy]).toEqual(['template', 'hermit'])
+    expect([agents[0]!.life().memeStrategy, cluster.cores[1]!.production.config.social.relationshipStrategy]).toEqual([
+      'template',
+      'hermit'
+    ])
   })
 })
 
@@ -168,8 +186,14 @@ describe('moods of the emotional personality', () => {
   function moods(): Map<number, number> {
     const core = cluster.cores[EMOTIONAL]!
     const found = new Map<number, number>()
-    for (let entry = core.tree.get(core.tree.final.hash); entry !== undefined && entry.height > 0; entry = core.tree.get(entry.parent)) {
-      const own = core.opinions.forBlock(entry.height, entry.hash).find(({ agent }) => toHex(agent) === hexOf(EMOTIONAL))
+    for (
+      let entry = core.tree.get(core.tree.final.hash);
+      entry !== undefined && entry.height > 0;
+      entry = core.tree.get(entry.parent)
+    ) {
+      const own = core.opinions
+        .forBlock(entry.height, entry.hash)
+        .find(({ agent }) => toHex(agent) === hexOf(EMOTIONAL))
       if (own === undefined || toHex(entry.header.proposer) === hexOf(EMOTIONAL)) continue
       found.set(entry.height, decodeOpinion(own).reasons.find(({ code }) => reasonName(code) === 'mood')?.points ?? 0)
     }
@@ -177,7 +201,8 @@ describe('moods of the emotional personality', () => {
   }
 
   it('becomes happy for four blocks after a good meme, which can be verified from the chain', () => {
-    for (let node = 0; node < NODES; node++) configure(node, configOf({ meme: { creationStrategy: 'adaptive' }, social: { allianceFormation: false } }))
+    for (let node = 0; node < NODES; node++)
+      configure(node, configOf({ meme: { creationStrategy: 'adaptive' }, social: { allianceFormation: false } }))
     runAgents(60_000)
     const memes = [...recentMemes(cluster.cores[0]!.head().state!)]
     expect(memes.some(({ quality }) => quality > 700)).toBe(true)
@@ -194,16 +219,21 @@ describe('moods of the emotional personality', () => {
       [0, 1],
       [2, EMOTIONAL]
     ] as const) {
-      const { terms } = new SocialViewCache(cluster.cores[from]!).view().suggestions.find(({ publicKey }) => publicKey === hexOf(to))!
+      const { terms } = new SocialViewCache(cluster.cores[from]!)
+        .view()
+        .suggestions.find(({ publicKey }) => publicKey === hexOf(to))!
       send(from, { kind: 'propose-alliance', members: [hexOf(to)], purpose: 'blockProduction', label: '', terms })
       cluster.run(6000)
       const [offer] = new SocialViewCache(cluster.cores[to]!).view().alliances.filter(({ mine }) => mine)
       send(to, { kind: 'accept-alliance', alliance: offer!.id })
       cluster.run(14_000)
     }
-    const formed = cluster.cores[EMOTIONAL]!.agent(cluster.cores[EMOTIONAL]!.publicKey)!.alliances.map(id => cluster.cores[0]!.head().state!.alliance(id)!.formedAt)
+    const formed = cluster.cores[EMOTIONAL]!.agent(cluster.cores[EMOTIONAL]!.publicKey)!.alliances.map(
+      id => cluster.cores[0]!.head().state!.alliance(id)!.formedAt
+    )
     expect(formed).toHaveLength(1)
-    for (const [height, points] of moods()) expect(points, `#${height}`).toBe(height > formed[0]! && height < formed[0]! + 5 ? 100 : 0)
+    for (const [height, points] of moods())
+      expect(points, `#${height}`).toBe(height > formed[0]! && height < formed[0]! + 5 ? 100 : 0)
     expect([...moods().values()]).toContain(100)
   })
 })

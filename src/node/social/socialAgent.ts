@@ -92,11 +92,20 @@ export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldSta
     agents: otherAgentsOf(core, head, state, me, incoming),
     alliances: alliancesOf(core, state),
     memes,
-    recentTags: [...memes.flatMap(({ tags, height: at }) => (at + EFFECTIVENESS_WINDOW_BLOCKS >= height ? tags : [])), ...recentDramas(state)]
+    recentTags: [
+      ...memes.flatMap(({ tags, height: at }) => (at + EFFECTIVENESS_WINDOW_BLOCKS >= height ? tags : [])),
+      ...recentDramas(state)
+    ]
   }
 }
 
-function otherAgentsOf(core: NodeCore, head: BlockEntry, state: WorldState, me: number, incoming: ReadonlyMap<number, number>): OtherAgent[] {
+function otherAgentsOf(
+  core: NodeCore,
+  head: BlockEntry,
+  state: WorldState,
+  me: number,
+  incoming: ReadonlyMap<number, number>
+): OtherAgent[] {
   const opinions = opinionsOnOwnBlocks(core, head)
   const weights = core.rounds.setAt(core.rounds.round)?.weights
   return state
@@ -124,13 +133,22 @@ function otherAgentsOf(core: NodeCore, head: BlockEntry, state: WorldState, me: 
 function opinionsOnOwnBlocks(core: NodeCore, head: BlockEntry): Map<string, { approvals: number; rejections: number }> {
   const found = new Map<string, { approvals: number; rejections: number }>()
   let scanned = 0
-  for (let entry: BlockEntry | undefined = head; entry !== undefined && scanned < EFFECTIVENESS_WINDOW_BLOCKS; entry = core.tree.get(entry.parent)) {
+  for (
+    let entry: BlockEntry | undefined = head;
+    entry !== undefined && scanned < EFFECTIVENESS_WINDOW_BLOCKS;
+    entry = core.tree.get(entry.parent)
+  ) {
     scanned++
     if (!equalBytes(entry.header.proposer, core.publicKey)) continue
     for (const { agent, verdict } of core.opinions.forBlock(entry.height, entry.hash)) {
       const key = cachedHex(agent)
       const known = found.get(key) ?? { approvals: 0, rejections: 0 }
-      found.set(key, verdict === VERDICT_APPROVE ? { ...known, approvals: known.approvals + 1 } : { ...known, rejections: known.rejections + 1 })
+      found.set(
+        key,
+        verdict === VERDICT_APPROVE
+          ? { ...known, approvals: known.approvals + 1 }
+          : { ...known, rejections: known.rejections + 1 }
+      )
     }
   }
   return found
@@ -156,7 +174,8 @@ function memesOf(core: NodeCore, state: WorldState, me: number): SeenMeme[] {
   for (const record of recentMemes(state)) {
     if (seen.length >= MAX_OBSERVED_MEMES) break
     const { reactions } = influenceAt(state, record.number % MAX_MEMES)
-    const count = (name: string): number => reactions.filter(({ kind }) => REACTIONS.find(({ number }) => number === kind)?.name === name).length
+    const count = (name: string): number =>
+      reactions.filter(({ kind }) => REACTIONS.find(({ number }) => number === kind)?.name === name).length
     seen.push({
       id: toHex(record.id),
       creator: toHex(record.creator),

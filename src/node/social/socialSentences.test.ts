@@ -17,11 +17,15 @@ const transaction = (kind: number, payload = new Uint8Array(0)): Transaction => 
 
 describe('speech bubble text', () => {
   it('has a short, distinct remark for each transaction kind', () => {
-    const remarks = [TX_MEME, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK].map(kind => speechBubbleText(transaction(kind)))
+    const remarks = [TX_MEME, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK].map(kind =>
+      speechBubbleText(transaction(kind))
+    )
     expect(remarks).toEqual(['Look at this!', 'Allies?', 'Allies!', 'Count me out.'])
   })
   it('has a remark for every reaction', () => {
-    const remarks = REACTIONS.map(({ number }) => speechBubbleText(transaction(TX_REACT, encode(ReactPayload, { meme: new Uint8Array(32), reaction: number }))))
+    const remarks = REACTIONS.map(({ number }) =>
+      speechBubbleText(transaction(TX_REACT, encode(ReactPayload, { meme: new Uint8Array(32), reaction: number })))
+    )
     expect(remarks).toEqual(['Love it!', 'Nice one!', 'Not for me.', 'Look what I made of it!', 'Hm.'])
   })
 })

@@ -21,7 +21,13 @@ export function memeIdOf({ kind, payload }: Transaction): string | null {
  * Limits the feed entries per block, so that a block full of memes does not crowd out other events.
  */
 const MAX_SOCIAL_EVENTS_PER_BLOCK = 4
-const SOCIAL_TX_KINDS: ReadonlySet<number> = new Set([TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK])
+const SOCIAL_TX_KINDS: ReadonlySet<number> = new Set([
+  TX_MEME,
+  TX_REACT,
+  TX_ALLIANCE,
+  TX_ALLIANCE_SIGN,
+  TX_ALLIANCE_BREAK
+])
 
 export const isSocial = ({ kind }: Transaction): boolean => SOCIAL_TX_KINDS.has(kind)
 
@@ -31,10 +37,19 @@ export const isSocial = ({ kind }: Transaction): boolean => SOCIAL_TX_KINDS.has(
  */
 export function socialTransactionsForFeed(transactions: readonly Transaction[]): Transaction[] {
   const social = transactions.filter(isSocial)
-  return [...social.filter(({ kind }) => kind !== TX_REACT), ...social.filter(({ kind }) => kind === TX_REACT)].slice(0, MAX_SOCIAL_EVENTS_PER_BLOCK)
+  return [...social.filter(({ kind }) => kind !== TX_REACT), ...social.filter(({ kind }) => kind === TX_REACT)].slice(
+    0,
+    MAX_SOCIAL_EVENTS_PER_BLOCK
+  )
 }
 
-const REMARKS: Record<string, string> = { love: 'Love it!', like: 'Nice one!', neutral: 'Hm.', dislike: 'Not for me.', reference: 'Look what I made of it!' }
+const REMARKS: Record<string, string> = {
+  love: 'Love it!',
+  like: 'Nice one!',
+  neutral: 'Hm.',
+  dislike: 'Not for me.',
+  reference: 'Look what I made of it!'
+}
 
 /** Returns the short remark shown in the sender's speech bubble. */
 export function speechBubbleText({ kind, payload }: Transaction): string {
@@ -50,7 +65,12 @@ export function speechBubbleText({ kind, payload }: Transaction): string {
  * Builds the feed entry for a social transaction. The block number comes first, because the
  * remaining text may be user input and a number in it must not become a link.
  */
-export function socialFeedEntry(height: number, hash: string, transaction: Transaction, nameOf: (publicKey: Uint8Array) => string): FeedEntry {
+export function socialFeedEntry(
+  height: number,
+  hash: string,
+  transaction: Transaction,
+  nameOf: (publicKey: Uint8Array) => string
+): FeedEntry {
   const { sender, kind } = transaction
   const text = `#${height}: ${socialSentence(transaction, nameOf(sender), nameOf)}.`
   const entry: FeedEntry = { kind: 'social', text, height, hash, agents: [toHex(sender)] }
@@ -58,7 +78,11 @@ export function socialFeedEntry(height: number, hash: string, transaction: Trans
   return { ...entry, says: speechBubbleText(transaction), ...(kind === TX_REACT ? { aside: true } : {}) }
 }
 
-export function socialSentence({ kind, payload }: Transaction, sender: string, nameOf: (publicKey: Uint8Array) => string): string {
+export function socialSentence(
+  { kind, payload }: Transaction,
+  sender: string,
+  nameOf: (publicKey: Uint8Array) => string
+): string {
   switch (kind) {
     case TX_MEME: {
       const meme = decode(MemePayload, payload)

@@ -58,15 +58,31 @@ export class SocialViewCache {
 
 function socialView(core: NodeCore, state: WorldState, weighings: WeighingCache): SocialView {
   const { memes, social } = state.view
-  const conflictSource = { state, self: core.publicKey, nameOf: (key: Uint8Array) => nameOf(core, key), stateAt: (height: number) => stateAt(core, height) }
+  const conflictSource = {
+    state,
+    self: core.publicKey,
+    nameOf: (key: Uint8Array) => nameOf(core, key),
+    stateAt: (height: number) => stateAt(core, height)
+  }
   const shownAgents = shownAgentsOf(core, state)
   const alliances = newestAlliances(core.publicKey, state)
   return {
-    poll: pollView(customMemory(state, poll), state.positionOf(core.publicKey), place => nameOf(core, state.agentAt(place).publicKey)),
-    memes: { total: memes.count, version: toHex(memes.hashTreeRoot()).slice(0, 16) + toHex(social.memeInfluence.hashTreeRoot()).slice(0, 16) },
-    influence: shownAgents.map(({ publicKey, parts, personality }) => ({ publicKey, personality: personality.type, ...parts })),
+    poll: pollView(customMemory(state, poll), state.positionOf(core.publicKey), place =>
+      nameOf(core, state.agentAt(place).publicKey)
+    ),
+    memes: {
+      total: memes.count,
+      version: toHex(memes.hashTreeRoot()).slice(0, 16) + toHex(social.memeInfluence.hashTreeRoot()).slice(0, 16)
+    },
+    influence: shownAgents.map(({ publicKey, parts, personality }) => ({
+      publicKey,
+      personality: personality.type,
+      ...parts
+    })),
     suggestions: suggestionsOf(core, state, shownAgents, alliances),
-    alliances: alliances.map(alliance => allianceView({ self: core.publicKey, nameOf: key => nameOf(core, key) }, alliance)),
+    alliances: alliances.map(alliance =>
+      allianceView({ self: core.publicKey, nameOf: key => nameOf(core, key) }, alliance)
+    ),
     trust: trustOf(shownAgents),
     drama: dramaOf(core, state),
     conflicts: conflictViews(conflictSource, weighings),
@@ -91,7 +107,15 @@ function shownAgentsOf(core: NodeCore, state: WorldState): ShownAgent[] {
     const record = records[place]!
     const incoming = trustAsOf(cachedRelationsOf(state, place), state.height)
     const parts = influenceParts(record, incoming, activeAlliances(state, record).length, state.height)
-    return { place, record, publicKey: cachedHex(record.publicKey), personality: personalityOfRecord(record), incoming, influence: parts.influence, parts }
+    return {
+      place,
+      record,
+      publicKey: cachedHex(record.publicKey),
+      personality: personalityOfRecord(record),
+      incoming,
+      influence: parts.influence,
+      parts
+    }
   })
 }
 
@@ -109,7 +133,9 @@ function shownAgentIndexes(core: NodeCore, state: WorldState): number[] {
  * still in.
  */
 export function alliancesNaming(publicKey: Uint8Array, state: WorldState): AllianceRecord[] {
-  return newestAlliances(publicKey, state).filter(({ offer }) => offer.members.some(member => equalBytes(member, publicKey)))
+  return newestAlliances(publicKey, state).filter(({ offer }) =>
+    offer.members.some(member => equalBytes(member, publicKey))
+  )
 }
 
 /** Returns the recent alliances, newest first, followed by any older ones that this agent is in. */
@@ -117,7 +143,8 @@ function newestAlliances(publicKey: Uint8Array, state: WorldState): AllianceReco
   const { allianceCount, alliances } = state.view.social
   const shown: AllianceRecord[] = []
   const oldestNumber = Math.max(0, allianceCount - alliances.length, allianceCount - MAX_ALLIANCES_SHOWN)
-  for (let number = allianceCount - 1; number >= oldestNumber; number--) shown.push(alliances.getReadonly(number % MAX_ALLIANCES).toValue())
+  for (let number = allianceCount - 1; number >= oldestNumber; number--)
+    shown.push(alliances.getReadonly(number % MAX_ALLIANCES).toValue())
   for (const id of state.agent(publicKey)?.alliances ?? []) {
     const own = state.alliance(id)
     if (own !== null && own.number < oldestNumber) shown.push(own)
@@ -125,12 +152,19 @@ function newestAlliances(publicKey: Uint8Array, state: WorldState): AllianceReco
   return shown
 }
 
-function suggestionsOf(core: NodeCore, state: WorldState, shownAgents: readonly ShownAgent[], alliances: readonly AllianceRecord[]): AllySuggestion[] {
+function suggestionsOf(
+  core: NodeCore,
+  state: WorldState,
+  shownAgents: readonly ShownAgent[],
+  alliances: readonly AllianceRecord[]
+): AllySuggestion[] {
   const own = state.agent(core.publicKey)
   if (own === null || own.status !== AGENT_ACTIVE) return []
   const self = personalityOfRecord(own)
   const open = alliances.filter(
-    ({ status, offer }) => (status === ALLIANCE_ACTIVE || status === ALLIANCE_OFFERED) && offer.members.some(member => equalBytes(member, own.publicKey))
+    ({ status, offer }) =>
+      (status === ALLIANCE_ACTIVE || status === ALLIANCE_OFFERED) &&
+      offer.members.some(member => equalBytes(member, own.publicKey))
   )
   const candidates = shownAgents
     .filter(({ record }) => !equalBytes(record.publicKey, own.publicKey))
@@ -142,7 +176,9 @@ function suggestionsOf(core: NodeCore, state: WorldState, shownAgents: readonly 
     }))
   return suggestAllies(self, candidates, state.config.blockIntervalMs).map(suggestion => ({
     publicKey: suggestion.candidate.publicKey,
-    name: nameFromBytes(shownAgents.find(({ publicKey }) => publicKey === suggestion.candidate.publicKey)!.record.name) ?? '',
+    name:
+      nameFromBytes(shownAgents.find(({ publicKey }) => publicKey === suggestion.candidate.publicKey)!.record.name) ??
+      '',
     personality: suggestion.candidate.personality.type,
     compatibility: suggestion.compatibility,
     influence: suggestion.candidate.influence,
@@ -165,15 +201,18 @@ function reasonsFor(self: Personality, { candidate, compatibility, terms }: Sugg
     reason: 'rationality'
   } as const
   const names = Object.keys(traitLabels) as (keyof typeof traitLabels)[]
-  const distance = (name: keyof typeof traitLabels): number => Math.abs(self.traits[name] - candidate.personality.traits[name])
+  const distance = (name: keyof typeof traitLabels): number =>
+    Math.abs(self.traits[name] - candidate.personality.traits[name])
   const nearest = names.reduce((best, name) => (distance(name) < distance(best) ? name : best))
   const reasons = [
     self.type === 'chaotic'
       ? `Your agent is chaotic, so it goes by personality type. This one is ${candidate.personality.type}.`
       : `Most similar trait: ${traitLabels[nearest]} (yours ${self.traits[nearest]}, theirs ${candidate.personality.traits[nearest]}).`
   ]
-  if (compatibility > PROPOSE_ABOVE) reasons.push(`With compatibility above ${PROPOSE_ABOVE}, your agent would propose this alliance on its own.`)
-  else if (compatibility <= ACCEPT_ABOVE) reasons.push(`An unlikely match: with compatibility of ${ACCEPT_ABOVE} or less, an agent like yours would decline.`)
+  if (compatibility > PROPOSE_ABOVE)
+    reasons.push(`With compatibility above ${PROPOSE_ABOVE}, your agent would propose this alliance on its own.`)
+  else if (compatibility <= ACCEPT_ABOVE)
+    reasons.push(`An unlikely match: with compatibility of ${ACCEPT_ABOVE} or less, an agent like yours would decline.`)
   if (terms.rewardShare > 0) reasons.push('Greedy agents want a share of the rewards, so the terms include one.')
   else if (terms.memeBoost >= 100) reasons.push('This agent cares about memes, so the terms include a meme boost.')
   return reasons

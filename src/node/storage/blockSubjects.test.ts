@@ -12,11 +12,20 @@ describe('subjectsOf', () => {
 
   it('indexes a meme by its id, references and targets, and a reaction by its meme', () => {
     const room = new Room(5)
-    const [first, second] = [utf8('the first'), utf8('the second')].map(recipe => toHex(memeId(1, recipe))) as [string, string]
-    expect(mineSubjects(room.submit(room.meme(1, 'the first')))).toEqual(expect.arrayContaining([first, agent(room, 1)]))
-    const remixed = mineSubjects(room.submit(room.meme(2, 'the second', { references: [memeId(1, utf8('the first'))], targets: [room.key(3)] })))
+    const [first, second] = [utf8('the first'), utf8('the second')].map(recipe => toHex(memeId(1, recipe))) as [
+      string,
+      string
+    ]
+    expect(mineSubjects(room.submit(room.meme(1, 'the first')))).toEqual(
+      expect.arrayContaining([first, agent(room, 1)])
+    )
+    const remixed = mineSubjects(
+      room.submit(room.meme(2, 'the second', { references: [memeId(1, utf8('the first'))], targets: [room.key(3)] }))
+    )
     expect(remixed).toEqual(expect.arrayContaining([first, second, agent(room, 2), agent(room, 3)]))
-    expect(mineSubjects(room.submit(room.react(3, memeId(1, utf8('the first')), 1)))).toEqual(expect.arrayContaining([first, agent(room, 3)]))
+    expect(mineSubjects(room.submit(room.react(3, memeId(1, utf8('the first')), 1)))).toEqual(
+      expect.arrayContaining([first, agent(room, 3)])
+    )
     expect(mineSubjects(room)).toEqual([
       agent(
         room,

@@ -17,7 +17,16 @@ import {
 import type { Block, Transaction } from '../../core/schema'
 import { agentIdOf } from '../../core/crypto/signing'
 import { memeId } from '../../core/state/memes'
-import { TX_ALLIANCE, TX_EVIDENCE, TX_INVITE, TX_MEME, TX_REACT, TX_SOCIAL, TX_TRANSFER, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
+import {
+  TX_ALLIANCE,
+  TX_EVIDENCE,
+  TX_INVITE,
+  TX_MEME,
+  TX_REACT,
+  TX_SOCIAL,
+  TX_TRANSFER,
+  TX_VOTE_EVIDENCE
+} from '../../core/transactions/dispatcher'
 
 /** The agents and memes that a transaction refers to, apart from its sender. */
 interface Subjects {
@@ -32,7 +41,11 @@ const NO_SUBJECTS: Subjects = { agents: [] }
 /** @returns the sorted, distinct hex ids of agents (20 bytes) and memes (32 bytes) */
 export function subjectsOf({ header, transactions }: Block): string[] {
   const perTransaction = transactions.map(transactionSubjects)
-  const keys = [header.proposer, ...transactions.map(({ sender }) => sender), ...perTransaction.flatMap(({ agents }) => agents)]
+  const keys = [
+    header.proposer,
+    ...transactions.map(({ sender }) => sender),
+    ...perTransaction.flatMap(({ agents }) => agents)
+  ]
   const agents = new Map(keys.map(key => [cachedHex(key), key]))
   const memes = new Set(perTransaction.flatMap(({ memes: ids = [] }) => ids.map(toHex)))
   return [...[...agents.values()].map(key => toHex(agentIdOf(key))), ...memes].sort()
@@ -58,7 +71,12 @@ function transactionSubjects({ kind, payload }: Transaction): Subjects {
     }
     case TX_MEME: {
       const meme = decode(MemePayload, payload)
-      return meme.ok ? { agents: meme.value.targets, memes: [memeId(meme.value.format, meme.value.recipe), ...meme.value.references] } : NO_SUBJECTS
+      return meme.ok
+        ? {
+            agents: meme.value.targets,
+            memes: [memeId(meme.value.format, meme.value.recipe), ...meme.value.references]
+          }
+        : NO_SUBJECTS
     }
     case TX_REACT: {
       const reaction = decode(ReactPayload, payload)

@@ -59,14 +59,24 @@ export function collectInFlight({ final, blocks, votes }: Stored, withVotes: boo
   const rows = withVotes ? votes : []
   if (rows.length === 0 && final.anchor === undefined) return null
   return encode(Encoded, {
-    votes: rows.map(({ kind, height, hash, parent }) => ({ kind: KINDS.indexOf(kind), height, hash: fromHex(hash)!, parent: fromHex(parent)! })),
+    votes: rows.map(({ kind, height, hash, parent }) => ({
+      kind: KINDS.indexOf(kind),
+      height,
+      hash: fromHex(hash)!,
+      parent: fromHex(parent)!
+    })),
     blocks: blocks.filter(({ height }) => withVotes && height > final.height).map(({ bytes }) => bytes),
     checkpoint: fromHex(final.anchor ?? '')!
   })
 }
 
 /** Decodes the unfinalised data and verifies the signatures of its blocks and checkpoint. */
-export async function checkInFlight(bytes: Uint8Array, genesis: Genesis, final: FinalPointer, verifier: AsyncVerifier): Promise<Result<InFlight>> {
+export async function checkInFlight(
+  bytes: Uint8Array,
+  genesis: Genesis,
+  final: FinalPointer,
+  verifier: AsyncVerifier
+): Promise<Result<InFlight>> {
   const damaged = fail('bad-chain', 'The unfinalised blocks or votes in this file are damaged. Export the node again.')
   const decoded = decode(Encoded, bytes, MAX_LENGTH)
   if (!decoded.ok || decoded.value.votes.some(({ kind }) => kind >= KINDS.length)) return damaged
@@ -87,7 +97,8 @@ export async function checkInFlight(bytes: Uint8Array, genesis: Genesis, final: 
     if (!transaction.ok) return damaged
     const { kind, payload, sender, signature } = transaction.value
     const target = decode(ReanchorPayload, payload)
-    if (kind !== TX_REANCHOR || !isAuthority(genesis, sender) || !target.ok || target.value.height > final.height) return damaged
+    if (kind !== TX_REANCHOR || !isAuthority(genesis, sender) || !target.ok || target.value.height > final.height)
+      return damaged
     checks.push({ publicKey: sender, message: transactionBytes(networkId, transaction.value), signature })
     checkpoint = { hex: toHex(decoded.value.checkpoint), hash: toHex(target.value.hash) }
   }
@@ -103,11 +114,18 @@ export async function checkInFlight(bytes: Uint8Array, genesis: Genesis, final: 
  * @param signedUpTo the highest height at which the key has signed, according to the file
  * @returns whether the store now accounts for everything that the key has signed
  */
-export async function restoreVotes(store: NodeStore, votes: readonly VoteRow[] | null, signedUpTo: number): Promise<boolean> {
+export async function restoreVotes(
+  store: NodeStore,
+  votes: readonly VoteRow[] | null,
+  signedUpTo: number
+): Promise<boolean> {
   const closedUpTo = await store.closedUpTo()
   if (signedUpTo <= closedUpTo) return true
   if (!votes?.some(({ height }) => height >= signedUpTo)) return false
-  const newestSerial = Math.max(0, ...votes.filter(({ kind }) => kind === 'rest').map(({ hash }) => decodeAbstention(hash).serial))
+  const newestSerial = Math.max(
+    0,
+    ...votes.filter(({ kind }) => kind === 'rest').map(({ hash }) => decodeAbstention(hash).serial)
+  )
   for (const row of votes.filter(({ height }) => height > closedUpTo)) {
     const isSuperseded = row.kind === 'rest' && decodeAbstention(row.hash).serial < newestSerial
     if (!(await store.castVote(row, [])).ok && !isSuperseded) return false

@@ -16,7 +16,11 @@ describe('key files', () => {
   })
 
   it('in format version 1 are accepted, and the key abstains for some heights above the head', () => {
-    const old = { ...(JSON.parse(writeKeyFile(identity, NETWORK, { height: 1, promises: 1 })) as object), format: 'quorumble-key-1', promised: undefined }
+    const old = {
+      ...(JSON.parse(writeKeyFile(identity, NETWORK, { height: 1, promises: 1 })) as object),
+      format: 'quorumble-key-1',
+      promised: undefined
+    }
     const file = readKeyFile(JSON.stringify(old))
     if (!file.ok) throw new Error(file.detail)
     expect(file.value).toEqual({ identity, promised: null })
@@ -39,6 +43,10 @@ describe('key files', () => {
     ['an invalid signing watermark', { promised: { networkId: NETWORK, height: -1, promises: 2 } }, /promised/]
   ])('rejects %s', (_, change, reason) => {
     const raw = { ...(JSON.parse(writeKeyFile(identity, NETWORK, { height: 1, promises: 1 })) as object), ...change }
-    expect(readKeyFile(JSON.stringify(raw))).toMatchObject({ ok: false, code: 'bad-key', detail: expect.stringMatching(reason) })
+    expect(readKeyFile(JSON.stringify(raw))).toMatchObject({
+      ok: false,
+      code: 'bad-key',
+      detail: expect.stringMatching(reason)
+    })
   })
 })

@@ -33,7 +33,11 @@ export interface KeyFile {
 export function writeKeyFile(identity: Identity, networkId: string, { height, promises }: SigningWatermark): string {
   const { secretKey, name } = identity
   const promised = { networkId, height, promises }
-  return JSON.stringify({ format: FORMATS[1], name, agentId: agentIdText(identity), secretKey: toHex(secretKey), promised }, null, 2)
+  return JSON.stringify(
+    { format: FORMATS[1], name, agentId: agentIdText(identity), secretKey: toHex(secretKey), promised },
+    null,
+    2
+  )
 }
 
 /**
@@ -44,7 +48,8 @@ export function writeKeyFile(identity: Identity, networkId: string, { height, pr
 export function readKeyFile(pasted: string): Result<KeyFile> {
   const reject = (message: string) => fail('bad-key', message)
   const text = extractPastedJson(pasted)
-  if (text.length > MAX_KEY_FILE_CHARS) return reject('This is too long to be a key file. Choose a key file exported from Quorumble.')
+  if (text.length > MAX_KEY_FILE_CHARS)
+    return reject('This is too long to be a key file. Choose a key file exported from Quorumble.')
   let raw: Record<string, unknown> | null
   try {
     raw = JSON.parse(text) as typeof raw
@@ -58,16 +63,24 @@ export function readKeyFile(pasted: string): Result<KeyFile> {
   const name = typeof raw.name === 'string' ? checkName(raw.name) : null
   if (!name?.ok) return reject('The name in this file is invalid: it must be 1 to 32 bytes of visible characters.')
   const identity = { secretKey, name: name.value }
-  if (raw.agentId !== agentIdText(identity)) return reject('The agent id in this file does not belong to its key, so the file has been modified. Export the key again.')
+  if (raw.agentId !== agentIdText(identity))
+    return reject(
+      'The agent id in this file does not belong to its key, so the file has been modified. Export the key again.'
+    )
   if (raw.format === FORMATS[0]) return ok({ identity, promised: null })
   const promised = parseWatermark(raw.promised)
-  return promised === null ? reject('The signing history in this file (the “promised” field) is invalid, so the file has been modified. Export the key again.') : ok({ identity, promised })
+  return promised === null
+    ? reject(
+        'The signing history in this file (the “promised” field) is invalid, so the file has been modified. Export the key again.'
+      )
+    : ok({ identity, promised })
 }
 
 function parseWatermark(value: unknown): KeyFile['promised'] {
   const { networkId, height, promises } = Object(value) as Record<string, unknown>
   const isCount = (count: unknown): count is number => Number.isSafeInteger(count) && (count as number) >= 0
-  if (typeof networkId !== 'string' || fromHex(networkId)?.length !== 32 || !isCount(height) || !isCount(promises)) return null
+  if (typeof networkId !== 'string' || fromHex(networkId)?.length !== 32 || !isCount(height) || !isCount(promises))
+    return null
   return { networkId, height, promises }
 }
 

@@ -25,7 +25,10 @@ describe('passphrase protection of a stored key', () => {
     const changed = { ...sealed, sealed: sealed.sealed.map((byte, i) => (i === 40 ? byte ^ 1 : byte)) }
     expect(openSealedKey(changed, 'schlüssel 1')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
     // An attacker with write access to the database has substituted another agent's record.
-    expect(openSealedKey({ ...sealed, publicKey: '11'.repeat(32) }, 'schlüssel 1')).toMatchObject({ ok: false, code: 'damaged' })
+    expect(openSealedKey({ ...sealed, publicKey: '11'.repeat(32) }, 'schlüssel 1')).toMatchObject({
+      ok: false,
+      code: 'damaged'
+    })
   })
 
   it('requires the passphrase at every start and stays locked after a wrong one', { tags: 'slow' }, async () => {
@@ -33,25 +36,35 @@ describe('passphrase protection of a stored key', () => {
     expect(await unlockStore(store, null)).toEqual({ ok: true, value: null })
     expect(await changePassphrase(store, null, OLD, random)).toMatchObject({ ok: true })
     const next = new MemoryStore(backend)
-    expect(await unlockStore(next, null)).toMatchObject({ code: 'needs-passphrase', detail: expect.stringContaining('Moth') })
+    expect(await unlockStore(next, null)).toMatchObject({
+      code: 'needs-passphrase',
+      detail: expect.stringContaining('Moth')
+    })
     expect(await unlockStore(next, NEW)).toMatchObject({ code: 'wrong-passphrase' })
     await expect(next.identity(() => identity)).rejects.toMatchObject({ code: 'locked' })
     expect(await unlockStore(next, OLD)).toEqual({ ok: true, value: identity })
     expect(await next.identity(() => ({ ...identity, name: 'Other' }))).toEqual(identity)
   })
 
-  it('requires the current passphrase to change or remove it, even on an unlocked handle', { tags: 'slow' }, async () => {
-    const { backend, store } = await storeWithKey()
-    expect(await changePassphrase(store, null, 'short', random)).toMatchObject({ code: 'weak-passphrase' })
-    await changePassphrase(store, null, OLD, random)
-    for (const wrong of [null, NEW])
-      for (const next of [null, NEW])
-        expect(await changePassphrase(store, wrong, next, random)).toMatchObject({ ok: false, code: wrong === null ? 'needs-passphrase' : 'wrong-passphrase' })
-    expect(await changePassphrase(store, OLD, NEW, random)).toMatchObject({ ok: true })
-    expect(await unlockStore(new MemoryStore(backend), OLD)).toMatchObject({ code: 'wrong-passphrase' })
-    expect(await changePassphrase(store, NEW, null, random)).toEqual({ ok: true, value: null })
-    expect(await unlockStore(new MemoryStore(backend), null)).toEqual({ ok: true, value: null })
-  })
+  it(
+    'requires the current passphrase to change or remove it, even on an unlocked handle',
+    { tags: 'slow' },
+    async () => {
+      const { backend, store } = await storeWithKey()
+      expect(await changePassphrase(store, null, 'short', random)).toMatchObject({ code: 'weak-passphrase' })
+      await changePassphrase(store, null, OLD, random)
+      for (const wrong of [null, NEW])
+        for (const next of [null, NEW])
+          expect(await changePassphrase(store, wrong, next, random)).toMatchObject({
+            ok: false,
+            code: wrong === null ? 'needs-passphrase' : 'wrong-passphrase'
+          })
+      expect(await changePassphrase(store, OLD, NEW, random)).toMatchObject({ ok: true })
+      expect(await unlockStore(new MemoryStore(backend), OLD)).toMatchObject({ code: 'wrong-passphrase' })
+      expect(await changePassphrase(store, NEW, null, random)).toEqual({ ok: true, value: null })
+      expect(await unlockStore(new MemoryStore(backend), null)).toEqual({ ok: true, value: null })
+    }
+  )
 
   it(
     'accepts only one of two concurrent passphrase changes, and the accepted passphrase decrypts the key',
@@ -59,7 +72,10 @@ describe('passphrase protection of a stored key', () => {
     async () => {
       const { backend, store } = await storeWithKey()
       const other = new MemoryStore(backend)
-      const changes = await Promise.allSettled([changePassphrase(store, null, OLD, random), changePassphrase(other, null, NEW, random)])
+      const changes = await Promise.allSettled([
+        changePassphrase(store, null, OLD, random),
+        changePassphrase(other, null, NEW, random)
+      ])
       expect(changes.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
       expect(changes.find(({ status }) => status === 'rejected')).toMatchObject({ reason: { code: 'locked' } })
       const after = new MemoryStore(backend)

@@ -27,9 +27,18 @@ export function sealKey({ secretKey, name }: Identity, passphrase: string, rando
 export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase: string): Result<Identity> {
   const secretKey = unseal(sealed, passphrase)
   if (!secretKey.ok)
-    return fail('wrong-passphrase', `This is not the passphrase for ${name}’s key. Check Caps Lock and your keyboard layout, then try again.`)
-  const matchesPublicKey = secretKey.value.length === 32 && equalBytes(publicKeyOf(secretKey.value), fromHex(publicKey)!)
-  return matchesPublicKey ? ok({ secretKey: secretKey.value, name }) : fail('damaged', `The decrypted key does not match the public key of ${name}. Import this agent’s key file instead.`)
+    return fail(
+      'wrong-passphrase',
+      `This is not the passphrase for ${name}’s key. Check Caps Lock and your keyboard layout, then try again.`
+    )
+  const matchesPublicKey =
+    secretKey.value.length === 32 && equalBytes(publicKeyOf(secretKey.value), fromHex(publicKey)!)
+  return matchesPublicKey
+    ? ok({ secretKey: secretKey.value, name })
+    : fail(
+        'damaged',
+        `The decrypted key does not match the public key of ${name}. Import this agent’s key file instead.`
+      )
 }
 
 /**
@@ -57,7 +66,12 @@ export async function unlockStore(store: NodeStore, passphrase: string | null): 
  *   `needs-passphrase`, `weak-passphrase` and `damaged`
  * @throws StoreError, with code 'locked' if another handle set a passphrase first
  */
-export async function changePassphrase(store: NodeStore, current: string | null, next: string | null, random: Uint8Array): Promise<Result<SealedKey | null>> {
+export async function changePassphrase(
+  store: NodeStore,
+  current: string | null,
+  next: string | null,
+  random: Uint8Array
+): Promise<Result<SealedKey | null>> {
   const before = await unlockStore(store, current)
   if (!before.ok) return before
   const identity = before.value ?? (await store.identity(throwMissingKey))

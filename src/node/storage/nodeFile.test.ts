@@ -17,17 +17,24 @@ import { SNAPSHOT_EVERY } from './snapshotManager'
 import { TestCluster } from '../testing/testCluster'
 
 const fast = createNodeFastVerifier()
-const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { verify: async check => fast.verify(check) } })
+const verifier = createAsyncVerifier({
+  cache: new VerificationCache(),
+  fast: { verify: async check => fast.verify(check) }
+})
 const identity = { secretKey: new Uint8Array(32).fill(9), name: 'Fern' }
 const newcomer = { secretKey: new Uint8Array(32).fill(3), name: 'Newcomer' }
 const random = new Uint8Array(SEAL_RANDOM_BYTES).fill(5)
-const read = (bytes: Uint8Array, passphrase: string | null = null) => readNodeFile(bytes, passphrase, verifier, TEST_TIME)
+const read = (bytes: Uint8Array, passphrase: string | null = null) =>
+  readNodeFile(bytes, passphrase, verifier, TEST_TIME)
 
 /**
  * Builds a store like that of a stopped node, with a snapshot, some final blocks above it and one
  * vote record.
  */
-async function storeWithChain(heights: number, between: (cluster: TestCluster) => void = () => undefined): Promise<NodeStore> {
+async function storeWithChain(
+  heights: number,
+  between: (cluster: TestCluster) => void = () => undefined
+): Promise<NodeStore> {
   const verify = createSyncVerifier({ cache: new VerificationCache(), fast })
   const parameters = { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey }
   const cluster = new TestCluster({ verify: check => verify.verify(check), founders: 3, parameters })
@@ -43,9 +50,15 @@ async function storeWithChain(heights: number, between: (cluster: TestCluster) =
     blocks: [...source.blocks.values()],
     certificates: source.certificates,
     final: source.final,
-    snapshot: snapshot && { snapshot: { ...snapshot }, chunks: [...snapshot.chunks].map(([root, bytes]) => ({ root, bytes })) }
+    snapshot: snapshot && {
+      snapshot: { ...snapshot },
+      chunks: [...snapshot.chunks].map(([root, bytes]) => ({ root, bytes }))
+    }
   })
-  await store.castVote({ kind: 'notarise', height: source.final.height + 3, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) }, [])
+  await store.castVote(
+    { kind: 'notarise', height: source.final.height + 3, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) },
+    []
+  )
   return store
 }
 
@@ -84,9 +97,13 @@ describe('node export and import', () => {
 
   it('restores the key together with its vote records, which prevent a conflicting vote (R6)', async () => {
     const target = new MemoryStore()
-    expect(await storeNodeContents(target, await contents(await exported({ kind: 'plain' })), () => newcomer)).toEqual(identity)
+    expect(await storeNodeContents(target, await contents(await exported({ kind: 'plain' })), () => newcomer)).toEqual(
+      identity
+    )
     const [vote] = (await store.load())!.votes
-    expect(await target.castVote({ ...vote!, kind: 'finalise', hash: 'cc'.repeat(32) }, [])).toMatchObject({ code: 'notarised-another' })
+    expect(await target.castVote({ ...vote!, kind: 'finalise', hash: 'cc'.repeat(32) }, [])).toMatchObject({
+      code: 'notarised-another'
+    })
     expect(await target.castVote({ ...vote!, kind: 'finalise' }, [])).toEqual({ ok: true })
   })
 
@@ -104,13 +121,23 @@ describe('node export and import', () => {
   it('abstains up to the signing watermark if the key is imported without its vote records (R6)', async () => {
     const backend = new MemoryDatabase()
     const target = new MemoryStore(backend)
-    expect(await storeNodeContents(target, { ...(await contents(await exported({ kind: 'plain' }))), votes: null }, () => newcomer)).toEqual(identity)
+    expect(
+      await storeNodeContents(
+        target,
+        { ...(await contents(await exported({ kind: 'plain' }))), votes: null },
+        () => newcomer
+      )
+    ).toEqual(identity)
     const watermark = await store.signingWatermark()
     expect(await target.signingWatermark()).toEqual(watermark)
     expect((await store.load())!.final.height).toBeLessThan(watermark.height)
     const again = new MemoryStore(backend)
-    expect(await again.castVote({ kind: 'notarise', height: watermark.height, hash: 'cc', parent: 'bb' }, [])).toMatchObject({ code: 'below-watermark' })
-    expect(await again.castVote({ kind: 'notarise', height: watermark.height + 1, hash: 'cc', parent: 'bb' }, [])).toEqual({ ok: true })
+    expect(
+      await again.castVote({ kind: 'notarise', height: watermark.height, hash: 'cc', parent: 'bb' }, [])
+    ).toMatchObject({ code: 'below-watermark' })
+    expect(
+      await again.castVote({ kind: 'notarise', height: watermark.height + 1, hash: 'cc', parent: 'bb' }, [])
+    ).toEqual({ ok: true })
   })
 
   it('encrypts the key in the file and restores it only with the right passphrase', { tags: 'slow' }, async () => {
@@ -122,28 +149,32 @@ describe('node export and import', () => {
     expect((await contents(file, 'correct horse')).key?.identity).toEqual(identity)
   })
 
-  it('rejects a corrupted byte anywhere in the file, unless the import does not depend on it', { tags: 'slow' }, async () => {
-    const file = await exported()
-    expect(await read(new Uint8Array(0))).toMatchObject({ code: 'not-a-node-file' })
-    expect(await read(file.slice(0, -10))).toMatchObject({ ok: false })
-    const codes = new Set<string>()
-    // The file has a few hundred kilobytes, so this many samples hit every kind of record several
-    // times.
-    const steps = 300
-    for (let i = 0; i < steps; i++) {
-      const at = Math.floor(((i + 0.5) * file.length) / steps)
-      const changed = file.slice()
-      changed[at]! ^= 0x10
-      const result = await read(changed)
-      if (result.ok) {
-        // Corruption may go undetected only in the snapshot's timestamp and in certificates that
-        // the import cannot verify and skips.
-        expect(result.value.final).toEqual((await store.load())!.final)
-        expect(result.value.networkId).toBe((await contents(file)).networkId)
-      } else codes.add(result.code)
+  it(
+    'rejects a corrupted byte anywhere in the file, unless the import does not depend on it',
+    { tags: 'slow' },
+    async () => {
+      const file = await exported()
+      expect(await read(new Uint8Array(0))).toMatchObject({ code: 'not-a-node-file' })
+      expect(await read(file.slice(0, -10))).toMatchObject({ ok: false })
+      const codes = new Set<string>()
+      // The file has a few hundred kilobytes, so this many samples hit every kind of record several
+      // times.
+      const steps = 300
+      for (let i = 0; i < steps; i++) {
+        const at = Math.floor(((i + 0.5) * file.length) / steps)
+        const changed = file.slice()
+        changed[at]! ^= 0x10
+        const result = await read(changed)
+        if (result.ok) {
+          // Corruption may go undetected only in the snapshot's timestamp and in certificates that
+          // the import cannot verify and skips.
+          expect(result.value.final).toEqual((await store.load())!.final)
+          expect(result.value.networkId).toBe((await contents(file)).networkId)
+        } else codes.add(result.code)
+      }
+      expect([...codes]).toEqual(expect.arrayContaining(['bad-chain', 'bad-certificate']))
     }
-    expect([...codes]).toEqual(expect.arrayContaining(['bad-chain', 'bad-certificate']))
-  })
+  )
 
   it('rejects a chain whose last certificate is missing or forged', async () => {
     const { batch } = await contents(await exported())
@@ -155,11 +186,16 @@ describe('node export and import', () => {
       return file.ok ? read(file.value) : file
     }
     expect(await forge(all => all)).toMatchObject({ ok: true })
-    expect(await forge(all => all.filter(({ kind, height }) => kind !== 'finalise' || height !== batch.final!.height))).toMatchObject({
+    expect(
+      await forge(all => all.filter(({ kind, height }) => kind !== 'finalise' || height !== batch.final!.height))
+    ).toMatchObject({
       code: 'bad-certificate'
     })
     const broken = (all: typeof batch.certificates) =>
-      all.map(each => ({ ...each, bytes: each.bytes.map((byte, i) => (i === each.bytes.length - 1 ? byte ^ 1 : byte)) }))
+      all.map(each => ({
+        ...each,
+        bytes: each.bytes.map((byte, i) => (i === each.bytes.length - 1 ? byte ^ 1 : byte))
+      }))
     expect(await forge(broken)).toMatchObject({ code: 'bad-certificate' })
   })
 
@@ -188,7 +224,10 @@ describe('node export and import', () => {
       cluster.run(10_000)
     })
     const file = await exportNode(anchored, { kind: 'none' })
-    expect(file.ok && (await read(file.value))).toMatchObject({ ok: true, value: { final: (await anchored.load())!.final } })
+    expect(file.ok && (await read(file.value))).toMatchObject({
+      ok: true,
+      value: { final: (await anchored.load())!.final }
+    })
   })
 
   it('fails to export a store that has no network', async () => {
@@ -203,7 +242,11 @@ describe('an imported node', () => {
     const genesis = decodeGenesis((await store.load())!.genesis)
     if (!genesis.ok) throw new Error(genesis.detail)
     const open = async (from: NodeStore) => {
-      const opened = NodeCore.open({ genesis: genesis.value, signer: signerAt(7), name: null }, await from.load(), TEST_TIME)
+      const opened = NodeCore.open(
+        { genesis: genesis.value, signer: signerAt(7), name: null },
+        await from.load(),
+        TEST_TIME
+      )
       if (!opened.ok) throw new Error(opened.detail)
       return opened.value.tree.final
     }

@@ -34,7 +34,16 @@ import type { KeyFile } from './keyFile'
 import { NodeCore } from '../full/nodeCore'
 import { EMPTY_BATCH } from '../ports'
 import { storedIdentity } from './storedIdentity'
-import type { CommitBatch, Identity, NodeStore, SigningWatermark, SealedKey, Stored, StoredBlock, StoredCertificate } from '../ports'
+import type {
+  CommitBatch,
+  Identity,
+  NodeStore,
+  SigningWatermark,
+  SealedKey,
+  Stored,
+  StoredBlock,
+  StoredCertificate
+} from '../ports'
 
 /** The first bytes of every node file. The digit is the format version. */
 const MAGIC = utf8('quorumble-node-1\n')
@@ -86,7 +95,10 @@ const KEY_PLAIN = 1
 const KEY_SEALED = 2
 
 /** Whether an export omits the key, includes it unencrypted, or encrypts it. */
-export type KeyChoice = { kind: 'none' } | { kind: 'plain' } | { kind: 'sealed'; passphrase: string; random: Uint8Array }
+export type KeyChoice =
+  | { kind: 'none' }
+  | { kind: 'plain' }
+  | { kind: 'sealed'; passphrase: string; random: Uint8Array }
 
 /** The verified contents of a node file. */
 export interface NodeContents {
@@ -118,10 +130,12 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
   if (stored === null) return fail('empty', 'There is nothing to export yet: this node has not joined a network.')
   const { final, snapshot } = stored
   const watermark = await store.signingWatermark()
-  if (isRunning && choice.kind !== 'none' && watermark.height > final.height) return fail('unsettled', 'A block is still being finalised. Try again in a moment.')
+  if (isRunning && choice.kind !== 'none' && watermark.height > final.height)
+    return fail('unsettled', 'A block is still being finalised. Try again in a moment.')
   // The vote records are complete only if the key signed nothing during the load and no height
   // above the final block is closed.
-  const hasAllVotes = choice.kind !== 'none' && before.promises === watermark.promises && (await store.closedUpTo()) <= final.height
+  const hasAllVotes =
+    choice.kind !== 'none' && before.promises === watermark.promises && (await store.closedUpTo()) <= final.height
   const file: NodeFile = {
     genesis: stored.genesis,
     finalHeight: final.height,
@@ -142,7 +156,12 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
     blocks: finalChain(stored).map(({ hash, height, bytes }) => ({ hash: bytesOf(hash), height, bytes })),
     certificates: stored.certificates
       .filter(({ height }) => height <= final.height)
-      .map(({ kind, height, hash, bytes }) => ({ finalise: kind === 'finalise' ? 1 : 0, height, hash: bytesOf(hash), bytes })),
+      .map(({ kind, height, hash, bytes }) => ({
+        finalise: kind === 'finalise' ? 1 : 0,
+        height,
+        hash: bytesOf(hash),
+        bytes
+      })),
     ...(await encodeKeyPart(store, stored.genesis, watermark, choice, collectInFlight(stored, hasAllVotes)))
   }
   const body = encode(NodeFile, file)
@@ -173,13 +192,16 @@ async function encodeKeyPart(
   choice: KeyChoice,
   inFlight: Uint8Array | null
 ): Promise<{ keyKind: number; key: Uint8Array }> {
-  const withInFlight = (text: Uint8Array): Uint8Array => (inFlight === null ? text : concat(text, Uint8Array.of(0), inFlight))
+  const withInFlight = (text: Uint8Array): Uint8Array =>
+    inFlight === null ? text : concat(text, Uint8Array.of(0), inFlight)
   if (choice.kind === 'none') return { keyKind: KEY_NONE, key: withInFlight(new Uint8Array(0)) }
   const identity = await storedIdentity(store)
   const decoded = decodeGenesis(genesis)
   const networkId = decoded.ok ? toHex(networkIdOf(decoded.value)) : ''
   const text = withInFlight(utf8(writeKeyFile(identity, networkId, watermark)))
-  return choice.kind === 'plain' ? { keyKind: KEY_PLAIN, key: text } : { keyKind: KEY_SEALED, key: seal(text, choice.passphrase, choice.random) }
+  return choice.kind === 'plain'
+    ? { keyKind: KEY_PLAIN, key: text }
+    : { keyKind: KEY_SEALED, key: seal(text, choice.passphrase, choice.random) }
 }
 
 /**
@@ -190,9 +212,16 @@ async function encodeKeyPart(
  *   (a root, hash or parent link is wrong) and `bad-certificate` (a certificate is invalid, or the
  *   last block has none)
  */
-export async function readNodeFile(bytes: Uint8Array, passphrase: string | null, verifier: AsyncVerifier, now: number): Promise<Result<NodeContents>> {
-  if (bytes.length > MAX_NODE_FILE_BYTES) return fail('too-large', `The file is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB.`)
-  if (!equalBytes(bytes.subarray(0, MAGIC.length), MAGIC)) return fail('not-a-node-file', 'This is not a node export, or it was written by an incompatible version.')
+export async function readNodeFile(
+  bytes: Uint8Array,
+  passphrase: string | null,
+  verifier: AsyncVerifier,
+  now: number
+): Promise<Result<NodeContents>> {
+  if (bytes.length > MAX_NODE_FILE_BYTES)
+    return fail('too-large', `The file is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB.`)
+  if (!equalBytes(bytes.subarray(0, MAGIC.length), MAGIC))
+    return fail('not-a-node-file', 'This is not a node export, or it was written by an incompatible version.')
   const file = decode(NodeFile, bytes.slice(MAGIC.length), MAX_NODE_FILE_BYTES)
   if (!file.ok) return fail(file.code, 'The file is truncated or has been modified. Export the node again.')
   const genesis = decodeGenesis(file.value.genesis)
@@ -200,10 +229,16 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
   const keyBytes = openKeyPart(file.value, passphrase)
   if (!keyBytes.ok) return keyBytes
   const end = keyBytes.value.indexOf(0)
-  const key = file.value.keyKind === KEY_NONE ? ok(null) : readKeyFile(fromUtf8(end < 0 ? keyBytes.value : keyBytes.value.subarray(0, end)) ?? '')
+  const key =
+    file.value.keyKind === KEY_NONE
+      ? ok(null)
+      : readKeyFile(fromUtf8(end < 0 ? keyBytes.value : keyBytes.value.subarray(0, end)) ?? '')
   if (!key.ok) return key
   const stored = toStored(file.value)
-  const inFlight = end < 0 ? ok(NOTHING_IN_FLIGHT) : await checkInFlight(keyBytes.value.slice(end + 1), genesis.value, stored.final, verifier)
+  const inFlight =
+    end < 0
+      ? ok(NOTHING_IN_FLIGHT)
+      : await checkInFlight(keyBytes.value.slice(end + 1), genesis.value, stored.final, verifier)
   if (!inFlight.ok) return inFlight
   const { blocks, checkpoint, votes } = inFlight.value
   // The core is opened only to replay the chain and signs nothing, so a placeholder key is enough.
@@ -215,7 +250,9 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
   const certificates = await checkCertificates(opened.value, stored, verifier)
   if (!certificates.ok) return certificates
   const { height, hash } = stored.final
-  const isCertified = certificates.value.some(each => each.kind === 'finalise' && each.height === height && each.hash === hash)
+  const isCertified = certificates.value.some(
+    each => each.kind === 'finalise' && each.height === height && each.hash === hash
+  )
   if (height > 0 && !isCertified && checkpoint?.hash !== hash)
     return fail('bad-certificate', 'The last block in this file has no finalisation certificate.')
   const final = checkpoint === null ? stored.final : { height, hash, anchor: checkpoint.hex }
@@ -231,7 +268,8 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
 
 function openKeyPart({ keyKind, key }: NodeFile, passphrase: string | null): Result<Uint8Array> {
   if (keyKind !== KEY_SEALED) return ok(key)
-  if (passphrase === null || passphrase === '') return fail('needs-passphrase', 'The key in this file is protected by a passphrase. Enter it to import the node.')
+  if (passphrase === null || passphrase === '')
+    return fail('needs-passphrase', 'The key in this file is protected by a passphrase. Enter it to import the node.')
   return unseal(key, passphrase)
 }
 
@@ -268,19 +306,33 @@ function toStored({ genesis, finalHeight, finalHash, snapshot, blocks, certifica
  * block, that each block links to the previous one, and that each matches its recorded hash.
  */
 function checkChain(networkId: Uint8Array, { final, snapshot, blocks }: Stored): Failure | null {
-  if (final.height === 0) return blocks.length === 0 && snapshot === null ? null : fail('bad-chain', 'The file contains chain data but no final block.')
+  if (final.height === 0)
+    return blocks.length === 0 && snapshot === null
+      ? null
+      : fail('bad-chain', 'The file contains chain data but no final block.')
   const from = snapshot?.height ?? 1
   let before: string | null = null
   for (const [i, { hash, height, bytes }] of blocks.entries()) {
     const block = decode(Block, bytes)
-    if (!block.ok || block.value.header.height !== height || height !== from + i || toHex(blockHash(networkId, block.value.header)) !== hash)
-      return fail('bad-chain', `Block ${height} in this file is malformed or does not match its recorded height and hash.`)
-    if (before !== null && toHex(block.value.header.parent) !== before) return fail('bad-chain', `Block ${height} in this file does not link to the previous block.`)
+    if (
+      !block.ok ||
+      block.value.header.height !== height ||
+      height !== from + i ||
+      toHex(blockHash(networkId, block.value.header)) !== hash
+    )
+      return fail(
+        'bad-chain',
+        `Block ${height} in this file is malformed or does not match its recorded height and hash.`
+      )
+    if (before !== null && toHex(block.value.header.parent) !== before)
+      return fail('bad-chain', `Block ${height} in this file does not link to the previous block.`)
     before = hash
   }
   const first = blocks[0]
   const startsAtSnapshot = snapshot === null || first?.hash === snapshot.hash
-  return startsAtSnapshot && before === final.hash && blocks.length === final.height - from + 1 ? null : fail('bad-chain', 'The chain in this file is incomplete.')
+  return startsAtSnapshot && before === final.hash && blocks.length === final.height - from + 1
+    ? null
+    : fail('bad-chain', 'The chain in this file is incomplete.')
 }
 
 /**
@@ -312,7 +364,9 @@ interface AnchoredHeights {
 function anchoredHeights({ blocks }: Stored, genesis: Genesis): AnchoredHeights[] {
   return blocks.flatMap(({ height, bytes }) => {
     const block = decode(Block, bytes)
-    const anchors = block.ok ? block.value.transactions.filter(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(genesis, sender)) : []
+    const anchors = block.ok
+      ? block.value.transactions.filter(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(genesis, sender))
+      : []
     return anchors.flatMap(({ payload }) => {
       const anchor = decode(ReanchorPayload, payload)
       if (!anchor.ok) return []
@@ -327,21 +381,37 @@ function anchoredHeights({ blocks }: Stored, genesis: Genesis): AnchoredHeights[
  * unknown.
  * @returns the verified certificates, or the error `bad-certificate`
  */
-async function checkCertificates(core: NodeCore, chain: Stored, verifier: AsyncVerifier): Promise<Result<StoredCertificate[]>> {
+async function checkCertificates(
+  core: NodeCore,
+  chain: Stored,
+  verifier: AsyncVerifier
+): Promise<Result<StoredCertificate[]>> {
   const { certificates } = chain
   const verified: StoredCertificate[] = []
   const anchored = anchoredHeights(chain, core.genesis)
   for (const stored of certificates) {
     const certificate = decode(Certificate, stored.bytes)
     const kind = stored.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
-    if (!certificate.ok || certificate.value.kind !== kind || certificate.value.height !== stored.height || toHex(certificate.value.hash) !== stored.hash)
-      return fail('bad-certificate', `A certificate at height ${stored.height} in this file is malformed or does not match its record.`)
-    const set = anchored.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ?? validatorSetAt(core, stored.height)
+    if (
+      !certificate.ok ||
+      certificate.value.kind !== kind ||
+      certificate.value.height !== stored.height ||
+      toHex(certificate.value.hash) !== stored.hash
+    )
+      return fail(
+        'bad-certificate',
+        `A certificate at height ${stored.height} in this file is malformed or does not match its record.`
+      )
+    const set =
+      anchored.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ??
+      validatorSetAt(core, stored.height)
     if (set === null) continue
     const bad = inspectCertificate(certificate.value) ?? checkCertificate(certificate.value, set)
-    if (bad !== null) return fail('bad-certificate', `A certificate at height ${stored.height} in this file is invalid: ${bad.code}.`)
+    if (bad !== null)
+      return fail('bad-certificate', `A certificate at height ${stored.height} in this file is invalid: ${bad.code}.`)
     const verdicts = await verifier.verifyAll(certificateChecks(core.networkId, certificate.value))
-    if (!verdicts.every(Boolean)) return fail('bad-certificate', `A certificate at height ${stored.height} in this file has an invalid signature.`)
+    if (!verdicts.every(Boolean))
+      return fail('bad-certificate', `A certificate at height ${stored.height} in this file has an invalid signature.`)
     verified.push(stored)
   }
   return ok(verified)
@@ -388,7 +458,12 @@ export async function storeNodeContents(
   const present = await store.identity(() => key?.identity ?? createIdentity())
   if (key === null) return present
   const isSameKey = equalBytes(present.secretKey, key.identity.secretKey)
-  if (isSameKey && key.promised?.networkId === contents.networkId && (await restoreVotes(store, contents.votes, key.promised.height))) return present
+  if (
+    isSameKey &&
+    key.promised?.networkId === contents.networkId &&
+    (await restoreVotes(store, contents.votes, key.promised.height))
+  )
+    return present
   // Without its vote records, the key must abstain at every height where it may have signed.
   const abstainUpTo: SigningWatermark = importWatermark(key, contents.networkId, contents.final.height)
   await store.replaceIdentity(key.identity, abstainUpTo, protect(key.identity))

@@ -52,7 +52,17 @@ export interface Opening {
  * @throws StoreError if the store cannot be read, or Error if the genesis is invalid
  */
 export async function openCore(
-  { store, identity, genesis, role, fastSign, personality: configuredPersonality, anchorAfterMs, recovery, renewsRules = false }: CoreOptions,
+  {
+    store,
+    identity,
+    genesis,
+    role,
+    fastSign,
+    personality: configuredPersonality,
+    anchorAfterMs,
+    recovery,
+    renewsRules = false
+  }: CoreOptions,
   now: number,
   warn: (text: string) => void,
   preloaded?: StoredChain
@@ -63,7 +73,11 @@ export async function openCore(
   const { name } = identity
   const personality = configuredPersonality ?? defaultPersonality(signer.publicKey)
   const open = ({ stored, stateHeaders }: StoredChain) =>
-    NodeCore.open({ genesis: decoded.value, signer, name, personality, role, stateHeaders, anchorAfterMs, recovery, renewsRules }, stored, now)
+    NodeCore.open(
+      { genesis: decoded.value, signer, name, personality, role, stateHeaders, anchorAfterMs, recovery, renewsRules },
+      stored,
+      now
+    )
   let chain = preloaded ?? (await loadChain(store, warn))
   if (chain.stored === null) await store.init(genesis)
   let opened = open(chain)
@@ -73,5 +87,8 @@ export async function openCore(
     opened = open(chain)
   }
   if (!opened.ok) throw new Error(opened.detail)
-  return { core: opened.value, opening: { type: 'open', genesis, name, personality, role, anchorAfterMs, recovery, renewsRules, ...chain } }
+  return {
+    core: opened.value,
+    opening: { type: 'open', genesis, name, personality, role, anchorAfterMs, recovery, renewsRules, ...chain }
+  }
 }

@@ -32,17 +32,24 @@ export function restoreTree(rules: ChainRules, stored: Stored | null, read = DEC
   })
   const tree = new BlockTree(rules, rootOf(rules, stored, blocks, read.state))
   for (const { header, signature, transactions } of blocks.sort((a, b) => a.header.height - b.header.height)) {
-    if (header.height > tree.final.height) tree.add(blockHash(rules.networkId, header), header, signature, transactions, header.timestamp, alwaysWanted)
+    if (header.height > tree.final.height)
+      tree.add(blockHash(rules.networkId, header), header, signature, transactions, header.timestamp, alwaysWanted)
   }
   if (stored !== null && stored.final.height > tree.final.height) {
     const entry = tree.get(stored.final.hash)
-    if (entry === undefined || tree.stateOf(entry) === null) throw new DamagedStoreError(`the stored final block ${stored.final.height} cannot be replayed`)
+    if (entry === undefined || tree.stateOf(entry) === null)
+      throw new DamagedStoreError(`the stored final block ${stored.final.height} cannot be replayed`)
     tree.finalise(entry)
   }
   return tree
 }
 
-function rootOf(rules: ChainRules, stored: Stored | null, blocks: readonly Block[], join: typeof joinState): BlockEntry {
+function rootOf(
+  rules: ChainRules,
+  stored: Stored | null,
+  blocks: readonly Block[],
+  join: typeof joinState
+): BlockEntry {
   const index = new StateIndex()
   const snapshot = stored?.snapshot
   if (snapshot == null) {
@@ -52,8 +59,12 @@ function rootOf(rules: ChainRules, stored: Stored | null, blocks: readonly Block
     return rootEntry(rules.networkId, genesisHeader(rules.genesis.time, state), state)
   }
   const block = blocks.find(candidate => toHex(blockHash(rules.networkId, candidate.header)) === snapshot.hash)
-  if (block === undefined) throw new DamagedStoreError(`the block of the snapshot at height ${snapshot.height} is missing`)
+  if (block === undefined)
+    throw new DamagedStoreError(`the block of the snapshot at height ${snapshot.height} is missing`)
   const state = join(snapshot.manifest, block.header.stateRoot, snapshot.chunks, index)
-  if (!state.ok) throw new DamagedStoreError(`the snapshot at height ${snapshot.height} cannot be read: ${state.code} ${state.detail}`)
+  if (!state.ok)
+    throw new DamagedStoreError(
+      `the snapshot at height ${snapshot.height} cannot be read: ${state.code} ${state.detail}`
+    )
   return rootEntry(hashBytesOf(snapshot.hash), block.header, state.value, block.signature, block.transactions)
 }

@@ -79,7 +79,8 @@ export class SnapshotManager {
   ) {
     this.network = lightNetwork(context.genesis)
     const entry = stored?.snapshot === null || stored === null ? undefined : context.tree.get(stored.snapshot.hash)
-    if (entry?.state != null) this.#retained = [createSnapshot(entry, entry.state, this.#restoreStateHeader(entry, entry.state, stored!))]
+    if (entry?.state != null)
+      this.#retained = [createSnapshot(entry, entry.state, this.#restoreStateHeader(entry, entry.state, stored!))]
   }
 
   /**
@@ -90,9 +91,16 @@ export class SnapshotManager {
     for (const { kind, hash, bytes } of stored.certificates) {
       const last = kind === 'finalise' ? this.context.tree.get(hash) : undefined
       const certificate = last === undefined ? null : decode(Certificate, bytes)
-      if (last === undefined || last.height < entry.height || last.height > entry.height + MAX_DESCENDANTS || certificate?.ok !== true) continue
+      if (
+        last === undefined ||
+        last.height < entry.height ||
+        last.height > entry.height + MAX_DESCENDANTS ||
+        certificate?.ok !== true
+      )
+        continue
       const descendants = this.context.tree.path(entry, last).map(({ header }) => header)
-      const header = last === entry || descendants.length > 0 ? this.#certify(entry, state, descendants, certificate.value) : null
+      const header =
+        last === entry || descendants.length > 0 ? this.#certify(entry, state, descendants, certificate.value) : null
       if (header !== null) return header
     }
     return null
@@ -102,7 +110,12 @@ export class SnapshotManager {
    * Builds a state header. Returns null if the state does not record the validator set for the
    * certificate's height.
    */
-  #certify(entry: BlockEntry, state: WorldState, descendants: readonly Header[], certificate: Certificate): StateHeader | null {
+  #certify(
+    entry: BlockEntry,
+    state: WorldState,
+    descendants: readonly Header[],
+    certificate: Certificate
+  ): StateHeader | null {
     const header = makeStateHeader(entry.header, state, certificate, descendants)
     return inspectStateHeader(this.network, header).ok ? header : null
   }
@@ -117,7 +130,8 @@ export class SnapshotManager {
   noteFinalised(finals: readonly BlockEntry[], certificate: Certificate | null): void {
     for (const entry of finals) {
       for (const { descendants } of this.#waiting) descendants.push(entry.header)
-      if (entry.state !== null && isDue(entry.height)) this.#waiting.push({ entry, state: entry.state, descendants: [] })
+      if (entry.state !== null && isDue(entry.height))
+        this.#waiting.push({ entry, state: entry.state, descendants: [] })
     }
     this.#waiting = this.#waiting.filter(({ entry, state, descendants }) => {
       const near = descendants.length <= MAX_DESCENDANTS
@@ -133,7 +147,11 @@ export class SnapshotManager {
     // skipped.
     if (this.#job !== null) return
     const storedRoots = new Set(this.#retained.flatMap(({ places }) => [...places.keys()]))
-    this.#job = { retained, remaining: [...retained.places.values()].filter(({ root }) => !storedRoots.has(root)), chunks: [] }
+    this.#job = {
+      retained,
+      remaining: [...retained.places.values()].filter(({ root }) => !storedRoots.has(root)),
+      chunks: []
+    }
   }
 
   /** Whether a snapshot is being written. */
@@ -148,7 +166,8 @@ export class SnapshotManager {
   writeSlice(now: number): boolean {
     const job = this.#job
     if (job === null) return false
-    for (const place of job.remaining.splice(0, CHUNKS_PER_SLICE)) job.chunks.push({ root: place.root, bytes: chunkOf(job.retained.state, place) })
+    for (const place of job.remaining.splice(0, CHUNKS_PER_SLICE))
+      job.chunks.push({ root: place.root, bytes: chunkOf(job.retained.state, place) })
     if (job.remaining.length > 0) return false
     this.#job = null
     this.#retained = [job.retained, ...this.#retained].slice(0, RETAINED_SNAPSHOTS)
@@ -170,7 +189,13 @@ export class SnapshotManager {
    * certificate.
    * @param storedRoots the roots of the chunks that are already stored
    */
-  adopt(entry: BlockEntry, { state, header }: SyncOutcome, storedRoots: ReadonlySet<string>, removeBlocks: string[], now: number): void {
+  adopt(
+    entry: BlockEntry,
+    { state, header }: SyncOutcome,
+    storedRoots: ReadonlySet<string>,
+    removeBlocks: string[],
+    now: number
+  ): void {
     const own = createSnapshot(entry, state, header)
     this.#job = null
     this.#waiting = []
@@ -178,7 +203,14 @@ export class SnapshotManager {
     const { certificate } = header
     const certificates =
       certificate.height === entry.height
-        ? [{ kind: 'finalise' as const, height: entry.height, hash: entry.hash, bytes: encode(Certificate, certificate) }]
+        ? [
+            {
+              kind: 'finalise' as const,
+              height: entry.height,
+              hash: entry.hash,
+              bytes: encode(Certificate, certificate)
+            }
+          ]
         : []
     const missing = [...own.places.values()].filter(({ root }) => !storedRoots.has(root))
     this.context.effect({
@@ -187,7 +219,10 @@ export class SnapshotManager {
         blocks: [storedBlock(entry)],
         certificates,
         final: { height: entry.height, hash: entry.hash },
-        snapshot: { snapshot: storedSnapshot(own, now), chunks: missing.map(place => ({ root: place.root, bytes: chunkOf(state, place) })) },
+        snapshot: {
+          snapshot: storedSnapshot(own, now),
+          chunks: missing.map(place => ({ root: place.root, bytes: chunkOf(state, place) }))
+        },
         stateHeaders: [],
         pruneBelow: this.prunes ? entry.height : 0,
         removeBlocks
@@ -199,7 +234,8 @@ export class SnapshotManager {
 
   /** Returns the newest snapshot above this height that a peer can verify. */
   newest(above: number): { header: StateHeader; entry: BlockEntry; manifest: Uint8Array } | null {
-    for (const { header, entry, manifest } of this.#retained) if (header !== null && entry.height > above) return { header, entry, manifest: manifest.bytes }
+    for (const { header, entry, manifest } of this.#retained)
+      if (header !== null && entry.height > above) return { header, entry, manifest: manifest.bytes }
     return null
   }
 
@@ -226,5 +262,12 @@ function createSnapshot(entry: BlockEntry, state: WorldState, header: StateHeade
 }
 
 function storedSnapshot({ entry, manifest, places }: RetainedSnapshot, at: number): StoredSnapshot {
-  return { height: entry.height, hash: entry.hash, stateRoot: toHex(manifest.stateRoot), at, manifest: manifest.bytes, chunkRoots: [...places.keys()] }
+  return {
+    height: entry.height,
+    hash: entry.hash,
+    stateRoot: toHex(manifest.stateRoot),
+    at,
+    manifest: manifest.bytes,
+    chunkRoots: [...places.keys()]
+  }
 }

@@ -6,7 +6,12 @@ import { EMPTY_BATCH, StoreError } from '../ports'
 import type { CommitBatch, NodeStore, StoredBlock, StoredSnapshot } from '../ports'
 import { StoreWriter } from './storeWriter'
 
-const block = (height: number, bytes = 100): StoredBlock => ({ hash: height.toString(16).padStart(4, '0'), height, bytes: new Uint8Array(bytes), subjects: [] })
+const block = (height: number, bytes = 100): StoredBlock => ({
+  hash: height.toString(16).padStart(4, '0'),
+  height,
+  bytes: new Uint8Array(bytes),
+  subjects: []
+})
 const snapshotAt = (height: number): StoredSnapshot => ({
   height,
   hash: block(height).hash,
@@ -27,7 +32,10 @@ function setUp(store: NodeStore, isArchive = false) {
   const messages: string[] = []
   const timers: (() => void)[] = []
   const clock: Clock = { now: () => 0, after: (_, callback) => (timers.push(callback), () => undefined) }
-  const writer = new StoreWriter(store, clock, isArchive, { notify: (_, text) => messages.push(text), log: () => undefined })
+  const writer = new StoreWriter(store, clock, isArchive, {
+    notify: (_, text) => messages.push(text),
+    log: () => undefined
+  })
   const retry = async (): Promise<void> => {
     for (const timer of timers.splice(0)) timer()
     await vi.waitFor(() => expect(writer.isHealthy).toBe(true))
@@ -66,7 +74,8 @@ describe('StoreWriter', () => {
     const asked = vi.fn(async (): Promise<never> => Promise.reject(new StoreError('unavailable', 'No.')))
     let isFailing = true
     const failingStore = new Proxy<NodeStore>(store, {
-      get: (target, name) => (isFailing && name === 'commit' ? asked : (Reflect.get(target, name) as () => unknown).bind(target))
+      get: (target, name) =>
+        isFailing && name === 'commit' ? asked : (Reflect.get(target, name) as () => unknown).bind(target)
     })
     const { keeper: writer, timers } = setUp(failingStore)
     for (let height = 1; height <= 5; height++) {
@@ -90,11 +99,17 @@ describe('StoreWriter', () => {
     await store.init(new Uint8Array(1))
     const fail = async (): Promise<never> => Promise.reject(new StoreError(codes.shift()!, 'No.'))
     const failingStore = new Proxy<NodeStore>(store, {
-      get: (target, asked) => (asked === name && codes.length > 0 ? fail : (Reflect.get(target, asked) as () => unknown).bind(target))
+      get: (target, asked) =>
+        asked === name && codes.length > 0 ? fail : (Reflect.get(target, asked) as () => unknown).bind(target)
     })
     return { store, ...setUp(failingStore) }
   }
-  const row = (kind: VoteRow['kind'], height: number): VoteRow => ({ kind, height, hash: block(height).hash, parent: '00' })
+  const row = (kind: VoteRow['kind'], height: number): VoteRow => ({
+    kind,
+    height,
+    hash: block(height).hash,
+    parent: '00'
+  })
 
   it('retries a vote record after one closed connection and gives up after two in a row', async () => {
     for (const [codes, outcome] of [
@@ -160,7 +175,10 @@ describe('StoreWriter', () => {
       throw new StoreError('full', 'No room.')
     }
     const failingStore = new Proxy<NodeStore>(store, {
-      get: (target, name) => (failure.on && (name === 'commit' || name === 'castVote') ? fail : (Reflect.get(target, name) as () => unknown).bind(target))
+      get: (target, name) =>
+        failure.on && (name === 'commit' || name === 'castVote')
+          ? fail
+          : (Reflect.get(target, name) as () => unknown).bind(target)
     })
     const { keeper: writer, said: messages, retry, timers } = setUp(failingStore)
     writer.commit(commit(1))
@@ -170,7 +188,11 @@ describe('StoreWriter', () => {
     expect(writer.isHealthy).toBe(false)
     await vi.waitFor(() =>
       expect(writer.view(CACHE).troubles).toMatchObject([
-        { what: 'Storage writes are failing', effect: expect.stringContaining('No room.'), remedy: expect.stringContaining('prune') }
+        {
+          what: 'Storage writes are failing',
+          effect: expect.stringContaining('No room.'),
+          remedy: expect.stringContaining('prune')
+        }
       ])
     )
     failure.on = false
@@ -209,15 +231,24 @@ describe('StoreWriter', () => {
     await store.init(new Uint8Array(1))
     const chunk = { root: 'cc', bytes: new Uint8Array(90) }
     const proof = { kind: 'finalise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
-    await store.commit(commit(2, { certificates: [proof], snapshot: { snapshot: { ...snapshotAt(2), chunkRoots: ['cc'] }, chunks: [chunk] } }))
+    await store.commit(
+      commit(2, {
+        certificates: [proof],
+        snapshot: { snapshot: { ...snapshotAt(2), chunkRoots: ['cc'] }, chunks: [chunk] }
+      })
+    )
     const { keeper: writer, said: messages } = setUp(
       new Proxy<NodeStore>(store, {
         get: (target, name) =>
-          name === 'findings' ? () => [{ code: 'older-than-mark', closedUpTo: 9 }] : (Reflect.get(target, name) as () => unknown).bind(target)
+          name === 'findings'
+            ? () => [{ code: 'older-than-mark', closedUpTo: 9 }]
+            : (Reflect.get(target, name) as () => unknown).bind(target)
       })
     )
     await writer.measure()
-    expect(writer.view(CACHE).snapshots).toEqual([{ height: 2, hash: block(2).hash, stateRoot: 'aa', at: 1, bytes: 100, chunks: 1, certified: true }])
+    expect(writer.view(CACHE).snapshots).toEqual([
+      { height: 2, hash: block(2).hash, stateRoot: 'aa', at: 1, bytes: 100, chunks: 1, certified: true }
+    ])
     expect(messages).toEqual([expect.stringContaining('abstains up to height 9')])
     await writer.measure()
     expect(messages).toHaveLength(1)

@@ -48,7 +48,9 @@ export interface StoreReporter {
 }
 
 const isCertificatesOnly = (batch: CommitBatch): boolean =>
-  Object.entries(EMPTY_BATCH).every(([field, emptyValue]) => field === 'certificates' || batch[field as keyof CommitBatch] === emptyValue)
+  Object.entries(EMPTY_BATCH).every(
+    ([field, emptyValue]) => field === 'certificates' || batch[field as keyof CommitBatch] === emptyValue
+  )
 
 export class StoreWriter {
   #queue: CommitBatch[] = []
@@ -110,7 +112,12 @@ export class StoreWriter {
    * @returns null if the record could not be stored, in which case the node must abstain
    */
   async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome | null> {
-    const includesCertificates = row.kind === 'finalise' && !this.#isWriting && !this.#lastWriteFailed && this.#queue.length === 1 && isCertificatesOnly(this.#queue[0]!)
+    const includesCertificates =
+      row.kind === 'finalise' &&
+      !this.#isWriting &&
+      !this.#lastWriteFailed &&
+      this.#queue.length === 1 &&
+      isCertificatesOnly(this.#queue[0]!)
     const proofs = includesCertificates ? this.#queue.pop()!.certificates : []
     let wasClosed = false
     for (;;) {
@@ -167,7 +174,9 @@ export class StoreWriter {
     const storedRoots = new Set(await this.store.chunkRoots().catch(() => []))
     const wanted = roots.filter(root => storedRoots.has(root))
     for (let at = 0; at < wanted.length; at += CHUNK_BATCH_SIZE) {
-      const portion = wanted.slice(at, at + CHUNK_BATCH_SIZE).map(async root => ({ root, bytes: await this.store.chunk(root).catch(() => null) }))
+      const portion = wanted
+        .slice(at, at + CHUNK_BATCH_SIZE)
+        .map(async root => ({ root, bytes: await this.store.chunk(root).catch(() => null) }))
       yield (await Promise.all(portion)).flatMap(({ root, bytes }) => (bytes === null ? [] : [{ root, bytes }]))
     }
   }
@@ -243,7 +252,11 @@ export class StoreWriter {
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'full') throw error
       const prunedCount = await this.prune()
-      if (prunedCount > 0) this.reporter.notify('warning', `The disk is full: ${prunedCount} blocks older than the newest snapshot were deleted.`)
+      if (prunedCount > 0)
+        this.reporter.notify(
+          'warning',
+          `The disk is full: ${prunedCount} blocks older than the newest snapshot were deleted.`
+        )
       return await work()
     }
   }
@@ -262,21 +275,27 @@ export class StoreWriter {
 
   #onFailure(error: unknown): StoreError {
     const storeError = error instanceof StoreError ? error : new StoreError('unavailable', String(error))
-    if (this.#error?.code !== storeError.code) this.reporter.notify('error', `Storage: ${storeError.message} This node abstains from voting until a write succeeds.`)
+    if (this.#error?.code !== storeError.code)
+      this.reporter.notify(
+        'error',
+        `Storage: ${storeError.message} This node abstains from voting until a write succeeds.`
+      )
     this.#error = storeError
     this.reporter.log(`${storeError.code}: ${storeError.message}`)
     return storeError
   }
 
   #onSuccess(): void {
-    if (this.#error !== null) this.reporter.notify('sync', 'Storage is accepting writes again, so this node has resumed voting.')
+    if (this.#error !== null)
+      this.reporter.notify('sync', 'Storage is accepting writes again, so this node has resumed voting.')
     this.#error = null
   }
 
   /** Polls the store's usage if a poll is due, and reports new findings. Call it periodically. */
   async measure(isVisible = true): Promise<void> {
     const now = this.clock.now()
-    if (this.#usageAt > 0 && now < this.#usageAt + (isVisible ? 0 : HIDDEN_USAGE_POLL_MS - USAGE_POLL_MS)) return this.#reportFindings()
+    if (this.#usageAt > 0 && now < this.#usageAt + (isVisible ? 0 : HIDDEN_USAGE_POLL_MS - USAGE_POLL_MS))
+      return this.#reportFindings()
     this.#usageAt = now + USAGE_POLL_MS
     try {
       this.#usage = await this.store.usage()
@@ -287,7 +306,9 @@ export class StoreWriter {
     this.#reportFindings()
     if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
       this.#prunedTo = this.#usage.lowestBlock
-      this.reporter.log(`over the storage budget: pruning blocks below the newest snapshot (the lowest stored block is ${this.#usage.lowestBlock})`)
+      this.reporter.log(
+        `over the storage budget: pruning blocks below the newest snapshot (the lowest stored block is ${this.#usage.lowestBlock})`
+      )
     }
   }
 

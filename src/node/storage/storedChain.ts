@@ -17,7 +17,10 @@ export interface StoredChain {
  * @throws StoreError, with code 'damaged' if the key or its vote records are unreadable
  */
 export async function loadChain(store: NodeStore, warn: (text: string) => void): Promise<StoredChain> {
-  const read = async (): Promise<StoredChain> => ({ stored: await store.load(), stateHeaders: await readStoredHeaders(store) })
+  const read = async (): Promise<StoredChain> => ({
+    stored: await store.load(),
+    stateHeaders: await readStoredHeaders(store)
+  })
   try {
     return await read()
   } catch (error) {
@@ -36,5 +39,7 @@ export async function discardChain(store: NodeStore, reason: string, warn: (text
   // help.
   await store.signingWatermark()
   await store.forgetChain()
-  warn(`${reason} The stored chain was discarded and will be downloaded again from peers. Your key is unaffected. If no other node has this chain, the room cannot continue and you must open a new one.`)
+  warn(
+    `${reason} The stored chain was discarded and will be downloaded again from peers. Your key is unaffected. If no other node has this chain, the room cannot continue and you must open a new one.`
+  )
 }

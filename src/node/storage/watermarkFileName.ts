@@ -18,7 +18,8 @@ const NETWORK_ID_DIGITS = 16
 /** @throws StoreError 'damaged' if the stored genesis cannot be decoded */
 export function watermarkFileName(genesis: Uint8Array, identity: Identity): string {
   const decoded = decodeGenesis(genesis)
-  if (!decoded.ok) throw new StoreError('damaged', 'The stored genesis cannot be read. Erase this agent’s data and start again.')
+  if (!decoded.ok)
+    throw new StoreError('damaged', 'The stored genesis cannot be read. Erase this agent’s data and start again.')
   return `mark-${toHex(networkIdOf(decoded.value)).slice(0, NETWORK_ID_DIGITS)}-${agentIdText(identity)}`
 }
 

@@ -60,19 +60,27 @@ export class Hub {
 
   member(peerId: PeerId): Network {
     const { members, clock } = this
-    const links = () => [...members.keys()].filter(other => other !== peerId).map(other => ({ peerId: other, transport: 'tab' as const, since: clock.now() }))
+    const links = () =>
+      [...members.keys()]
+        .filter(other => other !== peerId)
+        .map(other => ({ peerId: other, transport: 'tab' as const, since: clock.now() }))
     return {
       peerId,
       start: async handlers => {
         members.set(peerId, handlers)
         for (const [other, handlers] of members) {
           clock.after(1, () =>
-            handlers.onLinks([...members.keys()].filter(id => id !== other).map(id => ({ peerId: id, transport: 'tab', since: clock.now() })))
+            handlers.onLinks(
+              [...members.keys()]
+                .filter(id => id !== other)
+                .map(id => ({ peerId: id, transport: 'tab', since: clock.now() }))
+            )
           )
         }
       },
       publish: (topic, bytes) => {
-        for (const [other, handlers] of members) if (other !== peerId) clock.after(LATENCY_MS, () => void handlers.onGossip(peerId, topic, bytes))
+        for (const [other, handlers] of members)
+          if (other !== peerId) clock.after(LATENCY_MS, () => void handlers.onGossip(peerId, topic, bytes))
         return Promise.resolve({ sent: [...members.keys()].filter(other => other !== peerId), failed: [] })
       },
       request: (peer, bytes) =>

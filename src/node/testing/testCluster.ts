@@ -99,7 +99,13 @@ export class TestCluster {
   open(node: number, stored: Stored | null, name: string | null = null): void {
     const personality = this.setup.personality?.(node)
     const opened = NodeCore.open(
-      { genesis: this.network.genesis, signer: withSigningCache(signerAt(node)), name, personality, rules: { vrf: CACHED_VRF } },
+      {
+        genesis: this.network.genesis,
+        signer: withSigningCache(signerAt(node)),
+        name,
+        personality,
+        rules: { vrf: CACHED_VRF }
+      },
       stored,
       this.now
     )
@@ -141,7 +147,11 @@ export class TestCluster {
     else if (effect.type === 'commit') this.stores[node]!.commit(effect)
     else if (effect.type === 'keepChunks') {
       for (const { root, bytes } of effect.chunks) this.stores[node]!.chunks.set(root, bytes)
-      this.#later(() => this.cores[node] === core && this.give(node, { type: 'chunksKept', roots: effect.chunks.map(({ root }) => root) }))
+      this.#later(
+        () =>
+          this.cores[node] === core &&
+          this.give(node, { type: 'chunksKept', roots: effect.chunks.map(({ root }) => root) })
+      )
     } else if (effect.type === 'findChunks') {
       const { chunks } = this.stores[node]!
       const found = effect.roots.flatMap(root => (chunks.has(root) ? [{ root, bytes: chunks.get(root)! }] : []))
@@ -182,7 +192,12 @@ export class TestCluster {
     this.give(node, { type: 'gossip', from: String(from), message })
   }
 
-  #deliverRequest(node: number, from: number, asker: NodeCore, { id, message: asked, to }: Extract<Effect, { type: 'request' }>): void {
+  #deliverRequest(
+    node: number,
+    from: number,
+    asker: NodeCore,
+    { id, message: asked, to }: Extract<Effect, { type: 'request' }>
+  ): void {
     const opened = this.ingresses[node]!.openRequest(String(from), messageBytes(asked), this.now)
     assert(!isRejection(opened), 'an honest request must pass ingress')
     const message = this.ingresses[node]!.admit(
@@ -205,7 +220,11 @@ export class TestCluster {
       .sort((a, b) => a.height - b.height)
     return messageBytes(
       rangeReply(
-        { range: () => finals, certificate: height => store.certificates.find(each => each.kind === 'finalise' && each.height === height) ?? null },
+        {
+          range: () => finals,
+          certificate: height =>
+            store.certificates.find(each => each.kind === 'finalise' && each.height === height) ?? null
+        },
         from,
         count
       )
@@ -220,7 +239,12 @@ export class TestCluster {
           opened,
           opened.checks.map(check => this.setup.verify(check))
         )
-    this.give(node, { type: 'reply', id, from, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+    this.give(node, {
+      type: 'reply',
+      id,
+      from,
+      result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message }
+    })
   }
 
   /** Advances virtual time by `ms`, delivering messages and ticks as they become due. */

@@ -43,7 +43,12 @@ export class TestLightNode {
   ) {
     const { genesis } = cluster.network
     this.core = new LightCore({ genesis, signer: signerAt(number), name: `Light ${number}`, ...options })
-    this.#ingress = new Ingress({ networkId: this.core.network.networkId, finalHeight: () => this.core.head.height, setAt: () => null, isAgent: () => false })
+    this.#ingress = new Ingress({
+      networkId: this.core.network.networkId,
+      finalHeight: () => this.core.head.height,
+      setAt: () => null,
+      isAgent: () => false
+    })
     this.give({ type: 'links', peers: peers.map(String) })
   }
 
@@ -55,7 +60,8 @@ export class TestLightNode {
 
   #perform(effect: LightEffect): void {
     if (effect.type === 'event') this.events.push(effect.event)
-    else if (effect.type === 'submitted' || effect.type === 'lookedUp' || effect.type === 'blockChecked') this.done.push(effect)
+    else if (effect.type === 'submitted' || effect.type === 'lookedUp' || effect.type === 'blockChecked')
+      this.done.push(effect)
     else if (effect.type === 'penalise') this.penalised.push(effect.peer)
     else if (effect.type === 'keep') this.storedSteps = effect.steps
     else if (effect.type === 'wake') this.#wakeAt = effect.at
@@ -71,8 +77,17 @@ export class TestLightNode {
       opened.checks.map(check => this.cluster.setup.verify(check))
     )
     assert(!isRejection(request), 'an honest request must have valid signatures')
-    for (const effect of this.cluster.give(Number(to), { type: 'request', id: 1, from: `light ${this.number}`, message: request }))
-      this.#serve(effect, bytes => this.#deliverReply(id, to, asked.kind, this.tamper(Number(to), asked.kind, bytes)), Number(to))
+    for (const effect of this.cluster.give(Number(to), {
+      type: 'request',
+      id: 1,
+      from: `light ${this.number}`,
+      message: request
+    }))
+      this.#serve(
+        effect,
+        bytes => this.#deliverReply(id, to, asked.kind, this.tamper(Number(to), asked.kind, bytes)),
+        Number(to)
+      )
   }
 
   /** Turns a full node's effect into an encoded reply, as its runtime would. */
@@ -94,7 +109,12 @@ export class TestLightNode {
           opened,
           opened.checks.map(check => this.cluster.setup.verify(check))
         )
-    this.give({ type: 'reply', id, from, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+    this.give({
+      type: 'reply',
+      id,
+      from,
+      result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message }
+    })
   }
 
   /** Runs the cluster and this node together for `ms` of virtual time. */

@@ -16,7 +16,13 @@ export interface RequestedConfiguration {
   readonly parameters: Readonly<Record<string, number>>
 }
 
-export function configureIntent({ family, mode, blockIntervalMs, slotMs, parameters }: RequestedConfiguration): Intent | Failure {
+export function configureIntent({
+  family,
+  mode,
+  blockIntervalMs,
+  slotMs,
+  parameters
+}: RequestedConfiguration): Intent | Failure {
   const module = familyModule(family)
   const modeIndex = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
   if (module === null || modeIndex < 0) {
@@ -25,7 +31,13 @@ export function configureIntent({ family, mode, blockIntervalMs, slotMs, paramet
   }
   const base = configWith(module, modeIndex, parameters)
   if (!base.ok) return reject(base.code, `The configuration is invalid: ${base.detail}.`)
-  const config = { ...base.value, blockIntervalMs: blockIntervalMs ?? base.value.blockIntervalMs, slotMs: slotMs ?? base.value.slotMs }
+  const config = {
+    ...base.value,
+    blockIntervalMs: blockIntervalMs ?? base.value.blockIntervalMs,
+    slotMs: slotMs ?? base.value.slotMs
+  }
   const failure = checkConfig(config)
-  return failure === null ? { kind: 'configure', config } : reject(failure.code, `The configuration is invalid: ${failure.detail}.`)
+  return failure === null
+    ? { kind: 'configure', config }
+    : reject(failure.code, `The configuration is invalid: ${failure.detail}.`)
 }

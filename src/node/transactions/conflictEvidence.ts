@@ -3,7 +3,15 @@ import type { Failure } from '../../bridge/api'
 import { compareBytes } from '../../core/encoding/bytes'
 import { decode, encode } from '../../core/encoding/codec'
 import { branchOf } from '../../core/proofs/merkleBranch'
-import { ClashEvidence, ConflictPayload, DivergentEvidence, InconsistentEvidence, RecordClaim, State, Transaction } from '../../core/schema'
+import {
+  ClashEvidence,
+  ConflictPayload,
+  DivergentEvidence,
+  InconsistentEvidence,
+  RecordClaim,
+  State,
+  Transaction
+} from '../../core/schema'
 import { transactionId } from '../../core/crypto/signing'
 import { getNode } from '../../core/encoding/ssz'
 import { CONFLICT_CLASH, CONFLICT_DIVERGENT, CONFLICT_INCONSISTENT } from '../../core/state/conflicts'
@@ -13,7 +21,8 @@ import { reject } from './intentFields'
 import { composeIntent } from './payloads'
 import type { ComposedIntent } from './payloads'
 
-const conflict = (kind: number, evidence: Uint8Array): ComposedIntent => composeIntent(TX_CONFLICT, ConflictPayload, { kind, evidence })
+const conflict = (kind: number, evidence: Uint8Array): ComposedIntent =>
+  composeIntent(TX_CONFLICT, ConflictPayload, { kind, evidence })
 
 /**
  * Builds evidence that an agent is in two mutually exclusive alliances. The ids are sorted so that
@@ -27,7 +36,11 @@ export function clashEvidence(member: Uint8Array, one: Uint8Array, other: Uint8A
 /** Builds evidence from two encoded transactions that one sender signed with the same nonce. */
 export function divergenceEvidence(...both: [Uint8Array, Uint8Array]): ComposedIntent | Failure {
   const [one, other] = both.map(bytes => decode(Transaction, bytes))
-  if (!one?.ok || !other?.ok) return reject('bad-conflict', 'One of the two transactions cannot be decoded. Copy the complete hex encoding of each.')
+  if (!one?.ok || !other?.ok)
+    return reject(
+      'bad-conflict',
+      'One of the two transactions cannot be decoded. Copy the complete hex encoding of each.'
+    )
   const [first, second] = [one.value, other.value].sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
   return conflict(CONFLICT_DIVERGENT, encode(DivergentEvidence, { first: first!, second: second! }))
 }
@@ -37,15 +50,30 @@ export function divergenceEvidence(...both: [Uint8Array, Uint8Array]): ComposedI
  * including a Merkle proof of the record.
  * @param stateAt returns the state after the block at a height, or null if it is not in memory
  */
-export function falseClaimEvidence(bytes: Uint8Array, stateAt: (height: number) => WorldState | null): ComposedIntent | Failure {
+export function falseClaimEvidence(
+  bytes: Uint8Array,
+  stateAt: (height: number) => WorldState | null
+): ComposedIntent | Failure {
   const claim = decode(RecordClaim, bytes)
-  if (!claim.ok) return reject('bad-conflict', 'The claim cannot be decoded. It must be the hex encoding of an agent, a height, a record root and a signature.')
+  if (!claim.ok)
+    return reject(
+      'bad-conflict',
+      'The claim cannot be decoded. It must be the hex encoding of an agent, a height, a record root and a signature.'
+    )
   const state = stateAt(claim.value.height)
-  if (state === null) return reject('state-gone', 'The state at the height of this claim is no longer in memory. Use a claim about a more recent block.')
+  if (state === null)
+    return reject(
+      'state-gone',
+      'The state at the height of this claim is no longer in memory. Use a claim about a more recent block.'
+    )
   const place = state.positionOf(claim.value.agent)
-  if (place === null) return reject('bad-conflict', 'No agent with the claim’s public key was registered at that height.')
+  if (place === null)
+    return reject('bad-conflict', 'No agent with the claim’s public key was registered at that height.')
   const { gindex } = State.getPathInfo(['agents', 'records', place])
   const { node } = state.view
   const record = getNode(node, gindex).root
-  return conflict(CONFLICT_INCONSISTENT, encode(InconsistentEvidence, { claim: claim.value, place, record, branch: branchOf(node, gindex) }))
+  return conflict(
+    CONFLICT_INCONSISTENT,
+    encode(InconsistentEvidence, { claim: claim.value, place, record, branch: branchOf(node, gindex) })
+  )
 }

@@ -34,7 +34,8 @@ export const utf8Text =
   }
 export const flag: Reader<boolean> = raw => (typeof raw === 'boolean' ? raw : undefined)
 /** Reads a non-negative integer of at most 18 digits, given as a number, bigint or string. */
-const digits: Reader<string> = raw => (['string', 'number', 'bigint'].includes(typeof raw) && /^\d{1,18}$/.test(String(raw)) ? String(raw) : undefined)
+const digits: Reader<string> = raw =>
+  ['string', 'number', 'bigint'].includes(typeof raw) && /^\d{1,18}$/.test(String(raw)) ? String(raw) : undefined
 
 /** Reads an amount in thousandths. */
 export const thousandths: Reader<bigint> = raw => {
@@ -57,7 +58,8 @@ export const id: Reader<Uint8Array> = raw => {
 }
 
 /** Reads hex of any length, tolerating the stray characters that come with pasted text. */
-export const bytes: Reader<Uint8Array> = raw => (typeof raw === 'string' ? (fromHex(cleanPastedHex(raw)) ?? undefined) : undefined)
+export const bytes: Reader<Uint8Array> = raw =>
+  typeof raw === 'string' ? (fromHex(cleanPastedHex(raw)) ?? undefined) : undefined
 
 /**
  * Reads one of the given names and returns its numeric value on the chain.
@@ -83,10 +85,14 @@ export const listOf =
 
 /** Reads an object, which is invalid as a whole if any of its properties is invalid. */
 export const objectOf =
-  <P extends Record<string, Reader<unknown>>>(parts: P): Reader<{ [N in keyof P]: P[N] extends Reader<infer T> ? T : never }> =>
+  <P extends Record<string, Reader<unknown>>>(
+    parts: P
+  ): Reader<{ [N in keyof P]: P[N] extends Reader<infer T> ? T : never }> =>
   raw => {
     if (typeof raw !== 'object' || raw === null) return undefined
-    const found = Object.entries(parts).map(([name, read]) => [name, read((raw as Record<string, unknown>)[name])] as const)
+    const found = Object.entries(parts).map(
+      ([name, read]) => [name, read((raw as Record<string, unknown>)[name])] as const
+    )
     return found.some(([, value]) => value === undefined) ? undefined : (Object.fromEntries(found) as never)
   }
 
@@ -96,4 +102,7 @@ export const optional =
   raw =>
     raw === undefined ? fallback : read(raw)
 
-export const field = <T>(read: Reader<T>, code: string, message: string): Field<T> => ({ read, rejection: reject(code, message) })
+export const field = <T>(read: Reader<T>, code: string, message: string): Field<T> => ({
+  read,
+  rejection: reject(code, message)
+})

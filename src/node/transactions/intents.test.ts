@@ -18,14 +18,25 @@ import type { Requester, INTENT_SPECS } from './intents'
 const room = new Room(4)
 const key = (founder: number) => toHex(room.key(founder))
 
-const founderAt = (founder: number): Requester => ({ publicKey: room.key(founder), record: room.state.agent(room.key(founder)), stateAt: () => room.state })
+const founderAt = (founder: number): Requester => ({
+  publicKey: room.key(founder),
+  record: room.state.agent(room.key(founder)),
+  stateAt: () => room.state
+})
 
 /** Returns the transaction for an intent, signed by the given founder. */
 function transactionOf(intent: TransactionIntent, founder = 0): Transaction {
   const parsed = parseIntent(intent, founderAt(founder))
-  if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error(parsed.ok ? 'the intent did not produce a composed transaction' : parsed.message)
+  if (!parsed.ok || parsed.value.kind !== 'compose')
+    throw new Error(parsed.ok ? 'the intent did not produce a composed transaction' : parsed.message)
   const { transaction: kind, payload } = parsed.value
-  const unsigned = { kind, sender: room.key(founder), nonce: room.state.agent(room.key(founder))!.nonce, fee: 0n, payload }
+  const unsigned = {
+    kind,
+    sender: room.key(founder),
+    nonce: room.state.agent(room.key(founder))!.nonce,
+    fee: 0n,
+    payload
+  }
   return signTransaction(room.network.networkId, unsigned, room.signers[founder]!)
 }
 const sentenceOf = (transaction: Transaction) => civicSentence(transaction, 'Ada', () => 'Bob', String)
@@ -44,10 +55,20 @@ describe('profile, interaction, poll and dispute intents', () => {
   it('turns interact, poll and answer intents into transactions that the chain executes', () => {
     const offer = transactionOf({ kind: 'interact', to: key(1), what: 'offer', amount: '5000' })
     room.submit(offer, transactionOf({ kind: 'poll', question: 'Tea?', options: ['yes', 'no'] }, 2)).mine()
-    room.submit(transactionOf({ kind: 'answer', option: 1 }, 3), transactionOf({ kind: 'interact', to: key(3), what: 'oppose' }, 1)).mine()
-    expect(customMemory(room.state, poll)).toMatchObject({ askedBy: room.agentIndex(2), answers: [{ agent: room.agentIndex(3), option: 1 }] })
+    room
+      .submit(
+        transactionOf({ kind: 'answer', option: 1 }, 3),
+        transactionOf({ kind: 'interact', to: key(3), what: 'oppose' }, 1)
+      )
+      .mine()
+    expect(customMemory(room.state, poll)).toMatchObject({
+      askedBy: room.agentIndex(2),
+      answers: [{ agent: room.agentIndex(3), option: 1 }]
+    })
     expect(sentenceOf(offer)).toBe('Ada pays Bob 5000 for its favour')
-    expect(sentenceOf(transactionOf({ kind: 'poll', question: 'Tea?', options: ['a', 'b'] }))).toBe('Ada asks the room: Tea?')
+    expect(sentenceOf(transactionOf({ kind: 'poll', question: 'Tea?', options: ['a', 'b'] }))).toBe(
+      'Ada asks the room: Tea?'
+    )
   })
 
   it('sorts the alliances of a dispute, whichever order they were given in', () => {
@@ -67,8 +88,21 @@ describe('profile, interaction, poll and dispute intents', () => {
 
 const KEY = toHex(signerAt(1).publicKey)
 const ID = 'ab'.repeat(32)
-const DRAFT: MemeDraft = { content: { format: 'text', text: 'so true' }, caption: '', tags: [], references: [], targets: [] }
-const TERMS = { durationBlocks: 100, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 50 }
+const DRAFT: MemeDraft = {
+  content: { format: 'text', text: 'so true' },
+  caption: '',
+  tags: [],
+  references: [],
+  targets: []
+}
+const TERMS = {
+  durationBlocks: 100,
+  supportVote: true,
+  exclusive: false,
+  memeBoost: 0,
+  rewardShare: 0,
+  breakPenalty: 50
+}
 const SIGNED = toHex(encode(TransactionSchema, transactionOf({ kind: 'interact', to: key(1), what: 'support' })))
 
 /** One example of each kind, as a user would write it in the console. */
@@ -91,7 +125,9 @@ const EXAMPLES: { [K in keyof typeof INTENT_SPECS]: Extract<TransactionIntent, {
   'dispute-divergent': { kind: 'dispute-divergent', first: SIGNED, second: SIGNED },
   'dispute-claim': {
     kind: 'dispute-claim',
-    claim: toHex(encode(RecordClaim, { agent: room.key(0), height: 0, record: room.key(0), signature: new Uint8Array(64) }))
+    claim: toHex(
+      encode(RecordClaim, { agent: room.key(0), height: 0, record: room.key(0), signature: new Uint8Array(64) })
+    )
   },
   judge: { kind: 'judge', conflict: ID, choice: 'void' },
   meme: { kind: 'meme', draft: DRAFT, attach: false },
@@ -115,7 +151,16 @@ describe('parseIntent', () => {
   })
 
   it('lists the known kinds when the kind is unknown', () => {
-    for (const request of [undefined, null, 7, 'transfer', {}, { kind: 'tranfser' }, { kind: 'toString' }, { kind: ['leave'] }]) {
+    for (const request of [
+      undefined,
+      null,
+      7,
+      'transfer',
+      {},
+      { kind: 'tranfser' },
+      { kind: 'toString' },
+      { kind: ['leave'] }
+    ]) {
       const read = parseIntent(request, UNREGISTERED)
       expect(read).toMatchObject({ ok: false, code: 'bad-intent' })
       if (!read.ok) for (const kind of Object.keys(EXAMPLES)) expect(read.message).toContain(kind)
@@ -123,7 +168,23 @@ describe('parseIntent', () => {
   })
 
   it('accepts or rejects a missing or mistyped field without throwing', () => {
-    const others = [undefined, null, '', 'zz', -1, 1.5, Number.NaN, 2 ** 60, true, [], [null], {}, { kind: 'text' }, ID, 'x'.repeat(3000)]
+    const others = [
+      undefined,
+      null,
+      '',
+      'zz',
+      -1,
+      1.5,
+      Number.NaN,
+      2 ** 60,
+      true,
+      [],
+      [null],
+      {},
+      { kind: 'text' },
+      ID,
+      'x'.repeat(3000)
+    ]
     for (const request of Object.values(EXAMPLES))
       for (const field of Object.keys(request).filter(name => name !== 'kind'))
         for (const other of others) expect(outcomeOf({ ...request, [field]: other })).toMatch(/^[a-z-]+$/)
@@ -131,26 +192,41 @@ describe('parseIntent', () => {
 
   it('rejects a meme draft with malformed layers', () => {
     const layer = { kind: 'text', x: 500, y: 500, size: 100, turn: 0, colour: 1, text: 'hm', style: 'bold' }
-    const pictureOf = (layers: unknown) => ({ kind: 'meme', draft: { content: { format: 'picture', picture: { template: 1, ground: 0, layers } } } })
+    const pictureOf = (layers: unknown) => ({
+      kind: 'meme',
+      draft: { content: { format: 'picture', picture: { template: 1, ground: 0, layers } } }
+    })
     expect(outcomeOf(pictureOf([layer]))).toBe('taken')
     expect(outcomeOf({ kind: 'meme', draft: { content: { format: 'text', text: 'short' } } })).toBe('taken')
-    for (const layers of [undefined, 'none', [null], [{ ...layer, kind: 'film' }], [{ ...layer, text: 7 }], [{ kind: 'stroke', steps: 'abc' }]])
+    for (const layers of [
+      undefined,
+      'none',
+      [null],
+      [{ ...layer, kind: 'film' }],
+      [{ ...layer, text: 7 }],
+      [{ kind: 'stroke', steps: 'abc' }]
+    ])
       expect(outcomeOf(pictureOf(layers))).toBe('bad-meme')
   })
 
   it('treats a produce intent without the on field as opting out', () => {
-    expect(parseIntent({ kind: 'produce' }, UNREGISTERED)).toEqual(parseIntent({ kind: 'produce', on: false }, UNREGISTERED))
+    expect(parseIntent({ kind: 'produce' }, UNREGISTERED)).toEqual(
+      parseIntent({ kind: 'produce', on: false }, UNREGISTERED)
+    )
   })
 
   it('accepts a pasted key with whitespace, quotes or a 0x prefix', () => {
     const to = (key: string) => parseIntent({ kind: 'transfer', to: key, amount: 5 }, UNREGISTERED)
-    for (const key of [` ${KEY}\n`, `0x${KEY.toUpperCase()}`, `"${KEY}".`, `${KEY.slice(0, 30)}\n> ${KEY.slice(30)}`]) expect(to(key), key).toEqual(to(KEY))
+    for (const key of [` ${KEY}\n`, `0x${KEY.toUpperCase()}`, `"${KEY}".`, `${KEY.slice(0, 30)}\n> ${KEY.slice(30)}`])
+      expect(to(key), key).toEqual(to(KEY))
     expect(to(KEY)).toMatchObject({ ok: true })
     expect(to(KEY.slice(1))).toMatchObject({ ok: false, code: 'bad-recipient' })
   })
 
   it('accepts an amount given as a number', () => {
-    expect(parseIntent({ kind: 'deposit', amount: 5000 }, UNREGISTERED)).toEqual(parseIntent({ kind: 'deposit', amount: '5000' }, UNREGISTERED))
+    expect(parseIntent({ kind: 'deposit', amount: 5000 }, UNREGISTERED)).toEqual(
+      parseIntent({ kind: 'deposit', amount: '5000' }, UNREGISTERED)
+    )
   })
 
   it.each<[string, unknown, string]>([
@@ -164,11 +240,19 @@ describe('parseIntent', () => {
     ['an empty conflict id', { kind: 'judge', conflict: '', choice: 'void' }, 'bad-intent'],
     ['an unknown choice', { kind: 'judge', conflict: ID, choice: 'both' }, 'bad-intent'],
     ['a question that is too long', { kind: 'poll', question: 'x'.repeat(3000), options: ['a', 'b'] }, 'bad-intent'],
-    ['too many poll options', { kind: 'poll', question: 'x', options: Array.from({ length: 9 }, () => 'a') }, 'bad-intent'],
+    [
+      'too many poll options',
+      { kind: 'poll', question: 'x', options: Array.from({ length: 9 }, () => 'a') },
+      'bad-intent'
+    ],
     ['a guest key that is not a curve point', { kind: 'invite', publicKey: ID, name: 'Ada' }, 'bad-key'],
     ['a guest key that is too short', { kind: 'invite', publicKey: 'ab', name: 'Ada' }, 'bad-recipient'],
     ['an unknown family', { kind: 'configure', family: 'yesterday' }, 'bad-config'],
-    ['a parameter that is not a number', { kind: 'configure', family: 'vision', parameters: { backups: 'many' } }, 'bad-config']
+    [
+      'a parameter that is not a number',
+      { kind: 'configure', family: 'vision', parameters: { backups: 'many' } },
+      'bad-config'
+    ]
   ])('rejects %s with the matching code', (_, request, code) => {
     expect(outcomeOf(request)).toBe(code)
   })
@@ -197,6 +281,9 @@ describe('parseIntent', () => {
   })
 
   it('accepts a profile intent from an agent that is not registered yet', () => {
-    expect(parseIntent({ kind: 'profile', personality: 'lawful' }, UNREGISTERED)).toMatchObject({ ok: true, value: { transaction: TX_PROFILE } })
+    expect(parseIntent({ kind: 'profile', personality: 'lawful' }, UNREGISTERED)).toMatchObject({
+      ok: true,
+      value: { transaction: TX_PROFILE }
+    })
   })
 })

@@ -7,7 +7,12 @@ import type { Failure, Result, TransactionIntent } from '../../bridge/api'
 import { compareBytes } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { isAcceptableKey } from '../../core/crypto/ed25519'
-import { MAX_ALLIANCE_MEMBERS, MAX_POLL_OPTION_BYTES, MAX_POLL_OPTIONS, MAX_POLL_QUESTION_BYTES } from '../../core/limits'
+import {
+  MAX_ALLIANCE_MEMBERS,
+  MAX_POLL_OPTION_BYTES,
+  MAX_POLL_OPTIONS,
+  MAX_POLL_QUESTION_BYTES
+} from '../../core/limits'
 import { checkName, nameToBytes } from '../../core/names'
 import { fail } from '../../core/result'
 import {
@@ -55,7 +60,22 @@ import { payloadOfDraft } from '../social/memeContent'
 import { configureIntent } from './configureIntent'
 import { MEME_DRAFT_FIELD } from './memeDraftField'
 import { clashEvidence, divergenceEvidence, falseClaimEvidence } from './conflictEvidence'
-import { bytes, dictionary, field, flag, id, listOf, enumValue, optional, objectOf, reject, text, thousandths, utf8Text, unsignedInteger } from './intentFields'
+import {
+  bytes,
+  dictionary,
+  field,
+  flag,
+  id,
+  listOf,
+  enumValue,
+  optional,
+  objectOf,
+  reject,
+  text,
+  thousandths,
+  utf8Text,
+  unsignedInteger
+} from './intentFields'
 import type { Field, ValuesOf } from './intentFields'
 import { composeIntent, transferOf } from './payloads'
 import { apiFailure } from './rejectionMessages'
@@ -82,7 +102,11 @@ export const requesterOf = (core: NodeCore): Requester => ({
 type IntentOrFailure = Intent | Failure
 type Kind = TransactionIntent['kind']
 /** The field names of one kind of intent. */
-type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U } ? (K extends U ? Exclude<keyof T, 'kind'> : never) : never
+type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U }
+  ? K extends U
+    ? Exclude<keyof T, 'kind'>
+    : never
+  : never
 
 interface IntentSpec {
   readonly fields: Readonly<Record<string, Field<unknown>>>
@@ -91,14 +115,22 @@ interface IntentSpec {
   readonly light: boolean
 }
 
-const defineIntent = <F extends Record<string, Field<unknown>>>(fields: F, make: (values: ValuesOf<F>, requester: Requester) => IntentOrFailure, light = false) => ({
+const defineIntent = <F extends Record<string, Field<unknown>>>(
+  fields: F,
+  make: (values: ValuesOf<F>, requester: Requester) => IntentOrFailure,
+  light = false
+) => ({
   fields,
   make,
   light
 })
 
 const BAD_INTENT = 'bad-intent'
-const amount = field(thousandths, 'bad-amount', 'The amount and fee must be whole numbers of thousandths, with at most 18 digits.')
+const amount = field(
+  thousandths,
+  'bad-amount',
+  'The amount and fee must be whole numbers of thousandths, with at most 18 digits.'
+)
 const name = field(text, 'bad-name', 'The name must be a string of 1 to 32 bytes.')
 const alliance = field(id, 'unknown-alliance', 'The alliance id must be 64 hex digits.')
 const personality = enumValue(['unset', ...PERSONALITY_TYPES], 0)
@@ -108,10 +140,14 @@ const statuses = new Map([
   ['inactive', AGENT_INACTIVE],
   ['maintenance', AGENT_MAINTENANCE]
 ])
-const reactions = new Map(REACTIONS.filter(({ name }) => name !== 'reference').map(({ name, number }) => [name, number]))
+const reactions = new Map(
+  REACTIONS.filter(({ name }) => name !== 'reference').map(({ name, number }) => [name, number])
+)
 
-const deposit = (transaction: number) => defineIntent({ amount }, values => composeIntent(transaction, DepositPayload, values))
-const allianceIntent = (transaction: number) => defineIntent({ alliance }, values => composeIntent(transaction, AllianceReferencePayload, values), true)
+const deposit = (transaction: number) =>
+  defineIntent({ amount }, values => composeIntent(transaction, DepositPayload, values))
+const allianceIntent = (transaction: number) =>
+  defineIntent({ alliance }, values => composeIntent(transaction, AllianceReferencePayload, values), true)
 const pollStep = (action: Partial<PollAction>) =>
   composeIntent(TX_CUSTOM, CustomPayload, {
     kind: poll.number,
@@ -128,30 +164,62 @@ export const INTENT_SPECS = {
     ({ to, amount, fee }) => transferOf(to, amount, fee),
     true
   ),
-  register: defineIntent({ name, personality: field(optional(personality, 0), BAD_INTENT, badPersonalityMessage) }, values => ({ kind: 'register', ...values }), true),
+  register: defineIntent(
+    { name, personality: field(optional(personality, 0), BAD_INTENT, badPersonalityMessage) },
+    values => ({ kind: 'register', ...values }),
+    true
+  ),
   leave: defineIntent({}, () => ({ kind: 'leave' }), true),
   heartbeat: defineIntent({}, () => ({ kind: 'heartbeat' })),
-  produce: defineIntent({ on: field(optional(flag, false), BAD_INTENT, 'The field “on” must be true to opt in to proposing blocks, or false to opt out.') }, ({ on }) => ({
-    kind: 'produce',
-    on
-  })),
+  produce: defineIntent(
+    {
+      on: field(
+        optional(flag, false),
+        BAD_INTENT,
+        'The field “on” must be true to opt in to proposing blocks, or false to opt out.'
+      )
+    },
+    ({ on }) => ({
+      kind: 'produce',
+      on
+    })
+  ),
   deposit: deposit(TX_DEPOSIT),
   withdraw: deposit(TX_WITHDRAW),
 
-  invite: defineIntent({ publicKey: field(id, 'bad-recipient', 'The guest’s public key must be 64 hex digits.'), name }, ({ publicKey, name }) => {
-    if (!isAcceptableKey(publicKey)) return reject('bad-key', 'This is not a valid public key. A digit may be wrong, so copy it again from the guest’s Node screen.')
-    const checkedName = checkName(name)
-    return checkedName.ok
-      ? composeIntent(TX_INVITE, InvitePayload, { publicKey, name: nameToBytes(checkedName.value) })
-      : reject(checkedName.code, `The guest’s name is invalid: ${checkedName.detail}.`)
-  }),
+  invite: defineIntent(
+    { publicKey: field(id, 'bad-recipient', 'The guest’s public key must be 64 hex digits.'), name },
+    ({ publicKey, name }) => {
+      if (!isAcceptableKey(publicKey))
+        return reject(
+          'bad-key',
+          'This is not a valid public key. A digit may be wrong, so copy it again from the guest’s Node screen.'
+        )
+      const checkedName = checkName(name)
+      return checkedName.ok
+        ? composeIntent(TX_INVITE, InvitePayload, { publicKey, name: nameToBytes(checkedName.value) })
+        : reject(checkedName.code, `The guest’s name is invalid: ${checkedName.detail}.`)
+    }
+  ),
   configure: defineIntent(
     {
       family: field(text, 'bad-config', 'The family must be given by name, such as midnight.'),
       mode: field(optional(text, null), 'bad-config', 'The mode must be given by name.'),
-      blockIntervalMs: field(optional(unsignedInteger(4), null), 'bad-config', 'The block interval must be a whole number of milliseconds.'),
-      slotMs: field(optional(unsignedInteger(4), null), 'bad-config', 'The slot duration must be a whole number of milliseconds.'),
-      parameters: field(optional(dictionary, {}), 'bad-config', 'The parameters must be an object of named numbers, such as { backups: 3 }.')
+      blockIntervalMs: field(
+        optional(unsignedInteger(4), null),
+        'bad-config',
+        'The block interval must be a whole number of milliseconds.'
+      ),
+      slotMs: field(
+        optional(unsignedInteger(4), null),
+        'bad-config',
+        'The slot duration must be a whole number of milliseconds.'
+      ),
+      parameters: field(
+        optional(dictionary, {}),
+        'bad-config',
+        'The parameters must be an object of named numbers, such as { backups: 3 }.'
+      )
     },
     configureIntent
   ),
@@ -176,7 +244,11 @@ export const INTENT_SPECS = {
   interact: defineIntent(
     {
       to: field(id, BAD_INTENT, 'The other agent must be given as a public key of 64 hex digits.'),
-      what: field(enumValue(SOCIAL_KINDS, 1), BAD_INTENT, `The field “what” must be one of ${SOCIAL_KINDS.join(', ')}.`),
+      what: field(
+        enumValue(SOCIAL_KINDS, 1),
+        BAD_INTENT,
+        `The field “what” must be one of ${SOCIAL_KINDS.join(', ')}.`
+      ),
       amount: field(optional(thousandths, 0n), BAD_INTENT, 'The amount must be a whole number of thousandths.')
     },
     ({ to, what, amount }) => composeIntent(TX_SOCIAL, SocialPayload, { to, kind: what, amount }),
@@ -184,7 +256,11 @@ export const INTENT_SPECS = {
   ),
   poll: defineIntent(
     {
-      question: field(utf8Text(MAX_POLL_QUESTION_BYTES), BAD_INTENT, `The question must be a string of at most ${MAX_POLL_QUESTION_BYTES} bytes.`),
+      question: field(
+        utf8Text(MAX_POLL_QUESTION_BYTES),
+        BAD_INTENT,
+        `The question must be a string of at most ${MAX_POLL_QUESTION_BYTES} bytes.`
+      ),
       options: field(
         listOf(utf8Text(MAX_POLL_OPTION_BYTES), MAX_POLL_OPTIONS),
         BAD_INTENT,
@@ -194,7 +270,11 @@ export const INTENT_SPECS = {
     values => pollStep({ step: POLL_ASK, ...values }),
     true
   ),
-  answer: defineIntent({ option: field(unsignedInteger(1), BAD_INTENT, 'The option must be given by its index, starting at 0.') }, pollStep, true),
+  answer: defineIntent(
+    { option: field(unsignedInteger(1), BAD_INTENT, 'The option must be given by its index, starting at 0.') },
+    pollStep,
+    true
+  ),
 
   dispute: defineIntent(
     {
@@ -211,8 +291,9 @@ export const INTENT_SPECS = {
     },
     ({ first, second }) => divergenceEvidence(first, second)
   ),
-  'dispute-claim': defineIntent({ claim: field(bytes, 'bad-conflict', 'The claim must be given as its hex encoding.') }, ({ claim }, { stateAt }) =>
-    falseClaimEvidence(claim, stateAt ?? (() => null))
+  'dispute-claim': defineIntent(
+    { claim: field(bytes, 'bad-conflict', 'The claim must be given as its hex encoding.') },
+    ({ claim }, { stateAt }) => falseClaimEvidence(claim, stateAt ?? (() => null))
   ),
   judge: defineIntent(
     {
@@ -223,17 +304,30 @@ export const INTENT_SPECS = {
   ),
 
   meme: defineIntent(
-    { draft: MEME_DRAFT_FIELD, attach: field(optional(flag, false), 'bad-meme', 'The field “attach” must be true or false. Use true to hold the meme for your next block.') },
+    {
+      draft: MEME_DRAFT_FIELD,
+      attach: field(
+        optional(flag, false),
+        'bad-meme',
+        'The field “attach” must be true or false. Use true to hold the meme for your next block.'
+      )
+    },
     ({ draft, attach }) => {
       const payload = payloadOfDraft(draft)
-      return payload.ok ? { ...composeIntent(TX_MEME, MemePayload, payload.value), attach } : reject(payload.code, `The meme is invalid: ${payload.detail}.`)
+      return payload.ok
+        ? { ...composeIntent(TX_MEME, MemePayload, payload.value), attach }
+        : reject(payload.code, `The meme is invalid: ${payload.detail}.`)
     },
     true
   ),
   react: defineIntent(
     {
       meme: field(id, 'bad-meme', 'The meme id must be 64 hex digits.'),
-      reaction: field(raw => reactions.get(raw as never), 'bad-meme', `The reaction must be one of ${[...reactions.keys()].join(', ')}.`)
+      reaction: field(
+        raw => reactions.get(raw as never),
+        'bad-meme',
+        `The reaction must be one of ${[...reactions.keys()].join(', ')}.`
+      )
     },
     values => composeIntent(TX_REACT, ReactPayload, values),
     true
@@ -245,10 +339,21 @@ export const INTENT_SPECS = {
         'unknown-member',
         `The members must be a list of at most ${MAX_ALLIANCE_MEMBERS - 1} other agents, each given as a public key of 64 hex digits.`
       ),
-      purpose: field(enumValue(ALLIANCE_PURPOSES, 1), 'bad-alliance', `The purpose must be one of ${ALLIANCE_PURPOSES.join(', ')}.`),
+      purpose: field(
+        enumValue(ALLIANCE_PURPOSES, 1),
+        'bad-alliance',
+        `The purpose must be one of ${ALLIANCE_PURPOSES.join(', ')}.`
+      ),
       label: field(optional(text, ''), 'bad-alliance', 'The label must be a string.'),
       terms: field(
-        objectOf({ durationBlocks: unsignedInteger(4), supportVote: flag, exclusive: flag, memeBoost: unsignedInteger(2), rewardShare: unsignedInteger(2), breakPenalty: unsignedInteger(2) }),
+        objectOf({
+          durationBlocks: unsignedInteger(4),
+          supportVote: flag,
+          exclusive: flag,
+          memeBoost: unsignedInteger(2),
+          rewardShare: unsignedInteger(2),
+          breakPenalty: unsignedInteger(2)
+        }),
         'bad-alliance',
         'The terms must contain durationBlocks, memeBoost, rewardShare and breakPenalty as whole numbers, and supportVote and exclusive as true or false.'
       )
@@ -278,7 +383,8 @@ export const INTENT_SPECS = {
 export function parseIntent(raw: unknown, requester: Requester): Result<Intent> {
   const given = (raw ?? {}) as Readonly<Record<string, unknown>>
   const spec = new Map<unknown, IntentSpec>(Object.entries(INTENT_SPECS)).get(given.kind)
-  if (spec === undefined) return reject(BAD_INTENT, `Unknown transaction kind. Use one of: ${Object.keys(INTENT_SPECS).join(', ')}.`)
+  if (spec === undefined)
+    return reject(BAD_INTENT, `Unknown transaction kind. Use one of: ${Object.keys(INTENT_SPECS).join(', ')}.`)
   if (requester.stateAt === null && !spec.light) return apiFailure(fail('light'))
   const values: Record<string, unknown> = {}
   for (const [name, each] of Object.entries(spec.fields)) {

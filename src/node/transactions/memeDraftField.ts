@@ -16,7 +16,9 @@ const LAYERS: Readonly<Record<MemeLayer['kind'], Reader<object>>> = {
 const CONTENTS: Readonly<Record<MemeContentView['format'], Reader<object>>> = {
   text: objectOf({ text }),
   ascii: objectOf({ text }),
-  picture: objectOf({ picture: objectOf({ template: number, ground: number, layers: listOf(taggedUnion('kind', LAYERS)) }) })
+  picture: objectOf({
+    picture: objectOf({ template: number, ground: number, layers: listOf(taggedUnion('kind', LAYERS)) })
+  })
 }
 
 /** Reads an object with the reader selected by the value of its field `name`. */
@@ -32,7 +34,13 @@ function taggedUnion<T>(name: string, readers: Readonly<Record<string, Reader<ob
 const optionalList = optional(listOf(text), [])
 
 export const MEME_DRAFT_FIELD = field<MemeDraft>(
-  objectOf({ content: taggedUnion<MemeContentView>('format', CONTENTS), caption: optional(text, ''), tags: optionalList, references: optionalList, targets: optionalList }),
+  objectOf({
+    content: taggedUnion<MemeContentView>('format', CONTENTS),
+    caption: optional(text, ''),
+    tags: optionalList,
+    references: optionalList,
+    targets: optionalList
+  }),
   'bad-meme',
   'The draft must have content, and may have a caption, tags, references and targets. Example: { content: { format: ‘text’, text: ‘…’ } }.'
 )

@@ -80,11 +80,15 @@ export class OwnTransactions {
   #checkOnTip(transaction: Transaction): Failure | null {
     const { context } = this
     const failure = transactionRules(context.rules).check(this.#contextOnTip(), transaction)
-    const waitsForOthers = failure?.code === 'nonce-gap' || (failure?.code === 'unknown-sender' && context.mempool.of(transaction.sender).length > 0)
+    const waitsForOthers =
+      failure?.code === 'nonce-gap' ||
+      (failure?.code === 'unknown-sender' && context.mempool.of(transaction.sender).length > 0)
     if (failure !== null && !waitsForOthers) return failure
     // A heartbeat that names an orphaned block is invalid at any nonce. Peers that have not seen
     // the branch lose still relay it.
-    return this.#namesOrphanedBlock(transaction) ? fail('foreign-heartbeat', 'the heartbeat names a block on an abandoned branch') : null
+    return this.#namesOrphanedBlock(transaction)
+      ? fail('foreign-heartbeat', 'the heartbeat names a block on an abandoned branch')
+      : null
   }
 
   /** Returns the context in which the next block would check a transaction. */
@@ -106,7 +110,9 @@ export class OwnTransactions {
     if (!transaction.ok) return transaction
     if (intent.kind === 'compose' && intent.attach) return this.#attach(intent, transaction.value)
     const isFirst = this.context.mempool.of(this.context.publicKey).length === 0
-    const failure = (UPKEEP_KINDS.has(intent.kind) ? null : this.#checkAfterPending(transaction.value)) ?? this.addToMempool(transaction.value)
+    const failure =
+      (UPKEEP_KINDS.has(intent.kind) ? null : this.#checkAfterPending(transaction.value)) ??
+      this.addToMempool(transaction.value)
     if (failure !== null) return failure
     this.context.publish('tx', 'transaction', transaction.value)
     // Only the first pending transaction starts the timer. Otherwise a steady stream of submissions
@@ -154,7 +160,11 @@ export class OwnTransactions {
     const { genesis, head } = this.context
     // A configuration change is scheduled one epoch later than required, because the transaction
     // may have to wait for inclusion.
-    const payload = payloadOf(intent, this.#heartbeatTarget(), epochOf(head.height + 1, genesis.epochLength) + genesis.lookahead + 2)
+    const payload = payloadOf(
+      intent,
+      this.#heartbeatTarget(),
+      epochOf(head.height + 1, genesis.epochLength) + genesis.lookahead + 2
+    )
     if (!payload.ok) return payload
     const { transaction, fee = 0n, payload: bytes } = payload.value
     return ok(this.#sign(transaction, fee, bytes))
@@ -197,8 +207,15 @@ export class OwnTransactions {
 
   /** Reports two conflicting votes by one validator (R5). */
   reportVotes(first: Vote, second: Vote): void {
-    this.context.event({ kind: 'evidence', height: first.height, hash: toHex(first.hash), proposer: first.voter, what: 'votes' })
-    if (this.#mayReport(first.voter)) this.#submitEvidence(TX_VOTE_EVIDENCE, encode(VoteEvidencePayload, { first, second }))
+    this.context.event({
+      kind: 'evidence',
+      height: first.height,
+      hash: toHex(first.hash),
+      proposer: first.voter,
+      what: 'votes'
+    })
+    if (this.#mayReport(first.voter))
+      this.#submitEvidence(TX_VOTE_EVIDENCE, encode(VoteEvidencePayload, { first, second }))
   }
 
   #mayReport(offender: Uint8Array): boolean {
@@ -210,7 +227,10 @@ export class OwnTransactions {
     const { context } = this
     // Only one report is pending at a time. A second report against the same offender would be
     // invalid, and would block all later nonces.
-    if (context.mempool.of(context.publicKey).some(other => other.kind === TX_EVIDENCE || other.kind === TX_VOTE_EVIDENCE)) return
+    if (
+      context.mempool.of(context.publicKey).some(other => other.kind === TX_EVIDENCE || other.kind === TX_VOTE_EVIDENCE)
+    )
+      return
     const transaction = this.#sign(kind, 0n, payload)
     if (this.addToMempool(transaction) === null) context.publish('tx', 'transaction', transaction)
   }
@@ -237,7 +257,8 @@ export class OwnTransactions {
     if (this.#resubmitAt > now) return this.#resubmitAt
     this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs
     const peer = this.#recipient()
-    if (peer !== null) context.request(peer, 'submitRequest', { transactions: waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) })
+    if (peer !== null)
+      context.request(peer, 'submitRequest', { transactions: waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) })
     return this.#resubmitAt
   }
 
@@ -249,7 +270,10 @@ export class OwnTransactions {
     const { peers, publicKey, tree } = this.context
     this.#sendToProposer = !this.#sendToProposer
     const proposer = tree.final.header.proposer
-    return (this.#sendToProposer && !equalBytes(proposer, publicKey) ? peers.linkTo(cachedHex(proposer)) : null) ?? peers.next()
+    return (
+      (this.#sendToProposer && !equalBytes(proposer, publicKey) ? peers.linkTo(cachedHex(proposer)) : null) ??
+      peers.next()
+    )
   }
 
   /**
@@ -336,7 +360,9 @@ export class OwnTransactions {
   #finalIdAtNonce(nonce: number): string | null {
     const { publicKey, tree } = this.context
     for (let entry: BlockEntry | undefined = tree.final; entry !== undefined; entry = tree.get(entry.parent)) {
-      const own = entry.transactions?.find(transaction => transaction.nonce === nonce && equalBytes(transaction.sender, publicKey))
+      const own = entry.transactions?.find(
+        transaction => transaction.nonce === nonce && equalBytes(transaction.sender, publicKey)
+      )
       if (own !== undefined) return toHex(transactionId(own))
     }
     return null

@@ -19,7 +19,16 @@ import {
   SharesPayload,
   TransferPayload
 } from '../../core/schema'
-import { TX_CONFIGURE, TX_HEARTBEAT, TX_LEAVE, TX_PLOT, TX_PRODUCER, TX_REGISTER, TX_SHARES, TX_TRANSFER } from '../../core/transactions/dispatcher'
+import {
+  TX_CONFIGURE,
+  TX_HEARTBEAT,
+  TX_LEAVE,
+  TX_PLOT,
+  TX_PRODUCER,
+  TX_REGISTER,
+  TX_SHARES,
+  TX_TRANSFER
+} from '../../core/transactions/dispatcher'
 import type { Intent } from '../full/messages'
 
 export type ComposedIntent = Extract<Intent, { kind: 'compose' }>
@@ -38,14 +47,24 @@ export function transferOf(to: Uint8Array, amount: bigint, fee = 0n): ComposedIn
  * @param final the block that a heartbeat names
  * @param changeEpoch the epoch in which a configuration change takes effect
  */
-export function payloadOf(intent: Exclude<Intent, { kind: 'reanchor' }>, final: BlockEntry, changeEpoch: number): Result<ComposedIntent> {
+export function payloadOf(
+  intent: Exclude<Intent, { kind: 'reanchor' }>,
+  final: BlockEntry,
+  changeEpoch: number
+): Result<ComposedIntent> {
   switch (intent.kind) {
     case 'compose':
       return ok(intent)
     case 'register': {
       const name = checkName(intent.name)
       if (!name.ok) return name
-      return ok(composeIntent(TX_REGISTER, RegisterPayload, { name: nameToBytes(name.value), personality: intent.personality ?? 0, traitsHash: new Uint8Array(32) }))
+      return ok(
+        composeIntent(TX_REGISTER, RegisterPayload, {
+          name: nameToBytes(name.value),
+          personality: intent.personality ?? 0,
+          traitsHash: new Uint8Array(32)
+        })
+      )
     }
     case 'heartbeat':
       return ok(composeIntent(TX_HEARTBEAT, HeartbeatPayload, { height: final.height, hash: final.hashBytes }))
@@ -60,7 +79,9 @@ export function payloadOf(intent: Exclude<Intent, { kind: 'reanchor' }>, final: 
     case 'shares':
       return ok(composeIntent(TX_SHARES, SharesPayload, intent.payload))
     case 'configure':
-      return ok(composeIntent(TX_CONFIGURE, ConfigurePayload, { epoch: changeEpoch, config: intent.config, approvals: [] }))
+      return ok(
+        composeIntent(TX_CONFIGURE, ConfigurePayload, { epoch: changeEpoch, config: intent.config, approvals: [] })
+      )
   }
 }
 

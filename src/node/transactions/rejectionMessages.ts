@@ -6,7 +6,11 @@ export function apiFailure(failure: Failure): ApiFailure {
   return {
     ok: false,
     code: failure.code,
-    message: MESSAGES_BY_CODE[failure.code] ?? (failure.detail === '' ? `The request was rejected (${failure.code}).` : `The request was rejected: ${failure.detail}.`)
+    message:
+      MESSAGES_BY_CODE[failure.code] ??
+      (failure.detail === ''
+        ? `The request was rejected (${failure.code}).`
+        : `The request was rejected: ${failure.detail}.`)
   }
 }
 
@@ -37,7 +41,8 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'already-signed': 'You have already signed this alliance.',
   'not-open': 'This offer is closed. All members have signed it, a member has declined it, or it has expired.',
   'too-many-alliances': 'You have reached the limit of alliances for one agent. Wait until one ends, or break one.',
-  light: 'A light node does not vote or propose blocks, so it cannot do this. You can switch to a full node on the Node screen.',
+  light:
+    'A light node does not vote or propose blocks, so it cannot do this. You can switch to a full node on the Node screen.',
   'unknown-agent': 'No agent with this public key was found.',
   'nothing-final': 'This node has no final block with a certificate yet. Wait for the next one.',
   'not-yet': 'The block is not final yet, or has only just become final. Try again in a few seconds.',
@@ -46,7 +51,8 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'not-linked': 'The signatures do not link back to a block that this node trusts. Try again.',
   unlinked: 'This node does not have every state header back to genesis. Ask the archive, or try again later.',
   'unknown-block': 'This node does not have that final block. Check the hash, or ask the archive (the room’s server).',
-  'state-gone': 'The state before this block is no longer in memory, because nodes keep only recent states. Choose a more recent block.',
+  'state-gone':
+    'The state before this block is no longer in memory, because nodes keep only recent states. Choose a more recent block.',
   'bad-subject':
     'This is not a valid subject for a proof. Examples: head, agent/<public key>, transaction/<block hash>/<index>, block/<height>, state/agents/treasury.',
   'checkpoint-unproved':
@@ -57,7 +63,8 @@ const MESSAGES_BY_CODE: Record<string, string> = {
     'No connected node has newer blocks that follow from the link’s checkpoint. They are on another chain, or lack the blocks in between. Ask for a new link, or start from genesis.',
   'no-checkpoint': 'There is no checkpoint yet. Nodes store one every 16 blocks, so wait for the next one.',
   fork: 'This node has seen two conflicting certificates and no longer trusts any peer.',
-  'other-history': 'The peers that were asked have finalised other blocks than this tab. Rejoin the room, or wait for a peer with this tab’s history.',
+  'other-history':
+    'The peers that were asked have finalised other blocks than this tab. Rejoin the room, or wait for a peer with this tab’s history.',
   'no-peer': 'No full node is connected, so there is no peer to ask. Wait for one, or check the Node screen.',
   timeout: 'The peer did not answer in time. Try again.',
   stopped: 'This node has stopped. Start it again.',

@@ -85,7 +85,9 @@ describe('ArrivalLog', () => {
     const log = new ArrivalLog(new Uint8Array(32), START)
     const recordNotarised = (height: number, at: number): void => {
       const hash = height.toString(16).padStart(64, '0')
-      log.record({ type: 'tick' }, at, [{ type: 'event', event: { kind: 'notarised', height, hash, rank: 0, proposer: publicKeys[0]! } }])
+      log.record({ type: 'tick' }, at, [
+        { type: 'event', event: { kind: 'notarised', height, hash, rank: 0, proposer: publicKeys[0]! } }
+      ])
     }
     const heights = (now: number): number[] => log.history(0, now).blocks.map(({ height }) => height)
     for (let height = 1; height <= 100; height++) recordNotarised(height, START + 10_000 * height)

@@ -23,7 +23,8 @@ interface BlockArrivals extends Omit<ReceivedBlock, 'votes' | 'finalVotes'> {
   changedAt: number
 }
 
-const toVoteList = (votes: ReadonlyMap<string, number>): ReceivedVote[] => Array.from(votes, ([voter, at]) => ({ voter, at }))
+const toVoteList = (votes: ReadonlyMap<string, number>): ReceivedVote[] =>
+  Array.from(votes, ([voter, at]) => ({ voter, at }))
 
 export class ArrivalLog {
   /** Ordered by when each block was first seen. */
@@ -56,7 +57,11 @@ export class ArrivalLog {
     return {
       from: Math.max(this.from, now - RETENTION_MS),
       until: now,
-      blocks: blocks.map(({ changedAt: _, votes, finalVotes, ...block }) => ({ ...block, votes: toVoteList(votes), finalVotes: toVoteList(finalVotes) }))
+      blocks: blocks.map(({ changedAt: _, votes, finalVotes, ...block }) => ({
+        ...block,
+        votes: toVoteList(votes),
+        finalVotes: toVoteList(finalVotes)
+      }))
     }
   }
 
@@ -67,7 +72,8 @@ export class ArrivalLog {
       block.proposer = cachedHex(header.proposer)
       block.rank = header.rank
     } else if (message.kind === 'vote') this.#recordVote(message.value, message.value.voter, now)
-    else if (message.kind === 'certificate') for (const { voter } of message.value.signatures) this.#recordVote(message.value, voter, now)
+    else if (message.kind === 'certificate')
+      for (const { voter } of message.value.signatures) this.#recordVote(message.value, voter, now)
   }
 
   #recordVote({ kind, height, hash }: Pick<Vote, 'kind' | 'height' | 'hash'>, voter: Uint8Array, now: number): void {
@@ -88,7 +94,18 @@ export class ArrivalLog {
   #touchBlock(hash: string, height: number, now: number): BlockArrivals {
     let block = this.#blocks.get(hash)
     if (block === undefined) {
-      block = { hash, height, proposer: null, rank: 0, at: now, votes: new Map(), finalVotes: new Map(), provedAt: null, finalAt: null, changedAt: now }
+      block = {
+        hash,
+        height,
+        proposer: null,
+        rank: 0,
+        at: now,
+        votes: new Map(),
+        finalVotes: new Map(),
+        provedAt: null,
+        finalAt: null,
+        changedAt: now
+      }
       this.#blocks.set(hash, block)
       for (const [old, { at }] of this.#blocks) {
         if (at >= now - RETENTION_MS && this.#blocks.size <= MAX_BLOCKS) break

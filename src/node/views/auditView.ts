@@ -26,7 +26,11 @@ export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<Blo
   const after = core.tree.states.get(header.stateRoot)
   const parent = after === null ? null : parentState(core, after, header.parent)
   if (after === null || parent === null)
-    return { ok: false, code: 'state-gone', message: 'The state before this block is no longer in memory. This node keeps only the states of recent blocks.' }
+    return {
+      ok: false,
+      code: 'state-gone',
+      message: 'The state before this block is no longer in memory. This node keeps only the states of recent blocks.'
+    }
   const steps = auditBlock(core.rules, parent, header.parent, transactions, after)
   return {
     ok: true,
@@ -34,7 +38,10 @@ export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<Blo
       height: header.height,
       steps: steps.map(({ part, transaction, changes }): AuditStep => ({
         part,
-        transaction: transaction === null ? null : { id: toHex(transactionId(transaction)), text: describeTransaction(core, transaction) },
+        transaction:
+          transaction === null
+            ? null
+            : { id: toHex(transactionId(transaction)), text: describeTransaction(core, transaction) },
         changes: changes.map(change => changeView(core, after, change))
       }))
     }
@@ -52,7 +59,13 @@ function parentState(core: NodeCore, after: WorldState, parentHash: Uint8Array):
 
 function changeView(core: NodeCore, state: WorldState, { path, before, after }: Change): AuditChange {
   const field = String(path.at(-1))
-  return { subject: subjectOf(core, state, path), path: path.join('.'), field, before: formatValue(field, before), after: formatValue(field, after) }
+  return {
+    subject: subjectOf(core, state, path),
+    path: path.join('.'),
+    field,
+    before: formatValue(field, before),
+    after: formatValue(field, after)
+  }
 }
 
 /** Identifies the record at a path: an agent by its name, and any other record by its kind. */
@@ -63,7 +76,8 @@ function subjectOf(core: NodeCore, state: WorldState, path: Change['path']): Aud
     return { kind: 'agent', name: nameOf(core, publicKey), publicKey: toHex(publicKey) }
   }
   if (subtree === 'agents' && list === 'records' && typeof place === 'number') return agentAt(place)
-  if (subtree === 'social' && list === 'relationships' && typeof place === 'number') return { ...agentAt(place), kind: 'relation' }
+  if (subtree === 'social' && list === 'relationships' && typeof place === 'number')
+    return { ...agentAt(place), kind: 'relation' }
   if (list === 'treasury') return { kind: 'treasury', name: '', publicKey: null }
   const kinds: Record<string, AuditSubject['kind']> = {
     plots: 'plot',

@@ -45,7 +45,12 @@ export function blockCheck({ verdict, witness, provedAt }: CheckedBlock): BlockC
  * Checks a block on a full node. The node builds the witness itself, but the check uses only the
  * witness and not the node's state.
  */
-export function checkLocalWitness(rules: ChainRules, request: WitnessRequest, witness: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<CheckedBlock> {
+export function checkLocalWitness(
+  rules: ChainRules,
+  request: WitnessRequest,
+  witness: BlockWitness,
+  verify: (check: SignatureCheck) => boolean
+): Result<CheckedBlock> {
   const opened = openBlockWitness(rules, request, witness)
   if (!opened.ok) return opened
   const verdict = reexecuteBlock(rules, witness, verify)

@@ -105,7 +105,9 @@ export function describeTransaction(core: NodeCore, transaction: Transaction): s
     }
     case TX_TRANSFER: {
       const payload = decode(TransferPayload, transaction.payload)
-      return payload.ok ? `${sender} sends ${formatAmount(payload.value.amount)} to ${nameOf(core, payload.value.to)}` : `${sender} sends a transfer`
+      return payload.ok
+        ? `${sender} sends ${formatAmount(payload.value.amount)} to ${nameOf(core, payload.value.to)}`
+        : `${sender} sends a transfer`
     }
     case TX_HEARTBEAT:
       return `${sender} sends a heartbeat`
@@ -125,7 +127,9 @@ export function describeTransaction(core: NodeCore, transaction: Transaction): s
     }
     case TX_PRODUCER: {
       const payload = decode(ProducerPayload, transaction.payload)
-      return payload.ok && payload.value.on === 0 ? `${sender} opts out of proposing blocks` : `${sender} opts in to proposing blocks`
+      return payload.ok && payload.value.on === 0
+        ? `${sender} opts out of proposing blocks`
+        : `${sender} opts in to proposing blocks`
     }
     case TX_PLOT: {
       const payload = decode(PlotPayload, transaction.payload)
@@ -216,12 +220,18 @@ function opinionsOn(core: NodeCore, height: number, hash: string): OpinionView[]
   })
 }
 
-export function blockDetail(core: NodeCore, { block, parent: found, notarisation, finalisation }: FoundBlock): BlockDetail {
+export function blockDetail(
+  core: NodeCore,
+  { block, parent: found, notarisation, finalisation }: FoundBlock
+): BlockDetail {
   const { header } = block
   const hash = toHex(blockHash(core.networkId, header))
   const entry = core.tree.get(hash)
   const parent = core.tree.get(toHex(header.parent)) ?? found
-  const view = entry === undefined ? storedBlockView(core, header, hash, block.transactions.length) : blockView(core, entry, finalChain(core))
+  const view =
+    entry === undefined
+      ? storedBlockView(core, header, hash, block.transactions.length)
+      : blockView(core, entry, finalChain(core))
   return {
     ...view,
     networkId: toHex(core.networkId),
@@ -235,7 +245,10 @@ export function blockDetail(core: NodeCore, { block, parent: found, notarisation
     candidates: parent?.state == null ? [] : candidatesOn(core, parent, parent.state),
     opinions: opinionsOn(core, header.height, hash),
     notarisation: notarisation === null ? null : certificateView(core, notarisation),
-    finalisation: finalisation === null ? null : { ...certificateView(core, finalisation), height: finalisation.height, hash: toHex(finalisation.hash) },
+    finalisation:
+      finalisation === null
+        ? null
+        : { ...certificateView(core, finalisation), height: finalisation.height, hash: toHex(finalisation.hash) },
     children: entry === undefined ? [] : [...entry.children]
   }
 }

@@ -1,7 +1,15 @@
 /** Describes profile, trust, conflict and poll transactions in one sentence each. */
 import { fromUtf8 } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
-import { AGENT_INACTIVE, AGENT_MAINTENANCE, ConflictOpinionPayload, CustomPayload, PollAction, ProfilePayload, SocialPayload } from '../../core/schema'
+import {
+  AGENT_INACTIVE,
+  AGENT_MAINTENANCE,
+  ConflictOpinionPayload,
+  CustomPayload,
+  PollAction,
+  ProfilePayload,
+  SocialPayload
+} from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { CHOICE_FIRST, CHOICE_SECOND } from '../../core/state/conflicts'
 import { POLL_ASK } from '../../core/state/poll'
@@ -22,13 +30,16 @@ export function civicSentence(
     case TX_PROFILE: {
       const payload = decode(ProfilePayload, transaction.payload)
       if (payload.ok && payload.value.status === AGENT_INACTIVE) return `${sender} is away`
-      return payload.ok && payload.value.status === AGENT_MAINTENANCE ? `${sender} is under maintenance` : `${sender} updates its profile`
+      return payload.ok && payload.value.status === AGENT_MAINTENANCE
+        ? `${sender} is under maintenance`
+        : `${sender} updates its profile`
     }
     case TX_SOCIAL: {
       const payload = decode(SocialPayload, transaction.payload)
       if (!payload.ok) return `${sender} interacts with another agent`
       const other = nameOf(payload.value.to)
-      if (payload.value.kind === SOCIAL_OFFER) return `${sender} pays ${other} ${formatAmount(payload.value.amount)} to gain its trust`
+      if (payload.value.kind === SOCIAL_OFFER)
+        return `${sender} pays ${other} ${formatAmount(payload.value.amount)} to gain its trust`
       return payload.value.kind === SOCIAL_SUPPORT ? `${sender} supports ${other}` : `${sender} opposes ${other}`
     }
     case TX_CONFLICT:
@@ -42,7 +53,9 @@ export function civicSentence(
       const payload = decode(CustomPayload, transaction.payload)
       const action = payload.ok ? decode(PollAction, payload.value.action) : null
       if (!action?.ok) return `${sender} performs a custom action`
-      return action.value.step === POLL_ASK ? `${sender} asks the room: ${fromUtf8(action.value.question) ?? ''}` : `${sender} answers the question`
+      return action.value.step === POLL_ASK
+        ? `${sender} asks the room: ${fromUtf8(action.value.question) ?? ''}`
+        : `${sender} answers the question`
     }
     default:
       return null

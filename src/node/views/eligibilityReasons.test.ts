@@ -23,7 +23,9 @@ const REASONS = [
 ]
 
 it('has a distinct, complete sentence for each code', () => {
-  const codes: Record<ReasonCode, string> = Object.fromEntries(REASONS.map(({ reason, reasonCode }) => [reasonCode, reason])) as never
+  const codes: Record<ReasonCode, string> = Object.fromEntries(
+    REASONS.map(({ reason, reasonCode }) => [reasonCode, reason])
+  ) as never
   expect(new Set(Object.values(codes)).size).toBe(REASONS.length)
   for (const sentence of Object.values(codes)) expect(sentence).toMatch(/^\S.*\.$/)
 })

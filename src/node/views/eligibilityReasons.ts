@@ -20,10 +20,14 @@ const REASONS = {
   called: (authority: string) =>
     `No block can become final until ${authority} is back. Validators have committed to abstain from voting, and only ${authority} can release them.`,
   left: 'This agent has left. Rejoin on the Node screen.',
-  resting: 'This agent is marked as away or under maintenance, so it does not propose or vote. Set it to active on the Node screen.',
-  penalised: 'This agent signed conflicting messages and was removed from the validators. Create a new agent on the Node screen.',
-  'store-doubtful': 'This node cannot save its votes safely, so it does not vote. See Storage on the Node screen for the cause and the fix.',
-  light: 'This light node does not vote. It stores no blocks and uses signatures to verify what it shows. It can become a full node at any time.',
+  resting:
+    'This agent is marked as away or under maintenance, so it does not propose or vote. Set it to active on the Node screen.',
+  penalised:
+    'This agent signed conflicting messages and was removed from the validators. Create a new agent on the Node screen.',
+  'store-doubtful':
+    'This node cannot save its votes safely, so it does not vote. See Storage on the Node screen for the cause and the fix.',
+  light:
+    'This light node does not vote. It stores no blocks and uses signatures to verify what it shows. It can become a full node at any time.',
   fork: 'Two certificates conflict, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Compare with other nodes.'
 } satisfies Record<ReasonCode, string | ((...facts: never[]) => string)>
 

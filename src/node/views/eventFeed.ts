@@ -4,7 +4,11 @@ import type { EventView } from '../../bridge/views'
 /** The number of events retained for subscribers that join later. */
 const MAX_EVENTS = 200
 
-export type FeedEntry = Pick<EventView, 'kind' | 'text' | 'says' | 'aside'> & { height?: number; hash?: string; agents?: string[] }
+export type FeedEntry = Pick<EventView, 'kind' | 'text' | 'says' | 'aside'> & {
+  height?: number
+  hash?: string
+  agents?: string[]
+}
 
 export class EventFeed {
   #seq = 0
@@ -19,7 +23,14 @@ export class EventFeed {
   }
 
   add({ height, hash, agents, ...entry }: FeedEntry, now: number): void {
-    this.#events.push({ seq: ++this.#seq, at: now, ...entry, height: height ?? null, hash: hash ?? null, agents: agents ?? [] })
+    this.#events.push({
+      seq: ++this.#seq,
+      at: now,
+      ...entry,
+      height: height ?? null,
+      hash: hash ?? null,
+      agents: agents ?? []
+    })
     if (this.#events.length > MAX_EVENTS) this.#events.shift()
   }
 }

@@ -85,7 +85,11 @@ export function miningView(core: NodeCore, now: number): MiningStatus {
     gate:
       family.gate === undefined
         ? null
-        : { min_ready_peers: family.gate.minReadyPeers, max_desync_blocks: family.gate.maxDesyncBlocks, eligible_streak: family.gate.eligibleStreak },
+        : {
+            min_ready_peers: family.gate.minReadyPeers,
+            max_desync_blocks: family.gate.maxDesyncBlocks,
+            eligible_streak: family.gate.eligibleStreak
+          },
     failing_checks: family.gate === undefined ? [] : [...sync.failing],
     claims_total: claimed,
     blocks_produced: produced,
@@ -97,7 +101,9 @@ export function miningView(core: NodeCore, now: number): MiningStatus {
 export function gateReason({ failing, lag, readyPeers, eligibleStreak }: NetworkSnapshot): string {
   if (failing.includes('peers'))
     return `Too few peers are responding (${readyPeers}), so this node cannot tell whether it is up to date. Invite someone, or check your connection.`
-  if (failing.includes('lag') && lag > 0) return `This node is ${lag} blocks behind the network. It will propose blocks again once it has caught up.`
-  if (failing.includes('lag')) return `This node is ${-lag} blocks ahead of the network, so it may be on its own fork. It is waiting for the others to catch up.`
+  if (failing.includes('lag') && lag > 0)
+    return `This node is ${lag} blocks behind the network. It will propose blocks again once it has caught up.`
+  if (failing.includes('lag'))
+    return `This node is ${-lag} blocks ahead of the network, so it may be on its own fork. It is waiting for the others to catch up.`
   return `This node has been in sync for ${eligibleStreak} checks in a row. It needs a few more before it can propose.`
 }

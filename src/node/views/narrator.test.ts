@@ -11,7 +11,14 @@ function syncEndText(claims: readonly number[]): string {
   const core = new TestCluster({ verify: () => true, founders: 1, parameters: {} }).cores[0]!
   core.peers.replaceLinks(claims.map(String))
   claims.forEach((height, i) => {
-    const hello = { protocolMajor: 1, role: 1, networkId: core.networkId, height, finalHeight: height, finalHash: new Uint8Array(32) }
+    const hello = {
+      protocolMajor: 1,
+      role: 1,
+      networkId: core.networkId,
+      height,
+      finalHeight: height,
+      finalHash: new Uint8Array(32)
+    }
     core.peers.noteHello(String(height), { ...hello, publicKey: new Uint8Array(32).fill(i + 1) }, 46)
   })
   const narrator = new Narrator('owner')
@@ -20,12 +27,17 @@ function syncEndText(claims: readonly number[]): string {
 }
 
 describe('end of a sync', () => {
-  it.each([{ claims: [] }, { claims: [47] }, { claims: [45, 46, 1_000_000] }])('reports that the node has caught up when most peers are not ahead: $claims', ({ claims }) => {
-    expect(syncEndText(claims)).toBe('Caught up at #46.')
-  })
+  it.each([{ claims: [] }, { claims: [47] }, { claims: [45, 46, 1_000_000] }])(
+    'reports that the node has caught up when most peers are not ahead: $claims',
+    ({ claims }) => {
+      expect(syncEndText(claims)).toBe('Caught up at #46.')
+    }
+  )
 
   it('reports missing blocks when most peers are ahead but did not send them', () => {
-    expect(syncEndText([84, 85, 86])).toMatch(/^Peers report that #85 is final, but none is sending the blocks after #46\./)
+    expect(syncEndText([84, 85, 86])).toMatch(
+      /^Peers report that #85 is final, but none is sending the blocks after #46\./
+    )
   })
 })
 
@@ -63,7 +75,15 @@ it('does not report an agent as having left when it stays connected as a light n
   core.peers.replaceLinks(['1'])
   core.peers.noteHello(
     '1',
-    { protocolMajor: 1, role: ROLE_LIGHT, networkId: core.networkId, height: 1, finalHeight: 1, finalHash: new Uint8Array(32), publicKey: key },
+    {
+      protocolMajor: 1,
+      role: ROLE_LIGHT,
+      networkId: core.networkId,
+      height: 1,
+      finalHeight: 1,
+      finalHash: new Uint8Array(32),
+      publicKey: key
+    },
     1
   )
   expect(feedText()).toMatch(/ is now a light node and no longer votes\.$/)

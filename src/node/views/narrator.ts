@@ -43,9 +43,19 @@ export class Narrator extends EventFeed {
  * The individual abstentions in the range are therefore not warnings.
  */
 function describeAbstention({ height, code }: Extract<CoreEvent, { kind: 'abstained' }>): FeedEntry {
-  if (code === 'key-in-use') return { kind: 'sync', text: `Abstained at #${height}: another node has already signed with this key.`, height }
-  if (code === 'below-watermark') return { kind: 'sync', text: `Abstained at #${height}: this key may already have signed a different vote for it.`, height }
-  return { kind: 'warning', text: `Abstained at #${height}: the vote conflicts with an earlier one or could not be saved (${code}).`, height }
+  if (code === 'key-in-use')
+    return { kind: 'sync', text: `Abstained at #${height}: another node has already signed with this key.`, height }
+  if (code === 'below-watermark')
+    return {
+      kind: 'sync',
+      text: `Abstained at #${height}: this key may already have signed a different vote for it.`,
+      height
+    }
+  return {
+    kind: 'warning',
+    text: `Abstained at #${height}: the vote conflicts with an earlier one or could not be saved (${code}).`,
+    height
+  }
 }
 
 function describeStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'state-sync' }>): FeedEntry {
@@ -53,11 +63,23 @@ function describeStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 
     case 'begun':
       return { kind: 'sync', text: `Downloading a recent snapshot instead of every block: ${detail}.`, height }
     case 'refused':
-      return { kind: 'warning', text: `A peer sent invalid snapshot data and will not be asked again: ${detail}.`, height }
+      return {
+        kind: 'warning',
+        text: `A peer sent invalid snapshot data and will not be asked again: ${detail}.`,
+        height
+      }
     case 'unanswered':
-      return { kind: 'sync', text: `Peer ${detail} did not respond in time. Requesting its part of the snapshot from other peers.`, height }
+      return {
+        kind: 'sync',
+        text: `Peer ${detail} did not respond in time. Requesting its part of the snapshot from other peers.`,
+        height
+      }
     case 'complete':
-      return { kind: 'sync', text: `Loaded the snapshot at #${height} and verified every part against its certificate: ${detail}.`, height }
+      return {
+        kind: 'sync',
+        text: `Loaded the snapshot at #${height} and verified every part against its certificate: ${detail}.`,
+        height
+      }
     case 'given-up':
       return { kind: 'sync', text: `Catching up block by block for now: ${detail}.`, height }
   }
@@ -113,12 +135,19 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
         height: event.height
       }
     case 'registered':
-      return { kind: 'joined', text: `${nameOf(core, event.agent)} joined.`, height: event.height, agents: [toHex(event.agent)] }
+      return {
+        kind: 'joined',
+        text: `${nameOf(core, event.agent)} joined.`,
+        height: event.height,
+        agents: [toHex(event.agent)]
+      }
     case 'left': {
       const key = toHex(event.agent)
       // An agent that switches to a light node gives up its vote but stays connected.
       const staysAsLightNode = core.peers.all().some(({ light, publicKey }) => light && publicKey === key)
-      const text = staysAsLightNode ? `${nameOf(core, event.agent)} is now a light node and no longer votes.` : `${nameOf(core, event.agent)} left.`
+      const text = staysAsLightNode
+        ? `${nameOf(core, event.agent)} is now a light node and no longer votes.`
+        : `${nameOf(core, event.agent)} left.`
       return { kind: 'left', text, height: event.height, agents: [key] }
     }
     case 'social':
@@ -130,7 +159,11 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
         height: event.height
       }
     case 'resumed':
-      return { kind: 'quorum-back', text: `Blocks are becoming final again, starting at #${event.height}.`, height: event.height }
+      return {
+        kind: 'quorum-back',
+        text: `Blocks are becoming final again, starting at #${event.height}.`,
+        height: event.height
+      }
     case 'syncing':
       return { kind: 'sync', text: `Catching up from #${event.height} to #${event.target}.`, height: event.height }
     case 'synced':
@@ -175,7 +208,8 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
  * only the outcome.
  */
 export function miningLogLine(event: CoreEvent): string | null {
-  if (event.kind === 'turn') return `${event.rank === 0 ? 'primary' : `backup ${event.rank}`} for height ${event.height}, waiting ${event.waitMs} ms`
+  if (event.kind === 'turn')
+    return `${event.rank === 0 ? 'primary' : `backup ${event.rank}`} for height ${event.height}, waiting ${event.waitMs} ms`
   if (event.kind === 'claim') return claimLogLine(event)
   if (event.kind !== 'sync-state') return null
   const { localHeight, lag, readyPeers, state, eligibleStreak, eligible } = event.snapshot
@@ -221,9 +255,19 @@ const DISAPPROVAL_REASONS: Partial<Record<ReasonName, string>> = {
  * Reports only disapproval, and only to the block's proposer, who can act on it. Approvals and
  * opinions of other nodes' blocks are displayed next to the votes instead.
  */
-function describeOpinion(core: NodeCore, { height, hash, judge: validatorKey, opinion }: Extract<CoreEvent, { kind: 'opinion' }>, audience: Audience): FeedEntry | null {
+function describeOpinion(
+  core: NodeCore,
+  { height, hash, judge: validatorKey, opinion }: Extract<CoreEvent, { kind: 'opinion' }>,
+  audience: Audience
+): FeedEntry | null {
   const block = core.tree.get(hash)
-  if (audience !== 'owner' || opinion.verdict === 'approve' || block === undefined || !equalBytes(block.header.proposer, core.publicKey)) return null
+  if (
+    audience !== 'owner' ||
+    opinion.verdict === 'approve' ||
+    block === undefined ||
+    !equalBytes(block.header.proposer, core.publicKey)
+  )
+    return null
   const worst = opinion.reasons.find(({ points }) => points < 0)
   const name = worst === undefined ? null : reasonName(worst.code)
   const cause = name === null ? undefined : DISAPPROVAL_REASONS[name]
@@ -231,7 +275,11 @@ function describeOpinion(core: NodeCore, { height, hash, judge: validatorKey, op
   return { kind: 'opinion', text, height, hash, agents: [toHex(validatorKey)] }
 }
 
-function describeFinalBlock(core: NodeCore, { height, hash, rank, proposer }: Extract<CoreEvent, { kind: 'final' }>, audience: Audience): FeedEntry {
+function describeFinalBlock(
+  core: NodeCore,
+  { height, hash, rank, proposer }: Extract<CoreEvent, { kind: 'final' }>,
+  audience: Audience
+): FeedEntry {
   const about = { height, hash, agents: [toHex(proposer)] }
   const self = toHex(core.publicKey)
   const final = core.tree.get(hash)?.checkpointHeight === undefined ? 'final' : 'final by checkpoint'

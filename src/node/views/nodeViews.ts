@@ -5,11 +5,24 @@
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { recoveryModeOf } from '../../core/consensus/recoveryMode'
-import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
+import {
+  epochOf,
+  MEMBERSHIP_INVITED,
+  MEMBERSHIP_OPEN,
+  MEMBERSHIP_SPACE,
+  MEMBERSHIP_STAKE
+} from '../../core/consensus/validatorSet'
 import { FAMILIES, parametersOf } from '../../core/families/registry'
 import { isZeroKey } from '../../core/chain/genesis'
 import { nameFromBytes } from '../../core/names'
-import { AGENT_ACTIVE, AGENT_INACTIVE, AGENT_INVITED, AGENT_LEFT, AGENT_MAINTENANCE, AGENT_PENALISED } from '../../core/schema'
+import {
+  AGENT_ACTIVE,
+  AGENT_INACTIVE,
+  AGENT_INVITED,
+  AGENT_LEFT,
+  AGENT_MAINTENANCE,
+  AGENT_PENALISED
+} from '../../core/schema'
 import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
 import { agentIdOf } from '../../core/crypto/signing'
 import { mayRegister } from '../../core/transactions/rule'
@@ -82,21 +95,31 @@ function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): P
   const record = core.agent(core.publicKey)
   const { present, weight } = core.presence(now)
   if (!environment.storeSound) return reasonOf('store-doubtful')
-  if (core.stateSync !== null) return reasonOf('syncing', `${core.stateSync.done} of ${core.stateSync.total} parts of a recent snapshot downloaded and verified`)
-  if (core.syncTarget > core.tree.final.height + 2) return reasonOf('syncing', `final block ${core.tree.final.height} of ${core.syncTarget}`)
+  if (core.stateSync !== null)
+    return reasonOf(
+      'syncing',
+      `${core.stateSync.done} of ${core.stateSync.total} parts of a recent snapshot downloaded and verified`
+    )
+  if (core.syncTarget > core.tree.final.height + 2)
+    return reasonOf('syncing', `final block ${core.tree.final.height} of ${core.syncTarget}`)
   const invited = mayRegister(core.genesis, core.publicKey)
-  if (record === null) return invited && environment.peers.length === 0 ? reasonOf('alone') : reasonOf('not-registered', invited)
+  if (record === null)
+    return invited && environment.peers.length === 0 ? reasonOf('alone') : reasonOf('not-registered', invited)
   if (record.status === AGENT_PENALISED) return reasonOf('penalised')
   if (core.leaving || record.status === AGENT_LEFT) return reasonOf('left')
   if (record.status === AGENT_INACTIVE || record.status === AGENT_MAINTENANCE) return reasonOf('resting')
   if (core.stalled) {
     const needed = quorumWeight(weight)
-    return core.isAwaitingAuthority && present >= needed ? reasonOf('called', nameOf(core, core.genesis.authority)) : reasonOf('no-quorum', present, weight, needed)
+    return core.isAwaitingAuthority && present >= needed
+      ? reasonOf('called', nameOf(core, core.genesis.authority))
+      : reasonOf('no-quorum', present, weight, needed)
   }
   const sync = core.sync.latest
   if (sync !== null && !sync.eligible) return reasonOf('not-synced', gateReason(sync))
   const { state } = core.head()
-  return reasonOf(state === null || !isInPool(core.rules.familyOf(state), state, core.publicKey) ? 'no-turn' : 'eligible')
+  return reasonOf(
+    state === null || !isInPool(core.rules.familyOf(state), state, core.publicKey) ? 'no-turn' : 'eligible'
+  )
 }
 
 /** @param at the current time in ms by this node's clock */
@@ -143,7 +166,15 @@ function syncingView({ stateSync }: NodeCore, now: number): SyncingView | null {
   if (stateSync === null) return null
   const { phase, height, done, total, bytes, peers, fetched, chunksSince } = stateSync
   const etaMs = fetched > 0 && chunksSince !== null ? Math.ceil(((now - chunksSince) * (total - done)) / fetched) : null
-  return { phase: phase === 'manifest' || phase === 'headers' ? 'checking' : 'fetching', height, done, total, bytes, peers, etaMs }
+  return {
+    phase: phase === 'manifest' || phase === 'headers' ? 'checking' : 'fetching',
+    height,
+    done,
+    total,
+    bytes,
+    peers,
+    etaMs
+  }
 }
 
 const MEMBERSHIP_NAMES: Record<number, RoomRules['membership']> = {
@@ -174,7 +205,9 @@ export function roomOf(
     name: nameFromBytes(name) ?? '',
     rules: version,
     membership: MEMBERSHIP_NAMES[membership] ?? 'open',
-    authority: isZeroKey(authority) ? null : { publicKey: toHex(authority), name: nameOf(authority), mine: equalBytes(authority, self) },
+    authority: isZeroKey(authority)
+      ? null
+      : { publicKey: toHex(authority), name: nameOf(authority), mine: equalBytes(authority, self) },
     leakAfter: leakAfter === 0 ? null : leakAfter,
     carriesOn: recovery !== 'none',
     recovery,
@@ -188,7 +221,13 @@ function roomRules(core: NodeCore): RoomRules {
   const state = core.head().state ?? core.tree.final.state!
   const change = state.scheduled
   return {
-    ...roomOf(core.genesis, state.rulesVersion, core.publicKey, publicKey => nameOf(core, publicKey), core.recoveryMode),
+    ...roomOf(
+      core.genesis,
+      state.rulesVersion,
+      core.publicKey,
+      publicKey => nameOf(core, publicKey),
+      core.recoveryMode
+    ),
     scheduled:
       change === null
         ? null
@@ -206,7 +245,11 @@ function roomRules(core: NodeCore): RoomRules {
   }
 }
 
-export const FAMILY_VIEWS = FAMILIES.map(module => ({ name: module.name, modes: [...module.modes], parameters: parametersOf(module, module.defaultConfig(0)) }))
+export const FAMILY_VIEWS = FAMILIES.map(module => ({
+  name: module.name,
+  modes: [...module.modes],
+  parameters: parametersOf(module, module.defaultConfig(0))
+}))
 
 /** A sample fee for measuring the proposer's share. It divides without a remainder. */
 const SAMPLE_FEE = 1000n
@@ -222,13 +265,31 @@ function payoutOf(core: NodeCore, state: WorldState): PayoutView {
   if (known !== undefined) return known
   const paid = (fees: bigint) => core.rounds.family.payouts(state, core.publicKey, fees, state.treasury)
   const sum = (fees: bigint) => paid(fees).reduce((all, { amount }) => all + amount, 0n)
-  const view = { amount: String(sum(0n)), recipients: paid(0n).length, feesToMakerMilli: Number(((sum(SAMPLE_FEE) - sum(0n)) * 1000n) / SAMPLE_FEE) }
+  const view = {
+    amount: String(sum(0n)),
+    recipients: paid(0n).length,
+    feesToMakerMilli: Number(((sum(SAMPLE_FEE) - sum(0n)) * 1000n) / SAMPLE_FEE)
+  }
   payouts.set(state, view)
   return view
 }
 
-export function roomTerms({ registrationGrant, missedSlotPenalty, epochLength, lookahead, heartbeatTtl, minCommittee }: Genesis): RoomTerms {
-  return { registrationGrant: String(registrationGrant), missedSlotPenalty: String(missedSlotPenalty), epochLength, lookahead, heartbeatTtl, minCommittee }
+export function roomTerms({
+  registrationGrant,
+  missedSlotPenalty,
+  epochLength,
+  lookahead,
+  heartbeatTtl,
+  minCommittee
+}: Genesis): RoomTerms {
+  return {
+    registrationGrant: String(registrationGrant),
+    missedSlotPenalty: String(missedSlotPenalty),
+    epochLength,
+    lookahead,
+    heartbeatTtl,
+    minCommittee
+  }
 }
 
 /**
@@ -242,10 +303,17 @@ function validatorSlotView(core: NodeCore): ValidatorSlotView {
   const registeredAt = core.agent(core.publicKey)?.registeredAt ?? null
   const epoch = epochOf(core.rounds.round, epochLength)
   const firstHeightOf = (other: number): number => other * epochLength + 1
-  const decided = Array.from({ length: lookahead + 1 }, (_, i) => epoch + i).find(other => core.rounds.isValidator(firstHeightOf(other)))
+  const decided = Array.from({ length: lookahead + 1 }, (_, i) => epoch + i).find(other =>
+    core.rounds.isValidator(firstHeightOf(other))
+  )
   const predicted = registeredAt !== null && members >= minCommittee ? epoch + lookahead + 1 : undefined
   const firstVotingEpoch = decided ?? predicted
-  return { registeredAt, votesFrom: firstVotingEpoch === undefined ? null : firstHeightOf(firstVotingEpoch), members, membersNeeded: minCommittee }
+  return {
+    registeredAt,
+    votesFrom: firstVotingEpoch === undefined ? null : firstHeightOf(firstVotingEpoch),
+    members,
+    membersNeeded: minCommittee
+  }
 }
 
 // ------------------------------------------------------------------------------------------ blocks
@@ -253,7 +321,8 @@ function validatorSlotView(core: NodeCore): ValidatorSlotView {
 /** Returns the hashes of the final chain, as far back as the tree holds it. */
 export function finalChain(core: NodeCore): Set<string> {
   const hashes = new Set<string>()
-  for (let entry: BlockEntry | undefined = core.tree.final; entry !== undefined; entry = core.tree.get(entry.parent)) hashes.add(entry.hash)
+  for (let entry: BlockEntry | undefined = core.tree.final; entry !== undefined; entry = core.tree.get(entry.parent))
+    hashes.add(entry.hash)
   return hashes
 }
 
@@ -267,7 +336,8 @@ function blockStatus(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<stri
 function acceptanceIn(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<string>): Acceptance {
   const { final } = core.tree
   const parent = core.tree.get(entry.parent)?.state ?? final.state!
-  const sibling = entry.height <= final.height ? core.tree.at(entry.height).find(({ hash }) => finals.has(hash)) : undefined
+  const sibling =
+    entry.height <= final.height ? core.tree.at(entry.height).find(({ hash }) => finals.has(hash)) : undefined
   return acceptanceOf({
     finalHash: sibling?.hash ?? null,
     hash: entry.hash,
@@ -305,21 +375,26 @@ export function blockView(core: NodeCore, entry: BlockEntry, finals: ReadonlySet
   }
 }
 
-const hasVoted = ({ rounds }: NodeCore, { height, hash }: BlockEntry): boolean => rounds.peek(height)?.ownNotarisations.has(hash) === true
+const hasVoted = ({ rounds }: NodeCore, { height, hash }: BlockEntry): boolean =>
+  rounds.peek(height)?.ownNotarisations.has(hash) === true
 
 export function chainView(core: NodeCore): ChainView {
   const { final } = core.tree
   const head = core.head()
   const finals = finalChain(core)
   const from = Math.max(0, final.height - CHAIN_VIEW_DEPTH)
-  const entries = [...core.tree.all()].filter(entry => entry.height >= from).sort((a, b) => a.height - b.height || a.header.rank - b.header.rank)
+  const entries = [...core.tree.all()]
+    .filter(entry => entry.height >= from)
+    .sort((a, b) => a.height - b.height || a.header.rank - b.header.rank)
   return {
     from,
     headHash: head.hash,
     headHeight: head.height,
     finalHash: final.hash,
     finalHeight: final.height,
-    blocks: entries.slice(-MAX_CHAIN_VIEW_BLOCKS).map(entry => ({ ...blockView(core, entry, finals), ...(hasVoted(core, entry) ? { voted: true } : {}) }))
+    blocks: entries
+      .slice(-MAX_CHAIN_VIEW_BLOCKS)
+      .map(entry => ({ ...blockView(core, entry, finals), ...(hasVoted(core, entry) ? { voted: true } : {}) }))
   }
 }
 
@@ -398,7 +473,11 @@ export function agentsView(core: NodeCore, online: ReadonlySet<string>): AgentVi
   const mine = toHex(core.publicKey)
   return (core.head().state?.agents() ?? []).map(agent => {
     const key = toHex(agent.publicKey)
-    return agentView(agent, { validator: validators?.has(key) ?? false, mine: key === mine, online: key === mine || online.has(key) })
+    return agentView(agent, {
+      validator: validators?.has(key) ?? false,
+      mine: key === mine,
+      online: key === mine || online.has(key)
+    })
   })
 }
 

@@ -19,7 +19,9 @@ export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8A
   const validators = [...(rounds.setAt(rounds.round) ?? state.currentSet).weights.keys()]
   return {
     since: core.localTime(stalledAt),
-    missing: validators.filter(key => !core.isPresent(key, silentSince)).map(publicKey => ({ publicKey, name: nameOf(fromHex(publicKey)!) })),
+    missing: validators
+      .filter(key => !core.isPresent(key, silentSince))
+      .map(publicKey => ({ publicKey, name: nameOf(fromHex(publicKey)!) })),
     newcomers: core.peers.all().filter(({ key }) => key !== null && state.agent(key) === null).length
   }
 }

@@ -3,7 +3,15 @@ import { isQuorum } from '../../core/state/worldState'
 import { acceptanceOf } from './proposalAcceptance'
 import type { ProposalFacts } from './proposalAcceptance'
 
-const facts: ProposalFacts = { finalHash: null, hash: 'a', notarised: false, invalid: false, seenAt: 1000, now: 1000, deadlineMs: 30_000 }
+const facts: ProposalFacts = {
+  finalHash: null,
+  hash: 'a',
+  notarised: false,
+  invalid: false,
+  seenAt: 1000,
+  now: 1000,
+  deadlineMs: 30_000
+}
 const acceptanceWith = (change: Partial<ProposalFacts>) => acceptanceOf({ ...facts, ...change })
 
 describe('proposal acceptance', () => {
@@ -41,7 +49,10 @@ describe('proposal acceptance', () => {
     [6, 9, 'pending'],
     [7, 9, 'accepted'],
     [1, 1, 'accepted']
-  ])('reports %i of %i votes as %s, since a quorum is more than two thirds of the registered weight', (votes, total, expected) => {
-    expect(acceptanceWith({ notarised: isQuorum(votes, total) })).toBe(expected)
-  })
+  ])(
+    'reports %i of %i votes as %s, since a quorum is more than two thirds of the registered weight',
+    (votes, total, expected) => {
+      expect(acceptanceWith({ notarised: isQuorum(votes, total) })).toBe(expected)
+    }
+  )
 })

@@ -22,7 +22,15 @@ export interface ProposalFacts {
  * A late decision replaces `timeout`. Finality overrides notarisation, so a notarised block is
  * rejected if its sibling became final.
  */
-export function acceptanceOf({ finalHash, hash, notarised, invalid, seenAt, now, deadlineMs }: ProposalFacts): Acceptance {
+export function acceptanceOf({
+  finalHash,
+  hash,
+  notarised,
+  invalid,
+  seenAt,
+  now,
+  deadlineMs
+}: ProposalFacts): Acceptance {
   if (finalHash !== null) return finalHash === hash ? 'accepted' : 'rejected'
   if (invalid) return 'rejected'
   if (notarised) return 'accepted'

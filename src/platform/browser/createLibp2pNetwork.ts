@@ -27,7 +27,10 @@ export interface BrowserLibp2pInit {
 export async function createLibp2pNetwork(init: BrowserLibp2pInit): Promise<Network> {
   const facade = init.rtcPort && (await installRtcFacade(init.rtcPort, { transfer: !init.forwardOnly }))
   const usable = facade !== null && facade.dataPath() !== 'none'
-  const [{ createTabNetwork }, webrtc] = await Promise.all([import('../libp2p/tabNode'), usable ? import('./webrtcTransport') : null])
+  const [{ createTabNetwork }, webrtc] = await Promise.all([
+    import('../libp2p/tabNode'),
+    usable ? import('./webrtcTransport') : null
+  ])
   const rtc: Libp2pNetworkInit['rtc'] = () => ({
     dataPath: facade?.dataPath() ?? 'none',
     peerConnectionsMade: facade?.peerConnectionsMade() ?? 0

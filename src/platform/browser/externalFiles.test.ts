@@ -63,26 +63,32 @@ describe('a key’s watermark file', () => {
     expect(files.held.size).toBe(0)
   })
 
-  it.each(['NoModificationAllowedError', 'InvalidStateError'])('waits for a closing tab and reports a tab that keeps the file locked, given %s', async name => {
-    files.lockedError = name
-    files.held.add('mark')
-    const opening = open()
-    await vi.advanceTimersByTimeAsync(300)
-    files.held.clear()
-    await vi.runAllTimersAsync()
-    expect(await opening).not.toBeNull()
-    await (await opening)?.close()
+  it.each(['NoModificationAllowedError', 'InvalidStateError'])(
+    'waits for a closing tab and reports a tab that keeps the file locked, given %s',
+    async name => {
+      files.lockedError = name
+      files.held.add('mark')
+      const opening = open()
+      await vi.advanceTimersByTimeAsync(300)
+      files.held.clear()
+      await vi.runAllTimersAsync()
+      expect(await opening).not.toBeNull()
+      await (await opening)?.close()
 
-    files.held.add('mark')
-    const rejection = expect(open()).rejects.toThrow('Another tab uses this agent’s key')
-    await vi.runAllTimersAsync()
-    await rejection
-  })
+      files.held.add('mark')
+      const rejection = expect(open()).rejects.toThrow('Another tab uses this agent’s key')
+      await vi.runAllTimersAsync()
+      await rejection
+    }
+  )
 
-  it.each(['SecurityError', 'UnknownError'])('is absent in a private window that rejects getDirectory with %s', async name => {
-    vi.stubGlobal('navigator', { storage: { getDirectory: () => Promise.reject(new DOMException('private', name)) } })
-    expect(await open()).toBeNull()
-  })
+  it.each(['SecurityError', 'UnknownError'])(
+    'is absent in a private window that rejects getDirectory with %s',
+    async name => {
+      vi.stubGlobal('navigator', { storage: { getDirectory: () => Promise.reject(new DOMException('private', name)) } })
+      expect(await open()).toBeNull()
+    }
+  )
 
   it('is not skipped when the disk is full', async () => {
     files.openError = 'QuotaExceededError'

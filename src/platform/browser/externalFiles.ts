@@ -53,7 +53,9 @@ const hasContent = async (file: FileSystemFileHandle | undefined): Promise<boole
   )
 
 const toWatermarkError = (error: unknown): StoreError =>
-  isLocked(error) ? new StoreError('unavailable', 'Another tab uses this agent’s key. Close that tab so that this one can vote.') : toStoreError(error)
+  isLocked(error)
+    ? new StoreError('unavailable', 'Another tab uses this agent’s key. Close that tab so that this one can vote.')
+    : toStoreError(error)
 
 /**
  * Watermark files that are open in this worker. Firefox and Safari allow one handle per file, and
@@ -115,7 +117,8 @@ class OpfsWatermarkFile implements WatermarkFile {
   }
 
   async #use<T>(work: (handle: SyncAccessHandle) => T): Promise<T> {
-    if (this.#users <= 0) throw new StoreError('closed', 'The file that records this key’s votes was closed. Reload the page.')
+    if (this.#users <= 0)
+      throw new StoreError('closed', 'The file that records this key’s votes was closed. Reload the page.')
     const handle = await this.#opened().catch((error: unknown) => {
       this.#handle = null
       throw toWatermarkError(error)

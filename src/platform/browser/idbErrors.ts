@@ -6,14 +6,26 @@ interface Translation {
   message: string
 }
 
-const DENIED: Translation = { code: 'denied', message: 'The browser does not let this site store data. Allow site data for this address, then reload.' }
-const DAMAGED: Translation = { code: 'damaged', message: 'Part of the database is missing or cannot be read. If a reload does not help, clear this site’s data.' }
+const DENIED: Translation = {
+  code: 'denied',
+  message: 'The browser does not let this site store data. Allow site data for this address, then reload.'
+}
+const DAMAGED: Translation = {
+  code: 'damaged',
+  message: 'Part of the database is missing or cannot be read. If a reload does not help, clear this site’s data.'
+}
 
 const TRANSLATIONS: Record<string, Translation | undefined> = {
-  QuotaExceededError: { code: 'full', message: 'The storage space that the browser gives this site is used up. Free some space on this device.' },
+  QuotaExceededError: {
+    code: 'full',
+    message: 'The storage space that the browser gives this site is used up. Free some space on this device.'
+  },
   NotAllowedError: DENIED,
   SecurityError: DENIED,
-  VersionError: { code: 'unavailable', message: 'A newer version of this page wrote the database. Reload the page to get that version.' },
+  VersionError: {
+    code: 'unavailable',
+    message: 'A newer version of this page wrote the database. Reload the page to get that version.'
+  },
   InvalidStateError: { code: 'closed', message: 'The browser or another tab closed the database. Reload the page.' },
   AbortError: { code: 'closed', message: 'The browser aborted a database operation, so its changes were not saved.' },
   DataError: DAMAGED,
@@ -37,7 +49,10 @@ export function toStoreError(error: unknown): StoreError {
   const text = error instanceof Error ? error.message : String(error)
   const known = TRANSLATIONS[errorName(error)] ?? (DENIED_IN_CHROMIUM.test(text) ? DENIED : undefined)
   if (known) return new StoreError(known.code, known.message)
-  return new StoreError('unavailable', `The browser’s storage failed (${text}). Reload the page or restart the browser.`)
+  return new StoreError(
+    'unavailable',
+    `The browser’s storage failed (${text}). Reload the page or restart the browser.`
+  )
 }
 
 /**

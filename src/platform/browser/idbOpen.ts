@@ -9,7 +9,11 @@ import { errorName, toStoreError } from './idbErrors'
 
 interface OpenOptions<Schema> {
   /** Creates or migrates the object stores. If it throws, the database stays as it was. */
-  upgrade?: (db: IDBPDatabase<Schema>, from: number, tx: IDBPTransaction<Schema, StoreNames<Schema>[], 'versionchange'>) => void | Promise<void>
+  upgrade?: (
+    db: IDBPDatabase<Schema>,
+    from: number,
+    tx: IDBPTransaction<Schema, StoreNames<Schema>[], 'versionchange'>
+  ) => void | Promise<void>
   /**
    * Called when another tab wants to delete or upgrade the database. The default closes the
    * connection.
@@ -29,7 +33,10 @@ export async function openDatabase<Schema = unknown>(
   let upgradeError: unknown = null
   try {
     if (typeof indexedDB === 'undefined')
-      throw new StoreError('denied', 'This browser offers no IndexedDB to this site. Allow site data for this address, or use another browser.')
+      throw new StoreError(
+        'denied',
+        'This browser offers no IndexedDB to this site. Allow site data for this address, or use another browser.'
+      )
     const db: IDBPDatabase<Schema> = await openDB<Schema>(name, version, {
       upgrade(upgrading, from, _to, tx) {
         tx.done.catch((error: unknown) => (upgradeError ??= error))

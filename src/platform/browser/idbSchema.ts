@@ -17,7 +17,11 @@ export interface Schema extends DBSchema {
   /** Keyed by block hash. */
   blocks: { key: string; value: StoredBlock; indexes: { height: number } }
   /** An index from an agent or meme to the blocks that involve it. */
-  subjects: { key: [string, number, string]; value: { subject: string; height: number; hash: string }; indexes: { height: number } }
+  subjects: {
+    key: [string, number, string]
+    value: { subject: string; height: number; hash: string }
+    indexes: { height: number }
+  }
   /**
    * Keyed by kind, height and hash, because the protocol allows several notarised blocks at one
    * height.
@@ -62,5 +66,6 @@ export async function upgrade(db: IDBPDatabase<Schema>, from: number, tx: Upgrad
 async function migrateFromVersion1(tx: Upgrade): Promise<void> {
   await tx.objectStore('snapshots').clear()
   await tx.objectStore('meta').put(await tx.objectStore('votes').count(), 'promises')
-  for (let cursor = await tx.objectStore('blocks').openCursor(); cursor; cursor = await cursor.continue()) await cursor.update({ ...cursor.value, subjects: [] })
+  for (let cursor = await tx.objectStore('blocks').openCursor(); cursor; cursor = await cursor.continue())
+    await cursor.update({ ...cursor.value, subjects: [] })
 }

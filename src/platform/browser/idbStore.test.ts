@@ -10,7 +10,10 @@ import { NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
 import type { ExternalFiles } from '../../node/storage/store/backendStore'
 import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
 
-const externalFiles = (openWatermark: OpenWatermark | null = null): ExternalFiles => ({ openWatermark, ownerRecord: NO_OWNER_RECORD })
+const externalFiles = (openWatermark: OpenWatermark | null = null): ExternalFiles => ({
+  openWatermark,
+  ownerRecord: NO_OWNER_RECORD
+})
 
 storeContract('IndexedDB', {
   open: (name, openWatermark) => openIdbStore(name, 0, externalFiles(openWatermark)),
@@ -26,7 +29,11 @@ storeContract('IndexedDB', {
 async function backUp(name: string): Promise<() => Promise<void>> {
   const db = await openDB(name)
   const stores = await Promise.all(
-    [...db.objectStoreNames].map(async store => ({ store, keys: await db.getAllKeys(store), values: (await db.getAll(store)) as unknown[] }))
+    [...db.objectStoreNames].map(async store => ({
+      store,
+      keys: await db.getAllKeys(store),
+      values: (await db.getAll(store)) as unknown[]
+    }))
   )
   db.close()
   return async () => {
@@ -34,7 +41,8 @@ async function backUp(name: string): Promise<() => Promise<void>> {
     for (const { store, keys, values } of stores) {
       const tx = target.transaction(store, 'readwrite')
       await tx.store.clear()
-      for (const [i, value] of values.entries()) await tx.store.put(value, tx.store.keyPath === null ? keys[i] : undefined)
+      for (const [i, value] of values.entries())
+        await tx.store.put(value, tx.store.keyPath === null ? keys[i] : undefined)
       await tx.done
     }
     target.close()
@@ -48,7 +56,10 @@ const row = (height: number): VoteRow => ({ kind: 'notarise', height, hash: 'aa'
 describe('IdbStore', () => {
   it('uses a separate database for each network and slot', async () => {
     const network = freshNetwork()
-    const [first, second] = [await openIdbStore(network + 'ffff', 0, externalFiles()), await openIdbStore(network + 'ffff', 1, externalFiles())]
+    const [first, second] = [
+      await openIdbStore(network + 'ffff', 0, externalFiles()),
+      await openIdbStore(network + 'ffff', 1, externalFiles())
+    ]
     await first.init(Uint8Array.of(1))
     expect(await second.load()).toBeNull()
     const names = (await indexedDB.databases()).map(database => database.name)
@@ -62,12 +73,19 @@ describe('IdbStore', () => {
     const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction')
     const cast = (vote: VoteRow) => store.castVote(vote, [])
     const own = (hash: string) => cast({ ...row(1), kind: 'propose', hash })
-    expect(await Promise.all([own('aa'), own('cc'), cast(row(2))])).toMatchObject([{ ok: true }, { ok: false }, { ok: true }])
+    expect(await Promise.all([own('aa'), own('cc'), cast(row(2))])).toMatchObject([
+      { ok: true },
+      { ok: false },
+      { ok: true }
+    ])
     expect(transactionSpy).toHaveBeenCalledTimes(1)
     expect(await store.signingWatermark()).toEqual({ height: 2, promises: 2 })
     transactionSpy.mockRestore()
     const broken = { hash: 'ee', height: 3, bytes: Uint8Array.of(1), subjects: [{}] } as unknown as StoredBlock
-    const [failed, saved] = await Promise.allSettled([store.castVote({ ...row(3), kind: 'propose' }, [broken]), cast(row(4))])
+    const [failed, saved] = await Promise.allSettled([
+      store.castVote({ ...row(3), kind: 'propose' }, [broken]),
+      cast(row(4))
+    ])
     expect([failed.status, saved.status]).toEqual(['rejected', 'fulfilled'])
     expect(await store.signingWatermark()).toEqual({ height: 4, promises: 3 })
     await store.close()
@@ -78,9 +96,21 @@ describe('IdbStore', () => {
     const store = await openIdbStore(network, 0, externalFiles())
     await store.init(Uint8Array.of(1))
     const [agent, meme] = ['aa'.repeat(20), 'bb'.repeat(32)]
-    const blocks = [1, 2, 3].map(height => ({ hash: `0${height}`, height, bytes: Uint8Array.of(height), subjects: height === 2 ? [agent, meme] : [agent] }))
+    const blocks = [1, 2, 3].map(height => ({
+      hash: `0${height}`,
+      height,
+      bytes: Uint8Array.of(height),
+      subjects: height === 2 ? [agent, meme] : [agent]
+    }))
     const chunk = { root: 'cc'.repeat(32), bytes: Uint8Array.of(9) }
-    const snapshot = { height: 3, hash: '03', stateRoot: 'dd', at: 0, manifest: Uint8Array.of(7), chunkRoots: [chunk.root] }
+    const snapshot = {
+      height: 3,
+      hash: '03',
+      stateRoot: 'dd',
+      at: 0,
+      manifest: Uint8Array.of(7),
+      chunkRoots: [chunk.root]
+    }
     const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction')
     await store.commit({
       ...EMPTY_BATCH,
@@ -164,19 +194,22 @@ describe('IdbStore', () => {
     expect(await store.identity(never)).toEqual(identity)
     expect(await store.signingWatermark()).toEqual({ height: 4, promises: 2 })
     expect(await store.castVote(row(2), [])).toMatchObject({ code: 'below-watermark' })
-    await store.commit({ ...EMPTY_BATCH, blocks: [{ hash: '05', height: 2, bytes: Uint8Array.of(5), subjects: ['aa'] }] })
+    await store.commit({
+      ...EMPTY_BATCH,
+      blocks: [{ hash: '05', height: 2, bytes: Uint8Array.of(5), subjects: ['aa'] }]
+    })
     expect(await store.blocksOf('aa', 9, 9)).toHaveLength(1)
     await store.close()
   })
 
-  it('fails with \'closed\' after another tab has deleted the database', async () => {
+  it("fails with 'closed' after another tab has deleted the database", async () => {
     const network = freshNetwork()
     const store = await openIdbStore(network, 0, externalFiles())
     await deleteDB(databaseName(network, 0))
     await expect(store.castVote(row(1), [])).rejects.toMatchObject({ code: 'closed' })
   })
 
-  it('fails with \'unavailable\' on a database written by a newer release', async () => {
+  it("fails with 'unavailable' on a database written by a newer release", async () => {
     const network = freshNetwork()
     const newer = await openDB(databaseName(network, 0), 99)
     newer.close()
@@ -188,7 +221,7 @@ describe('IdbStore', () => {
     ['genesis', 'not bytes'],
     ['identity', { secretKey: new Uint8Array(5), name: 'x' }],
     ['watermark', 'high']
-  ] as const)('fails with \'damaged\' on a corrupt %s entry, and works again after erase', async (key, value) => {
+  ] as const)("fails with 'damaged' on a corrupt %s entry, and works again after erase", async (key, value) => {
     const network = freshNetwork()
     const store = await openIdbStore(network, 0, externalFiles())
     await store.init(Uint8Array.of(1))
@@ -208,7 +241,7 @@ describe('IdbStore', () => {
     await store.close()
   })
 
-  it('fails with \'full\' when the quota is exceeded, and rolls back the write', async () => {
+  it("fails with 'full' when the quota is exceeded, and rolls back the write", async () => {
     const store = await openIdbStore(freshNetwork(), 0, externalFiles())
     await store.init(Uint8Array.of(1))
     const put = IDBObjectStore.prototype.put
@@ -217,7 +250,9 @@ describe('IdbStore', () => {
       return put.apply(this, args)
     }
     try {
-      await expect(store.castVote(row(1), [{ hash: 'aa', height: 1, bytes: Uint8Array.of(1), subjects: [] }])).rejects.toMatchObject({ code: 'full' })
+      await expect(
+        store.castVote(row(1), [{ hash: 'aa', height: 1, bytes: Uint8Array.of(1), subjects: [] }])
+      ).rejects.toMatchObject({ code: 'full' })
     } finally {
       IDBObjectStore.prototype.put = put
     }
@@ -261,7 +296,9 @@ describe('IdbStore after WebKit has suspended the page', () => {
       expect([usage.kind, outcome]).toMatchObject(['indexeddb', { ok: false, code: 'already-finalised' }])
       expect(opened, 'the first connection, the existence check and one reconnection').toHaveLength(3)
       await store.close()
-      await expect(store.usage(), 'an explicitly closed store must not reconnect').rejects.toMatchObject({ code: 'closed' })
+      await expect(store.usage(), 'an explicitly closed store must not reconnect').rejects.toMatchObject({
+        code: 'closed'
+      })
     }))
 
   it('reconnects when the connection was lost without a close event', () =>

@@ -34,7 +34,8 @@ const NETWORK_ID_DIGITS = 16
  * Returns `quorumble/<first 16 hex digits of the network id>/<slot>`, which is also the name of the
  * slot's lock.
  */
-export const databaseName = (networkId: string, slot: number): string => `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${slot}`
+export const databaseName = (networkId: string, slot: number): string =>
+  `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${slot}`
 
 /**
  * Opens the database of one identity, creating it if necessary.
@@ -125,7 +126,8 @@ class IdbBackend implements StorageBackend {
 
   forgetChain(): Promise<void> {
     return this.transact('readwrite', async tx => {
-      for (const name of tx.objectStoreNames) if (name !== 'meta' && name !== 'votes') await tx.objectStore(name).clear()
+      for (const name of tx.objectStoreNames)
+        if (name !== 'meta' && name !== 'votes') await tx.objectStore(name).clear()
       await tx.objectStore('meta').delete('final')
     })
   }
@@ -158,7 +160,8 @@ class IdbBackend implements StorageBackend {
 
   private async connected(): Promise<Database> {
     if (this.needsReconnect) await (this.reopening ??= this.reopen().finally(() => (this.reopening = null)))
-    if (this.db === null) throw new StoreError('closed', 'The browser or another tab closed the database. Reload the page.')
+    if (this.db === null)
+      throw new StoreError('closed', 'The browser or another tab closed the database. Reload the page.')
     return this.db
   }
 
@@ -187,7 +190,8 @@ class IdbBackend implements StorageBackend {
       if (batch.length === 1) return batch[0]!.reject(error)
       // The whole transaction was rolled back. Retry each step separately, so that a failing step
       // does not fail the others.
-      for (const { step, resolve, reject } of batch) await this.writeInOneTransaction([step]).then(([result]) => resolve(result), reject)
+      for (const { step, resolve, reject } of batch)
+        await this.writeInOneTransaction([step]).then(([result]) => resolve(result), reject)
     }
   }
 
@@ -245,9 +249,16 @@ const isConnectionLost = (error: unknown): boolean => ['InvalidStateError', 'Unk
 /**
  * Returns the storage usage of the whole origin, because browsers do not report it per database.
  */
-async function originUsage(): Promise<{ usedBytes: number | null; quotaBytes: number | null; persisted: boolean | null }> {
+async function originUsage(): Promise<{
+  usedBytes: number | null
+  quotaBytes: number | null
+  persisted: boolean | null
+}> {
   // Either call can be missing or denied on its own. Safari 16 has `persisted` but no `estimate`.
-  const [estimate, persisted] = await Promise.all([orNull(() => navigator.storage.estimate()), orNull(() => navigator.storage.persisted())])
+  const [estimate, persisted] = await Promise.all([
+    orNull(() => navigator.storage.estimate()),
+    orNull(() => navigator.storage.persisted())
+  ])
   return { usedBytes: estimate?.usage ?? null, quotaBytes: estimate?.quota ?? null, persisted }
 }
 

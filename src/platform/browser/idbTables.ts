@@ -14,7 +14,8 @@ export type IdbTransaction = IDBPTransaction<unknown, string[], 'readwrite'>
 const CERTIFICATE_KINDS = ['finalise', 'notarise']
 
 /** The range of all keys `[group, height, …]` with a height from `from` to `to`, inclusive. */
-const groupRange = (group: unknown, from: number, to: number): IDBKeyRange => IDBKeyRange.bound([group, from], [group, to, []])
+const groupRange = (group: unknown, from: number, to: number): IDBKeyRange =>
+  IDBKeyRange.bound([group, from], [group, to, []])
 
 export async function runQuery(tx: IdbTransaction, query: StoreQuery): Promise<unknown[]> {
   if ('roots' in query) return tx.objectStore(query.roots).getAllKeys()
@@ -22,17 +23,25 @@ export async function runQuery(tx: IdbTransaction, query: StoreQuery): Promise<u
   const { range, from = 0, to = Infinity, of, limit, newestFirst = false } = query
   const store = tx.objectStore(range)
   if (range === 'certificates') {
-    const byKind = (await Promise.all(CERTIFICATE_KINDS.map(kind => store.getAll(groupRange(kind, from, to))))) as StoredCertificate[][]
+    const byKind = (await Promise.all(
+      CERTIFICATE_KINDS.map(kind => store.getAll(groupRange(kind, from, to)))
+    )) as StoredCertificate[][]
     return byKind.flat().sort(compareRows)
   }
   if (range === 'blocks' && of !== undefined) {
-    const subjectRows = (await readCursor(tx.objectStore('subjects').openCursor(groupRange(of, from, to), 'prev'), limit)) as { hash: string }[]
+    const subjectRows = (await readCursor(
+      tx.objectStore('subjects').openCursor(groupRange(of, from, to), 'prev'),
+      limit
+    )) as { hash: string }[]
     return Promise.all(subjectRows.map(({ hash }) => store.get(hash) as Promise<unknown>))
   }
   const heights = of === undefined ? IDBKeyRange.bound(from, to) : groupRange(of, from, to)
-  const source = range === 'blocks' || range === 'votes' ? store.index('height') : of === undefined ? store : store.index('epoch')
+  const source =
+    range === 'blocks' || range === 'votes' ? store.index('height') : of === undefined ? store : store.index('epoch')
   // Votes at the same height are stored in the order in which they were cast.
-  return newestFirst ? readCursor(source.openCursor(heights, 'prev'), limit) : (await source.getAll(heights, limit)).sort(compareRows)
+  return newestFirst
+    ? readCursor(source.openCursor(heights, 'prev'), limit)
+    : (await source.getAll(heights, limit)).sort(compareRows)
 }
 
 interface Cursor {
@@ -42,7 +51,8 @@ interface Cursor {
 
 async function readCursor(opened: Promise<Cursor | null>, limit = Infinity): Promise<unknown[]> {
   const rows: unknown[] = []
-  for (let cursor = await opened; cursor !== null; cursor = rows.length < limit ? await cursor.continue() : null) rows.push(cursor.value)
+  for (let cursor = await opened; cursor !== null; cursor = rows.length < limit ? await cursor.continue() : null)
+    rows.push(cursor.value)
   return rows
 }
 
@@ -61,19 +71,27 @@ async function addRow(tx: IdbTransaction, { table, row }: Addition): Promise<unk
   if (table === 'ahead') return store.put(true, row.root)
   if (table !== 'blocks') return store.put(deepCopy(row))
   const { hash, height, subjects } = row
-  return Promise.all([store.put(deepCopy(row)), ...subjects.map(subject => tx.objectStore('subjects').put({ subject, height, hash }))])
+  return Promise.all([
+    store.put(deepCopy(row)),
+    ...subjects.map(subject => tx.objectStore('subjects').put({ subject, height, hash }))
+  ])
 }
 
 async function removeRow(tx: IdbTransaction, { table, row }: Extract<Removal, { row: unknown }>): Promise<unknown> {
   const store = tx.objectStore(table)
   const fields = row as unknown as Record<string, IDBValidKey>
   const key = Array.isArray(store.keyPath) ? store.keyPath.map(name => fields[name]!) : fields[store.keyPath ?? 'root']!
-  if (table === 'blocks') await Promise.all(row.subjects.map(subject => tx.objectStore('subjects').delete([subject, row.height, row.hash])))
+  if (table === 'blocks')
+    await Promise.all(row.subjects.map(subject => tx.objectStore('subjects').delete([subject, row.height, row.hash])))
   return store.delete(key)
 }
 
-async function removeRange(tx: IdbTransaction, { table, from, to }: Exclude<Removal, { row: unknown }>): Promise<unknown> {
-  if (table === 'certificates') return Promise.all(CERTIFICATE_KINDS.map(kind => tx.objectStore(table).delete(groupRange(kind, from, to))))
+async function removeRange(
+  tx: IdbTransaction,
+  { table, from, to }: Exclude<Removal, { row: unknown }>
+): Promise<unknown> {
+  if (table === 'certificates')
+    return Promise.all(CERTIFICATE_KINDS.map(kind => tx.objectStore(table).delete(groupRange(kind, from, to))))
   const heights = IDBKeyRange.bound(from, to)
   if (table === 'snapshots') return tx.objectStore(table).delete(heights)
   // Removing blocks also removes their rows from the 'subjects' object store.

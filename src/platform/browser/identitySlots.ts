@@ -76,7 +76,10 @@ export async function takeSlot(networkId: string, { own, onLost, onWaiting }: Sl
       if (unlock !== null || (await presence.probe(name))) return unlock
     }
     if (name !== own) return null
-    throw new StoreError('unavailable', 'Another tab of this site holds this agent and does not respond. Switch to that tab or close it, then try again.')
+    throw new StoreError(
+      'unavailable',
+      'Another tab of this site holds this agent and does not respond. Switch to that tab or close it, then try again.'
+    )
   }
 
   try {
@@ -90,7 +93,10 @@ export async function takeSlot(networkId: string, { own, onLost, onWaiting }: Sl
       }
       return { slot: names.indexOf(name), name, by: lease === null ? 'lock' : 'lease', release }
     }
-    throw new StoreError('unavailable', `${MAX_SLOTS} tabs of this site are already open in this network. Close some of them, then try again.`)
+    throw new StoreError(
+      'unavailable',
+      `${MAX_SLOTS} tabs of this site are already open in this network. Close some of them, then try again.`
+    )
   } catch (error) {
     presence.close()
     lease?.close()

@@ -14,7 +14,9 @@ export interface SyncAccessHandle {
 /** 'readwrite-unsafe' lets several tabs open one file in Chromium; other engines ignore it. */
 export type AccessMode = 'readwrite' | 'readwrite-unsafe'
 
-type WithAccess = FileSystemFileHandle & { createSyncAccessHandle(options: { mode: AccessMode }): Promise<SyncAccessHandle> }
+type WithAccess = FileSystemFileHandle & {
+  createSyncAccessHandle(options: { mode: AccessMode }): Promise<SyncAccessHandle>
+}
 
 /** Attempts on a locked file: a tab that was just closed may hold it a moment longer. */
 const LOCKED_ATTEMPTS = 20
@@ -39,7 +41,8 @@ export async function opfsRoot(): Promise<FileSystemDirectoryHandle | null> {
  * Whether opening or removing a file failed because it is open elsewhere. Safari reports this as
  * InvalidStateError.
  */
-export const isLocked = (error: unknown): boolean => ['NoModificationAllowedError', 'InvalidStateError'].includes(errorName(error))
+export const isLocked = (error: unknown): boolean =>
+  ['NoModificationAllowedError', 'InvalidStateError'].includes(errorName(error))
 
 /** Repeats `operation` for about two seconds while its file is locked. */
 export async function retryWhileLocked<T>(operation: () => Promise<T>): Promise<T> {
@@ -53,10 +56,13 @@ export async function retryWhileLocked<T>(operation: () => Promise<T>): Promise<
   }
 }
 
-export const openAccessHandle = (file: FileSystemFileHandle, mode: AccessMode = 'readwrite'): Promise<SyncAccessHandle> =>
-  retryWhileLocked(() => (file as WithAccess).createSyncAccessHandle({ mode }))
+export const openAccessHandle = (
+  file: FileSystemFileHandle,
+  mode: AccessMode = 'readwrite'
+): Promise<SyncAccessHandle> => retryWhileLocked(() => (file as WithAccess).createSyncAccessHandle({ mode }))
 
 /** @throws QuotaExceededError, also where the browser reports a full disk as a short write */
 export function writeAll(handle: SyncAccessHandle, bytes: Uint8Array, at: number): void {
-  if (handle.write(bytes, { at }) < bytes.length) throw new DOMException('The write was cut short.', 'QuotaExceededError')
+  if (handle.write(bytes, { at }) < bytes.length)
+    throw new DOMException('The write was cut short.', 'QuotaExceededError')
 }

@@ -1,7 +1,16 @@
 import 'fake-indexeddb/auto'
 import { deleteDB } from 'idb'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { forgetOriginGenesis, clearPendingFounder, MAX_KNOWN_NETWORKS, knownNetworks, lastNetwork, originGenesis, rememberNetwork, pendingFounder } from './originDb'
+import {
+  forgetOriginGenesis,
+  clearPendingFounder,
+  MAX_KNOWN_NETWORKS,
+  knownNetworks,
+  lastNetwork,
+  originGenesis,
+  rememberNetwork,
+  pendingFounder
+} from './originDb'
 
 beforeEach(() => deleteDB('quorumble'))
 

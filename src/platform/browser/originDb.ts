@@ -120,7 +120,12 @@ export function rememberNetwork(networkId: string, genesis: Uint8Array, now: num
     await networks.put({ networkId, genesis, usedAt: now })
     await tx.objectStore('settings').put(networkId, 'lastNetwork')
     let surplus = (await networks.count()) - MAX_KNOWN_NETWORKS
-    for (let cursor = await networks.index('usedAt').openCursor(); cursor && surplus > 0; cursor = await cursor.continue(), surplus--) await cursor.delete()
+    for (
+      let cursor = await networks.index('usedAt').openCursor();
+      cursor && surplus > 0;
+      cursor = await cursor.continue(), surplus--
+    )
+      await cursor.delete()
     await tx.done
   })
 }

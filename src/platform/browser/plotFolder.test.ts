@@ -44,7 +44,9 @@ describe('plots in a browser', () => {
     ['UnknownError', 'the browser’s message']
   ])('report %s on opening as “%s”', async (name, message) => {
     const directory = { getFileHandle: async () => ({ createSyncAccessHandle: rejectWith(name) }) }
-    vi.stubGlobal('navigator', { storage: { getDirectory: async () => ({ getDirectoryHandle: async () => directory }) } })
+    vi.stubGlobal('navigator', {
+      storage: { getDirectory: async () => ({ getDirectoryHandle: async () => directory }) }
+    })
     vi.useFakeTimers()
     const rejection = expect((await openPlotFolder(owner)).open('a.plot')).rejects.toThrow(message)
     await vi.runAllTimersAsync()

@@ -13,7 +13,8 @@ import type { SyncAccessHandle } from './opfs'
 
 type ListableDirectory = FileSystemDirectoryHandle & { keys(): AsyncIterable<string> }
 
-const FULL_MESSAGE = 'This browser has no more room for this site’s data. Remove a plot or free some disk space, then continue. Your progress is saved.'
+const FULL_MESSAGE =
+  'This browser has no more room for this site’s data. Remove a plot or free some disk space, then continue. Your progress is saved.'
 const BUSY_MESSAGE = 'Another tab has this plot open. Close it, then reload.'
 
 function toPlotError(error: unknown): PlotError {
@@ -59,14 +60,18 @@ export function removePlots(owner: Uint8Array): Promise<void> {
     if (!(await hasPlots(owner))) return
     const name = plotFolderName(owner)
     const root = await opfsRoot()
-    await (root === null ? deleteDB(name) : retryWhileLocked(() => root.removeEntry(name, { recursive: true })).catch(rethrowLocked))
+    await (root === null
+      ? deleteDB(name)
+      : retryWhileLocked(() => root.removeEntry(name, { recursive: true })).catch(rethrowLocked))
   })
 }
 
 export function openPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
   return orPlotError(async () => {
     const root = await opfsRoot()
-    return root === null ? openIdbPlotFolder(owner) : new OpfsPlotFolder(await root.getDirectoryHandle(plotFolderName(owner), { create: true }))
+    return root === null
+      ? openIdbPlotFolder(owner)
+      : new OpfsPlotFolder(await root.getDirectoryHandle(plotFolderName(owner), { create: true }))
   })
 }
 
@@ -125,7 +130,8 @@ async function openIdbPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
   const db = await openDatabase(plotFolderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
   return {
     place: 'disk',
-    names: () => orPlotError(async () => [...new Set((await db.getAllKeys(BLOCKS)).map(key => (key as [string, number])[0]))]),
+    names: () =>
+      orPlotError(async () => [...new Set((await db.getAllKeys(BLOCKS)).map(key => (key as [string, number])[0]))]),
     open: async name => idbPlotFile(db, name),
     remove: name => orPlotError(() => db.delete(BLOCKS, blockRange(name))),
     free: unknownFreeSpace
@@ -138,7 +144,10 @@ const blockRange = (name: string, from = 0, to = Infinity): IDBKeyRange => IDBKe
 function idbPlotFile(db: IDBPDatabase, name: string): PlotFileHandle {
   const read = async (at: number, length: number): Promise<Uint8Array> => {
     const first = Math.floor(at / ALIGNED_BYTES)
-    const blocks = (await db.getAll(BLOCKS, blockRange(name, first, Math.floor((at + length - 1) / ALIGNED_BYTES)))) as Block[]
+    const blocks = (await db.getAll(
+      BLOCKS,
+      blockRange(name, first, Math.floor((at + length - 1) / ALIGNED_BYTES))
+    )) as Block[]
     const bytes = new Uint8Array(length)
     let end = 0
     for (const [i, block] of blocks.entries()) {
@@ -163,7 +172,8 @@ function idbPlotFile(db: IDBPDatabase, name: string): PlotFileHandle {
           const number = Math.floor((at + done) / ALIGNED_BYTES)
           const from = (at + done) % ALIGNED_BYTES
           const piece = bytes.subarray(done, done + ALIGNED_BYTES - from)
-          const before = piece.length === ALIGNED_BYTES ? undefined : ((await tx.store.get([name, number])) as Block | undefined)
+          const before =
+            piece.length === ALIGNED_BYTES ? undefined : ((await tx.store.get([name, number])) as Block | undefined)
           const block = new Uint8Array(Math.max(before?.length ?? 0, from + piece.length))
           if (before !== undefined) block.set(before)
           block.set(piece, from)

@@ -1,4 +1,12 @@
-import type { ChannelDescription, ChannelName, ConnectionMethod, ConnectionName, ConnectionStates, ToPage, ToWorker } from './rtcProtocol'
+import type {
+  ChannelDescription,
+  ChannelName,
+  ConnectionMethod,
+  ConnectionName,
+  ConnectionStates,
+  ToPage,
+  ToWorker
+} from './rtcProtocol'
 
 /**
  * Maximum number of open peer connections in the page. The worker stays below it, because it holds
@@ -88,17 +96,30 @@ class RtcBroker {
     }
     this.#connections.set(name, connection)
     for (const [event, state] of Object.entries(STATE_EVENTS)) {
-      connection.addEventListener(event, () => this.#post({ op: 'states', connection: name, states: statesOf(connection), event: state }))
+      connection.addEventListener(event, () =>
+        this.#post({ op: 'states', connection: name, states: statesOf(connection), event: state })
+      )
     }
-    connection.addEventListener('icecandidate', ({ candidate }) => this.#post({ op: 'candidate', connection: name, candidate: candidate?.toJSON() ?? null }))
+    connection.addEventListener('icecandidate', ({ candidate }) =>
+      this.#post({ op: 'candidate', connection: name, candidate: candidate?.toJSON() ?? null })
+    )
     connection.addEventListener('datachannel', ({ channel }) => {
-      this.#deliverChannel(channel, `page-${this.#incomingCount++}`, description => ({ op: 'incoming', connection: name, description }))
+      this.#deliverChannel(channel, `page-${this.#incomingCount++}`, description => ({
+        op: 'incoming',
+        connection: name,
+        description
+      }))
     })
   }
 
   /** Reports a connection that could not be created as one that failed immediately. */
   #reportFailed(name: ConnectionName): void {
-    const states: ConnectionStates = { connectionState: 'failed', iceConnectionState: 'failed', iceGatheringState: 'complete', signalingState: 'closed' }
+    const states: ConnectionStates = {
+      connectionState: 'failed',
+      iceConnectionState: 'failed',
+      iceGatheringState: 'complete',
+      signalingState: 'closed'
+    }
     this.#post({ op: 'states', connection: name, states, event: 'connectionState' })
   }
 
@@ -119,15 +140,28 @@ class RtcBroker {
     const owner = this.#connections.get(connection)
     try {
       if (!owner) throw new DOMException('the connection is closed', 'InvalidStateError')
-      this.#deliverChannel(owner.createDataChannel(label, options), channel, description => ({ op: 'attach', description }))
+      this.#deliverChannel(owner.createDataChannel(label, options), channel, description => ({
+        op: 'attach',
+        description
+      }))
     } catch {
       this.#post({ op: 'channelState', channel, readyState: 'closed', id: null })
     }
   }
 
   /** Transfers a channel to the worker or, if that is not possible, starts forwarding its data. */
-  #deliverChannel(real: RTCDataChannel, name: ChannelName, toMessage: (description: ChannelDescription) => ToWorker): void {
-    const description = { channel: name, label: real.label, id: real.id, protocol: real.protocol, readyState: real.readyState }
+  #deliverChannel(
+    real: RTCDataChannel,
+    name: ChannelName,
+    toMessage: (description: ChannelDescription) => ToWorker
+  ): void {
+    const description = {
+      channel: name,
+      label: real.label,
+      id: real.id,
+      protocol: real.protocol,
+      readyState: real.readyState
+    }
     if (this.#transfer) {
       try {
         this.#port.postMessage(toMessage({ ...description, real }), [real])
@@ -152,7 +186,8 @@ class RtcBroker {
       postState()
     })
     real.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-      if (data instanceof ArrayBuffer) this.#port.postMessage({ op: 'message', channel: name, data } satisfies ToWorker, [data])
+      if (data instanceof ArrayBuffer)
+        this.#port.postMessage({ op: 'message', channel: name, data } satisfies ToWorker, [data])
     })
   }
 
@@ -171,7 +206,11 @@ class RtcBroker {
   }
 }
 
-async function perform(connection: RTCPeerConnection, method: ConnectionMethod, argument: unknown): Promise<RTCSessionDescriptionInit | undefined> {
+async function perform(
+  connection: RTCPeerConnection,
+  method: ConnectionMethod,
+  argument: unknown
+): Promise<RTCSessionDescriptionInit | undefined> {
   switch (method) {
     case 'createOffer':
       return connection.createOffer(argument as RTCOfferOptions)
@@ -189,7 +228,12 @@ async function perform(connection: RTCPeerConnection, method: ConnectionMethod, 
   }
 }
 
-const statesOf = ({ connectionState, iceConnectionState, iceGatheringState, signalingState }: RTCPeerConnection): ConnectionStates => ({
+const statesOf = ({
+  connectionState,
+  iceConnectionState,
+  iceGatheringState,
+  signalingState
+}: RTCPeerConnection): ConnectionStates => ({
   connectionState,
   iceConnectionState,
   iceGatheringState,

@@ -14,7 +14,8 @@ describe('the WebRTC facade', () => {
   const before = globalThis.RTCPeerConnection as unknown
 
   const postToWorker = (message: ToWorker) => page.postMessage(message)
-  const receivedOf = <Op extends ToPage['op']>(op: Op) => received.filter((message): message is ToPage & { op: Op } => message.op === op)
+  const receivedOf = <Op extends ToPage['op']>(op: Op) =>
+    received.filter((message): message is ToPage & { op: Op } => message.op === op)
 
   async function install(supported: boolean): Promise<void> {
     const { port1, port2 } = new MessageChannel()
@@ -65,7 +66,10 @@ describe('the WebRTC facade', () => {
     const opened = new Promise(resolve => channel.addEventListener('open', resolve))
     await vi.waitFor(() => expect(receivedOf('channel')).toHaveLength(1))
     const { channel: name } = receivedOf('channel')[0]!
-    postToWorker({ op: 'attach', description: { channel: name, label: '', id: 3, protocol: '', readyState: 'open', real: null } })
+    postToWorker({
+      op: 'attach',
+      description: { channel: name, label: '', id: 3, protocol: '', readyState: 'open', real: null }
+    })
     await opened
     expect([channel.readyState, channel.id]).toEqual(['open', 3])
     channel.send(new Uint8Array([9, 8, 7]).subarray(1))
@@ -82,23 +86,41 @@ describe('the WebRTC facade', () => {
 
   it('closes the channels of a connection that failed or was closed', async () => {
     const [failing, closing] = [new RTCPeerConnection(), new RTCPeerConnection()]
-    const closed = [failing, closing].map(connection => new Promise(resolve => connection.createDataChannel('').addEventListener('close', resolve)))
+    const closed = [failing, closing].map(
+      connection => new Promise(resolve => connection.createDataChannel('').addEventListener('close', resolve))
+    )
     await vi.waitFor(() => expect(receivedOf('create')).toHaveLength(2))
-    const states = { connectionState: 'failed', iceConnectionState: 'failed', iceGatheringState: 'complete', signalingState: 'stable' } as const
+    const states = {
+      connectionState: 'failed',
+      iceConnectionState: 'failed',
+      iceGatheringState: 'complete',
+      signalingState: 'stable'
+    } as const
     const changed = new Promise(resolve => (failing.onconnectionstatechange = resolve))
     postToWorker({ op: 'states', connection: receivedOf('create')[0]!.connection, states, event: 'connectionState' })
     await changed
     expect(failing.connectionState).toBe('failed')
     closing.close()
     await Promise.all(closed)
-    await vi.waitFor(() => expect(receivedOf('close').map(({ connection }) => connection)).toEqual([receivedOf('create')[1]!.connection]))
+    await vi.waitFor(() =>
+      expect(receivedOf('close').map(({ connection }) => connection)).toEqual([receivedOf('create')[1]!.connection])
+    )
   })
 
   it("leaves libp2p's init channel to the side that opened it", async () => {
     const connection = new RTCPeerConnection()
-    const incoming = new Promise<RTCDataChannel>(resolve => (connection.ondatachannel = ({ channel }) => resolve(channel)))
+    const incoming = new Promise<RTCDataChannel>(
+      resolve => (connection.ondatachannel = ({ channel }) => resolve(channel))
+    )
     await vi.waitFor(() => expect(receivedOf('create')).toHaveLength(1))
-    const description = { channel: 'page-0', label: 'init', id: 1, protocol: '', readyState: 'open', real: null } as const
+    const description = {
+      channel: 'page-0',
+      label: 'init',
+      id: 1,
+      protocol: '',
+      readyState: 'open',
+      real: null
+    } as const
     postToWorker({ op: 'incoming', connection: receivedOf('create')[0]!.connection, description })
     const channel = await incoming
     channel.close()

@@ -1,5 +1,13 @@
 import { concat } from '../../core/encoding/bytes'
-import type { ChannelDescription, ChannelName, ConnectionMethod, ConnectionName, ConnectionStates, ToPage, ToWorker } from './rtcProtocol'
+import type {
+  ChannelDescription,
+  ChannelName,
+  ConnectionMethod,
+  ConnectionName,
+  ConnectionStates,
+  ToPage,
+  ToWorker
+} from './rtcProtocol'
 
 /**
  * Maximum number of open peer connections. Chrome allows 500 for all tabs of a process, and a
@@ -31,7 +39,9 @@ const HELLO_TIMEOUT_MS = 5_000
 export class PeerConnectionLimitError extends Error {
   override readonly name = 'PeerConnectionLimitError'
   constructor() {
-    super(`this tab has reached its limit of ${MAX_PEER_CONNECTIONS} peer connections; close one before opening another`)
+    super(
+      `this tab has reached its limit of ${MAX_PEER_CONNECTIONS} peer connections; close one before opening another`
+    )
   }
 }
 
@@ -247,16 +257,22 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
   }
 
   async createOffer(options?: RTCOfferOptions): Promise<FacadeDescription> {
-    return new FacadeDescription((await this.#client.call(this.#name, 'createOffer', options)) as RTCSessionDescriptionInit)
+    return new FacadeDescription(
+      (await this.#client.call(this.#name, 'createOffer', options)) as RTCSessionDescriptionInit
+    )
   }
 
   async createAnswer(): Promise<FacadeDescription> {
-    return new FacadeDescription((await this.#client.call(this.#name, 'createAnswer', undefined)) as RTCSessionDescriptionInit)
+    return new FacadeDescription(
+      (await this.#client.call(this.#name, 'createAnswer', undefined)) as RTCSessionDescriptionInit
+    )
   }
 
   async setLocalDescription(description?: RTCLocalSessionDescriptionInit): Promise<void> {
     const plain = description && { type: description.type, sdp: description.sdp }
-    const set = (await this.#client.call(this.#name, 'setLocalDescription', plain)) as RTCSessionDescriptionInit | undefined
+    const set = (await this.#client.call(this.#name, 'setLocalDescription', plain)) as
+      | RTCSessionDescriptionInit
+      | undefined
     if (set) this.localDescription = new FacadeDescription(set)
   }
 
@@ -266,7 +282,11 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
   }
 
   async addIceCandidate(candidate: FacadeCandidate | RTCIceCandidateInit): Promise<void> {
-    await this.#client.call(this.#name, 'addIceCandidate', candidate instanceof FacadeCandidate ? candidate.toJSON() : candidate)
+    await this.#client.call(
+      this.#name,
+      'addIceCandidate',
+      candidate instanceof FacadeCandidate ? candidate.toJSON() : candidate
+    )
   }
 
   /**
@@ -292,7 +312,8 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
     const { connectionState } = states
     Object.assign(this, states)
     this.emit(new Event(`${event.toLowerCase()}change`))
-    if (connectionState === 'closed' || connectionState === 'failed') for (const channel of [...this.#channels]) channel.onState('closed', channel.id)
+    if (connectionState === 'closed' || connectionState === 'failed')
+      for (const channel of [...this.#channels]) channel.onState('closed', channel.id)
   }
 
   onCandidate(candidate: RTCIceCandidateInit | null): void {
@@ -389,7 +410,8 @@ class FacadeChannel extends FacadeTarget {
    */
   send(data: ArrayBuffer | ArrayBufferView<ArrayBuffer>): void {
     if (this.readyState !== 'open') throw new DOMException(`the channel is ${this.readyState}`, 'InvalidStateError')
-    const bytes = data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
+    const bytes =
+      data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
     if (!this.#real && this.bufferedAmount + bytes.length > MAX_FORWARD_BUFFER_BYTES)
       throw new DOMException('the buffer for data forwarded to the page is full', 'OperationError')
     if (this.#outboxBytes + bytes.length > MAX_COALESCED_BYTES) this.#flush()
@@ -444,7 +466,12 @@ class FacadeChannel extends FacadeTarget {
 
   onState(readyState: RTCDataChannelState, id: number | null): void {
     this.id = id
-    if (readyState === this.readyState || this.readyState === 'closed' || (this.readyState === 'closing' && readyState === 'open')) return
+    if (
+      readyState === this.readyState ||
+      this.readyState === 'closed' ||
+      (this.readyState === 'closing' && readyState === 'open')
+    )
+      return
     this.readyState = readyState
     if (readyState === 'open') this.emit(new Event('open'))
     if (readyState === 'closing') this.emit(new Event('closing'))
@@ -460,6 +487,7 @@ class FacadeChannel extends FacadeTarget {
   onDrained(bytes: number): void {
     const before = this.#unsentBytes
     this.#unsentBytes -= bytes
-    if (before > this.#lowThreshold && this.#unsentBytes <= this.#lowThreshold) this.emit(new Event('bufferedamountlow'))
+    if (before > this.#lowThreshold && this.#unsentBytes <= this.#lowThreshold)
+      this.emit(new Event('bufferedamountlow'))
   }
 }

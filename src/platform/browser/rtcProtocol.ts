@@ -10,7 +10,12 @@ export type ConnectionName = number
 export type ChannelName = string
 
 /** The methods that the facade forwards to the page unchanged. */
-export type ConnectionMethod = 'createOffer' | 'createAnswer' | 'setLocalDescription' | 'setRemoteDescription' | 'addIceCandidate'
+export type ConnectionMethod =
+  | 'createOffer'
+  | 'createAnswer'
+  | 'setLocalDescription'
+  | 'setRemoteDescription'
+  | 'addIceCandidate'
 
 export type ToPage =
   | { op: 'hello'; transfer: boolean }

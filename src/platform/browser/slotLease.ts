@@ -20,7 +20,8 @@ const LEASE_CHECK_MS = 2_000
 
 const guardName = (token: string): string => `quorumble-lease/${token}`
 
-const holderOf = (name: string): Promise<string | null> => withOriginDatabase(async db => (await db.get('leases', name))?.token ?? null)
+const holderOf = (name: string): Promise<string | null> =>
+  withOriginDatabase(async db => (await db.get('leases', name))?.token ?? null)
 
 /** Compare and swap, so that only one of several tabs gets a free slot. Null means no holder. */
 function swapHolder(name: string, expected: string | null, next: string | null): Promise<boolean> {

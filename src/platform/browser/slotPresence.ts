@@ -18,7 +18,9 @@ interface Probe {
 
 export class SlotPresence {
   /** A random id for this tab. `crypto.randomUUID` is not used because it needs a secure origin. */
-  readonly token = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('')
+  readonly token = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte =>
+    byte.toString(16).padStart(2, '0')
+  ).join('')
   readonly #channel = openChannel('quorumble/slots')
   /** Slots whose holders have answered, however late. */
   readonly #answered = new Set<string>()

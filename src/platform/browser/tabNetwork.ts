@@ -81,16 +81,25 @@ export class TabNetwork implements Network {
   }
 
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
-    if (bytes.length > MAX_GOSSIP_BYTES) throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
+    if (bytes.length > MAX_GOSSIP_BYTES)
+      throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
     if (this.#tabs.size > 0) this.#post({ op: 'gossip', from: this.peerId, except: [...this.#cut], topic, bytes })
     const tabs = [...this.#tabs.keys()]
-    return Promise.resolve({ sent: tabs.filter(peer => !this.#cut.has(peer)), failed: tabs.filter(peer => this.#cut.has(peer)) })
+    return Promise.resolve({
+      sent: tabs.filter(peer => !this.#cut.has(peer)),
+      failed: tabs.filter(peer => this.#cut.has(peer))
+    })
   }
 
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    if (bytes.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `the request has ${bytes.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`)
+    if (bytes.length > MAX_REQUEST_BYTES)
+      throw new RequestError(
+        'too-large',
+        `the request has ${bytes.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`
+      )
     if (this.#cut.has(peer) || !this.#tabs.has(peer)) throw new RequestError('unreachable', `no link to tab ${peer}`)
-    if (this.#pending.size >= MAX_PENDING_REQUESTS) throw new RequestError('refused', 'too many requests are waiting for a response')
+    if (this.#pending.size >= MAX_PENDING_REQUESTS)
+      throw new RequestError('refused', 'too many requests are waiting for a response')
     const id = ++this.#lastRequestId
     let timer: ReturnType<typeof setTimeout> | undefined
     try {
@@ -133,7 +142,8 @@ export class TabNetwork implements Network {
     if (message.from === this.peerId || ('to' in message && message.to !== null && message.to !== this.peerId)) return
     if (message.op === 'bye') return this.#removePeer(message.from)
     if (!this.#touchPeer(message.from) || this.#cut.has(message.from)) return
-    if (message.op === 'gossip' && !message.except.includes(this.peerId)) void this.#handlers?.onGossip(message.from, message.topic, message.bytes)
+    if (message.op === 'gossip' && !message.except.includes(this.peerId))
+      void this.#handlers?.onGossip(message.from, message.topic, message.bytes)
     if (message.op === 'ask') void this.#handleRequest(message)
     if (message.op === 'answer') this.#settle(message)
   }
@@ -158,7 +168,8 @@ export class TabNetwork implements Network {
 
   #removePeer(peer: PeerId): void {
     if (!this.#tabs.delete(peer)) return
-    for (const pending of this.#pending.values()) if (pending.peer === peer) pending.reject(new RequestError('unreachable', 'the tab was closed'))
+    for (const pending of this.#pending.values())
+      if (pending.peer === peer) pending.reject(new RequestError('unreachable', 'the tab was closed'))
     this.#handlers?.onLinks(this.links())
   }
 
@@ -172,7 +183,8 @@ export class TabNetwork implements Network {
     const reply = (code: 'ok' | 'refused' | 'too-large', answer: Uint8Array = new Uint8Array()) =>
       this.#post({ op: 'answer', from: this.peerId, to: from, id, code, bytes: answer })
     const tab = this.#tabs.get(from)
-    if (!tab || tab.inboundRequests >= MAX_INBOUND_REQUESTS_PER_PEER || bytes.length > MAX_REQUEST_BYTES) return reply('refused')
+    if (!tab || tab.inboundRequests >= MAX_INBOUND_REQUESTS_PER_PEER || bytes.length > MAX_REQUEST_BYTES)
+      return reply('refused')
     tab.inboundRequests++
     try {
       const answer = await this.#handlers!.onRequest(from, bytes)
@@ -191,7 +203,15 @@ export class TabNetwork implements Network {
     const pending = this.#pending.get(id)
     if (pending?.peer !== from) return
     if (code === 'ok') pending.resolve(bytes)
-    else pending.reject(new RequestError(code, code === 'refused' ? 'the tab rejected the request' : `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`))
+    else
+      pending.reject(
+        new RequestError(
+          code,
+          code === 'refused'
+            ? 'the tab rejected the request'
+            : `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`
+        )
+      )
   }
 
   #post(message: TabMessage): void {
@@ -213,7 +233,11 @@ function parseMessage(data: unknown): TabMessage | null {
   const valid =
     op === 'bye' ||
     (op === 'here' && (to === null || typeof to === 'string')) ||
-    (op === 'gossip' && TOPICS.some(known => known === topic) && Array.isArray(except) && isBytes && bytes.length <= MAX_GOSSIP_BYTES) ||
+    (op === 'gossip' &&
+      TOPICS.some(known => known === topic) &&
+      Array.isArray(except) &&
+      isBytes &&
+      bytes.length <= MAX_GOSSIP_BYTES) ||
     (op === 'ask' && addressed) ||
     (op === 'answer' && addressed && (code === 'ok' || code === 'refused' || code === 'too-large'))
   return valid ? (data as TabMessage) : null

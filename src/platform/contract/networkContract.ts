@@ -99,7 +99,10 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       void a.publishText('a vote', 'vote')
       void a.publishText('a transaction', 'tx')
       for (const peer of [b, c]) {
-        await vi.waitFor(() => expect(peer.texts()).toEqual(expect.arrayContaining(['a vote', 'a transaction'])), eventually)
+        await vi.waitFor(
+          () => expect(peer.texts()).toEqual(expect.arrayContaining(['a vote', 'a transaction'])),
+          eventually
+        )
         expect(peer.received.find(({ text }) => text === 'a vote')?.topic).toBe('vote')
         expect(peer.received.find(({ text }) => text === 'a transaction')?.topic).toBe('tx')
       }
@@ -110,7 +113,11 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       const [a, b, c] = (await startRoom(3)) as [TestPeer, TestPeer, TestPeer]
       // The list may include other peers, such as a relay, which can take longer to subscribe.
       await vi.waitFor(
-        async () => expect(await a.publishText('to all')).toMatchObject({ sent: expect.arrayContaining([b.id, c.id]) as string[], failed: [] }),
+        async () =>
+          expect(await a.publishText('to all')).toMatchObject({
+            sent: expect.arrayContaining([b.id, c.id]) as string[],
+            failed: []
+          }),
         eventually
       )
       a.network.cut([c.id])
@@ -129,7 +136,7 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       await vi.waitFor(() => expect(b.texts().filter(text => text === 'once')).toHaveLength(2), eventually)
     })
 
-    it('answers a request and passes the sender\'s id to the handler', async () => {
+    it("answers a request and passes the sender's id to the handler", async () => {
       const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
       b.answer = async (from, bytes) => new TextEncoder().encode(`${from} asked ${new TextDecoder().decode(bytes)}`)
       const answer = await a.network.request(b.id, new TextEncoder().encode('what?'), REQUEST_TIMEOUT_MS)
@@ -152,7 +159,8 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
 
     it('rejects a failed request with the code unreachable, timeout, refused or too-large', async () => {
       const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
-      const ask = (peer: string, bytes: Uint8Array, ms = REQUEST_TIMEOUT_MS) => a.network.request(peer, bytes, ms).then(() => 'answered', codeOf)
+      const ask = (peer: string, bytes: Uint8Array, ms = REQUEST_TIMEOUT_MS) =>
+        a.network.request(peer, bytes, ms).then(() => 'answered', codeOf)
       expect(await ask('12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN', Uint8Array.of(1))).toBe('unreachable')
       b.answer = () => new Promise(() => undefined)
       expect(await ask(b.id, Uint8Array.of(1), 150)).toBe('timeout')
@@ -167,7 +175,9 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
 
     it('answers many concurrent requests', async () => {
       const [a, b] = (await startRoom(2)) as [TestPeer, TestPeer]
-      const answers = await Promise.all(Array.from({ length: 12 }, (_, index) => a.network.request(b.id, Uint8Array.of(index), REQUEST_TIMEOUT_MS)))
+      const answers = await Promise.all(
+        Array.from({ length: 12 }, (_, index) => a.network.request(b.id, Uint8Array.of(index), REQUEST_TIMEOUT_MS))
+      )
       expect(answers.map(([first]) => first)).toEqual(Array.from({ length: 12 }, (_, index) => index))
     })
 
@@ -199,8 +209,16 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       a.network.cut([])
       c.verdict = 'accept'
       await waitForDelivery([a], [b], 'healed')
-      await vi.waitFor(async () => expect(await a.network.request(b.id, Uint8Array.of(9), REQUEST_TIMEOUT_MS)).toEqual(Uint8Array.of(9)), eventually)
-      await vi.waitFor(async () => expect(await b.network.request(a.id, Uint8Array.of(8), REQUEST_TIMEOUT_MS)).toEqual(Uint8Array.of(8)), eventually)
+      await vi.waitFor(
+        async () =>
+          expect(await a.network.request(b.id, Uint8Array.of(9), REQUEST_TIMEOUT_MS)).toEqual(Uint8Array.of(9)),
+        eventually
+      )
+      await vi.waitFor(
+        async () =>
+          expect(await b.network.request(a.id, Uint8Array.of(8), REQUEST_TIMEOUT_MS)).toEqual(Uint8Array.of(8)),
+        eventually
+      )
     })
 
     it.runIf(fixture.createLine)('forwards a message only if the handler accepts it', async () => {

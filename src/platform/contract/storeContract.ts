@@ -47,9 +47,11 @@ const MODEL_RUNS = 60
 /** Number of random histories to run against two databases that share a key. */
 const SHARED_KEY_RUNS = 100
 
-const hashOf = (height: number, branch = 0): string => `${height.toString(16).padStart(4, '0')}${branch.toString(16).padStart(2, '0')}`
+const hashOf = (height: number, branch = 0): string =>
+  `${height.toString(16).padStart(4, '0')}${branch.toString(16).padStart(2, '0')}`
 /** Gives some blocks no subjects and others several. */
-const subjectsAt = (height: number, branch: number): string[] => ['a1', 'b2', 'c3'].filter((_, i) => (height + branch) % (i + 2) === 0)
+const subjectsAt = (height: number, branch: number): string[] =>
+  ['a1', 'b2', 'c3'].filter((_, i) => (height + branch) % (i + 2) === 0)
 const block = (height: number, branch = 0): StoredBlock => ({
   hash: hashOf(height, branch),
   height,
@@ -69,7 +71,10 @@ const row = (kind: VoteRow['kind'], height: number, branch = 0, parentBranch = 0
   parent: hashOf(height - 1, parentBranch)
 })
 const batch = (parts: Partial<CommitBatch>): CommitBatch => ({ ...EMPTY_BATCH, ...parts })
-const chunk = (name: number): StoredChunk => ({ root: name.toString(16).padStart(4, 'c'), bytes: Uint8Array.of(name, name, name) })
+const chunk = (name: number): StoredChunk => ({
+  root: name.toString(16).padStart(4, 'c'),
+  bytes: Uint8Array.of(name, name, name)
+})
 /** Builds a snapshot that references the given chunks. */
 const snapshotAt = (height: number, chunks: readonly number[] = [], branch = 0): StoredSnapshot => ({
   height,
@@ -83,12 +88,23 @@ const snapshotAt = (height: number, chunks: readonly number[] = [], branch = 0):
  * Builds a snapshot entry for a commit. `included` lists the chunks written with it, by default all
  * that it references.
  */
-const snapshot = (height: number, chunks: readonly number[] = [], included = chunks): NonNullable<CommitBatch['snapshot']> => ({
+const snapshot = (
+  height: number,
+  chunks: readonly number[] = [],
+  included = chunks
+): NonNullable<CommitBatch['snapshot']> => ({
   snapshot: snapshotAt(height, chunks),
   chunks: included.map(chunk)
 })
-const stateHeader = (height: number, epoch: number): StoredStateHeader => ({ height, epoch, bytes: Uint8Array.of(height & 255, epoch) })
-const final = (height: number, branch = 0): { height: number; hash: string } => ({ height, hash: hashOf(height, branch) })
+const stateHeader = (height: number, epoch: number): StoredStateHeader => ({
+  height,
+  epoch,
+  bytes: Uint8Array.of(height & 255, epoch)
+})
+const final = (height: number, branch = 0): { height: number; hash: string } => ({
+  height,
+  hash: hashOf(height, branch)
+})
 const key = (fill: number, name = 'Moth'): Identity => ({ secretKey: new Uint8Array(32).fill(fill), name })
 /** A fake passphrase-encrypted key. Stores never decrypt it and only use its public fields. */
 const sealedKey = (fill: number, name = 'Moth'): SealedKey => ({
@@ -151,7 +167,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
       it('rejects a key that is not 32 bytes long and keeps the old key', async () => {
         const store = await open(newDatabaseName())
         await store.identity(() => key(1))
-        await expect(store.replaceIdentity({ secretKey: new Uint8Array(31), name: 'x' }, EMPTY_WATERMARK)).rejects.toBeInstanceOf(StoreError)
+        await expect(
+          store.replaceIdentity({ secretKey: new Uint8Array(31), name: 'x' }, EMPTY_WATERMARK)
+        ).rejects.toBeInstanceOf(StoreError)
         expect(await store.identity(() => key(2))).toEqual(key(1))
       })
 
@@ -183,7 +201,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const store = await open(database)
         await store.identity(() => key(1))
         await expect(store.protectKey(key(2), sealedKey(2))).rejects.toMatchObject({ code: 'closed' })
-        await expect(store.protectKey(key(1), { ...sealedKey(1), sealed: new Uint8Array(3) })).rejects.toMatchObject({ code: 'unavailable' })
+        await expect(store.protectKey(key(1), { ...sealedKey(1), sealed: new Uint8Array(3) })).rejects.toMatchObject({
+          code: 'unavailable'
+        })
         expect(await store.sealedKey()).toBeNull()
         await store.protectKey(key(1), sealedKey(1))
         const other = { ...sealedKey(1), sealed: new Uint8Array(76).fill(200) }
@@ -219,7 +239,14 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.load()).toBeNull()
         await store.init(GENESIS)
         const stored = await (await reopen(database, store)).load()
-        expect(stored).toEqual({ genesis: GENESIS, final: { height: 0, hash: '' }, snapshot: null, blocks: [], certificates: [], votes: [] })
+        expect(stored).toEqual({
+          genesis: GENESIS,
+          final: { height: 0, hash: '' },
+          snapshot: null,
+          blocks: [],
+          certificates: [],
+          votes: []
+        })
       })
 
       it('rejects a second, different genesis', async () => {
@@ -235,7 +262,10 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const store = await open(database)
         await store.init(GENESIS)
         await store.commit(
-          batch({ blocks: [block(3), block(1), block(2, 1), block(2)], certificates: [certificate('notarise', 2), certificate('finalise', 1)] })
+          batch({
+            blocks: [block(3), block(1), block(2, 1), block(2)],
+            certificates: [certificate('notarise', 2), certificate('finalise', 1)]
+          })
         )
         await store.castVote(row('notarise', 3), [])
         await store.commit(batch({ final: final(1) }))
@@ -260,23 +290,36 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.commit(batch({ final: final(1) }))
         const again = await reopen(database, store)
         expect((await again.load())?.final).toEqual(anchored)
-        await expect(again.commit(batch({ final: { ...final(2), anchor: 'not hex' } }))).rejects.toMatchObject({ code: 'unavailable' })
+        await expect(again.commit(batch({ final: { ...final(2), anchor: 'not hex' } }))).rejects.toMatchObject({
+          code: 'unavailable'
+        })
         await again.commit(batch({ final: final(2) }))
         expect((await again.load())?.final).toEqual(final(2))
       })
 
       it('loads only the data from the newest snapshot onwards', async () => {
         const store = await withBlocks([1, 2, 3, 4])
-        await store.commit(batch({ certificates: [certificate('notarise', 2), certificate('notarise', 3)], final: final(3), snapshot: snapshot(3, [1, 2]) }))
+        await store.commit(
+          batch({
+            certificates: [certificate('notarise', 2), certificate('notarise', 3)],
+            final: final(3),
+            snapshot: snapshot(3, [1, 2])
+          })
+        )
         const stored = await store.load()
-        expect(stored?.snapshot).toEqual({ ...snapshotAt(3, [1, 2]), chunks: new Map([1, 2].map(name => [chunk(name).root, chunk(name).bytes])) })
+        expect(stored?.snapshot).toEqual({
+          ...snapshotAt(3, [1, 2]),
+          chunks: new Map([1, 2].map(name => [chunk(name).root, chunk(name).bytes]))
+        })
         expect(stored?.blocks).toEqual([block(3), block(4)])
         expect(stored?.certificates).toEqual([certificate('notarise', 3)])
       })
 
       it('stores certificates for several blocks at one height (R3)', async () => {
         const store = await withBlocks([1])
-        await store.commit(batch({ blocks: [block(1, 1)], certificates: [certificate('notarise', 1), certificate('notarise', 1, 1)] }))
+        await store.commit(
+          batch({ blocks: [block(1, 1)], certificates: [certificate('notarise', 1), certificate('notarise', 1, 1)] })
+        )
         expect((await store.load())?.certificates).toEqual([certificate('notarise', 1), certificate('notarise', 1, 1)])
       })
 
@@ -304,11 +347,22 @@ export function storeContract(name: string, harness: StoreHarness): void {
       it('stores the supporting certificate with an accepted finalise vote but not with a rejected one', async () => {
         const database = newDatabaseName()
         const store = await open(database)
-        const proof = (height: number) => ({ kind: 'notarise' as const, height, hash: hashOf(height), bytes: Uint8Array.of(height) })
+        const proof = (height: number) => ({
+          kind: 'notarise' as const,
+          height,
+          hash: hashOf(height),
+          bytes: Uint8Array.of(height)
+        })
         await store.castVote(row('notarise', 6, 1), [])
-        for (const height of [5, 6]) expect((await store.castVote(row('finalise', height), [block(height)], [proof(height)])).ok).toBe(height === 5)
+        for (const height of [5, 6])
+          expect((await store.castVote(row('finalise', height), [block(height)], [proof(height)])).ok).toBe(
+            height === 5
+          )
         const again = await reopen(database, store)
-        expect([await again.certificate('notarise', 5), await again.certificate('notarise', 6)]).toEqual([proof(5), null])
+        expect([await again.certificate('notarise', 5), await again.certificate('notarise', 6)]).toEqual([
+          proof(5),
+          null
+        ])
       })
 
       it('stores the block with an accepted vote but not with a rejected one', async () => {
@@ -324,7 +378,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
       it.each([
         ['a second finalise vote', row('finalise', 4), row('finalise', 4, 1), 'already-finalised'],
         ['a notarise vote after a finalise vote', row('finalise', 4), row('notarise', 4, 1), 'already-finalised'],
-        ['a finalise vote after notarising another block', row('notarise', 4), row('finalise', 4, 1), 'notarised-another'],
+        [
+          'a finalise vote after notarising another block',
+          row('notarise', 4),
+          row('finalise', 4, 1),
+          'notarised-another'
+        ],
         ['a second proposal on one parent', row('propose', 4), row('propose', 4, 1), 'proposed-another']
       ] as const)('rejects %s, even after a restart', async (_, first, second, code) => {
         const database = newDatabaseName()
@@ -350,12 +409,18 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.commit(batch({ final: final(8) }))
         const again = await reopen(database, store)
         expect((await again.load())?.votes).toEqual([row('notarise', 9)])
-        expect(await again.castVote(row('notarise', 8), [])).toEqual({ ok: false, code: 'below-watermark', existing: null, closedUpTo: 8 })
+        expect(await again.castVote(row('notarise', 8), [])).toEqual({
+          ok: false,
+          code: 'below-watermark',
+          existing: null,
+          closedUpTo: 8
+        })
         expect((await again.castVote(row('notarise', 9), [])).ok).toBe(true)
       })
 
       it('keeps an abstention while it is binding, and rejects one that covers heights the key may have signed', async () => {
-        const abstention = (from: number, until: number, serial: number): VoteRow => abstentionToRow({ from, until }, serial, { epochLength: 2, lookahead: 2 })
+        const abstention = (from: number, until: number, serial: number): VoteRow =>
+          abstentionToRow({ from, until }, serial, { epochLength: 2, lookahead: 2 })
         const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
@@ -363,7 +428,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.commit(batch({ final: final(8) }))
         const again = await reopen(database, store)
         expect((await again.load())?.votes).toEqual([abstention(7, 7, 1)])
-        expect(await again.castVote(abstention(8, 8, 2), [])).toEqual({ ok: false, code: 'below-watermark', existing: null, closedUpTo: 8 })
+        expect(await again.castVote(abstention(8, 8, 2), [])).toEqual({
+          ok: false,
+          code: 'below-watermark',
+          existing: null,
+          closedUpTo: 8
+        })
         expect(await again.castVote(abstention(9, 9, 2), [])).toEqual({ ok: true })
         // Ending an abstention is always allowed.
         expect(await again.castVote(abstention(8, 0, 3), [])).toEqual({ ok: true })
@@ -372,19 +442,28 @@ export function storeContract(name: string, harness: StoreHarness): void {
       it('accepts exactly one of two concurrent conflicting votes', async () => {
         const store = await open(newDatabaseName())
         for (let height = 1; height <= 20; height++) {
-          const outcomes = await Promise.all([store.castVote(row('finalise', height), []), store.castVote(row('finalise', height, 1), [])])
+          const outcomes = await Promise.all([
+            store.castVote(row('finalise', height), []),
+            store.castVote(row('finalise', height, 1), [])
+          ])
           expect(outcomes.filter(outcome => outcome.ok)).toHaveLength(1)
         }
       })
 
-      it.runIf(harness.handles === 'shared')('accepts exactly one of two conflicting votes from different handles on one database', async () => {
-        const database = newDatabaseName()
-        const [a, b] = [await open(database), await open(database)]
-        for (let height = 1; height <= 20; height++) {
-          const outcomes = await Promise.all([a.castVote(row('finalise', height), []), b.castVote(row('finalise', height, 1), [])])
-          expect(outcomes.filter(outcome => outcome.ok)).toHaveLength(1)
+      it.runIf(harness.handles === 'shared')(
+        'accepts exactly one of two conflicting votes from different handles on one database',
+        async () => {
+          const database = newDatabaseName()
+          const [a, b] = [await open(database), await open(database)]
+          for (let height = 1; height <= 20; height++) {
+            const outcomes = await Promise.all([
+              a.castVote(row('finalise', height), []),
+              b.castVote(row('finalise', height, 1), [])
+            ])
+            expect(outcomes.filter(outcome => outcome.ok)).toHaveLength(1)
+          }
         }
-      })
+      )
 
       it.runIf(harness.handles === 'exclusive')('denies a second handle on an open database', async () => {
         const database = newDatabaseName()
@@ -407,7 +486,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.close()
         const restore = await harness.backup(database)
         const again = await open(database)
-        for (const height of [5, 6]) expect(await again.castVote(row('finalise', height), [block(height)])).toEqual({ ok: true })
+        for (const height of [5, 6])
+          expect(await again.castVote(row('finalise', height), [block(height)])).toEqual({ ok: true })
         await again.close()
         return { database, restore }
       }
@@ -418,7 +498,11 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const store = await open(database)
         await store.load()
         expect(store.findings()).toEqual([{ code: 'older-than-mark', closedUpTo: 6 }])
-        for (const height of [4, 5, 6]) expect(await store.castVote(row('finalise', height, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
+        for (const height of [4, 5, 6])
+          expect(await store.castVote(row('finalise', height, 1), [])).toMatchObject({
+            ok: false,
+            code: 'below-watermark'
+          })
         expect(await store.castVote(row('finalise', 7), [])).toEqual({ ok: true })
         // Once handled, the finding is not reported again after a restart.
         const again = await reopen(database, store)
@@ -430,7 +514,10 @@ export function storeContract(name: string, harness: StoreHarness): void {
       it('a restored database rejects a conflicting vote even before load is called', async () => {
         const { database, restore } = await setUpWithBackup()
         await restore()
-        expect(await (await open(database)).castVote(row('finalise', 6, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
+        expect(await (await open(database)).castVote(row('finalise', 6, 1), [])).toMatchObject({
+          ok: false,
+          code: 'below-watermark'
+        })
       })
 
       it('an imported key is bound by its own watermark, and so is the previous key when it is imported again', async () => {
@@ -504,7 +591,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
         }
         let heightsWithoutVote = 0
         for (let height = 1; height <= 30; height++) {
-          const votes = stores.map((store, i) => store.castVote(row('finalise', height, i), []).catch((error: unknown) => error))
+          const votes = stores.map((store, i) =>
+            store.castVote(row('finalise', height, i), []).catch((error: unknown) => error)
+          )
           const outcomes = await Promise.all(votes)
           // Losing the race must not be reported as a storage error.
           for (const outcome of outcomes) expect(outcome).not.toBeInstanceOf(Error)
@@ -525,7 +614,10 @@ export function storeContract(name: string, harness: StoreHarness): void {
           /** Number of microtasks to wait before casting the vote. */
           delayTicks: fc.nat(3)
         })
-        const step = fc.record({ casts: fc.array(cast, { minLength: 2, maxLength: 6 }), recordRestart: fc.constantFrom(null, null, null, 0, 1) })
+        const step = fc.record({
+          casts: fc.array(cast, { minLength: 2, maxLength: 6 }),
+          recordRestart: fc.constantFrom(null, null, null, 0, 1)
+        })
         await fc.assert(
           fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 12 }), async steps => {
             const names = [newDatabaseName(), newDatabaseName()]
@@ -566,7 +658,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.init(GENESIS)
         expect(await store.castVote(row('finalise', 6, 1), [])).toEqual({ ok: true })
         await store.replaceIdentity(owner, EMPTY_WATERMARK)
-        expect(await (await reopen(database, store)).castVote(row('finalise', 6, 2), [])).toMatchObject({ code: 'below-watermark' })
+        expect(await (await reopen(database, store)).castVote(row('finalise', 6, 2), [])).toMatchObject({
+          code: 'below-watermark'
+        })
       })
     })
 
@@ -584,15 +678,19 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.commit(batch({ snapshot: snapshot(4, [4, 5], [5]) }))
         const again = await reopen(database, store)
         expect(await names(again)).toEqual(roots(2, 3, 4, 5))
-        expect(await again.snapshots()).toEqual([snapshotAt(4, [4, 5]), snapshotAt(3, [2, 4]), snapshotAt(2, [2, 3])].slice(0, RETAINED_SNAPSHOTS))
+        expect(await again.snapshots()).toEqual(
+          [snapshotAt(4, [4, 5]), snapshotAt(3, [2, 4]), snapshotAt(2, [2, 3])].slice(0, RETAINED_SNAPSHOTS)
+        )
         expect(await again.chunk(chunk(5).root)).toEqual(chunk(5).bytes)
         expect(await again.chunk(chunk(1).root)).toBeNull()
       })
 
-      it('rejects the whole commit if a snapshot\'s chunk is missing', async () => {
+      it("rejects the whole commit if a snapshot's chunk is missing", async () => {
         const store = await withBlocks([1])
         const before = await store.load()
-        const rejected = store.commit(batch({ blocks: [block(2)], final: final(1), snapshot: snapshot(1, [1, 2], [1]) }))
+        const rejected = store.commit(
+          batch({ blocks: [block(2)], final: final(1), snapshot: snapshot(1, [1, 2], [1]) })
+        )
         await expect(rejected).rejects.toMatchObject({ code: 'unavailable' })
         expect(await store.load()).toEqual(before)
         expect(await store.chunkRoots()).toEqual([])
@@ -637,7 +735,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
         // the batch must be rolled back.
         const unwritable = { ...certificate('finalise', 2), bytes: (() => 0) as unknown as Uint8Array }
         const rejected = store.commit(
-          batch({ blocks: [block(2)], removeBlocks: [hashOf(1)], final: final(2), certificates: [certificate('notarise', 2), unwritable] })
+          batch({
+            blocks: [block(2)],
+            removeBlocks: [hashOf(1)],
+            final: final(2),
+            certificates: [certificate('notarise', 2), unwritable]
+          })
         )
         await expect(rejected).rejects.toBeInstanceOf(StoreError)
         expect(await store.load()).toEqual(before)
@@ -654,7 +757,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
 
       it('removes stale siblings together with their certificates', async () => {
         const store = await withBlocks([1])
-        await store.commit(batch({ blocks: [block(1, 1)], certificates: [certificate('notarise', 1), certificate('notarise', 1, 1)] }))
+        await store.commit(
+          batch({ blocks: [block(1, 1)], certificates: [certificate('notarise', 1), certificate('notarise', 1, 1)] })
+        )
         await store.commit(batch({ final: final(1), removeBlocks: [hashOf(1, 1), 'ffffff'] }))
         expect(await store.block(hashOf(1, 1))).toBeNull()
         expect(await store.load()).toMatchObject({ blocks: [block(1)], certificates: [certificate('notarise', 1)] })
@@ -664,7 +769,15 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const store = await withBlocks([1])
         await store.castVote(row('notarise', 2), [block(2)])
         const certificates = [certificate('finalise', 2)]
-        await store.commit(batch({ blocks: [block(2)], certificates, removeBlocks: [hashOf(1), hashOf(2)], final: final(2), snapshot: snapshot(2) }))
+        await store.commit(
+          batch({
+            blocks: [block(2)],
+            certificates,
+            removeBlocks: [hashOf(1), hashOf(2)],
+            final: final(2),
+            snapshot: snapshot(2)
+          })
+        )
         expect(await store.load()).toMatchObject({ blocks: [block(2)], certificates, snapshot: snapshotAt(2) })
         expect(await store.block(hashOf(1))).toBeNull()
       })
@@ -714,7 +827,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const store = await withBlocks([1, 2, 3, 4, 5, 6, 7, 8], database)
         await store.commit(batch({ final: final(7), snapshot: snapshot(5) }))
         const again = await reopen(database, store)
-        const found = async (subject: string, before: number, count: number) => (await again.blocksOf(subject, before, count)).map(({ height }) => height)
+        const found = async (subject: string, before: number, count: number) =>
+          (await again.blocksOf(subject, before, count)).map(({ height }) => height)
         expect(await again.blocksOf('b2', 7, 1)).toEqual([block(6)])
         expect(await found('a1', 100, 10)).toEqual([6, 4, 2])
         expect(await found('a1', 6, 1)).toEqual([4])
@@ -727,10 +841,19 @@ export function storeContract(name: string, harness: StoreHarness): void {
 
       it('retains the first state header of every epoch and the newest header', async () => {
         const store = await withBlocks([1, 2, 3])
-        const found = async (from: number, count = 10) => (await store.stateHeaders(from, count)).map(({ height }) => height)
-        for (const height of [1, 2, 3, 4]) await store.commit(batch({ stateHeaders: [stateHeader(height, height < 4 ? 0 : 1)] }))
+        const found = async (from: number, count = 10) =>
+          (await store.stateHeaders(from, count)).map(({ height }) => height)
+        for (const height of [1, 2, 3, 4])
+          await store.commit(batch({ stateHeaders: [stateHeader(height, height < 4 ? 0 : 1)] }))
         expect(await found(0)).toEqual([1, 4])
-        await store.commit(batch({ stateHeaders: [stateHeader(5, 1), stateHeader(6, 1)], final: final(3), snapshot: snapshot(3), pruneBelow: 3 }))
+        await store.commit(
+          batch({
+            stateHeaders: [stateHeader(5, 1), stateHeader(6, 1)],
+            final: final(3),
+            snapshot: snapshot(3),
+            pruneBelow: 3
+          })
+        )
         expect(await found(0)).toEqual([1, 4, 6])
         // Add an older header that was fetched late.
         await store.commit(batch({ stateHeaders: [stateHeader(2, 2)] }))
@@ -757,7 +880,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
         () => sealed
       )
       await first.init(GENESIS)
-      const filled = { blocks: [block(1), block(2)], certificates: [certificate('finalise', 1)], final: final(1), snapshot: snapshot(1, [1]) }
+      const filled = {
+        blocks: [block(1), block(2)],
+        certificates: [certificate('finalise', 1)],
+        final: final(1),
+        snapshot: snapshot(1, [1])
+      }
       await first.commit(batch(filled))
       await first.castVote(row('finalise', 3), [block(3)])
       const store = await reopen(database, first)
@@ -798,11 +926,16 @@ export function storeContract(name: string, harness: StoreHarness): void {
       expect((await (await reopen(database, store)).load())?.genesis).toEqual(Uint8Array.of(8))
     })
 
-    it('rejects calls with \'closed\' after close', async () => {
+    it("rejects calls with 'closed' after close", async () => {
       const store = await open(newDatabaseName())
       await store.close()
       await store.close()
-      for (const call of [() => store.load(), () => store.castVote(row('notarise', 1), []), () => store.commit(batch({})), () => store.usage()]) {
+      for (const call of [
+        () => store.load(),
+        () => store.castVote(row('notarise', 1), []),
+        () => store.commit(batch({})),
+        () => store.usage()
+      ]) {
         await expect(call()).rejects.toMatchObject({ code: 'closed' })
       }
     })
@@ -902,7 +1035,10 @@ async function perform(store: StoreOperations, step: Exclude<Step, { do: 'reopen
       return store.init(GENESIS)
     case 'vote':
       return [
-        await store.castVote(step.row, step.keep ? [block(step.row.height, Number.parseInt(step.row.hash.slice(4), 16))] : []),
+        await store.castVote(
+          step.row,
+          step.keep ? [block(step.row.height, Number.parseInt(step.row.hash.slice(4), 16))] : []
+        ),
         await store.block(step.row.hash)
       ]
     case 'commit':
@@ -939,8 +1075,18 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   {
     weight: 8,
     arbitrary: fc
-      .tuple(fc.constantFrom('propose' as const, 'notarise' as const, 'finalise' as const), heights, branches, branches, fc.boolean())
-      .map(([kind, height, branch, parent, keep]) => ({ do: 'vote' as const, row: row(kind, height, branch, parent), keep }))
+      .tuple(
+        fc.constantFrom('propose' as const, 'notarise' as const, 'finalise' as const),
+        heights,
+        branches,
+        branches,
+        fc.boolean()
+      )
+      .map(([kind, height, branch, parent, keep]) => ({
+        do: 'vote' as const,
+        row: row(kind, height, branch, parent),
+        keep
+      }))
   },
   {
     weight: 8,
@@ -974,11 +1120,22 @@ const step: fc.Arbitrary<Step> = fc.oneof(
       })
       .map(batch => ({ do: 'commit' as const, batch }))
   },
-  { weight: 2, arbitrary: fc.record({ do: fc.constant('range' as const), from: fc.integer({ min: 0, max: 9 }), count: fc.integer({ min: 0, max: 9 }) }) },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      do: fc.constant('range' as const),
+      from: fc.integer({ min: 0, max: 9 }),
+      count: fc.integer({ min: 0, max: 9 })
+    })
+  },
   { weight: 2, arbitrary: fc.record({ do: fc.constant('certificate' as const), kind: kinds, height: heights }) },
   {
     weight: 2,
-    arbitrary: fc.record({ do: fc.constant('stateHeaders' as const), from: fc.integer({ min: 0, max: 9 }), count: fc.integer({ min: 0, max: 4 }) })
+    arbitrary: fc.record({
+      do: fc.constant('stateHeaders' as const),
+      from: fc.integer({ min: 0, max: 9 }),
+      count: fc.integer({ min: 0, max: 4 })
+    })
   },
   {
     weight: 2,
@@ -989,7 +1146,10 @@ const step: fc.Arbitrary<Step> = fc.oneof(
       count: fc.integer({ min: 0, max: 4 })
     })
   },
-  { weight: 2, arbitrary: fc.subarray(CHUNK_IDS).map(names => ({ do: 'keepChunks' as const, chunks: names.map(chunk) })) },
+  {
+    weight: 2,
+    arbitrary: fc.subarray(CHUNK_IDS).map(names => ({ do: 'keepChunks' as const, chunks: names.map(chunk) }))
+  },
   { weight: 1, arbitrary: fc.constant({ do: 'forgetChain' as const }) },
   { weight: 1, arbitrary: fc.constant({ do: 'erase' as const }) },
   { weight: 1, arbitrary: fc.constant({ do: 'reopen' as const }) }

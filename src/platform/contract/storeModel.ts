@@ -4,7 +4,15 @@
  * adapters share.
  */
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import type { CommitBatch, Stored, StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot, StoredStateHeader } from '../../node/ports'
+import type {
+  CommitBatch,
+  Stored,
+  StoredBlock,
+  StoredCertificate,
+  StoredChunk,
+  StoredSnapshot,
+  StoredStateHeader
+} from '../../node/ports'
 
 const by =
   <T>(key: (item: T) => string) =>
@@ -36,17 +44,27 @@ export class StoreModel {
     return {
       genesis: this.genesis,
       final: this.final ?? { height: 0, hash: '' },
-      snapshot: snapshot ? { ...snapshot, chunks: new Map(snapshot.chunkRoots.map(root => [root, this.chunks.find(c => c.root === root)!.bytes])) } : null,
+      snapshot: snapshot
+        ? {
+            ...snapshot,
+            chunks: new Map(snapshot.chunkRoots.map(root => [root, this.chunks.find(c => c.root === root)!.bytes]))
+          }
+        : null,
       blocks: this.sortedBlocks().filter(b => b.height >= from),
-      certificates: this.certificates.filter(c => c.height >= from).sort(by(c => `${pad(c.height)} ${c.kind} ${c.hash}`)),
+      certificates: this.certificates
+        .filter(c => c.height >= from)
+        .sort(by(c => `${pad(c.height)} ${c.kind} ${c.hash}`)),
       votes: this.sortedVotes()
     }
   }
 
   async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome> {
-    if (row.height <= this.watermark) return { ok: false, code: 'below-watermark', existing: null, closedUpTo: this.watermark }
+    if (row.height <= this.watermark)
+      return { ok: false, code: 'below-watermark', existing: null, closedUpTo: this.watermark }
     const rows = this.sortedVotes().filter(old => old.height === row.height)
-    const same = rows.some(old => old.kind === row.kind && old.hash === row.hash && (row.kind !== 'propose' || old.parent === row.parent))
+    const same = rows.some(
+      old => old.kind === row.kind && old.hash === row.hash && (row.kind !== 'propose' || old.parent === row.parent)
+    )
     const conflict = same ? null : this.findConflict(rows, row)
     if (conflict) return conflict
     if (!rows.some(old => JSON.stringify(old) === JSON.stringify(row))) this.votes.push(row)
@@ -61,17 +79,27 @@ export class StoreModel {
     }
     for (const block of batch.blocks) this.putBlock(block)
     for (const c of batch.certificates) {
-      this.certificates = this.certificates.filter(old => old.kind !== c.kind || old.height !== c.height || old.hash !== c.hash).concat(c)
+      this.certificates = this.certificates
+        .filter(old => old.kind !== c.kind || old.height !== c.height || old.hash !== c.hash)
+        .concat(c)
     }
     if (batch.final && batch.final.height > (this.final?.height ?? -1)) this.final = batch.final
-    for (const header of batch.stateHeaders) this.headers = this.headers.filter(h => h.height !== header.height).concat(header)
+    for (const header of batch.stateHeaders)
+      this.headers = this.headers.filter(h => h.height !== header.height).concat(header)
     this.headers.sort((a, b) => a.height - b.height)
-    this.headers = this.headers.filter((h, i) => i === this.headers.length - 1 || this.headers.findIndex(other => other.epoch === h.epoch) === i)
-    if (batch.snapshot && batch.snapshot.snapshot.height > (this.retainedSnapshots[0]?.height ?? -1)) this.putSnapshot(batch.snapshot)
+    this.headers = this.headers.filter(
+      (h, i) => i === this.headers.length - 1 || this.headers.findIndex(other => other.epoch === h.epoch) === i
+    )
+    if (batch.snapshot && batch.snapshot.snapshot.height > (this.retainedSnapshots[0]?.height ?? -1))
+      this.putSnapshot(batch.snapshot)
     this.watermark = Math.max(this.watermark, this.final?.height ?? 0)
     this.votes = this.votes.filter(row => row.height > this.watermark)
-    const floor = this.final && this.retainedSnapshots[0] ? Math.min(batch.pruneBelow, this.final.height, this.retainedSnapshots[0].height) : 0
-    const isRetained = ({ height }: { height: number }): boolean => height >= floor || this.retainedSnapshots.some(snapshot => snapshot.height === height)
+    const floor =
+      this.final && this.retainedSnapshots[0]
+        ? Math.min(batch.pruneBelow, this.final.height, this.retainedSnapshots[0].height)
+        : 0
+    const isRetained = ({ height }: { height: number }): boolean =>
+      height >= floor || this.retainedSnapshots.some(snapshot => snapshot.height === height)
     this.blocks = this.blocks.filter(isRetained)
     this.certificates = this.certificates.filter(isRetained)
   }
@@ -80,7 +108,9 @@ export class StoreModel {
     for (const chunk of chunks) this.chunks = this.chunks.filter(c => c.root !== chunk.root).concat(chunk)
     if (this.prefetchedRoots.some(root => snapshot.chunkRoots.includes(root))) this.prefetchedRoots = []
     this.retainedSnapshots = [snapshot, ...this.retainedSnapshots].slice(0, 3)
-    this.chunks = this.chunks.filter(c => this.prefetchedRoots.includes(c.root) || this.retainedSnapshots.some(s => s.chunkRoots.includes(c.root)))
+    this.chunks = this.chunks.filter(
+      c => this.prefetchedRoots.includes(c.root) || this.retainedSnapshots.some(s => s.chunkRoots.includes(c.root))
+    )
   }
 
   async keepChunks(chunks: StoredChunk[]): Promise<void> {
@@ -144,12 +174,19 @@ export class StoreModel {
   }
 
   private findConflict(rows: VoteRow[], row: VoteRow): VoteOutcome | null {
-    const conflictWith = (code: Exclude<VoteOutcome, { ok: true }>['code'], matches: (old: VoteRow) => boolean): VoteOutcome | null => {
+    const conflictWith = (
+      code: Exclude<VoteOutcome, { ok: true }>['code'],
+      matches: (old: VoteRow) => boolean
+    ): VoteOutcome | null => {
       const existing = rows.find(matches)
       return existing ? { ok: false, code, existing } : null
     }
-    if (row.kind === 'propose') return conflictWith('proposed-another', old => old.kind === 'propose' && old.parent === row.parent)
+    if (row.kind === 'propose')
+      return conflictWith('proposed-another', old => old.kind === 'propose' && old.parent === row.parent)
     if (row.kind === 'notarise') return conflictWith('already-finalised', old => old.kind === 'finalise')
-    return conflictWith('already-finalised', old => old.kind === 'finalise') ?? conflictWith('notarised-another', old => old.kind === 'notarise' && old.hash !== row.hash)
+    return (
+      conflictWith('already-finalised', old => old.kind === 'finalise') ??
+      conflictWith('notarised-another', old => old.kind === 'notarise' && old.hash !== row.hash)
+    )
   }
 }

@@ -31,7 +31,10 @@ beforeAll(async () => {
  * signature.
  * @returns the results of the fast verifiers on their own
  */
-async function expectAllVerifiersAgree(check: SignatureCheck, valid: boolean): Promise<{ node: boolean; web: boolean }> {
+async function expectAllVerifiersAgree(
+  check: SignatureCheck,
+  valid: boolean
+): Promise<{ node: boolean; web: boolean }> {
   const cache = () => new VerificationCache()
   const verdicts = {
     exact: isWellFormed(check) && verifyZip215(check),
@@ -68,7 +71,10 @@ describe('points of small order', () => {
     const rejected = { node: 0, web: 0 }
     for (const publicKey of SMALL_ENCODINGS) {
       for (const r of SMALL_ENCODINGS) {
-        const fast = await expectAllVerifiersAgree({ publicKey, message: utf8('any message'), signature: concat(r, new Uint8Array(32)) }, true)
+        const fast = await expectAllVerifiersAgree(
+          { publicKey, message: utf8('any message'), signature: concat(r, new Uint8Array(32)) },
+          true
+        )
         if (!fast.node) rejected.node++
         if (!fast.web) rejected.web++
       }
@@ -85,7 +91,10 @@ describe('points of small order', () => {
 describe('arbitrary input', () => {
   it('is rejected by every verifier without throwing', async () => {
     const any = (length: number) =>
-      fc.oneof({ weight: 4, arbitrary: fc.uint8Array({ minLength: length, maxLength: length }) }, fc.uint8Array({ maxLength: 80 }))
+      fc.oneof(
+        { weight: 4, arbitrary: fc.uint8Array({ minLength: length, maxLength: length }) },
+        fc.uint8Array({ maxLength: 80 })
+      )
     await fc.assert(
       fc.asyncProperty(any(32), any(64), fc.uint8Array({ maxLength: 20 }), async (publicKey, signature, message) => {
         await expectAllVerifiersAgree({ publicKey, signature, message }, false)
@@ -119,7 +128,9 @@ describe('fast verifiers', () => {
     const subtleWith = (change: Partial<SubtleCrypto>) =>
       ({ importKey: real.importKey.bind(real), verify: real.verify.bind(real), ...change }) as unknown as SubtleCrypto
     expect(await createWebCryptoFastVerifier(undefined)).toBeNull()
-    expect(await createWebCryptoFastVerifier(subtleWith({ importKey: () => Promise.reject(new Error('NotSupportedError')) }))).toBeNull()
+    expect(
+      await createWebCryptoFastVerifier(subtleWith({ importKey: () => Promise.reject(new Error('NotSupportedError')) }))
+    ).toBeNull()
     expect(await createWebCryptoFastVerifier(subtleWith({ verify: () => Promise.resolve(true) }))).toBeNull()
     expect(await createWebCryptoFastVerifier(subtleWith({ verify: () => Promise.resolve(false) }))).toBeNull()
     expect(await createWebCryptoFastVerifier(subtleWith({}))).not.toBeNull()
@@ -139,7 +150,12 @@ describe('fast verifiers', () => {
     const afterProbe = imports
     const bad = { publicKey: new Uint8Array(31), message: utf8('m'), signature: new Uint8Array(64) }
     const good = { ...bad, publicKey: publicKeyOf(new Uint8Array(32)) }
-    expect(await Promise.all([good, good, bad, bad].map(check => fast.verify(check)))).toEqual([false, false, false, false])
+    expect(await Promise.all([good, good, bad, bad].map(check => fast.verify(check)))).toEqual([
+      false,
+      false,
+      false,
+      false
+    ])
     expect(imports - afterProbe).toBe(2)
   })
 })

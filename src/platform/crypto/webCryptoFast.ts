@@ -24,7 +24,8 @@ const ALGORITHM = 'Ed25519'
 const SELF_TEST_VECTOR = {
   publicKey: '3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c',
   message: '72',
-  signature: '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00'
+  signature:
+    '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00'
 }
 
 /**
@@ -65,7 +66,12 @@ function createVerifier(subtle: SubtleCrypto): AsyncFastVerifier {
   return {
     async verify({ publicKey, message, signature }) {
       try {
-        return await subtle.verify(ALGORITHM, await importedKey(publicKey), asBufferSource(signature), asBufferSource(message))
+        return await subtle.verify(
+          ALGORITHM,
+          await importedKey(publicKey),
+          asBufferSource(signature),
+          asBufferSource(message)
+        )
       } catch {
         // WebCrypto could not import the key or failed internally. Returning false defers to the
         // exact check.
@@ -76,7 +82,11 @@ function createVerifier(subtle: SubtleCrypto): AsyncFastVerifier {
 }
 
 async function passesSelfTest(fast: AsyncFastVerifier): Promise<boolean> {
-  const good: SignatureCheck = { publicKey: selfTestBytes('publicKey'), message: selfTestBytes('message'), signature: selfTestBytes('signature') }
+  const good: SignatureCheck = {
+    publicKey: selfTestBytes('publicKey'),
+    message: selfTestBytes('message'),
+    signature: selfTestBytes('signature')
+  }
   const bad = { ...good, message: Uint8Array.of(0x73) }
   return (await fast.verify(good)) && !(await fast.verify(bad))
 }

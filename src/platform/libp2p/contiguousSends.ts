@@ -6,7 +6,9 @@ import type { ConnectionEncrypter, MessageStream } from '@libp2p/interface'
  * each as a separate message, which doubles the work for both peers and any proxy. The receiver
  * reads a byte stream and sees no difference.
  */
-export function withContiguousSends<Components>(create: (components: Components) => ConnectionEncrypter): (components: Components) => ConnectionEncrypter {
+export function withContiguousSends<Components>(
+  create: (components: Components) => ConnectionEncrypter
+): (components: Components) => ConnectionEncrypter {
   return components => {
     const encrypter = create(components)
     const secureInbound = encrypter.secureInbound.bind(encrypter)

@@ -60,7 +60,11 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     connectionEncrypters: [withContiguousSends(noise())],
     streamMuxers: [yamux()],
     // A peer whose id contains no Ed25519 key could claim to be any agent (see node/peerIds.ts).
-    connectionGater: { ...init.gater, denyInboundEncryptedConnection: isNotEd25519, denyOutboundEncryptedConnection: isNotEd25519 },
+    connectionGater: {
+      ...init.gater,
+      denyInboundEncryptedConnection: isNotEd25519,
+      denyOutboundEncryptedConnection: isNotEd25519
+    },
     // Automatic reconnection is off, because `RelayManager` and `LinkManager` decide what to
     // redial.
     // There are no resolvers, because a peer that advertises `/dnsaddr/…` could make the browser
@@ -76,7 +80,12 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     },
     // libp2p's monitor would ping every link at every interval. `LivenessMonitor` pings less often.
     connectionMonitor: { enabled: false },
-    services: { ...init.services, identify: identify({ runOnConnectionOpen: true }), ping: ping({ runOnLimitedConnection: true }), pubsub: gate.wrapFactory(pubsub) }
+    services: {
+      ...init.services,
+      identify: identify({ runOnConnectionOpen: true }),
+      ping: ping({ runOnLimitedConnection: true }),
+      pubsub: gate.wrapFactory(pubsub)
+    }
   })
   return { libp2p: libp2p as unknown as Libp2p<NodeServices>, gate, penalties }
 }

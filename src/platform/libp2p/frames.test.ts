@@ -18,7 +18,12 @@ const settled = (): Promise<void> => new Promise(resolve => setTimeout(resolve))
 
 it('writes exactly one chunk per drain event', async () => {
   const stream = new BlockedStream()
-  const written = writeFrame(stream as unknown as Stream, 1, new Uint8Array(4 * SEND_CHUNK_BYTES - 5), new AbortController().signal)
+  const written = writeFrame(
+    stream as unknown as Stream,
+    1,
+    new Uint8Array(4 * SEND_CHUNK_BYTES - 5),
+    new AbortController().signal
+  )
   for (let chunks = 1; chunks <= 4; chunks++) {
     await settled()
     expect(stream.sent).toBe(chunks)

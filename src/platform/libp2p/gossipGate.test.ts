@@ -30,7 +30,9 @@ const connectionTo = (peer: string, newStream: () => Promise<Stream>): Connectio
 it('attaches gossip to other peers while one peer is unresponsive', async () => {
   const gate = new GossipGate()
   const { attached, create } = sequentialGossip()
-  gate.wrapFactory(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)
+  gate.wrapFactory(create)({
+    registrar: { register: async () => 'topology' } as unknown as Registrar
+  } as GossipSubComponents)
   void gate.attach(connectionTo('asleep', () => new Promise(() => undefined)))
   await gate.attach(connectionTo('awake', async () => opened()))
   await vi.waitFor(() => expect(attached).toEqual(['awake']))
@@ -39,11 +41,15 @@ it('attaches gossip to other peers while one peer is unresponsive', async () => 
 it('does not give gossipsub a stream that has already closed', async () => {
   const gate = new GossipGate()
   const { attached, create } = sequentialGossip()
-  gate.wrapFactory(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)
+  gate.wrapFactory(create)({
+    registrar: { register: async () => 'topology' } as unknown as Registrar
+  } as GossipSubComponents)
   const ending = opened()
   await Promise.all([
     gate.attach(connectionTo('first', async () => opened())),
-    gate.attach(connectionTo('cut off', async () => ending)).then(() => ((ending as { status: string }).status = 'aborted')),
+    gate
+      .attach(connectionTo('cut off', async () => ending))
+      .then(() => ((ending as { status: string }).status = 'aborted')),
     gate.attach(connectionTo('last', async () => opened()))
   ])
   await vi.waitFor(() => expect(attached).toContain('last'))

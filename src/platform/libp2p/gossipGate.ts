@@ -28,7 +28,11 @@ export class GossipGate {
   /** Wraps the gossipsub factory so that gossipsub uses the gate's registrar. */
   wrapFactory(create: (components: GossipSubComponents) => GossipSub): (components: GossipSubComponents) => GossipSub {
     return components => {
-      const gossip = create(Object.create(components, { registrar: { value: this.#wrapRegistrar(components.registrar) } }) as GossipSubComponents)
+      const gossip = create(
+        Object.create(components, {
+          registrar: { value: this.#wrapRegistrar(components.registrar) }
+        }) as GossipSubComponents
+      )
       this.#protocols = gossip.protocols
       return gossip
     }
@@ -83,7 +87,8 @@ export class GossipGate {
     this.#blocked.clear()
     for (const peer of peers) this.#blocked.add(peer)
     for (const connection of connections) {
-      if (this.#blocked.has(connection.remotePeer.toString())) abortGossip(connection, 'gossip with this peer is blocked')
+      if (this.#blocked.has(connection.remotePeer.toString()))
+        abortGossip(connection, 'gossip with this peer is blocked')
     }
   }
 
@@ -92,7 +97,8 @@ export class GossipGate {
       registrar.handle(
         protocol,
         (stream, connection) => {
-          if (this.#blocked.has(connection.remotePeer.toString())) return stream.abort(new Error('gossip with this peer is blocked'))
+          if (this.#blocked.has(connection.remotePeer.toString()))
+            return stream.abort(new Error('gossip with this peer is blocked'))
           const handled = handler(stream, withNewStream(connection, rejectNewStream))
           this.onStream()
           return handled
@@ -122,7 +128,9 @@ function abortGossip(connection: Connection, reason: string): void {
 /** Whether any of these connections has an open outbound gossip stream. */
 export function hasGossipStream(connections: readonly Connection[]): boolean {
   return connections.some(({ streams }) =>
-    streams.some(({ protocol, direction, status }) => direction === 'outbound' && status === 'open' && isGossipProtocol(protocol))
+    streams.some(
+      ({ protocol, direction, status }) => direction === 'outbound' && status === 'open' && isGossipProtocol(protocol)
+    )
   )
 }
 

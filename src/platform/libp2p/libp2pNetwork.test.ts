@@ -10,8 +10,10 @@ import { createTabNetwork } from './tabNode'
 const NETWORK_ID = 'contract'
 const noRtc = () => ({ dataPath: 'none' as const, peerConnectionsMade: 0 })
 const randomSecretKey = () => crypto.getRandomValues(new Uint8Array(32))
-const createRelay = (listenPort = 0, secretKey = randomSecretKey()) => createRelayNetwork({ secretKey, networkId: NETWORK_ID, listenPort, announce: [] })
-const createTab = (relays: string[]): Promise<Network> => createTabNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, relays, webrtc: null, rtc: noRtc })
+const createRelay = (listenPort = 0, secretKey = randomSecretKey()) =>
+  createRelayNetwork({ secretKey, networkId: NETWORK_ID, listenPort, announce: [] })
+const createTab = (relays: string[]): Promise<Network> =>
+  createTabNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, relays, webrtc: null, rtc: noRtc })
 
 /**
  * Runs the contract on one relay, which is itself a peer, and on tabs without WebRTC. The tabs
@@ -20,7 +22,10 @@ const createTab = (relays: string[]): Promise<Network> => createTabNetwork({ sec
 networkContract('libp2p over WebSockets and a relay', {
   create: async count => {
     const relay = await createRelay()
-    return [relay.network, ...(await Promise.all(Array.from({ length: count - 1 }, () => createTab([relay.localAddress]))))]
+    return [
+      relay.network,
+      ...(await Promise.all(Array.from({ length: count - 1 }, () => createTab([relay.localAddress]))))
+    ]
   },
   // Two relays that are not connected to each other, and a tab that is linked to both.
   createLine: async () => {
@@ -32,7 +37,11 @@ networkContract('libp2p over WebSockets and a relay', {
 })
 
 const eventually = { timeout: 20_000, interval: 20 }
-const accepting: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_from, bytes) => bytes, onLinks: () => undefined }
+const accepting: NetworkHandlers = {
+  onGossip: async () => 'accept',
+  onRequest: async (_from, bytes) => bytes,
+  onLinks: () => undefined
+}
 
 describe('Libp2pNetwork', () => {
   let running: Network[] = []
@@ -46,7 +55,8 @@ describe('Libp2pNetwork', () => {
     await start(relay.network, handlers)
     return relay
   }
-  const linked = (a: Network, b: Network) => vi.waitFor(() => expect(a.links().map(({ peerId }) => peerId)).toContain(b.peerId), eventually)
+  const linked = (a: Network, b: Network) =>
+    vi.waitFor(() => expect(a.links().map(({ peerId }) => peerId)).toContain(b.peerId), eventually)
 
   afterEach(async () => {
     await Promise.all(running.map(network => network.stop()))
@@ -55,7 +65,10 @@ describe('Libp2pNetwork', () => {
 
   it('reports the transport of each link, the state of its relays and its own addresses', async () => {
     const relay = await startRelay()
-    const [a, b] = [await start(await createTab([relay.localAddress])), await start(await createTab([relay.localAddress]))]
+    const [a, b] = [
+      await start(await createTab([relay.localAddress])),
+      await start(await createTab([relay.localAddress]))
+    ]
     await Promise.all([linked(a, b), linked(b, a)])
     expect(new Map(a.links().map(({ peerId, transport }) => [peerId, transport]))).toEqual(
       new Map([
@@ -71,26 +84,43 @@ describe('Libp2pNetwork', () => {
     const secretKey = randomSecretKey()
     const first = await createRelay(0, secretKey)
     await first.network.start(accepting)
-    const [a, b] = [await start(await createTab([first.localAddress])), await start(await createTab([first.localAddress]))]
+    const [a, b] = [
+      await start(await createTab([first.localAddress])),
+      await start(await createTab([first.localAddress]))
+    ]
     await linked(a, b)
     await first.network.stop()
-    await vi.waitFor(() => expect([...a.links(), ...b.links(), a.info().relays[0]!.state]).toEqual(['failed']), eventually)
+    await vi.waitFor(
+      () => expect([...a.links(), ...b.links(), a.info().relays[0]!.state]).toEqual(['failed']),
+      eventually
+    )
     const second = await createRelay(first.listenPort, secretKey)
     await start(second.network)
     await Promise.all([linked(a, second.network), linked(a, b), linked(b, a)])
-    await vi.waitFor(async () => expect(await a.request(b.peerId, Uint8Array.of(5), 5_000)).toEqual(Uint8Array.of(5)), eventually)
+    await vi.waitFor(
+      async () => expect(await a.request(b.peerId, Uint8Array.of(5), 5_000)).toEqual(Uint8Array.of(5)),
+      eventually
+    )
   })
 
   it('rejects requests above the per-peer limit while still serving other peers', async () => {
     const release: (() => void)[] = []
     const relay = await startRelay({
-      onRequest: (_from, bytes) => (bytes[0] === 1 ? new Promise(resolve => release.push(() => resolve(bytes))) : Promise.resolve(bytes))
+      onRequest: (_from, bytes) =>
+        bytes[0] === 1 ? new Promise(resolve => release.push(() => resolve(bytes))) : Promise.resolve(bytes)
     })
-    const [greedy, modest] = [await start(await createTab([relay.localAddress])), await start(await createTab([relay.localAddress]))]
+    const [greedy, modest] = [
+      await start(await createTab([relay.localAddress])),
+      await start(await createTab([relay.localAddress]))
+    ]
     await Promise.all([linked(greedy, relay.network), linked(modest, relay.network)])
-    const pending = Array.from({ length: MAX_INBOUND_REQUESTS_PER_PEER }, () => greedy.request(relay.network.peerId, Uint8Array.of(1), 15_000))
+    const pending = Array.from({ length: MAX_INBOUND_REQUESTS_PER_PEER }, () =>
+      greedy.request(relay.network.peerId, Uint8Array.of(1), 15_000)
+    )
     await vi.waitFor(() => expect(release).toHaveLength(MAX_INBOUND_REQUESTS_PER_PEER), eventually)
-    await expect(greedy.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({ code: 'refused' })
+    await expect(greedy.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({
+      code: 'refused'
+    })
     expect(await modest.request(relay.network.peerId, Uint8Array.of(2), 5_000)).toEqual(Uint8Array.of(2))
     for (const answer of release) answer()
     expect(await Promise.all(pending)).toHaveLength(MAX_INBOUND_REQUESTS_PER_PEER)
@@ -99,7 +129,9 @@ describe('Libp2pNetwork', () => {
 
   it('ignores gossip and requests from a repeatedly penalised peer', async () => {
     const received: string[] = []
-    const relay = await startRelay({ onGossip: async (from, _topic, bytes) => (received.push(`${from} ${bytes.join()}`), 'accept') })
+    const relay = await startRelay({
+      onGossip: async (from, _topic, bytes) => (received.push(`${from} ${bytes.join()}`), 'accept')
+    })
     const adversary = await start(await createTab([relay.localAddress]))
     await linked(adversary, relay.network)
     await vi.waitFor(() => {
@@ -107,7 +139,9 @@ describe('Libp2pNetwork', () => {
       expect(received).toContain(`${adversary.peerId} 1`)
     }, eventually)
     for (let count = 0; count < 12; count++) relay.network.penalise(adversary.peerId, 'a bad signature')
-    await expect(adversary.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({ code: 'refused' })
+    await expect(adversary.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({
+      code: 'refused'
+    })
     // Gossipsub reads scores once per heartbeat. After that, the peer's messages no longer reach
     // the node.
     await vi.waitFor(
@@ -153,16 +187,23 @@ describe('Libp2pNetwork', () => {
   const countCopiesSent = async (topic: Topic, relays: readonly RelayNode[]) => {
     const received: Set<number>[] = [new Set(), new Set(), new Set()]
     const addresses = relays.map(({ localAddress }) => localAddress)
-    const join = async (ids: Set<number>) => start(await createTab(addresses), { onGossip: async (_from, _topic, [id]) => (ids.add(id!), 'accept') })
+    const join = async (ids: Set<number>) =>
+      start(await createTab(addresses), { onGossip: async (_from, _topic, [id]) => (ids.add(id!), 'accept') })
     const tabs = await Promise.all(received.map(join))
-    await vi.waitFor(() => expect(tabs.map(tab => tab.links().length)).toEqual(tabs.map(() => tabs.length - 1 + relays.length)), eventually)
+    await vi.waitFor(
+      () => expect(tabs.map(tab => tab.links().length)).toEqual(tabs.map(() => tabs.length - 1 + relays.length)),
+      eventually
+    )
     // Wait until every tab has joined the meshes of the others.
     await new Promise(resolve => setTimeout(resolve, 2_500))
     const sent = vi.spyOn(WebSocket.prototype, 'send')
     const [messages, size] = [20, 20_000]
     for (let id = 1; id <= messages; id++) {
       await tabs[0]!.publish(topic, new Uint8Array(size).fill(id))
-      await vi.waitFor(() => expect(received.slice(1).every(ids => ids.has(id))).toBe(true), { ...eventually, interval: 1 })
+      await vi.waitFor(() => expect(received.slice(1).every(ids => ids.has(id))).toBe(true), {
+        ...eventually,
+        interval: 1
+      })
     }
     await new Promise(resolve => setTimeout(resolve, 2 * GOSSIP_BATCH_MS))
     const bytes = sent.mock.calls.reduce((sum, [data]) => sum + (data as Uint8Array).byteLength, 0)
@@ -171,7 +212,10 @@ describe('Libp2pNetwork', () => {
   }
 
   it('leaves forwarding votes to the server when all tabs are linked to each other', async () => {
-    expect(await countCopiesSent('vote', [await startRelay()]), 'five copies for the author’s sends and two for the server’s').toBe(7)
+    expect(
+      await countCopiesSent('vote', [await startRelay()]),
+      'five copies for the author’s sends and two for the server’s'
+    ).toBe(7)
   })
 
   it('forwards votes when there are two servers, which may not be connected', async () => {
@@ -189,14 +233,25 @@ describe('Libp2pNetwork', () => {
 
   it('isolates networks that share a relay', async () => {
     const relay = await startRelay()
-    const stranger = await createTabNetwork({ secretKey: randomSecretKey(), networkId: 'another', relays: [relay.localAddress], webrtc: null, rtc: noRtc })
+    const stranger = await createTabNetwork({
+      secretKey: randomSecretKey(),
+      networkId: 'another',
+      relays: [relay.localAddress],
+      webrtc: null,
+      rtc: noRtc
+    })
     const onGossip = vi.fn(async () => 'accept' as const)
     await start(stranger, { onGossip })
-    const [a, b] = [await start(await createTab([relay.localAddress])), await start(await createTab([relay.localAddress]))]
+    const [a, b] = [
+      await start(await createTab([relay.localAddress])),
+      await start(await createTab([relay.localAddress]))
+    ]
     await Promise.all([linked(a, b), linked(b, a)])
     void a.publish('tx', Uint8Array.of(1))
     expect(stranger.links()).toEqual([])
-    expect([...a.links(), ...b.links(), ...relay.network.links()].map(({ peerId }) => peerId)).not.toContain(stranger.peerId)
+    expect([...a.links(), ...b.links(), ...relay.network.links()].map(({ peerId }) => peerId)).not.toContain(
+      stranger.peerId
+    )
     expect(onGossip).not.toHaveBeenCalled()
   })
 

@@ -2,12 +2,28 @@ import type { Connection, IdentifyResult } from '@libp2p/interface'
 import type { Message } from '@libp2p/gossipsub'
 import { TopicValidatorResult } from '@libp2p/gossipsub'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink, Topic, Verdict } from '../../node/ports'
+import type {
+  Delivery,
+  Network,
+  NetworkHandlers,
+  NetworkInfo,
+  PeerId,
+  PeerLink,
+  Topic,
+  Verdict
+} from '../../node/ports'
 import { RequestError, TOPICS } from '../../node/ports'
 import type { NodeParts } from './createNode'
 import { SCORE_THRESHOLDS } from './gossip'
 import { hasGossipStream } from './gossipGate'
-import { GOSSIP_ATTACH_INTERVAL_MS, GOSSIP_TOPICS_WAIT_MS, GOSSIP_UPGRADE_WAIT_MS, MAX_GOSSIP_BYTES, TARGET_LINKS, UPKEEP_INTERVAL_MS } from './limits'
+import {
+  GOSSIP_ATTACH_INTERVAL_MS,
+  GOSSIP_TOPICS_WAIT_MS,
+  GOSSIP_UPGRADE_WAIT_MS,
+  MAX_GOSSIP_BYTES,
+  TARGET_LINKS,
+  UPKEEP_INTERVAL_MS
+} from './limits'
 import { byPreference, LinkManager, transportOf } from './linkManager'
 import { PeerDirectory } from './peerExchange'
 import { requestProtocol, topicName } from './protocols'
@@ -113,7 +129,9 @@ export class Libp2pNetwork implements Network {
     if (this.#init.directory) await this.#directory.serve(libp2p, this.#init.networkId)
     for (const topic of TOPICS) {
       const name = topicName(this.#init.networkId, topic)
-      libp2p.services.pubsub.topicValidators.set(name, (from, message) => this.#validate(from.toString(), topic, message))
+      libp2p.services.pubsub.topicValidators.set(name, (from, message) =>
+        this.#validate(from.toString(), topic, message)
+      )
     }
     this.#listen()
     await libp2p.start()
@@ -124,7 +142,8 @@ export class Libp2pNetwork implements Network {
   }
 
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
-    if (bytes.length > MAX_GOSSIP_BYTES) throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
+    if (bytes.length > MAX_GOSSIP_BYTES)
+      throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
     const data = new Uint8Array(NONCE_BYTES + bytes.length)
     data.set(this.#nonce)
     new DataView(data.buffer).setUint32(NONCE_BYTES - 4, this.#published++)
@@ -153,15 +172,29 @@ export class Libp2pNetwork implements Network {
       const peerId = connection.remotePeer.toString()
       const transport = transportOf(connection)
       const link = links.get(peerId + transport)
-      if (connection.status !== 'open' || !this.#members.has(peerId) || (link && link.since <= connection.timeline.open)) continue
-      links.set(peerId + transport, { peerId, transport, since: connection.timeline.open, ...(this.#init.isLocal?.(connection) && { isLocal: true }) })
+      if (
+        connection.status !== 'open' ||
+        !this.#members.has(peerId) ||
+        (link && link.since <= connection.timeline.open)
+      )
+        continue
+      links.set(peerId + transport, {
+        peerId,
+        transport,
+        since: connection.timeline.open,
+        ...(this.#init.isLocal?.(connection) && { isLocal: true })
+      })
     }
     return [...links.values()]
   }
 
   info(): NetworkInfo {
     const listening = this.#parts.libp2p.getMultiaddrs().map(address => address.toString())
-    return { addresses: [...listening, ...this.#relays.ownAddresses(this.#init.webrtc)], relays: this.#relays.info(), ...this.#init.rtc() }
+    return {
+      addresses: [...listening, ...this.#relays.ownAddresses(this.#init.webrtc)],
+      relays: this.#relays.info(),
+      ...this.#init.rtc()
+    }
   }
 
   cut(peers: readonly PeerId[]): void {
@@ -235,7 +268,12 @@ export class Libp2pNetwork implements Network {
   #detectFullMesh(): boolean {
     const known = this.#relays.knownPeers()
     const others = [...this.#members].filter(peer => !known.has(peer))
-    return known.size <= TARGET_LINKS && this.#members.size > known.size && others.length === 1 && this.#relays.isRelay(others[0]!)
+    return (
+      known.size <= TARGET_LINKS &&
+      this.#members.size > known.size &&
+      others.length === 1 &&
+      this.#relays.isRelay(others[0]!)
+    )
   }
 
   /**
@@ -247,14 +285,18 @@ export class Libp2pNetwork implements Network {
     const connections = this.#connections(peer)
     const best = connections.sort(byPreference)[0]
     if (!best || this.#cut.has(peer)) return
-    const upgrading = this.#init.webrtc && transportOf(best) === 'relayed' && now - best.timeline.open < GOSSIP_UPGRADE_WAIT_MS
+    const upgrading =
+      this.#init.webrtc && transportOf(best) === 'relayed' && now - best.timeline.open < GOSSIP_UPGRADE_WAIT_MS
     const attachedAt = this.#attachedAt.get(peer) ?? 0
     const { pubsub } = libp2p.services
     if (!hasGossipStream(connections) || !includes(pubsub.getPeers(), peer)) {
       if (upgrading || now - attachedAt < GOSSIP_ATTACH_INTERVAL_MS) return
       this.#attachedAt.set(peer, now)
       void gate.attach(best)
-    } else if (now - attachedAt > GOSSIP_TOPICS_WAIT_MS && !includes(pubsub.getSubscribers(topicName(this.#init.networkId, TOPICS[0])), peer)) {
+    } else if (
+      now - attachedAt > GOSSIP_TOPICS_WAIT_MS &&
+      !includes(pubsub.getSubscribers(topicName(this.#init.networkId, TOPICS[0])), peer)
+    ) {
       this.#attachedAt.set(peer, now)
       gate.reset(connections)
     }
@@ -262,14 +304,18 @@ export class Libp2pNetwork implements Network {
 
   #reportLinks(): void {
     const links = this.links()
-    const same = links.length === this.#reportedLinks.length && links.every((link, index) => sameLink(link, this.#reportedLinks[index]!))
+    const same =
+      links.length === this.#reportedLinks.length &&
+      links.every((link, index) => sameLink(link, this.#reportedLinks[index]!))
     if (same) return
     this.#reportedLinks = links
     this.#handlers?.onLinks(links)
   }
 
   #connections(peer: PeerId): Connection[] {
-    return this.#parts.libp2p.getConnections().filter(({ remotePeer, status }) => status === 'open' && remotePeer.toString() === peer)
+    return this.#parts.libp2p
+      .getConnections()
+      .filter(({ remotePeer, status }) => status === 'open' && remotePeer.toString() === peer)
   }
 
   #isGraylisted(peer: PeerId): boolean {
@@ -277,6 +323,8 @@ export class Libp2pNetwork implements Network {
   }
 }
 
-const includes = (peers: readonly { toString(): string }[], peer: PeerId) => peers.some(each => each.toString() === peer)
+const includes = (peers: readonly { toString(): string }[], peer: PeerId) =>
+  peers.some(each => each.toString() === peer)
 
-const sameLink = (a: PeerLink, b: PeerLink) => a.peerId === b.peerId && a.transport === b.transport && a.since === b.since
+const sameLink = (a: PeerLink, b: PeerLink) =>
+  a.peerId === b.peerId && a.transport === b.transport && a.since === b.since

@@ -6,7 +6,14 @@ import type { Connection, Libp2p } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { DIAL_TIMEOUT_MS, DIAL_PRIORITY_MS, MAX_LINKS, PING_TIMEOUT_MS, TARGET_LINKS, UPKEEP_INTERVAL_MS } from './limits'
+import {
+  DIAL_TIMEOUT_MS,
+  DIAL_PRIORITY_MS,
+  MAX_LINKS,
+  PING_TIMEOUT_MS,
+  TARGET_LINKS,
+  UPKEEP_INTERVAL_MS
+} from './limits'
 import { LinkManager, transportOf } from './linkManager'
 import { peerIdOfPublicKey } from '../../node/peerIds'
 

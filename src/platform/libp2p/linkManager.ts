@@ -76,7 +76,8 @@ export class LinkManager {
   admits(peer: string, now: number): boolean {
     const linked = this.#linkedPeers()
     if (linked.has(peer)) return true
-    for (const [other, since] of this.#admitted) if (linked.has(other) || now - since > DIAL_TIMEOUT_MS) this.#admitted.delete(other)
+    for (const [other, since] of this.#admitted)
+      if (linked.has(other) || now - since > DIAL_TIMEOUT_MS) this.#admitted.delete(other)
     if (!this.#admitted.has(peer) && linked.size + this.#admitted.size + this.#activeDials >= MAX_LINKS) return false
     this.#admitted.set(peer, now)
     return true
@@ -91,7 +92,8 @@ export class LinkManager {
       // The peer has left a relay that is still connected, so it may be gone, which WebRTC would
       // take half a minute to detect. If the relay itself is down, its list proves nothing, and
       // closed links could not be reopened without it.
-      if (this.#hasConnectedRelay()) for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
+      if (this.#hasConnectedRelay())
+        for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
     }
     for (const [peer, relays] of shuffled([...known])) this.#dialIfDue(peer, relays[0]!, now)
     this.#closeDuplicates(now)
@@ -108,7 +110,11 @@ export class LinkManager {
     const peerPriorityUntil = Math.max(state.knownSince + DIAL_PRIORITY_MS, contactedAt + DIAL_TIMEOUT_MS)
     if (this.#init.libp2p.peerId.toString() > peer && now <= peerPriorityUntil) return
     const upgrade = this.#init.webrtc && state.upgrade.isReady(now)
-    if (connections.length > 0 ? upgrade : state.dial.isReady(now) && this.#linkedPeers().size + this.#activeDials < TARGET_LINKS) {
+    if (
+      connections.length > 0
+        ? upgrade
+        : state.dial.isReady(now) && this.#linkedPeers().size + this.#activeDials < TARGET_LINKS
+    ) {
       void this.#dial(peer, relay, state, upgrade)
     }
   }
@@ -155,10 +161,12 @@ export class LinkManager {
       if (!best || transportOf(best) === 'relayed' || age < RELAYED_LINGER_MS || best.rtt === undefined) continue
       const isLower = this.#init.libp2p.peerId.toString() < peer
       for (const other of others) {
-        const isClearlySuperseded = transportOf(other) === 'relayed' || best.timeline.open - other.timeline.open > DIAL_TIMEOUT_MS
+        const isClearlySuperseded =
+          transportOf(other) === 'relayed' || best.timeline.open - other.timeline.open > DIAL_TIMEOUT_MS
         if (other.timeline.open > this.#aliveAt(best)) void this.#closeIfDead(best, PING_TIMEOUT_MS)
         else if (isLower || (isClearlySuperseded && age >= 2 * RELAYED_LINGER_MS)) closeConnection(other)
-        else if (!isClearlySuperseded && this.#aliveAt(other) <= best.timeline.open) void this.#closeIfDead(other, PING_TIMEOUT_MS)
+        else if (!isClearlySuperseded && this.#aliveAt(other) <= best.timeline.open)
+          void this.#closeIfDead(other, PING_TIMEOUT_MS)
       }
     }
   }
@@ -193,11 +201,15 @@ export class LinkManager {
   }
 
   #connections(peer: string): Connection[] {
-    return this.#init.libp2p.getConnections().filter(({ remotePeer, status }) => status === 'open' && remotePeer.toString() === peer)
+    return this.#init.libp2p
+      .getConnections()
+      .filter(({ remotePeer, status }) => status === 'open' && remotePeer.toString() === peer)
   }
 
   #hasConnectedRelay(): boolean {
-    return this.#init.libp2p.getConnections().some(({ remotePeer, status }) => status === 'open' && this.#init.isRelay(remotePeer.toString()))
+    return this.#init.libp2p
+      .getConnections()
+      .some(({ remotePeer, status }) => status === 'open' && this.#init.isRelay(remotePeer.toString()))
   }
 
   #linkedPeers(): Set<string> {

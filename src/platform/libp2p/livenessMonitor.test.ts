@@ -1,6 +1,12 @@
 import type { Connection } from '@libp2p/interface'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { FIRST_PING_DELAY_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, ACTIVE_PEER_PING_INTERVAL_MS, UPKEEP_INTERVAL_MS } from './limits'
+import {
+  FIRST_PING_DELAY_MS,
+  PING_INTERVAL_MS,
+  PING_TIMEOUT_MS,
+  ACTIVE_PEER_PING_INTERVAL_MS,
+  UPKEEP_INTERVAL_MS
+} from './limits'
 import { isAlive, LivenessMonitor } from './livenessMonitor'
 
 describe('LivenessMonitor', () => {
@@ -93,7 +99,9 @@ describe('LivenessMonitor', () => {
 
   it('retries a ping whose stream the peer has aborted', async () => {
     await advance(FIRST_PING_DELAY_MS)
-    const newStream = vi.spyOn(connection, 'newStream').mockRejectedValueOnce(new Error('stream closed while reading 0/1 bytes'))
+    const newStream = vi
+      .spyOn(connection, 'newStream')
+      .mockRejectedValueOnce(new Error('stream closed while reading 0/1 bytes'))
     await advance(2 * PING_INTERVAL_MS)
     expect(newStream).toHaveBeenCalledTimes(3)
     expect(connection.status).toBe('open')

@@ -22,7 +22,9 @@ const pendingPings = new WeakMap<Connection, Promise<void>>()
  */
 function ping(connection: Connection): Promise<void> {
   const { signal } = new AbortController()
-  const pending = pendingPings.get(connection) ?? connection.newStream(PING_PROTOCOL, { signal, runOnLimitedConnection: true }).then(closeStream)
+  const pending =
+    pendingPings.get(connection) ??
+    connection.newStream(PING_PROTOCOL, { signal, runOnLimitedConnection: true }).then(closeStream)
   pendingPings.set(connection, pending)
   const clear = (): boolean => pendingPings.delete(connection)
   pending.then(clear, clear)
@@ -30,7 +32,8 @@ function ping(connection: Connection): Promise<void> {
 }
 
 async function waitWhileAwake(ms: number, settled: AbortSignal): Promise<void> {
-  for (let remainingMs = ms; remainingMs > 0 && !settled.aborted; remainingMs -= AWAKE_STEP_MS) await new Promise(resolve => setTimeout(resolve, Math.min(remainingMs, AWAKE_STEP_MS)))
+  for (let remainingMs = ms; remainingMs > 0 && !settled.aborted; remainingMs -= AWAKE_STEP_MS)
+    await new Promise(resolve => setTimeout(resolve, Math.min(remainingMs, AWAKE_STEP_MS)))
 }
 
 /**
@@ -45,7 +48,9 @@ const pingWithRetry = (connection: Connection): Promise<void> => ping(connection
  */
 export async function isAlive(connection: Connection, timeoutMs: number): Promise<boolean> {
   const settled = new AbortController()
-  const timeout = waitWhileAwake(timeoutMs, settled.signal).then(() => Promise.reject(new Error('the peer did not respond to a ping')))
+  const timeout = waitWhileAwake(timeoutMs, settled.signal).then(() =>
+    Promise.reject(new Error('the peer did not respond to a ping'))
+  )
   try {
     await Promise.race([pingWithRetry(connection), timeout])
     return true
@@ -84,7 +89,8 @@ export class LivenessMonitor {
   /** Pings every connection that is due. Called periodically. */
   upkeep(now: number): void {
     for (const connection of this.#libp2p.getConnections())
-      if (connection.status === 'open' && !pendingPings.has(connection) && now >= this.#dueAt(connection, now)) void this.#checkLink(connection, now)
+      if (connection.status === 'open' && !pendingPings.has(connection) && now >= this.#dueAt(connection, now))
+        void this.#checkLink(connection, now)
   }
 
   #dueAt(connection: Connection, now: number): number {

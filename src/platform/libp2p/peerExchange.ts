@@ -24,13 +24,16 @@ export class PeerDirectory {
   readonly #subscribers = new Map<string, { stream: Stream; writing: boolean; stale: boolean }>()
 
   async serve(libp2p: Libp2p, networkId: string): Promise<void> {
-    await libp2p.handle(peersProtocol(networkId), (stream, connection) => this.#subscribe(stream, connection), { maxInboundStreams: 2 })
+    await libp2p.handle(peersProtocol(networkId), (stream, connection) => this.#subscribe(stream, connection), {
+      maxInboundStreams: 2
+    })
   }
 
   #subscribe(stream: Stream, connection: Connection): void {
     const peer = connection.remotePeer.toString()
     const previous = this.#subscribers.get(peer)
-    if (!previous && this.#subscribers.size >= MAX_KNOWN_PEERS) return stream.abort(new Error('the peer directory of this relay is full'))
+    if (!previous && this.#subscribers.size >= MAX_KNOWN_PEERS)
+      return stream.abort(new Error('the peer directory of this relay is full'))
     this.#subscribers.set(peer, { stream, writing: false, stale: false })
     previous?.stream.abort(new Error('replaced by a newer stream'))
     stream.addEventListener('close', () => {
@@ -59,7 +62,12 @@ export class PeerDirectory {
       while (subscriber.stale) {
         subscriber.stale = false
         const others = [...this.#subscribers.keys()].filter(other => other !== peer)
-        await writeFrame(subscriber.stream, PEER_LIST_FRAME, new TextEncoder().encode(others.join('\n')), AbortSignal.timeout(WRITE_TIMEOUT_MS))
+        await writeFrame(
+          subscriber.stream,
+          PEER_LIST_FRAME,
+          new TextEncoder().encode(others.join('\n')),
+          AbortSignal.timeout(WRITE_TIMEOUT_MS)
+        )
       }
     } catch (error) {
       subscriber.stream.abort(asError(error))
@@ -73,7 +81,11 @@ export class PeerDirectory {
  * The tab's side of peer discovery. Calls `onPeers` with every list and resolves when the stream
  * ends. Never rejects.
  */
-export async function followPeers(connection: Connection, networkId: string, onPeers: (peers: string[]) => void): Promise<void> {
+export async function followPeers(
+  connection: Connection,
+  networkId: string,
+  onPeers: (peers: string[]) => void
+): Promise<void> {
   let stream: Stream | null = null
   try {
     stream = await connection.newStream(peersProtocol(networkId))

@@ -4,7 +4,13 @@ import { multiaddr } from '@multiformats/multiaddr'
 import type { NetworkInfo } from '../../node/ports'
 import { Backoff } from './backoff'
 import { asError } from './frames'
-import { MAX_KNOWN_PEERS, MAX_RELAY_BACKOFF_MS, MAX_RELAYS, MIN_RELAY_BACKOFF_MS, RELAY_DIAL_TIMEOUT_MS } from './limits'
+import {
+  MAX_KNOWN_PEERS,
+  MAX_RELAY_BACKOFF_MS,
+  MAX_RELAYS,
+  MIN_RELAY_BACKOFF_MS,
+  RELAY_DIAL_TIMEOUT_MS
+} from './limits'
 import { followPeers } from './peerExchange'
 
 /**
@@ -40,7 +46,13 @@ export class RelayManager {
    * @param onChange called when a relay connects or disconnects and when it sends a new peer list
    * @throws if an address is invalid
    */
-  constructor(libp2p: Libp2p, networkId: string, addresses: readonly string[], reservations: Reservations, onChange: () => void) {
+  constructor(
+    libp2p: Libp2p,
+    networkId: string,
+    addresses: readonly string[],
+    reservations: Reservations,
+    onChange: () => void
+  ) {
     this.#libp2p = libp2p
     this.#networkId = networkId
     this.#reservations = reservations
@@ -92,7 +104,8 @@ export class RelayManager {
    */
   upkeep(now: number): void {
     for (const relay of this.#relays) {
-      if (relay.connection && relay.connection.status !== 'open') this.#markFailed(relay, 'the connection to the relay was lost', now)
+      if (relay.connection && relay.connection.status !== 'open')
+        this.#markFailed(relay, 'the connection to the relay was lost', now)
       if (!relay.connection && !relay.busy && relay.backoff.isReady(now)) void this.#connect(relay)
     }
   }
@@ -124,7 +137,8 @@ export class RelayManager {
       this.#onChange()
     })
     if (relay.connection !== connection) return
-    if (connection.status === 'open') connection.abort(new Error('the relay is not providing a peer list for this room'))
+    if (connection.status === 'open')
+      connection.abort(new Error('the relay is not providing a peer list for this room'))
     this.#markFailed(relay, 'the relay is not providing a peer list for this room', Date.now())
     this.#onChange()
   }

@@ -60,7 +60,11 @@ export class RequestProtocol {
    * @throws RequestError for every failure
    */
   async send(connection: Connection, request: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    if (request.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `the request has ${request.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`)
+    if (request.length > MAX_REQUEST_BYTES)
+      throw new RequestError(
+        'too-large',
+        `the request has ${request.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`
+      )
     const signal = AbortSignal.timeout(timeoutMs)
     const stream = await this.#openStream(connection, signal)
     const onTimeout = () => stream.abort(new RequestError('timeout', `no response within ${timeoutMs} ms`))
@@ -131,7 +135,8 @@ async function readResponse(stream: Stream): Promise<Uint8Array> {
   try {
     for await (const { kind, body } of readFrames(stream, MAX_RESPONSE_BYTES)) {
       if (kind === RESPONSE_FRAME) return body
-      if (kind === TOO_LARGE_FRAME) throw new RequestError('too-large', `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`)
+      if (kind === TOO_LARGE_FRAME)
+        throw new RequestError('too-large', `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`)
       throw new RequestError('refused', 'the peer is busy with too many requests')
     }
   } catch (error) {

@@ -74,7 +74,14 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
     services: {}
   })
   const { networkId, relays, rtc } = init
-  const network = new Libp2pNetwork(parts, { networkId, relays, reservations: { reserve }, webrtc: init.webrtc !== null, directory: false, rtc })
+  const network = new Libp2pNetwork(parts, {
+    networkId,
+    relays,
+    reservations: { reserve },
+    webrtc: init.webrtc !== null,
+    directory: false,
+    rtc
+  })
   admission.admits = peer => network.admits(peer)
   return network
 }

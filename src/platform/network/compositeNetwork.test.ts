@@ -17,8 +17,17 @@ let relays: Network[] = []
 networkContract('the composite of tab-to-tab and libp2p', {
   create: async count => {
     const networkId = `composite-${process.pid}-${++rooms}`
-    const relay = await createRelayNetwork({ secretKey: crypto.getRandomValues(new Uint8Array(32)), networkId, listenPort: 0, announce: [] })
-    await relay.network.start({ onGossip: async () => 'ignore', onRequest: () => Promise.reject(new Error('only a relay')), onLinks: () => undefined })
+    const relay = await createRelayNetwork({
+      secretKey: crypto.getRandomValues(new Uint8Array(32)),
+      networkId,
+      listenPort: 0,
+      announce: []
+    })
+    await relay.network.start({
+      onGossip: async () => 'ignore',
+      onRequest: () => Promise.reject(new Error('only a relay')),
+      onLinks: () => undefined
+    })
     relays.push(relay.network)
     return Promise.all(Array.from({ length: count }, () => compositeOf(networkId, relay.localAddress)))
   },
@@ -75,7 +84,11 @@ class FakeAdapter implements Network {
   async stop(): Promise<void> {}
 }
 
-const defaultHandlers: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_from, bytes) => bytes, onLinks: () => undefined }
+const defaultHandlers: NetworkHandlers = {
+  onGossip: async () => 'accept',
+  onRequest: async (_from, bytes) => bytes,
+  onLinks: () => undefined
+}
 const fails = (code: RequestError['code']) => () => Promise.reject(new RequestError(code, code))
 
 describe('CompositeNetwork', () => {

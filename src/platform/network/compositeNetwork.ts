@@ -1,6 +1,15 @@
 import { toHex } from '../../core/encoding/bytes'
 import { sha256 } from '@noble/hashes/sha2.js'
-import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink, Topic, Verdict } from '../../node/ports'
+import type {
+  Delivery,
+  Network,
+  NetworkHandlers,
+  NetworkInfo,
+  PeerId,
+  PeerLink,
+  Topic,
+  Verdict
+} from '../../node/ports'
 import { RequestError } from '../../node/ports'
 import { compareTransports } from './transports'
 
@@ -42,14 +51,17 @@ export class CompositeNetwork implements Network {
     readonly onFailure?: (reason: unknown) => void
   ) {
     const [first, ...others] = networks
-    if (!first || others.some(({ peerId }) => peerId !== first.peerId)) throw new RangeError('CompositeNetwork needs at least one network, and all must have the same peer id')
+    if (!first || others.some(({ peerId }) => peerId !== first.peerId))
+      throw new RangeError('CompositeNetwork needs at least one network, and all must have the same peer id')
     this.peerId = first.peerId
     this.#networks = networks
   }
 
   /** Resolves if at least one adapter starts, and otherwise rejects with the first error. */
   async start(handlers: NetworkHandlers): Promise<void> {
-    const outcomes = await Promise.allSettled(this.#networks.map((network, index) => network.start(this.#handlersOf(index, handlers))))
+    const outcomes = await Promise.allSettled(
+      this.#networks.map((network, index) => network.start(this.#handlersOf(index, handlers)))
+    )
     this.#running = this.#networks.filter((_network, index) => outcomes[index]!.status === 'fulfilled')
     const failure = outcomes.find(outcome => outcome.status === 'rejected')
     if (failure && this.#running.length === 0) throw failure.reason
@@ -114,7 +126,8 @@ export class CompositeNetwork implements Network {
 
   #handlersOf(index: number, handlers: NetworkHandlers): NetworkHandlers {
     return {
-      onGossip: (from, topic, bytes) => this.#deliverOnce(index, topic, bytes, () => handlers.onGossip(from, topic, bytes)),
+      onGossip: (from, topic, bytes) =>
+        this.#deliverOnce(index, topic, bytes, () => handlers.onGossip(from, topic, bytes)),
       onRequest: (from, bytes) => handlers.onRequest(from, bytes),
       onLinks: () => handlers.onLinks(this.links())
     }

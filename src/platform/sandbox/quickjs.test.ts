@@ -28,7 +28,12 @@ const VIEW: ScriptView = {
   peers: 1,
   opinions: [],
   social: null,
-  limits: { maxTransactions: 10, spendLeft: 0, weights: { technical: 700, social: 200, meme: 100, extra: 0 }, weightShift: 200 },
+  limits: {
+    maxTransactions: 10,
+    spendLeft: 0,
+    weights: { technical: 700, social: 200, meme: 100, extra: 0 },
+    weightShift: 200
+  },
   memory: null
 }
 
@@ -47,26 +52,39 @@ function spawnThread(): SandboxWorker {
   }
 }
 
-const resultOf = (run: ScriptRun | Omit<ScriptRun, 'wallMs'>): unknown => (run.result.ok ? JSON.parse(run.result.json) : run.result)
+const resultOf = (run: ScriptRun | Omit<ScriptRun, 'wallMs'>): unknown =>
+  run.result.ok ? JSON.parse(run.result.json) : run.result
 
 describe('a script call', () => {
   it('receives the view and returns plain data', async () => {
     const sandbox = await openSandbox()
-    expect(resultOf(sandbox.run('const decide = ({ height, me }) => ({ produce: height === 7, note: me.name })', VIEW))).toEqual({ produce: true, note: 'Moth' })
+    expect(
+      resultOf(sandbox.run('const decide = ({ height, me }) => ({ produce: height === 7, note: me.name })', VIEW))
+    ).toEqual({ produce: true, note: 'Moth' })
   })
 
   it('is deterministic for a given head, including Math.random, and differs for another head', async () => {
     const sandbox = await openSandbox()
-    const source = 'let n = 0; function decide() { return { produce: true, memory: [++n, Math.random(), Math.random()] } }'
+    const source =
+      'let n = 0; function decide() { return { produce: true, memory: [++n, Math.random(), Math.random()] } }'
     const [first, again] = [sandbox.run(source, VIEW), sandbox.run(source, VIEW)]
     expect(again).toEqual(first)
-    expect(resultOf(sandbox.run(source, { ...VIEW, head: { ...VIEW.head, hash: 'cd'.repeat(32) } }))).not.toEqual(resultOf(first))
+    expect(resultOf(sandbox.run(source, { ...VIEW, head: { ...VIEW.head, hash: 'cd'.repeat(32) } }))).not.toEqual(
+      resultOf(first)
+    )
   })
 
   it('leaves no state behind for the next call', async () => {
     const sandbox = await openSandbox()
     sandbox.run('globalThis.left = 1; Object.prototype.left = 1; function decide() { return { produce: true } }', VIEW)
-    expect(resultOf(sandbox.run('function decide() { return { produce: typeof left === "undefined" && {}.left === undefined } }', VIEW))).toEqual({ produce: true })
+    expect(
+      resultOf(
+        sandbox.run(
+          'function decide() { return { produce: typeof left === "undefined" && {}.left === undefined } }',
+          VIEW
+        )
+      )
+    ).toEqual({ produce: true })
   })
 
   it('measures fuel and memory', async () => {
@@ -112,8 +130,14 @@ describe('the memory limit', () => {
     ['one growing map', 'function decide() { const kept = new Map(); for (let i = 0; ; i++) kept.set(i, "v" + i) }'],
     ['one large string', `function decide() { return "x".repeat(${9 * MIB}).length }`],
     ['a large answer', `function decide() { return new Array(100).fill("x".repeat(${MIB})) }`],
-    ['a script that catches the error', `function decide() { let kept; try { ${FILL} } catch { kept = null } return true }`],
-    ['a script that fills the heap while loading', `let kept; try { ${FILL} } catch {} function decide() { return true }`],
+    [
+      'a script that catches the error',
+      `function decide() { let kept; try { ${FILL} } catch { kept = null } return true }`
+    ],
+    [
+      'a script that fills the heap while loading',
+      `let kept; try { ${FILL} } catch {} function decide() { return true }`
+    ],
     ['pending promises', 'function decide() { for (;;) Promise.resolve(new Array(100).fill(0)).then(() => {}) }']
   ]
 
@@ -134,7 +158,8 @@ describe('the memory limit', () => {
     const leakyScript = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
       function decide() { Promise.resolve(new ArrayBuffer(${3 * MIB})).then(() => {}); return true }`
     for (let call = 0; call < 30; call++) expect(resultOf(sandbox.run(leakyScript, VIEW))).toBe(true)
-    for (const [, source] of [...GREEDY, ...GREEDY]) expect(sandbox.run(source!, VIEW).result).toMatchObject(OUT_OF_MEMORY)
+    for (const [, source] of [...GREEDY, ...GREEDY])
+      expect(sandbox.run(source!, VIEW).result).toMatchObject(OUT_OF_MEMORY)
     expect(resultOf(sandbox.run(scriptRetaining(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
   })
 
@@ -147,7 +172,13 @@ describe('the memory limit', () => {
 describe('the example scripts', () => {
   const bounds = { personality: personalityOf('lawful'), spendLeft: 500 }
   const others = ['bb', 'cc'].map(key => ({ ...ME, key: key.repeat(32), name: key, blocksMade: 3 }))
-  const opinions = [false, true].map(approves => ({ height: 6, maker: ME.key, judge: others[0]!.key, approves, score: approves ? 10 : -10 }))
+  const opinions = [false, true].map(approves => ({
+    height: 6,
+    maker: ME.key,
+    judge: others[0]!.key,
+    approves,
+    score: approves ? 10 : -10
+  }))
   const viewOverrides: Partial<ScriptView>[] = [
     {},
     { agents: [ME, ...others], height: 20 },
@@ -158,7 +189,15 @@ describe('the example scripts', () => {
       height: 24,
       social: {
         influence: 500,
-        people: others.map(({ key, name }, i) => ({ key, name, personality: 'neutral', influence: 400, trustsMe: -100 * i, trusted: 0, validator: true })),
+        people: others.map(({ key, name }, i) => ({
+          key,
+          name,
+          personality: 'neutral',
+          influence: 400,
+          trustsMe: -100 * i,
+          trusted: 0,
+          validator: true
+        })),
         memes: [3, 5].map(height => ({
           id: 'de'.repeat(32),
           by: others[0]!.key,
@@ -206,7 +245,10 @@ describe('hostile scripts in a worker thread', () => {
   })
 
   it('enforces the memory limit in the thread', async () => {
-    const run = await host.run('function decide() { return Array.from({ length: 200 }, () => new Uint8Array(1 << 20)).length }', VIEW)
+    const run = await host.run(
+      'function decide() { return Array.from({ length: 200 }, () => new Uint8Array(1 << 20)).length }',
+      VIEW
+    )
     expect(run.result).toMatchObject({ ok: false, code: 'out-of-memory' })
   })
 

@@ -40,7 +40,9 @@ export interface Sandbox {
 export async function openSandbox(): Promise<Sandbox> {
   const memory = createBoundedMemory()
   // The cast converts our memory type, which also compiles for the server, to the DOM type.
-  const module = await newQuickJSWASMModuleFromVariant(newVariant(releaseSync, { wasmMemory: memory.wasmMemory as never }))
+  const module = await newQuickJSWASMModuleFromVariant(
+    newVariant(releaseSync, { wasmMemory: memory.wasmMemory as never })
+  )
   // This context is never disposed: it holds the ballast for as long as the module lives.
   const holder = module.newContext({ intrinsics: INTRINSICS })
   holder.unwrapResult(holder.evalCode(BALLAST, 'ballast.js')).dispose()
@@ -135,7 +137,11 @@ function runOnce(module: QuickJSWASMModule, memory: BoundedMemory, source: strin
   // After a failed allocation QuickJS may leak objects, and disposing its runtime then aborts.
   // Restoring the memory discards the runtime without running any of its code.
   memory.restore()
-  return { result: { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line: null }, fuelMilli: fuelPermille(), memoryBytes: SCRIPT_MEMORY_BYTES }
+  return {
+    result: { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line: null },
+    fuelMilli: fuelPermille(),
+    memoryBytes: SCRIPT_MEMORY_BYTES
+  }
 }
 
 function heapBytesOf(runtime: QuickJSRuntime, context: QuickJSContext): number {
@@ -155,7 +161,11 @@ function callDecide(context: QuickJSContext, meter: FuelMeter, source: string, v
   }
   try {
     const tools = own(context.unwrapResult(context.evalCode(PRELUDE, 'prelude.js')))
-    const seed = context.callFunction(own(context.getProp(tools, 'seed')), context.undefined, own(context.newString(view.head.hash)))
+    const seed = context.callFunction(
+      own(context.getProp(tools, 'seed')),
+      context.undefined,
+      own(context.newString(view.head.hash))
+    )
     own(context.unwrapResult(seed))
     // The library does not check its own allocations, so these precede any code of the script.
     const viewText = own(context.newString(JSON.stringify(view)))
@@ -169,15 +179,26 @@ function callDecide(context: QuickJSContext, meter: FuelMeter, source: string, v
       return { ok: false, code: 'no-decide', message: 'The script has no function “decide”.', line: null }
     }
     const decide = own(found.value)
-    if (context.typeof(decide) !== 'function') return { ok: false, code: 'no-decide', message: '“decide” is not a function.', line: null }
+    if (context.typeof(decide) !== 'function')
+      return { ok: false, code: 'no-decide', message: '“decide” is not a function.', line: null }
     const called = context.callFunction(call, context.undefined, decide, viewText)
     if (called.error) return failureOf(context, meter, own(called.error), 'threw')
     const answer = own(called.value)
     if (context.typeof(answer) !== 'string')
-      return { ok: false, code: 'bad-result', message: '“decide” must return a value that can be converted to JSON.', line: null }
+      return {
+        ok: false,
+        code: 'bad-result',
+        message: '“decide” must return a value that can be converted to JSON.',
+        line: null
+      }
     const json = context.getString(answer)
     return json === ''
-      ? { ok: false, code: 'bad-result', message: `The result of “decide” is longer than ${MAX_ANSWER_LENGTH} characters.`, line: null }
+      ? {
+          ok: false,
+          code: 'bad-result',
+          message: `The result of “decide” is longer than ${MAX_ANSWER_LENGTH} characters.`,
+          line: null
+        }
       : { ok: true, json }
   } finally {
     for (const handle of owned.reverse()) if (handle.alive) handle.dispose()
@@ -189,16 +210,39 @@ function callDecide(context: QuickJSContext, meter: FuelMeter, source: string, v
  * @param defaultCode the code to use unless the script ran out of fuel or memory. 'syntax' becomes
  *   'threw' if the error thrown during loading is not a `SyntaxError`.
  */
-function failureOf(context: QuickJSContext, meter: FuelMeter, error: QuickJSHandle, defaultCode: 'syntax' | 'threw'): ScriptRun['result'] {
+function failureOf(
+  context: QuickJSContext,
+  meter: FuelMeter,
+  error: QuickJSHandle,
+  defaultCode: 'syntax' | 'threw'
+): ScriptRun['result'] {
   // Check the fuel first, because reading the error's properties can run the script's getters.
-  if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'The script ran out of fuel: it took too many steps for one decision.', line: null }
+  if (meter.used > FUEL)
+    return {
+      ok: false,
+      code: 'out-of-fuel',
+      message: 'The script ran out of fuel: it took too many steps for one decision.',
+      line: null
+    }
   const name = readStringProperty(context, error, 'name')
   const message = readStringProperty(context, error, 'message')
   const line = scriptLineOf(readStringProperty(context, error, 'stack'))
-  if (name === 'InternalError' && message === 'out of memory') return { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line }
-  if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'The script ran out of fuel: it took too many steps for one decision.', line }
+  if (name === 'InternalError' && message === 'out of memory')
+    return { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line }
+  if (meter.used > FUEL)
+    return {
+      ok: false,
+      code: 'out-of-fuel',
+      message: 'The script ran out of fuel: it took too many steps for one decision.',
+      line
+    }
   const code: ScriptFailure = defaultCode === 'syntax' && name !== 'SyntaxError' ? 'threw' : defaultCode
-  return { ok: false, code, message: `${name === '' ? 'The script threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`, line }
+  return {
+    ok: false,
+    code,
+    message: `${name === '' ? 'The script threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`,
+    line
+  }
 }
 
 /**

@@ -8,7 +8,12 @@ const DECISION = { result: { ok: true, json: '{}' }, fuelMilli: 1, memoryBytes: 
 function hostWith(clock = systemClock) {
   const workers = []
   const host = new ScriptHost(() => {
-    const worker = { post: vi.fn(), terminate: vi.fn(), onNote: handler => (worker.note = handler), onError: handler => (worker.error = handler) }
+    const worker = {
+      post: vi.fn(),
+      terminate: vi.fn(),
+      onNote: handler => (worker.note = handler),
+      onError: handler => (worker.error = handler)
+    }
     workers.push(worker)
     return worker
   }, clock)
@@ -56,7 +61,10 @@ describe('sandbox failures', () => {
     const { host, workers } = hostWith()
     const first = host.run('', {})
     workers[0].note({ type: 'failed', message: 'Out of memory' })
-    expect((await first).result).toMatchObject({ code: 'unavailable', message: 'The sandbox could not be loaded: Out of memory.' })
+    expect((await first).result).toMatchObject({
+      code: 'unavailable',
+      message: 'The sandbox could not be loaded: Out of memory.'
+    })
     const second = host.run('', {})
     workers[0].error('a late error of the first worker')
     workers[1].note({ type: 'ready', warmUpMs: 20 })
@@ -68,14 +76,20 @@ describe('sandbox failures', () => {
   it('gives up on a worker that never becomes ready', async () => {
     const run = hostWith().host.run('', {})
     await vi.runAllTimersAsync()
-    expect((await run).result).toMatchObject({ code: 'unavailable', message: expect.stringContaining('not ready within') })
+    expect((await run).result).toMatchObject({
+      code: 'unavailable',
+      message: expect.stringContaining('not ready within')
+    })
   })
 
   it('reports a browser that refuses to start the worker', async () => {
     const host = new ScriptHost(() => {
       throw new Error('Worker is not defined')
     }, systemClock)
-    expect((await host.run('', {})).result).toMatchObject({ code: 'unavailable', message: expect.stringContaining('Worker is not defined') })
+    expect((await host.run('', {})).result).toMatchObject({
+      code: 'unavailable',
+      message: expect.stringContaining('Worker is not defined')
+    })
   })
 
   it('replaces a worker whose interpreter crashed', async () => {
@@ -84,7 +98,10 @@ describe('sandbox failures', () => {
     workers[0].note({ type: 'ready', warmUpMs: 20 })
     await vi.advanceTimersByTimeAsync(0)
     workers[0].note({ type: 'failed', message: 'Maximum call stack size exceeded' })
-    expect((await run).result).toMatchObject({ code: 'killed', message: expect.stringContaining('crashed the interpreter') })
+    expect((await run).result).toMatchObject({
+      code: 'killed',
+      message: expect.stringContaining('crashed the interpreter')
+    })
     expect(workers[0].terminate).toHaveBeenCalled()
   })
 })

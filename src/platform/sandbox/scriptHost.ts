@@ -71,7 +71,9 @@ export class ScriptHost implements ScriptRunner {
         this.#settle = null
         resolve(run)
       }
-      this.#postJob({ id: this.#nextId++, source, view }).catch((error: unknown) => this.#failToLoad(error instanceof Error ? error.message : String(error)))
+      this.#postJob({ id: this.#nextId++, source, view }).catch((error: unknown) =>
+        this.#failToLoad(error instanceof Error ? error.message : String(error))
+      )
     })
   }
 
@@ -101,11 +103,18 @@ export class ScriptHost implements ScriptRunner {
 
   #startWorker(): ActiveWorker {
     const worker = this.spawn()
-    const cancelLoadTimer = this.clock.after(LOAD_TIMEOUT_MS, () => this.#failToLoad(`it was not ready within ${LOAD_TIMEOUT_MS / 1000} s`))
+    const cancelLoadTimer = this.clock.after(LOAD_TIMEOUT_MS, () =>
+      this.#failToLoad(`it was not ready within ${LOAD_TIMEOUT_MS / 1000} s`)
+    )
     let isReady = false
     const fail = (message: string): void => {
       if (this.#active?.worker !== worker) return
-      if (isReady) this.#terminate('killed', `The script crashed the interpreter (${message}). Look for very deep recursion or nesting.`, 0)
+      if (isReady)
+        this.#terminate(
+          'killed',
+          `The script crashed the interpreter (${message}). Look for very deep recursion or nesting.`,
+          0
+        )
       else this.#failToLoad(message)
     }
     const ready = new Promise<number>(resolve => {
@@ -114,7 +123,9 @@ export class ScriptHost implements ScriptRunner {
         if (note.type === 'failed') return fail(note.message)
         isReady = true
         cancelLoadTimer()
-        resolve(Math.max(this.minTimeLimitMs, Math.min(MAX_TIME_LIMIT_MS, Math.round(TIME_LIMIT_PER_WARM_UP * note.warmUpMs))))
+        resolve(
+          Math.max(this.minTimeLimitMs, Math.min(MAX_TIME_LIMIT_MS, Math.round(TIME_LIMIT_PER_WARM_UP * note.warmUpMs)))
+        )
       })
     })
     worker.onError(fail)
@@ -138,5 +149,10 @@ export class ScriptHost implements ScriptRunner {
 }
 
 function failedRun(code: ScriptFailure, message: string, wallMs: number): ScriptRun {
-  return { result: { ok: false, code, message, line: null }, fuelMilli: code === 'killed' ? 1000 : 0, memoryBytes: 0, wallMs }
+  return {
+    result: { ok: false, code, message, line: null },
+    fuelMilli: code === 'killed' ? 1000 : 0,
+    memoryBytes: 0,
+    wallMs
+  }
 }

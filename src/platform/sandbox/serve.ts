@@ -14,11 +14,15 @@ export interface SandboxJob {
 }
 
 /** `ready` comes first, and once. After `failed` the worker is unusable and must be terminated. */
-export type SandboxMessage = { type: 'ready'; warmUpMs: number } | { type: 'done'; id: number; run: SandboxRun } | { type: 'failed'; message: string }
+export type SandboxMessage =
+  | { type: 'ready'; warmUpMs: number }
+  | { type: 'done'; id: number; run: SandboxRun }
+  | { type: 'failed'; message: string }
 
 /** @returns the handler for jobs. Never rejects. */
 export async function serveSandbox(post: (note: SandboxMessage) => void): Promise<(job: SandboxJob) => void> {
-  const fail = (error: unknown): void => post({ type: 'failed', message: error instanceof Error ? error.message : String(error) })
+  const fail = (error: unknown): void =>
+    post({ type: 'failed', message: error instanceof Error ? error.message : String(error) })
   try {
     const sandbox = await openSandbox()
     const startedAt = systemClock.now()

@@ -36,7 +36,8 @@ export function* readLines(path: string): Generator<string, string> {
       }
       partialLine.push(bytes.subarray(from))
       length += bytes.length - from
-      if (length > MAX_LINE_BYTES) throw new Error(`A line is longer than ${MAX_LINE_BYTES / 1024 / 1024} MiB. Check that this is the right file.`)
+      if (length > MAX_LINE_BYTES)
+        throw new Error(`A line is longer than ${MAX_LINE_BYTES / 1024 / 1024} MiB. Check that this is the right file.`)
     }
   } finally {
     closeSync(file)

@@ -47,7 +47,11 @@ const heightRange = (prefix: string, from: number, to: number): KeyRange => ({
 /** Returns the key range to scan for a range query. */
 export function keyRangeOf({ range, from = 0, to = Infinity, of }: Extract<StoreQuery, { range: unknown }>): KeyRange {
   if (of !== undefined) return heightRange(typeof of === 'string' ? `t/${of}/` : `f/${toSortableHex(of)}/`, from, to)
-  return heightRange({ blocks: 'h/', certificates: 'c/', votes: 'v/', snapshots: 'n/', stateHeaders: 'e/' }[range], from, to)
+  return heightRange(
+    { blocks: 'h/', certificates: 'c/', votes: 'v/', snapshots: 'n/', stateHeaders: 'e/' }[range],
+    from,
+    to
+  )
 }
 
 /** Returns all keys of a row: the primary key first, then its index keys. */
@@ -57,7 +61,12 @@ export function keysOf({ table, row }: RowLocator): string[] {
       return [`m/${row.name}`]
     case 'blocks': {
       const at = `${toSortableHex(row.height)}/${row.hash}`
-      return [`b/${row.hash}`, `h/${at}`, ...(row.subjects.length === 0 ? [] : [`u/${row.hash}`]), ...row.subjects.map(subject => `t/${subject}/${at}`)]
+      return [
+        `b/${row.hash}`,
+        `h/${at}`,
+        ...(row.subjects.length === 0 ? [] : [`u/${row.hash}`]),
+        ...row.subjects.map(subject => `t/${subject}/${at}`)
+      ]
     }
     case 'certificates':
       return [`c/${toSortableHex(row.height)}/${row.kind}/${row.hash}`]
@@ -76,7 +85,9 @@ export function keysOf({ table, row }: RowLocator): string[] {
 function valueOf({ table, row }: Addition): Uint8Array {
   switch (table) {
     case 'meta':
-      return row.name === 'genesis' ? (row.value as Uint8Array) : encodeJson(row.name === 'identity' ? keyAsText(row.value as StoredKey) : row.value)
+      return row.name === 'genesis'
+        ? (row.value as Uint8Array)
+        : encodeJson(row.name === 'identity' ? keyAsText(row.value as StoredKey) : row.value)
     case 'blocks':
       return prependNumber(row.height, row.bytes)
     case 'stateHeaders':
@@ -96,7 +107,10 @@ function valueOf({ table, row }: Addition): Uint8Array {
 export function entriesOf(addition: Addition): [key: string, value: Uint8Array][] {
   const [primaryKey, ...indexKeys] = keysOf(addition)
   const subjectList = addition.table === 'blocks' ? encodeJson(addition.row.subjects) : NO_BYTES
-  return [[primaryKey!, valueOf(addition)], ...indexKeys.map((key): [string, Uint8Array] => [key, key.startsWith('u/') ? subjectList : NO_BYTES])]
+  return [
+    [primaryKey!, valueOf(addition)],
+    ...indexKeys.map((key): [string, Uint8Array] => [key, key.startsWith('u/') ? subjectList : NO_BYTES])
+  ]
 }
 
 // Stored values may be corrupt. The caller validates what the decoders return and treats null or a
@@ -113,7 +127,8 @@ export function decodeBlock(hash: string, value: Uint8Array, subjects: Uint8Arra
 }
 
 /** Decodes a block's subject list. Most blocks have no subjects and therefore no stored list. */
-export const decodeSubjects = (value: Uint8Array | undefined): string[] => (value === undefined ? [] : (decodeJson(value) as string[]))
+export const decodeSubjects = (value: Uint8Array | undefined): string[] =>
+  value === undefined ? [] : (decodeJson(value) as string[])
 
 /** Parses a key of the block index by height, `h/<height>/<hash>`. */
 export function parseHeightKey(key: string): { height: number; hash: string } {
@@ -151,18 +166,26 @@ function prependNumber(number: number, bytes: Uint8Array): Uint8Array {
 
 function splitNumber(value: Uint8Array): { number: number; bytes: Uint8Array } | null {
   if (value.length < NUMBER_BYTES) return null
-  return { number: Number(new DataView(value.buffer, value.byteOffset, NUMBER_BYTES).getBigUint64(0)), bytes: toPlainBytes(value.subarray(NUMBER_BYTES)) }
+  return {
+    number: Number(new DataView(value.buffer, value.byteOffset, NUMBER_BYTES).getBigUint64(0)),
+    bytes: toPlainBytes(value.subarray(NUMBER_BYTES))
+  }
 }
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
-const bytesOf = (text: unknown, encoding: 'hex' | 'base64'): Uint8Array | null => (typeof text === 'string' ? toPlainBytes(Buffer.from(text, encoding)) : null)
+const bytesOf = (text: unknown, encoding: 'hex' | 'base64'): Uint8Array | null =>
+  typeof text === 'string' ? toPlainBytes(Buffer.from(text, encoding)) : null
 
 const keyAsText = (key: StoredKey): object =>
-  'sealed' in key ? { name: key.name, publicKey: key.publicKey, sealed: hex(key.sealed) } : { secretKey: hex(key.secretKey), name: key.name }
+  'sealed' in key
+    ? { name: key.name, publicKey: key.publicKey, sealed: hex(key.sealed) }
+    : { secretKey: hex(key.secretKey), name: key.name }
 
 function keyFromText(text: unknown): unknown {
   const { name, secretKey, publicKey, sealed } = Object(text) as Record<string, unknown>
-  return sealed === undefined ? { name, secretKey: bytesOf(secretKey, 'hex') } : { name, publicKey, sealed: bytesOf(sealed, 'hex') }
+  return sealed === undefined
+    ? { name, secretKey: bytesOf(secretKey, 'hex') }
+    : { name, publicKey, sealed: bytesOf(sealed, 'hex') }
 }
 
 export const encodeJson = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value))

@@ -45,7 +45,9 @@ const WRITER_SCRIPT = `
 describe('LevelStore', () => {
   it('keeps every acknowledged write and no partial write after kill -9', async () => {
     const directory = join(root, 'killed')
-    const writer = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', WRITER_SCRIPT, directory], { stdio: ['ignore', 'pipe', 'inherit'] })
+    const writer = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', WRITER_SCRIPT, directory], {
+      stdio: ['ignore', 'pipe', 'inherit']
+    })
     let committedHeight = 0
     for await (const line of createInterface({ input: writer.stdout })) {
       committedHeight = Number(line)
@@ -56,7 +58,9 @@ describe('LevelStore', () => {
     const stored = await store.load()
     const final = stored?.final.height ?? 0
     expect(final).toBeGreaterThanOrEqual(committedHeight)
-    expect(stored?.certificates.map(certificate => certificate.height)).toEqual(Array.from({ length: final }, (_, i) => i + 1))
+    expect(stored?.certificates.map(certificate => certificate.height)).toEqual(
+      Array.from({ length: final }, (_, i) => i + 1)
+    )
     // The only extra data allowed is a vote for the next height and its block.
     const votes = stored?.votes ?? []
     expect(votes.every(vote => vote.height === final + 1)).toBe(true)
@@ -67,7 +71,12 @@ describe('LevelStore', () => {
 
   it('reports the block count without scanning keys, and counts once if an earlier release stored no count', async () => {
     const directory = join(root, 'counted')
-    const block = (height: number, name = 'aa') => ({ hash: `${name}0${height}`, height, bytes: Uint8Array.of(height), subjects: [] })
+    const block = (height: number, name = 'aa') => ({
+      hash: `${name}0${height}`,
+      height,
+      bytes: Uint8Array.of(height),
+      subjects: []
+    })
     const first = await openLevelStore(directory, null)
     await first.commit({ ...EMPTY_BATCH, blocks: [block(1), block(2), block(2, 'bb'), block(3)] })
     await first.commit({ ...EMPTY_BATCH, blocks: [block(3), block(4)], removeBlocks: [block(2, 'bb').hash, 'ff'] })
@@ -97,7 +106,10 @@ describe('LevelStore', () => {
   it('suggests --data when the directory cannot be used', async () => {
     const file = join(root, 'a-file')
     await writeFile(file, '')
-    await expect(openLevelStore(file, null)).rejects.toMatchObject({ code: 'denied', message: expect.stringContaining('--data') })
+    await expect(openLevelStore(file, null)).rejects.toMatchObject({
+      code: 'denied',
+      message: expect.stringContaining('--data')
+    })
   })
 
   it('moves a discarded chain aside instead of deleting it', async () => {
@@ -120,7 +132,7 @@ describe('LevelStore', () => {
     await again.close()
   })
 
-  it('fails with \'damaged\' when the LevelDB files are corrupt', async () => {
+  it("fails with 'damaged' when the LevelDB files are corrupt", async () => {
     const directory = join(root, 'damaged')
     const store = await openLevelStore(directory, null)
     await store.close()

@@ -17,7 +17,20 @@ import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
 import { Transaction } from '../../node/storage/store/transaction'
 import type { Changes, StorageBackend, StoreQuery, Removal, Step } from '../../node/storage/store/transaction'
 import { newWriterId } from '../writerId'
-import { decodeBlock, decodeMeta, decodeRow, entriesOf, encodeJson, keysOf, keyRangeOf, decodeJson, parseHeightKey, toPlainBytes, decodeSubjects, prefixRange } from './levelRows'
+import {
+  decodeBlock,
+  decodeMeta,
+  decodeRow,
+  entriesOf,
+  encodeJson,
+  keysOf,
+  keyRangeOf,
+  decodeJson,
+  parseHeightKey,
+  toPlainBytes,
+  decodeSubjects,
+  prefixRange
+} from './levelRows'
 import { Mutex } from './mutex'
 
 /** Increment this when the meaning of a key changes, and make `migrate` convert the older data. */
@@ -42,7 +55,8 @@ const replacementPathOf = (directory: string): string => `${directory}-new`
 type Level = ClassicLevel<string, Uint8Array>
 type Operation = { type: 'put'; key: string; value: Uint8Array } | { type: 'del'; key: string }
 
-const createLevel = (directory: string): Level => new ClassicLevel<string, Uint8Array>(directory, { keyEncoding: 'utf8', valueEncoding: 'view' })
+const createLevel = (directory: string): Level =>
+  new ClassicLevel<string, Uint8Array>(directory, { keyEncoding: 'utf8', valueEncoding: 'view' })
 const put = (key: string, value: Uint8Array): Operation => ({ type: 'put', key, value })
 const del = (key: string): Operation => ({ type: 'del', key })
 
@@ -56,7 +70,8 @@ const del = (key: string): Operation => ({ type: 'del', key })
 export async function openLevelStore(directory: string, openWatermark: OpenWatermark | null): Promise<NodeStore> {
   // Recover from a crash between the two renames in `moveAside`. The replacement is complete and
   // holds the key.
-  if (!existsSync(directory) && existsSync(replacementPathOf(directory))) await rename(replacementPathOf(directory), directory)
+  if (!existsSync(directory) && existsSync(replacementPathOf(directory)))
+    await rename(replacementPathOf(directory), directory)
   const backend = new LevelBackend(directory)
   await backend.open()
   return new BackendStore(backend, { openWatermark, ownerRecord: NO_OWNER_RECORD })
@@ -101,10 +116,17 @@ class LevelBackend implements StorageBackend {
     const version = stored === undefined ? 1 : Number(decodeJson(stored))
     if (version === FORMAT_VERSION) return
     if (version !== 1)
-      throw new StoreError('unavailable', `${this.directory} was written by a newer version of the server. Use that version, or choose another directory with --data.`)
+      throw new StoreError(
+        'unavailable',
+        `${this.directory} was written by a newer version of the server. Use that version, or choose another directory with --data.`
+      )
     const votes = await this.db.keys(prefixRange('v/')).all()
     const snapshots = await this.db.keys(prefixRange('s/')).all()
-    await this.batch([...snapshots.map(del), put('m/promises', encodeJson(votes.length)), put('m/version', encodeJson(FORMAT_VERSION))])
+    await this.batch([
+      ...snapshots.map(del),
+      put('m/promises', encodeJson(votes.length)),
+      put('m/version', encodeJson(FORMAT_VERSION))
+    ])
   }
 
   read<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
@@ -121,12 +143,16 @@ class LevelBackend implements StorageBackend {
   }
 
   private async runQuery(query: StoreQuery): Promise<unknown[]> {
-    if ('roots' in query) return (await this.db.keys(prefixRange(query.roots === 'chunks' ? 'k/' : 'a/')).all()).map(key => key.slice(2))
+    if ('roots' in query)
+      return (await this.db.keys(prefixRange(query.roots === 'chunks' ? 'k/' : 'a/')).all()).map(key => key.slice(2))
     if ('range' in query) return this.readRange(query)
     const { get, keys } = query
     if (get === 'blocks') return this.readBlocks(keys)
     const values = await this.db.getMany(keys.map(key => `${get === 'meta' ? 'm' : 'k'}/${key}`))
-    return values.map((value, i) => value && (get === 'meta' ? decodeMeta(keys[i]!, value) : { root: keys[i], bytes: toPlainBytes(value) }))
+    return values.map(
+      (value, i) =>
+        value && (get === 'meta' ? decodeMeta(keys[i]!, value) : { root: keys[i], bytes: toPlainBytes(value) })
+    )
   }
 
   private async readRange(query: Extract<StoreQuery, { range: unknown }>): Promise<unknown[]> {
@@ -139,12 +165,16 @@ class LevelBackend implements StorageBackend {
   }
 
   private async readBlocks(hashes: readonly string[]): Promise<unknown[]> {
-    const [values, subjects] = await Promise.all(['b', 'u'].map(prefix => this.db.getMany(hashes.map(hash => `${prefix}/${hash}`))))
+    const [values, subjects] = await Promise.all(
+      ['b', 'u'].map(prefix => this.db.getMany(hashes.map(hash => `${prefix}/${hash}`)))
+    )
     return hashes.map((hash, i) => values![i] && decodeBlock(hash, values![i], subjects![i]))
   }
 
   private async apply({ removals, additions }: Changes): Promise<void> {
-    const removedKeys = (await Promise.all(removals.map(async removal => ('row' in removal ? keysOf(removal) : this.keysInRange(removal))))).flat()
+    const removedKeys = (
+      await Promise.all(removals.map(async removal => ('row' in removal ? keysOf(removal) : this.keysInRange(removal))))
+    ).flat()
     const entries = additions.flatMap(entriesOf)
     const countDelta = await this.blockCountDelta(
       removedKeys,
@@ -177,7 +207,8 @@ class LevelBackend implements StorageBackend {
     const keys = this.db.keys(keyRangeOf({ range: 'blocks' }))
     try {
       let count = 0
-      for (let read = await keys.nextv(KEY_BATCH_SIZE); read.length > 0; read = await keys.nextv(KEY_BATCH_SIZE)) count += read.length
+      for (let read = await keys.nextv(KEY_BATCH_SIZE); read.length > 0; read = await keys.nextv(KEY_BATCH_SIZE))
+        count += read.length
       return count
     } finally {
       await keys.close()
@@ -189,7 +220,9 @@ class LevelBackend implements StorageBackend {
     if (table !== 'blocks') return listed
     const positions = listed.map(parseHeightKey)
     const subjects = await this.db.getMany(positions.map(({ hash }) => `u/${hash}`))
-    return positions.flatMap((position, i) => keysOf({ table, row: { ...position, subjects: decodeSubjects(subjects[i]) } }))
+    return positions.flatMap((position, i) =>
+      keysOf({ table, row: { ...position, subjects: decodeSubjects(subjects[i]) } })
+    )
   }
 
   private batch(operations: Operation[]): Promise<void> {
@@ -200,7 +233,13 @@ class LevelBackend implements StorageBackend {
     return this.runExclusive(async () => {
       const [lowest] = await this.db.keys({ ...keyRangeOf({ range: 'blocks' }), limit: 1 }).all()
       const lowestBlock = lowest === undefined ? 0 : parseHeightKey(lowest).height
-      return { kind: 'disk', ...(await diskUsage(this.directory)), persisted: true, blocks: this.blockCount, lowestBlock }
+      return {
+        kind: 'disk',
+        ...(await diskUsage(this.directory)),
+        persisted: true,
+        blocks: this.blockCount,
+        lowestBlock
+      }
     })
   }
 
@@ -232,7 +271,8 @@ class LevelBackend implements StorageBackend {
     try {
       const stored: Operation[] = []
       for (const kind of ['m', 'v'])
-        for (const [key, value] of await this.db.iterator(prefixRange(`${kind}/`)).all()) if (!CHAIN_META_KEYS.includes(key)) stored.push(put(key, value))
+        for (const [key, value] of await this.db.iterator(prefixRange(`${kind}/`)).all())
+          if (!CHAIN_META_KEYS.includes(key)) stored.push(put(key, value))
       await rm(next, { recursive: true, force: true })
       await mkdir(next, { mode: 0o700 })
       replacement = createLevel(next)
@@ -324,19 +364,38 @@ async function diskUsage(directory: string): Promise<{ usedBytes: number | null;
  */
 function toStoreError(error: unknown, directory: string): StoreError {
   if (error instanceof StoreError) return error
-  const { code, message, cause } = Object(error) as { code?: string; message?: string; cause?: { code?: string; message?: string } }
+  const { code, message, cause } = Object(error) as {
+    code?: string
+    message?: string
+    cause?: { code?: string; message?: string }
+  }
   const codes = [code, cause?.code]
   const text = `${message ?? String(error)} ${cause?.message ?? ''}`
   if (codes.includes('LEVEL_LOCKED'))
-    return new StoreError('denied', `${directory} is in use by another process. Stop that server, or choose another directory with --data.`)
-  if (codes.includes('EACCES') || codes.includes('EPERM') || codes.includes('EROFS') || /permission denied|read-only file system/i.test(text)) {
-    return new StoreError('denied', `${directory} cannot be written: permission denied. Choose another directory with --data, or change its owner.`)
+    return new StoreError(
+      'denied',
+      `${directory} is in use by another process. Stop that server, or choose another directory with --data.`
+    )
+  if (
+    codes.includes('EACCES') ||
+    codes.includes('EPERM') ||
+    codes.includes('EROFS') ||
+    /permission denied|read-only file system/i.test(text)
+  ) {
+    return new StoreError(
+      'denied',
+      `${directory} cannot be written: permission denied. Choose another directory with --data, or change its owner.`
+    )
   }
-  if (codes.includes('ENOTDIR') || codes.includes('EEXIST')) return new StoreError('denied', `${directory} is not a directory. Choose another one with --data.`)
+  if (codes.includes('ENOTDIR') || codes.includes('EEXIST'))
+    return new StoreError('denied', `${directory} is not a directory. Choose another one with --data.`)
   if (codes.includes('ENOSPC') || /no space left/i.test(text))
     return new StoreError('full', `The disk that holds ${directory} is full. Free some space and start again.`)
   if (codes.includes('LEVEL_CORRUPTION'))
-    return new StoreError('damaged', `The database in ${directory} is damaged. Move it elsewhere and start again to download the chain from peers.`)
+    return new StoreError(
+      'damaged',
+      `The database in ${directory} is damaged. Move it elsewhere and start again to download the chain from peers.`
+    )
   if (codes.includes('LEVEL_DATABASE_NOT_OPEN')) return new StoreError('closed', 'The store was closed.')
   return new StoreError('unavailable', `The database in ${directory} failed: ${text.trim()}`)
 }

@@ -7,7 +7,10 @@ import type { PlotFileHandle, PlotFolder } from '../../node/plots/plotStorage'
 function toPlotError(error: unknown, path: string): PlotError {
   const { code, message } = error as NodeJS.ErrnoException
   if (code === 'ENOSPC' || code === 'EDQUOT')
-    return new PlotError('storage-full', 'The disk is full. Remove a plot or free some space, then continue. Your progress so far is kept.')
+    return new PlotError(
+      'storage-full',
+      'The disk is full. Remove a plot or free some space, then continue. Your progress so far is kept.'
+    )
   return new PlotError('storage-denied', `${path} cannot be used: ${message}.`)
 }
 
@@ -45,7 +48,8 @@ async function openFile(path: string): Promise<PlotFileHandle> {
       }),
     write: (at, bytes) =>
       withPlotErrors(path, async () => {
-        for (let done = 0; done < bytes.length;) done += (await file.write(bytes, done, bytes.length - done, at + done)).bytesWritten
+        for (let done = 0; done < bytes.length;)
+          done += (await file.write(bytes, done, bytes.length - done, at + done)).bytesWritten
       }),
     flush: () => withPlotErrors(path, () => file.datasync()),
     close: () => file.close()

@@ -27,7 +27,8 @@ beforeEach(() => {
   fsMock.opened.length = 0
 })
 
-const openWatermark = (name: string) => watermarksInFolder(folder, () => name)(Uint8Array.of(1), { secretKey: new Uint8Array(32), name: 'Ada' }, 1)
+const openWatermark = (name: string) =>
+  watermarksInFolder(folder, () => name)(Uint8Array.of(1), { secretKey: new Uint8Array(32), name: 'Ada' }, 1)
 /** A closed handle has the file descriptor -1. */
 const openHandleCount = () => fsMock.opened.filter(({ fd }) => fd !== -1).length
 
@@ -39,7 +40,7 @@ it('creates the watermark file where folders cannot be synced, as on Windows, an
   expect(openHandleCount()).toBe(0)
 })
 
-it('fails with \'denied\' on an I/O error and leaves no file open (R6)', async () => {
+it("fails with 'denied' on an I/O error and leaves no file open (R6)", async () => {
   fsMock.code = 'EIO'
   await expect(openWatermark('broken')).rejects.toMatchObject({ code: 'denied' })
   expect([fsMock.opened.length, openHandleCount()]).toEqual([2, 0])

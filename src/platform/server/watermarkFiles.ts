@@ -17,7 +17,10 @@ const FILE_BYTES = 1024
  * @param fileNameOf returns the name of the watermark file, which must be unique per key and
  *   network
  */
-export function watermarksInFolder(folder: string, fileNameOf: (genesis: Uint8Array, identity: Identity) => string): OpenWatermark {
+export function watermarksInFolder(
+  folder: string,
+  fileNameOf: (genesis: Uint8Array, identity: Identity) => string
+): OpenWatermark {
   return async (genesis, identity, writer) => {
     const path = join(folder, fileNameOf(genesis, identity))
     try {

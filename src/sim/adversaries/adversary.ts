@@ -197,8 +197,10 @@ export class Adversary {
     if (this.kind === 'silent') return null
     if (this.kind === 'stalledServer') return kind === 'chunksReply' || kind === 'manifestReply' ? null : honestReply
     if (this.kind !== 'lyingSnapshot') return honestReply
-    if (kind === 'chunksReply') return { kind, value: { chunks: value.chunks.map(chunk => (chunk.length === 0 ? chunk : this.#corrupt(chunk))) } }
-    if (kind !== 'manifestReply' || !this.random.chance(CORRUPT_MANIFEST_PERMILLE) || value.manifest.length === 0) return honestReply
+    if (kind === 'chunksReply')
+      return { kind, value: { chunks: value.chunks.map(chunk => (chunk.length === 0 ? chunk : this.#corrupt(chunk))) } }
+    if (kind !== 'manifestReply' || !this.random.chance(CORRUPT_MANIFEST_PERMILLE) || value.manifest.length === 0)
+      return honestReply
     return { kind, value: { ...value, manifest: this.#corrupt(value.manifest) } }
   }
 
@@ -211,7 +213,10 @@ export class Adversary {
 
   #replayed(): OutgoingMessage[] {
     if (this.#captured.length === 0) return []
-    return Array.from({ length: REPLAYS_PER_MESSAGE }, () => ({ ...this.random.pick(this.#captured), to: this.others.filter(() => this.random.chance(500)) }))
+    return Array.from({ length: REPLAYS_PER_MESSAGE }, () => ({
+      ...this.random.pick(this.#captured),
+      to: this.others.filter(() => this.random.chance(500))
+    }))
   }
 
   /** Registers one more sybil agent, up to `MAX_SYBILS`. */
@@ -219,8 +224,16 @@ export class Adversary {
     if (this.#sybils.length >= MAX_SYBILS) return []
     const sybil = createInsecureSigner(this.random.bytes(32))
     this.#sybils.push(sybil)
-    const payload = encode(RegisterPayload, { name: nameToBytes(`Sybil ${this.#sybils.length}`), personality: 0, traitsHash: new Uint8Array(32) })
-    const transaction = signTransaction(this.core.networkId, { kind: TX_REGISTER, sender: sybil.publicKey, nonce: 0, fee: 0n, payload }, sybil)
+    const payload = encode(RegisterPayload, {
+      name: nameToBytes(`Sybil ${this.#sybils.length}`),
+      personality: 0,
+      traitsHash: new Uint8Array(32)
+    })
+    const transaction = signTransaction(
+      this.core.networkId,
+      { kind: TX_REGISTER, sender: sybil.publicKey, nonce: 0, fee: 0n, payload },
+      sybil
+    )
     return [{ topic: 'tx', bytes: encodeMessage('transaction', transaction), to: this.others }]
   }
 
@@ -234,7 +247,11 @@ export class Adversary {
     let best = decoded.value.value
     for (let i = 0; i < GRIND_VARIANTS; i++) {
       const variant = this.#conflictingBlock(decoded.value.value, BigInt(i + 1))
-      if (variant !== null && compareBytes(blockHash(this.core.networkId, variant.header), blockHash(this.core.networkId, best.header)) < 0) best = variant
+      if (
+        variant !== null &&
+        compareBytes(blockHash(this.core.networkId, variant.header), blockHash(this.core.networkId, best.header)) < 0
+      )
+        best = variant
     }
     return encodeMessage('announce', best)
   }
@@ -250,8 +267,21 @@ export class Adversary {
     return encodeMessage('announce', this.#blockOn(parent, header, timestamp, parentCertificate))
   }
 
-  #blockOn(parent: BlockEntry, turn: Turn, timestamp: number, parentCertificate: Announce['parentCertificate']): Announce {
-    const built = buildBlock(this.core.rules, parent.state!, parent.hashBytes, this.signer, { rank: turn.rank, claim: turn.claim }, timestamp, [])
+  #blockOn(
+    parent: BlockEntry,
+    turn: Turn,
+    timestamp: number,
+    parentCertificate: Announce['parentCertificate']
+  ): Announce {
+    const built = buildBlock(
+      this.core.rules,
+      parent.state!,
+      parent.hashBytes,
+      this.signer,
+      { rank: turn.rank, claim: turn.claim },
+      timestamp,
+      []
+    )
     const signature = this.signer.sign(proposalBytes(this.core.networkId, blockHash(this.core.networkId, built.header)))
     return { header: built.header, signature, parentCertificate, body: [built.transactions] }
   }
@@ -260,7 +290,10 @@ export class Adversary {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return
     const { header } = decoded.value.value
-    this.#toImpersonate = [...this.#toImpersonate.filter(other => other.header.height >= header.height), decoded.value.value].slice(-MAX_CAPTURED_CLAIMS)
+    this.#toImpersonate = [
+      ...this.#toImpersonate.filter(other => other.header.height >= header.height),
+      decoded.value.value
+    ].slice(-MAX_CAPTURED_CLAIMS)
     if (header.claim.length === 0 || !equalBytes(header.proposer, this.signer.publicKey)) return
     this.#ownPastTurns.push({ rank: header.rank, claim: header.claim })
     if (this.#ownPastTurns.length > MAX_CAPTURED_CLAIMS) this.#ownPastTurns.shift()
@@ -294,7 +327,11 @@ export class Adversary {
     const nonce = this.#ownNonce()
     if (nonce === null) return []
     const payload = encode(HeartbeatPayload, { height: this.core.tree.final.height, hash: this.random.bytes(32) })
-    const heartbeat = signTransaction(this.core.networkId, { kind: TX_HEARTBEAT, sender: this.signer.publicKey, nonce, fee: 9n, payload }, this.signer)
+    const heartbeat = signTransaction(
+      this.core.networkId,
+      { kind: TX_HEARTBEAT, sender: this.signer.publicKey, nonce, fee: 9n, payload },
+      this.signer
+    )
     return [{ topic: 'tx', bytes: encodeMessage('transaction', heartbeat), to: this.others }]
   }
 
@@ -305,13 +342,32 @@ export class Adversary {
     const nonce = this.#ownNonce()
     if (nonce === null) return []
     const blocks = Array.from({ length: FLOOD_BLOCKS }, (): OutgoingMessage => {
-      const header = { ...final.header, height: final.height + FLOOD_HEIGHT, parent: this.random.bytes(32), proposer: this.signer.publicKey }
+      const header = {
+        ...final.header,
+        height: final.height + FLOOD_HEIGHT,
+        parent: this.random.bytes(32),
+        proposer: this.signer.publicKey
+      }
       const signature = this.signer.sign(proposalBytes(core.networkId, blockHash(core.networkId, header)))
-      return { topic: 'announce', bytes: encodeMessage('announce', { header, signature, parentCertificate: [], body: [] }), to: this.others }
+      return {
+        topic: 'announce',
+        bytes: encodeMessage('announce', { header, signature, parentCertificate: [], body: [] }),
+        to: this.others
+      }
     })
     const transactions = Array.from({ length: FLOOD_TRANSACTIONS }, (): OutgoingMessage => {
-      const unsigned = { kind: TX_LEAVE, sender: this.signer.publicKey, nonce: nonce + 2 + this.#flooded++, fee: 0n, payload: new Uint8Array(0) }
-      return { topic: 'tx', bytes: encodeMessage('transaction', signTransaction(core.networkId, unsigned, this.signer)), to: this.others }
+      const unsigned = {
+        kind: TX_LEAVE,
+        sender: this.signer.publicKey,
+        nonce: nonce + 2 + this.#flooded++,
+        fee: 0n,
+        payload: new Uint8Array(0)
+      }
+      return {
+        topic: 'tx',
+        bytes: encodeMessage('transaction', signTransaction(core.networkId, unsigned, this.signer)),
+        to: this.others
+      }
     })
     return [...blocks, ...transactions]
   }
@@ -319,8 +375,14 @@ export class Adversary {
   #inflateFinalHeight(bytes: Uint8Array): Uint8Array {
     const decoded = decodeMessage(bytes, ['presence'])
     if (!decoded.ok) return bytes
-    const presence: Presence = { ...decoded.value.value, finalHeight: decoded.value.value.finalHeight + this.random.between(3, 1_000_000) }
-    return encodeMessage('presence', { ...presence, signature: this.signer.sign(presenceBytes(this.core.networkId, presence)) })
+    const presence: Presence = {
+      ...decoded.value.value,
+      finalHeight: decoded.value.value.finalHeight + this.random.between(3, 1_000_000)
+    }
+    return encodeMessage('presence', {
+      ...presence,
+      signature: this.signer.sign(presenceBytes(this.core.networkId, presence))
+    })
   }
 
   /**
@@ -334,7 +396,11 @@ export class Adversary {
       for (const entry of tree.at(height)) {
         for (const kind of [VOTE_NOTARISE, VOTE_FINALISE]) {
           const vote = signVote(networkId, { kind, height, hash: entry.hashBytes }, this.signer)
-          outgoing.push({ topic: 'vote', bytes: encodeMessage('vote', vote), to: this.others.filter(() => this.random.chance(700)) })
+          outgoing.push({
+            topic: 'vote',
+            bytes: encodeMessage('vote', vote),
+            to: this.others.filter(() => this.random.chance(700))
+          })
         }
       }
     }
@@ -355,7 +421,9 @@ export class Adversary {
     return [
       { topic: 'announce', bytes, to: left },
       { topic: 'announce', bytes: encodeMessage('announce', conflicting), to: right },
-      ...(this.kind !== 'twoFaces' ? [...this.#voteFor(decoded.value.value, left), ...this.#voteFor(conflicting, right)] : [])
+      ...(this.kind !== 'twoFaces'
+        ? [...this.#voteFor(decoded.value.value, left), ...this.#voteFor(conflicting, right)]
+        : [])
     ]
   }
 
@@ -375,12 +443,19 @@ export class Adversary {
     const { core } = this
     const parent = [...core.tree.all()].find(entry => equalBytes(entry.hashBytes, announce.header.parent))
     const own = parent?.state?.agent(this.signer.publicKey)
-    if (parent?.state == null || own == null || !equalBytes(announce.header.proposer, this.signer.publicKey)) return null
+    if (parent?.state == null || own == null || !equalBytes(announce.header.proposer, this.signer.publicKey))
+      return null
     const { height, hashBytes } = core.tree.final
     const payload = encode(HeartbeatPayload, { height, hash: hashBytes })
-    const heartbeat = signTransaction(core.networkId, { kind: TX_HEARTBEAT, sender: this.signer.publicKey, nonce: own.nonce, fee, payload }, this.signer)
+    const heartbeat = signTransaction(
+      core.networkId,
+      { kind: TX_HEARTBEAT, sender: this.signer.publicKey, nonce: own.nonce, fee, payload },
+      this.signer
+    )
     const { rank, claim, timestamp } = announce.header
-    const built = buildBlock(core.rules, parent.state, parent.hashBytes, this.signer, { rank, claim }, timestamp, [heartbeat])
+    const built = buildBlock(core.rules, parent.state, parent.hashBytes, this.signer, { rank, claim }, timestamp, [
+      heartbeat
+    ])
     const hash = blockHash(core.networkId, built.header)
     if (equalBytes(hash, blockHash(core.networkId, announce.header))) return null
     return {

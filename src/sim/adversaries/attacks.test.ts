@@ -23,18 +23,26 @@ describe('attacks', () => {
     }
   })
 
-  it.each<AdversaryKind>(['lateShow', 'phantom', 'gate', 'clone'])('the %s attack violates no safety invariant while f < n/3', behaviour => {
-    const run = attack(behaviour, 60_000)
-    const scenario = { ...run.scenario, rowLimit: 0, singleProposal: false, pauseLimitMs: 0, keepsSeats: false }
-    const simulation = new Simulation(scenario, platform, {}, run.plan)
-    simulation.runUntil(SIM_EPOCH_MS + 60_000)
-    expect(simulation.checkers.height).toBeGreaterThan(3)
-  })
+  it.each<AdversaryKind>(['lateShow', 'phantom', 'gate', 'clone'])(
+    'the %s attack violates no safety invariant while f < n/3',
+    behaviour => {
+      const run = attack(behaviour, 60_000)
+      const scenario = { ...run.scenario, rowLimit: 0, singleProposal: false, pauseLimitMs: 0, keepsSeats: false }
+      const simulation = new Simulation(scenario, platform, {}, run.plan)
+      simulation.runUntil(SIM_EPOCH_MS + 60_000)
+      expect(simulation.checkers.height).toBeGreaterThan(3)
+    }
+  )
 
   it('does not remove honest validators when one Byzantine node of four disrupts several consecutive rounds (R14)', () => {
     const { scenario, plan } = attack('heldVote', 60_000, { seed: 32, nodes: 4, byzantine: 1, rules: LEAVING_RULES })
     const anchors: string[] = []
-    const simulation = new Simulation(scenario, platform, { event: (_, { kind }) => kind === 'anchored' && anchors.push(kind) }, plan)
+    const simulation = new Simulation(
+      scenario,
+      platform,
+      { event: (_, { kind }) => kind === 'anchored' && anchors.push(kind) },
+      plan
+    )
     let largestJump = 0
     for (let height = 0; simulation.now < SIM_EPOCH_MS + 60_000;) {
       simulation.runUntil(simulation.now + 100)
@@ -57,7 +65,20 @@ describe('attacks', () => {
 
   it('forwards gossip to a node that the author cannot reach, with few duplicates', () => {
     const heights = [true, false].map(forwardsGossip => {
-      const simulation = new Simulation({ ...STANDARD, ...FAULT_FREE, seed: 1, nodes: 4, virtualMs: 40_000, handsOn: forwardsGossip, rules: STATE_VERSION }, platform, {}, [])
+      const simulation = new Simulation(
+        {
+          ...STANDARD,
+          ...FAULT_FREE,
+          seed: 1,
+          nodes: 4,
+          virtualMs: 40_000,
+          handsOn: forwardsGossip,
+          rules: STATE_VERSION
+        },
+        platform,
+        {},
+        []
+      )
       // Node 3 is connected only to node 2.
       simulation.network.partition([3], false, [2])
       simulation.runUntil(SIM_EPOCH_MS + 40_000)

@@ -79,7 +79,13 @@ export type AttackOptions = Pick<Scenario, 'seed' | 'mode' | 'nodes' | 'byzantin
 /** Returns the family that an attack runs on by default. */
 export const defaultFamilyFor = (behaviour: AdversaryKind): string => SETUPS[behaviour]?.family ?? STANDARD.family
 
-export function attackRun({ behaviour, leaks, family = defaultFamilyFor(behaviour), nodes, ...options }: AttackOptions): Run {
+export function attackRun({
+  behaviour,
+  leaks,
+  family = defaultFamilyFor(behaviour),
+  nodes,
+  ...options
+}: AttackOptions): Run {
   const setup = SETUPS[behaviour] ?? {}
   const { byzantine, virtualMs } = options
   const clones = behaviour === 'clone' ? byzantine : 0
@@ -99,7 +105,12 @@ export function attackRun({ behaviour, leaks, family = defaultFamilyFor(behaviou
     newcomers,
     healAtMs: setup.hasPartitions === true ? virtualMs : 0
   }
-  const adversaries = Array.from({ length: byzantine + clones }, (_, i): Fault => ({ kind: 'liar', node: nodes + newcomers - byzantine + i, lie: behaviour, at: ATTACK_START_MS }))
+  const adversaries = Array.from({ length: byzantine + clones }, (_, i): Fault => ({
+    kind: 'liar',
+    node: nodes + newcomers - byzantine + i,
+    lie: behaviour,
+    at: ATTACK_START_MS
+  }))
   return { scenario, plan: [...adversaries, ...(setup.hasPartitions === true ? planPartitions(scenario) : [])] }
 }
 
@@ -116,7 +127,14 @@ function planPartitions({ seed, nodes, byzantine, clones, leakAfter, blockInterv
     const left = honest.filter(() => random.chance(400))
     const durationMs = leakAfter > 0 ? leakAfter * blockIntervalMs + BEYOND_LEAK_MS : random.between(...PARTITIONED_MS)
     const until = Math.min(virtualMs, at + durationMs)
-    faults.push({ kind: 'partition', left: clones > 0 ? [...left, ...adversaries] : left, oneWay: false, ...(clones > 0 ? {} : { both: adversaries }), at, until })
+    faults.push({
+      kind: 'partition',
+      left: clones > 0 ? [...left, ...adversaries] : left,
+      oneWay: false,
+      ...(clones > 0 ? {} : { both: adversaries }),
+      at,
+      until
+    })
     at = until + random.between(...CONNECTED_MS)
   }
   return faults

@@ -31,8 +31,10 @@ export class Censor extends Adversary {
   #root: Uint8Array | null = null
 
   override react(): OutgoingMessage[] {
-    const victim = this.kind === 'starve' ? this.#members.find(key => key !== cachedHex(this.signer.publicKey)) : undefined
-    const isAllowed = ({ sender }: Transaction): boolean => equalBytes(sender, this.signer.publicKey) || (this.kind === 'starve' && cachedHex(sender) !== victim)
+    const victim =
+      this.kind === 'starve' ? this.#members.find(key => key !== cachedHex(this.signer.publicKey)) : undefined
+    const isAllowed = ({ sender }: Transaction): boolean =>
+      equalBytes(sender, this.signer.publicKey) || (this.kind === 'starve' && cachedHex(sender) !== victim)
     if (this.core.mempool.size > 0) this.core.mempool.prune(transaction => !isAllowed(transaction))
     return []
   }
@@ -50,7 +52,8 @@ export class Censor extends Adversary {
   override nextIntent(): Intent | null {
     const { publicKey } = this.signer
     const own = this.kind === 'upstart' ? this.core.agent(publicKey) : null
-    if (own === null || this.core.mempool.of(publicKey).some(({ kind }) => kind === TX_PLOT || kind === TX_DEPOSIT)) return null
+    if (own === null || this.core.mempool.of(publicKey).some(({ kind }) => kind === TX_PLOT || kind === TX_DEPOSIT))
+      return null
     const { state } = this.core.head()
     const plots = state?.plots() ?? []
     const leafFunction = leafFunctionFor(state?.requiresPagedPlots ?? true)
@@ -62,6 +65,8 @@ export class Censor extends Adversary {
         leafFunction,
         root: (this.#root ??= plotRoot(publicKey, PLOT_SEED, UPSTART_LEAVES, leafFunction))
       }
-    return own.deposit === 0n && own.balance >= DEPOSIT ? composeIntent(TX_DEPOSIT, DepositPayload, { amount: DEPOSIT }) : null
+    return own.deposit === 0n && own.balance >= DEPOSIT
+      ? composeIntent(TX_DEPOSIT, DepositPayload, { amount: DEPOSIT })
+      : null
   }
 }

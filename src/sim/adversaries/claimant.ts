@@ -36,7 +36,14 @@ export class Claimant extends Adversary {
     const { state } = this.core.head()
     const isPending = this.core.mempool.of(publicKey).some(({ kind }) => kind === TX_PLOT)
     if (state === null || state.agent(publicKey) === null || isPending) return null
-    if (state.plots().some(({ owner, seed }) => equalBytes(owner, publicKey) && equalBytes(seed, FAKE_PLOT_BYTES))) return null
-    return { kind: 'plot', seed: FAKE_PLOT_BYTES, leaves: MAX_PLOT_LEAVES, leafFunction: leafFunctionFor(state.requiresPagedPlots), root: FAKE_PLOT_BYTES }
+    if (state.plots().some(({ owner, seed }) => equalBytes(owner, publicKey) && equalBytes(seed, FAKE_PLOT_BYTES)))
+      return null
+    return {
+      kind: 'plot',
+      seed: FAKE_PLOT_BYTES,
+      leaves: MAX_PLOT_LEAVES,
+      leafFunction: leafFunctionFor(state.requiresPagedPlots),
+      root: FAKE_PLOT_BYTES
+    }
   }
 }

@@ -21,7 +21,11 @@ export class Phantom extends Adversary {
     const { round } = this.core.rounds
     if (round === this.#round) return []
     this.#round = round
-    const vote = signVote(this.core.networkId, { kind: VOTE_NOTARISE, height: round, hash: this.random.bytes(32) }, this.signer)
+    const vote = signVote(
+      this.core.networkId,
+      { kind: VOTE_NOTARISE, height: round, hash: this.random.bytes(32) },
+      this.signer
+    )
     return [{ topic: 'vote', bytes: encodeMessage('vote', vote), to: [0] }]
   }
 }

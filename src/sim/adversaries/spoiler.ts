@@ -62,12 +62,23 @@ export class Spoiler extends Adversary {
     const votingStart = parent?.state == null ? null : this.#honestVotingStart(parent, header)
     if (votingStart === null) return [original]
     this.disruptedHeights.add(header.height)
-    const arrivingAt = (to: readonly number[], at: number): OutgoingMessage => ({ ...original, to, afterMs: Math.max(0, at - cabal.latencyMs[1] - core.now) })
+    const arrivingAt = (to: readonly number[], at: number): OutgoingMessage => ({
+      ...original,
+      to,
+      afterMs: Math.max(0, at - cabal.latencyMs[1] - core.now)
+    })
     const { honest } = cabal
-    if (this.kind === 'lateShow') return [arrivingAt([honest[header.height % honest.length]!], votingStart - EARLY_MS), arrivingAt(honest, votingStart + LATE_MS)]
+    if (this.kind === 'lateShow')
+      return [
+        arrivingAt([honest[header.height % honest.length]!], votingStart - EARLY_MS),
+        arrivingAt(honest, votingStart + LATE_MS)
+      ]
     this.#held = { height: header.height, hash: cachedHex(blockHash(core.networkId, header)) }
     // Choose just enough honest nodes to form a quorum together with all adversaries.
-    const receivers = Array.from({ length: this.#quorum - cabal.signers.length }, (_, i) => honest[(header.height + i) % honest.length]!)
+    const receivers = Array.from(
+      { length: this.#quorum - cabal.signers.length },
+      (_, i) => honest[(header.height + i) % honest.length]!
+    )
     return [arrivingAt(receivers, votingStart + HELD_MS)]
   }
 
@@ -89,7 +100,10 @@ export class Spoiler extends Adversary {
       if (header !== null && (best === null || family.compare(header, best) < 0)) best = header
     }
     if (best === null || family.compare(best, own) < 0) return null
-    return Math.max(family.voteTime(state, best, clock), family.proposalTime(state, best, best.proposer, clock) + cabal.latencyMs[0])
+    return Math.max(
+      family.voteTime(state, best, clock),
+      family.proposalTime(state, best, best.proposer, clock) + cabal.latencyMs[0]
+    )
   }
 
   get #quorum(): number {
@@ -128,7 +142,11 @@ export class Spoiler extends Adversary {
    */
   #releaseHeldVotes(): OutgoingMessage[] {
     const held = this.#held
-    if (held === null || !this.core.tree.at(held.height + 1).some(entry => entry.parent !== held.hash && !this.#isFromCoalition(entry))) return []
+    if (
+      held === null ||
+      !this.core.tree.at(held.height + 1).some(entry => entry.parent !== held.hash && !this.#isFromCoalition(entry))
+    )
+      return []
     this.#held = null
     return this.cabal.signers.map(signer => this.#vote(held.height, held.hash, signer))
   }

@@ -55,7 +55,17 @@ function snapshotOf(entry: BlockEntry) {
   const manifest = manifestOf(entry.state!)
   const chunks = manifest.chunkRefs.map(place => ({ root: place.root, bytes: chunkOf(entry.state!, place) }))
   const chunkRoots = [...new Set(chunks.map(({ root }) => root))]
-  return { snapshot: { height: entry.height, hash: entry.hash, stateRoot: toHex(manifest.stateRoot), at: 0, manifest: manifest.bytes, chunkRoots }, chunks }
+  return {
+    snapshot: {
+      height: entry.height,
+      hash: entry.hash,
+      stateRoot: toHex(manifest.stateRoot),
+      at: 0,
+      manifest: manifest.bytes,
+      chunkRoots
+    },
+    chunks
+  }
 }
 
 let checkers: Checkers
@@ -107,8 +117,14 @@ describe('safety checkers', () => {
     ]
     const twice = certificateFor(network, [a, b], first, VOTE_FINALISE)
     bad.push({ ...twice, signatures: [...twice.signatures, twice.signatures[0]!] })
-    for (const certificate of bad) expect(() => new Checkers(network.rules).checkCommit(0, withProof(certificate), EMPTY_STORE)).toThrow(/^S3/)
-    expect(() => commit(0, { ...good, certificates: [...good.certificates, stored(certificateFor(network, [d], first), first.hash)] })).toThrow(/^S3/)
+    for (const certificate of bad)
+      expect(() => new Checkers(network.rules).checkCommit(0, withProof(certificate), EMPTY_STORE)).toThrow(/^S3/)
+    expect(() =>
+      commit(0, {
+        ...good,
+        certificates: [...good.certificates, stored(certificateFor(network, [d], first), first.hash)]
+      })
+    ).toThrow(/^S3/)
   })
 
   it('rejects a certificate with a vote that an honest node never cast, even before its block is final (S3)', () => {
@@ -125,14 +141,26 @@ describe('safety checkers', () => {
   it('accepts a snapshot that no honest node has finalised only if enough votes for it exist (S3)', () => {
     const taken = { ...batch([first]), certificates: [], snapshot: snapshotOf(first) }
     expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
-    const finalise = (block: BlockEntry) => ({ kind: 'finalise' as const, height: block.height, hash: block.hash, parent: block.parent })
+    const finalise = (block: BlockEntry) => ({
+      kind: 'finalise' as const,
+      height: block.height,
+      hash: block.hash,
+      parent: block.parent
+    })
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     checkers.checkSigningRecord(0, finalise(second))
     expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     for (const node of [0, 1]) checkers.checkSigningRecord(node, finalise(second))
     commit(1, taken)
-    expect(() => commit(2, { ...taken, blocks: [storedBlock(rival)], snapshot: snapshotOf(rival), final: { height: 1, hash: rival.hash } })).toThrow(/^S1/)
+    expect(() =>
+      commit(2, {
+        ...taken,
+        blocks: [storedBlock(rival)],
+        snapshot: snapshotOf(rival),
+        final: { height: 1, hash: rival.hash }
+      })
+    ).toThrow(/^S1/)
     expect(() => commit(0, batch([rival], [a, b, d]))).toThrow(/^S1/)
   })
 
@@ -140,10 +168,15 @@ describe('safety checkers', () => {
     const third = makeBlock(network, second)
     for (const isSameChain of [true, false]) {
       checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
-      for (const { height, hash, parent } of [second, third]) for (const node of [0, 1]) checkers.checkSigningRecord(node, { kind: 'finalise', height, hash, parent })
+      for (const { height, hash, parent } of [second, third])
+        for (const node of [0, 1]) checkers.checkSigningRecord(node, { kind: 'finalise', height, hash, parent })
       commit(1, { ...batch([second]), certificates: [], snapshot: snapshotOf(second) })
-      checkers.checkCommit(1, batch([third], [a, b, d]), { ...EMPTY_STORE, block: hash => (hash === second.hash ? storedBlock(second) : null) })
-      const others = (): void => commit(0, isSameChain ? batch([first, second, third], [a, b, d]) : batch([rival, onRival], [a, b, d]))
+      checkers.checkCommit(1, batch([third], [a, b, d]), {
+        ...EMPTY_STORE,
+        block: hash => (hash === second.hash ? storedBlock(second) : null)
+      })
+      const others = (): void =>
+        commit(0, isSameChain ? batch([first, second, third], [a, b, d]) : batch([rival, onRival], [a, b, d]))
       if (isSameChain) others()
       else expect(others).toThrow(/^S1/)
     }
@@ -156,20 +189,37 @@ describe('safety checkers', () => {
   })
 
   it('detects conflicting votes in either order, votes that were not stored, and two proposals on one parent (S5)', () => {
-    const row = (kind: 'notarise' | 'finalise', block: BlockEntry) => ({ kind, height: 1, hash: block.hash, parent: block.parent })
+    const row = (kind: 'notarise' | 'finalise', block: BlockEntry) => ({
+      kind,
+      height: 1,
+      hash: block.hash,
+      parent: block.parent
+    })
     checkers.checkSigningRecord(0, row('notarise', first))
     checkers.checkSigningRecord(0, row('notarise', rival))
     expect(() => checkers.checkSigningRecord(0, row('finalise', first))).toThrow(/^S5/)
     checkers.checkSigningRecord(1, row('finalise', first))
     expect(() => checkers.checkSigningRecord(1, row('notarise', rival))).toThrow(/^S5/)
-    expect(() => checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, rival, VOTE_FINALISE) } as never)).toThrow(/^S5/)
+    expect(() =>
+      checkers.checkPublished(1, b.publicKey, {
+        kind: 'vote',
+        value: voteFor(network, b, rival, VOTE_FINALISE)
+      } as never)
+    ).toThrow(/^S5/)
     checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, first, VOTE_FINALISE) } as never)
     // R6 requires a stored record before any signature is published, even for the node's first
     // vote.
-    expect(() => checkers.checkPublished(3, d.publicKey, { kind: 'vote', value: voteFor(network, d, first) } as never)).toThrow(/^S5.*disk/)
+    expect(() =>
+      checkers.checkPublished(3, d.publicKey, { kind: 'vote', value: voteFor(network, d, first) } as never)
+    ).toThrow(/^S5.*disk/)
     // A node needs no signing record to relay another validator's vote.
     checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, c, rival, VOTE_FINALISE) } as never)
-    const propose = (block: BlockEntry) => ({ kind: 'propose' as const, height: 1, hash: block.hash, parent: block.parent })
+    const propose = (block: BlockEntry) => ({
+      kind: 'propose' as const,
+      height: 1,
+      hash: block.hash,
+      parent: block.parent
+    })
     checkers.checkSigningRecord(2, propose(first))
     checkers.checkSigningRecord(2, propose(first))
     expect(() => checkers.checkSigningRecord(2, propose(rival))).toThrow(/^S5.*proposed/)
@@ -198,7 +248,9 @@ describe('safety checkers', () => {
     const alone = (snapshot: CommitBatch['snapshot']): CommitBatch => ({ ...EMPTY_BATCH, snapshot })
     commit(0, batch([first]))
     commit(0, alone(taken))
-    const manifest = taken.snapshot.manifest.map((byte, i) => (i === taken.snapshot.manifest.length - 1 ? byte ^ 1 : byte))
+    const manifest = taken.snapshot.manifest.map((byte, i) =>
+      i === taken.snapshot.manifest.length - 1 ? byte ^ 1 : byte
+    )
     expect(() => commit(1, alone({ ...taken, snapshot: { ...taken.snapshot, manifest } }))).toThrow(/^S8/)
     expect(() => commit(1, alone({ ...taken, chunks: taken.chunks.slice(1) }))).toThrow(/^S8.*incomplete/)
     expect(() => commit(1, alone(snapshotOf({ ...rival, height: 1 })))).toThrow(/^S8/)
@@ -221,7 +273,12 @@ describe('safety checkers', () => {
     const opinions = { of: () => [] }
     const core = { mempool: size, orphanCount: 0, requestCount: 0, peers: size, tree: size, rounds, opinions }
     checkers.checkLimits(0, core as never)
-    expect(() => checkers.checkLimits(0, { ...core, rounds: { peek: (height: number) => (height === 0 ? {} : undefined) } } as never)).toThrow(/^S10.*votes/)
+    expect(() =>
+      checkers.checkLimits(0, {
+        ...core,
+        rounds: { peek: (height: number) => (height === 0 ? {} : undefined) }
+      } as never)
+    ).toThrow(/^S10.*votes/)
     expect(() => checkers.checkLimits(0, { ...core, opinions: { of: () => [{}] } } as never)).toThrow(/^S10.*opinions/)
   })
 
@@ -235,7 +292,10 @@ describe('safety checkers', () => {
     const corrupt = batch([first])
     corrupt.blocks[0] = {
       ...corrupt.blocks[0]!,
-      bytes: concat(encode(Block, { header: first.header, signature: first.signature, transactions: [] }), Uint8Array.of(1))
+      bytes: concat(
+        encode(Block, { header: first.header, signature: first.signature, transactions: [] }),
+        Uint8Array.of(1)
+      )
     }
     expect(() => commit(0, corrupt)).toThrow(/^S2/)
   })
@@ -257,9 +317,13 @@ describe('liveness checkers', () => {
 
   it('detects a long stall or too few final blocks (L1), and a node that stays behind (L3)', () => {
     checkLiveness(healthy)
-    expect(() => checkLiveness({ ...healthy, silence: { node: 1, from: 110_000, ms: 50_000 } })).toThrow(/^L1.*node 1 for 50.0 s from 110.0 s on/)
+    expect(() => checkLiveness({ ...healthy, silence: { node: 1, from: 110_000, ms: 50_000 } })).toThrow(
+      /^L1.*node 1 for 50.0 s from 110.0 s on/
+    )
     expect(() => checkLiveness({ ...healthy, finalAtHeal: 112 })).toThrow(/^L1.*expected at least/)
-    expect(() => checkLiveness({ ...healthy, honest: [...healthy.honest, { index: 2, final: 100 }] })).toThrow(/^L3.*node 2/)
+    expect(() => checkLiveness({ ...healthy, honest: [...healthy.honest, { index: 2, final: 100 }] })).toThrow(
+      /^L3.*node 2/
+    )
     // Four heights were finalised together, and the certificate has not reached every node yet.
     checkLiveness({ ...healthy, settled: 115, honest: [...healthy.honest, { index: 2, final: 115 }] })
   })
@@ -280,7 +344,11 @@ describe('liveness checkers', () => {
 
   it('detects a transaction that is excluded for too long, unless another transaction used its nonce (L2)', () => {
     const heartbeat = (sender: Signer, fee: bigint) =>
-      signTransaction(network.networkId, { kind: TX_HEARTBEAT, sender: sender.publicKey, nonce: 0, fee, payload: new Uint8Array(0) }, sender)
+      signTransaction(
+        network.networkId,
+        { kind: TX_HEARTBEAT, sender: sender.publicKey, nonce: 0, fee, payload: new Uint8Array(0) },
+        sender
+      )
     const watch = new InclusionWatch(({ sender }) => signers.findIndex(({ publicKey }) => publicKey === sender))
     watch.submitted('aa', 0, 0, 10, 1000)
     watch.submitted('bb', 1, 0, 10, 1000)
@@ -304,7 +372,16 @@ describe('liveness checkers', () => {
     checkNoTimerWait(0, core, [store('propose'), { type: 'wake', at: 1 }], network.genesis.time + 60_000)
     expect(() => checkNoTimerWait(0, core, [store('notarise')], network.genesis.time + 60_000)).toThrow(/^L4/)
     expect(() => checkNoTimerWait(0, core, [store('finalise')], network.genesis.time + 60_000)).toThrow(/^L4/)
-    const final = { kind: 'final', height: 1, hash: first.hash, rank: 0, proposer: a.publicKey, transactions: 0 } as const
-    expect(() => checkNoTimerWait(0, core, [{ type: 'event', event: final }], network.genesis.time + 60_000)).toThrow(/^L4/)
+    const final = {
+      kind: 'final',
+      height: 1,
+      hash: first.hash,
+      rank: 0,
+      proposer: a.publicKey,
+      transactions: 0
+    } as const
+    expect(() => checkNoTimerWait(0, core, [{ type: 'event', event: final }], network.genesis.time + 60_000)).toThrow(
+      /^L4/
+    )
   })
 })

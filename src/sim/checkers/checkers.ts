@@ -12,9 +12,25 @@ import type { VoteRow } from '../../core/consensus/voteGuard'
 import { genesisState } from '../../core/chain/genesis'
 import { FAMILY_SPACETIME } from '../../core/families/spacetime/rules'
 import { SpaceClaim } from '../../core/families/spacetime/claim'
-import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_KNOWN_PEERS, MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS, MAX_ORPHANS, MAX_REQUESTS } from '../../core/limits'
+import {
+  HEIGHT_WINDOW,
+  RETAINED_FINAL_BLOCKS,
+  MAX_KNOWN_PEERS,
+  MAX_MEMPOOL_PER_SENDER,
+  MAX_MEMPOOL_TRANSACTIONS,
+  MAX_ORPHANS,
+  MAX_REQUESTS
+} from '../../core/limits'
 import { memo } from '../../core/memo'
-import { Block, HeartbeatPayload, ReanchorPayload, State, Transaction, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import {
+  Block,
+  HeartbeatPayload,
+  ReanchorPayload,
+  State,
+  Transaction,
+  VOTE_FINALISE,
+  VOTE_NOTARISE
+} from '../../core/schema'
 import type { Header } from '../../core/schema'
 import { blockHash } from '../../core/crypto/signing'
 import { isAuthority } from '../../core/transactions/rule'
@@ -177,7 +193,9 @@ export class Checkers {
     // A forgotten checkpoint applies again if another node received it before the authority lost
     // its storage, unless votes have finalised the same block.
     const isByVotes = batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final?.hash)
-    const [forgottenAnchor] = this.#forgottenAnchors.filter(({ hash, height }) => hash === final?.hash && height > this.height)
+    const [forgottenAnchor] = this.#forgottenAnchors.filter(
+      ({ hash, height }) => hash === final?.hash && height > this.height
+    )
     if (forgottenAnchor !== undefined && !isByVotes) this.recordAnchor(forgottenAnchor)
     if (this.#isAnchorOnlyCommit(node, batch)) return
     if (batch.snapshot !== null) this.#checkSnapshot(node, batch.snapshot, store)
@@ -197,15 +215,29 @@ export class Checkers {
    * received the authority's checkpoint for that block, and the batch contains nothing else.
    */
   #isAnchorOnlyCommit(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
-    if (final?.anchor === undefined || final.height !== this.#finalHeights.get(node) || final.hash !== this.hashAt(final.height)) return false
+    if (
+      final?.anchor === undefined ||
+      final.height !== this.#finalHeights.get(node) ||
+      final.hash !== this.hashAt(final.height)
+    )
+      return false
     const anchor = decode(Transaction, fromHex(final.anchor)!)
-    const named = anchor.ok && isAuthority(this.#rules.genesis, anchor.value.sender) ? decode(ReanchorPayload, anchor.value.payload) : null
-    return named?.ok === true && toHex(named.value.hash) === final.hash && blocks.length + certificates.length === 0 && snapshot === null
+    const named =
+      anchor.ok && isAuthority(this.#rules.genesis, anchor.value.sender)
+        ? decode(ReanchorPayload, anchor.value.payload)
+        : null
+    return (
+      named?.ok === true &&
+      toHex(named.value.hash) === final.hash &&
+      blocks.length + certificates.length === 0 &&
+      snapshot === null
+    )
   }
 
   #checkFinal(node: number, final: NonNullable<CommitBatch['final']>, batch: CommitBatch, store: StoreView): void {
     const before = this.#finalHeights.get(node) ?? 0
-    if (final.height <= before) throw new Violation('S2', `node ${node} moved its final block from ${before} back to ${final.height}`)
+    if (final.height <= before)
+      throw new Violation('S2', `node ${node} moved its final block from ${before} back to ${final.height}`)
     this.#finalHeights.set(node, final.height)
     if (batch.snapshot !== null) return this.#checkAdopted(node, final)
     const path = pathTo(final.hash, Math.min(before, this.height), this.#chain, batch, store)
@@ -224,16 +256,25 @@ export class Checkers {
     const known = this.#chain[height]
     if (known !== undefined) {
       if (known.hash !== hash)
-        throw new Violation('S1', `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node finalised ${known.hash.slice(0, 8)}`)
+        throw new Violation(
+          'S1',
+          `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node finalised ${known.hash.slice(0, 8)}`
+        )
       return
     }
     this.#checkExpectedHash(node, height, hash)
     this.#expectedHashes.delete(height)
     const parent = this.#chain[height - 1]
-    if (parent?.state == null) throw new Violation('S2', `node ${node} finalised height ${height} before height ${height - 1}`)
+    if (parent?.state == null)
+      throw new Violation('S2', `node ${node} finalised height ${height} before height ${height - 1}`)
     const result = executeBlock(this.#rules, parent.state, fromHex(parent.hash)!, block.header, block.transactions)
-    if (!result.ok) throw new Violation('S4', `height ${height}: the reference execution rejects the final block: ${result.code} ${result.detail}`)
-    if (!equalBytes(result.value.root, block.header.stateRoot)) throw new Violation('S4', `height ${height}: the state root differs from that of the reference execution`)
+    if (!result.ok)
+      throw new Violation(
+        'S4',
+        `height ${height}: the reference execution rejects the final block: ${result.code} ${result.detail}`
+      )
+    if (!equalBytes(result.value.root, block.header.stateRoot))
+      throw new Violation('S4', `height ${height}: the state root differs from that of the reference execution`)
     if (supplyOf(result.value) !== this.#supply) throw new Violation('S6', `height ${height}: the total supply changed`)
     this.#checkNonces(parent.state, result.value, block)
     this.#checkTime(block.header)
@@ -259,7 +300,8 @@ export class Checkers {
       if (named?.ok !== true) continue
       // A carried checkpoint also supersedes earlier checkpoints that no block has carried.
       const anchorIndex = this.#anchors.findIndex(({ hash }) => hash === toHex(named.value.hash))
-      for (const anchor of this.#anchors.slice(0, anchorIndex + 1)) anchor.carriedAt = Math.min(anchor.carriedAt, header.height)
+      for (const anchor of this.#anchors.slice(0, anchorIndex + 1))
+        anchor.carriedAt = Math.min(anchor.carriedAt, header.height)
     }
   }
 
@@ -293,7 +335,8 @@ export class Checkers {
    */
   #checkRank(parent: WorldState, header: Header, hash: string): void {
     const rivals = this.#proposed.get(header.height) ?? []
-    for (const height of this.#proposed.keys()) if (height < header.height - RETAINED_PROPOSAL_HEIGHTS) this.#proposed.delete(height)
+    for (const height of this.#proposed.keys())
+      if (height < header.height - RETAINED_PROPOSAL_HEIGHTS) this.#proposed.delete(height)
     const family = this.#rules.familyOf(parent)
     const own = rivals.find(rival => toHex(blockHash(this.#rules.networkId, rival.header)) === hash)
     if (this.options.isFaultFree?.() !== true || family.voting === 'arrival' || own === undefined) return
@@ -301,9 +344,17 @@ export class Checkers {
     // began. When two blocks are announced almost simultaneously, their order of arrival is random.
     const { slotMs } = parent.config
     const start = family.dueAt(parent)
-    const inTime = Math.max(own.at, family.voteTime(parent, header, { start, anchor: start, slotMs })) - (this.options.reachMs ?? 0)
-    const better = rivals.find(rival => equalBytes(rival.header.parent, header.parent) && family.compare(rival.header, header) < 0 && rival.at <= inTime)
-    if (better !== undefined) throw new Violation('R1', `height ${header.height}: rank ${header.rank} was finalised although rank ${better.header.rank} was announced in time`)
+    const inTime =
+      Math.max(own.at, family.voteTime(parent, header, { start, anchor: start, slotMs })) - (this.options.reachMs ?? 0)
+    const better = rivals.find(
+      rival =>
+        equalBytes(rival.header.parent, header.parent) && family.compare(rival.header, header) < 0 && rival.at <= inTime
+    )
+    if (better !== undefined)
+      throw new Violation(
+        'R1',
+        `height ${header.height}: rank ${header.rank} was finalised although rank ${better.header.rank} was announced in time`
+      )
   }
 
   /** Checks F1 (proof of sync): every heartbeat must refer to a block of this chain. */
@@ -324,10 +375,12 @@ export class Checkers {
     if (space === null || !space.ok) return
     const { plot, leaf, score } = space.value
     const owner = parent.plots()[plot]?.owner
-    if (owner === undefined || !equalBytes(owner, proposer)) throw new Violation('F2', `height ${height}: the proof of space comes from a plot that the proposer does not own`)
+    if (owner === undefined || !equalBytes(owner, proposer))
+      throw new Violation('F2', `height ${height}: the proof of space comes from a plot that the proposer does not own`)
     const key = `${plot}/${leaf}/${toHex(score)}`
     const before = this.#claims.get(key)
-    if (before !== undefined) throw new Violation('F2', `height ${height}: the proof of space was already used at height ${before}`)
+    if (before !== undefined)
+      throw new Violation('F2', `height ${height}: the proof of space was already used at height ${before}`)
     this.#claims.set(key, height)
     if (this.#claims.size > MAX_TRACKED_CLAIMS) this.#claims.delete(this.#claims.keys().next().value!)
   }
@@ -340,7 +393,8 @@ export class Checkers {
    */
   #checkUndo(height: number, parent: WorldState, after: WorldState): void {
     const before = this.#newestStateBytes
-    if (!equalBytes(parent.encode(), before)) throw new Violation('S7', `height ${height}: executing the block modified the parent state`)
+    if (!equalBytes(parent.encode(), before))
+      throw new Violation('S7', `height ${height}: executing the block modified the parent state`)
     this.#newestStateBytes = after.encode()
     if (height % ROOT_CHECK_INTERVAL_HEIGHTS !== 1) return
     const plain = decode(State, before)
@@ -369,10 +423,14 @@ export class Checkers {
    */
   #checkEarlySnapshot(node: number, { height, hash }: { height: number; hash: string }): void {
     const { isHonest } = this.options
-    const byzantineCount = isHonest === undefined ? 0 : [...this.#nodes.values()].filter(index => !isHonest(index)).length
+    const byzantineCount =
+      isHonest === undefined ? 0 : [...this.#nodes.values()].filter(index => !isHonest(index)).length
     const validatorCount = this.setAt(height)?.weights.size ?? this.#rules.genesis.agents.length
     if (3 * (this.#signingRecords.maxFinalisers(height) + byzantineCount) <= 2 * validatorCount)
-      throw new Violation('S3', `node ${node} adopted a snapshot at height ${height}, which has too few votes to be final`)
+      throw new Violation(
+        'S3',
+        `node ${node} adopted a snapshot at height ${height}, which has too few votes to be final`
+      )
     this.#checkExpectedHash(node, height, hash)
     this.#expectedHashes.set(height, hash)
   }
@@ -403,7 +461,10 @@ export class Checkers {
   #checkExpectedHash(node: number, height: number, hash: string): void {
     const expectedHash = this.#expectedHashes.get(height)
     if (expectedHash !== undefined && expectedHash !== hash)
-      throw new Violation('S1', `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node adopted a snapshot of ${expectedHash.slice(0, 8)}`)
+      throw new Violation(
+        'S1',
+        `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node adopted a snapshot of ${expectedHash.slice(0, 8)}`
+      )
   }
 
   /**
@@ -414,11 +475,19 @@ export class Checkers {
     const reference = this.#chain[snapshot.height]?.state
     if (reference == null) return
     const parts = new Map(chunks.map(({ root, bytes }) => [root, bytes]))
-    for (const root of snapshot.chunkRoots) if (!parts.has(root)) parts.set(root, store.chunk(root) ?? new Uint8Array(0))
+    for (const root of snapshot.chunkRoots)
+      if (!parts.has(root)) parts.set(root, store.chunk(root) ?? new Uint8Array(0))
     const joined = this.#join(snapshot.manifest, reference.root, parts, new StateIndex())
-    if (!joined.ok) throw new Violation('S8', `node ${node}: the snapshot at height ${snapshot.height} is incomplete or corrupt: ${joined.code} ${joined.detail}`)
+    if (!joined.ok)
+      throw new Violation(
+        'S8',
+        `node ${node}: the snapshot at height ${snapshot.height} is incomplete or corrupt: ${joined.code} ${joined.detail}`
+      )
     if (!equalBytes(this.#bytesOf(joined.value), this.#bytesOf(reference)))
-      throw new Violation('S8', `node ${node}: the snapshot at height ${snapshot.height} differs from a replay from genesis`)
+      throw new Violation(
+        'S8',
+        `node ${node}: the snapshot at height ${snapshot.height} differs from a replay from genesis`
+      )
   }
 
   /**
@@ -435,11 +504,24 @@ export class Checkers {
    */
   checkStored(node: number, stored: Stored | null): void {
     if (stored === null) return
-    const { final } = restoreTree({ ...this.#rules, executions: this.#replays }, stored, { block: blockIn, state: this.#join })
+    const { final } = restoreTree({ ...this.#rules, executions: this.#replays }, stored, {
+      block: blockIn,
+      state: this.#join
+    })
     const reference = this.#chain[final.height]
-    if (final.hash !== reference?.hash) throw new Violation('S8', `node ${node}: restoring from its store gives a different block at height ${final.height}`)
-    if (reference.state !== null && (final.state === null || !equalBytes(this.#bytesOf(final.state), this.#bytesOf(reference.state))))
-      throw new Violation('S8', `node ${node}: restoring from its store gives a different state at height ${final.height}`)
+    if (final.hash !== reference?.hash)
+      throw new Violation(
+        'S8',
+        `node ${node}: restoring from its store gives a different block at height ${final.height}`
+      )
+    if (
+      reference.state !== null &&
+      (final.state === null || !equalBytes(this.#bytesOf(final.state), this.#bytesOf(reference.state)))
+    )
+      throw new Violation(
+        'S8',
+        `node ${node}: restoring from its store gives a different state at height ${final.height}`
+      )
   }
 
   /**
@@ -485,20 +567,32 @@ export class Checkers {
     // below it are checked individually afterwards.
     const set = this.setAt(height)
     if (set === undefined) return
-    const areDistinct = voters.every((voter, i) => i === 0 || voters[i - 1]! < voter) || new Set(voters).size === voters.length
+    const areDistinct =
+      voters.every((voter, i) => i === 0 || voters[i - 1]! < voter) || new Set(voters).size === voters.length
     for (const voter of voters) {
       const index = this.#nodes.get(voter)
-      if (index !== undefined && this.options.isHonest?.(index) === true && !this.#signingRecords.hasVoted(index, kind, height, hash))
-        throw new Violation('S3', `node ${node}: the certificate at height ${height} contains a vote that node ${index} never cast`)
+      if (
+        index !== undefined &&
+        this.options.isHonest?.(index) === true &&
+        !this.#signingRecords.hasVoted(index, kind, height, hash)
+      )
+        throw new Violation(
+          'S3',
+          `node ${node}: the certificate at height ${height} contains a vote that node ${index} never cast`
+        )
     }
-    const weightIn = ({ weights }: ValidatorSet): number => voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
+    const weightIn = ({ weights }: ValidatorSet): number =>
+      voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
     const isQuorumOf = (known: ValidatorSet): boolean => areDistinct && 3 * weightIn(known) > 2 * known.total
     if (isQuorumOf(set)) return
     // Votes cast before a checkpoint arrived may form a notarisation under the previous set, which
     // can be that of an earlier checkpoint. This is safe because a notarisation only allows the
     // next block and finalises nothing.
     if (kind !== 'notarise' || !this.#setsBefore(height).some(isQuorumOf))
-      throw new Violation('S3', `node ${node}: the certificate at height ${height} has only weight ${weightIn(set)} of ${set.total}`)
+      throw new Violation(
+        'S3',
+        `node ${node}: the certificate at height ${height} has only weight ${weightIn(set)} of ${set.total}`
+      )
   }
 
   /**
@@ -523,7 +617,10 @@ export class Checkers {
     // R13 allows a notarisation at the height where the abstention starts, because that vote may
     // already have been in flight.
     if (abstainsAt(abstention, height, this.#rules.genesis) && (row.kind === 'finalise' || height > abstention!.from))
-      throw new Violation('S5', `node ${node} voted at height ${height} although it abstains from height ${abstention!.from}`)
+      throw new Violation(
+        'S5',
+        `node ${node} voted at height ${height} although it abstains from height ${abstention!.from}`
+      )
     this.#signingRecords.recordVote(node, row.kind, height, hash)
   }
 
@@ -534,19 +631,31 @@ export class Checkers {
   checkPublished(node: number, publicKey: Uint8Array, message: MessageOf<GossipName>): void {
     if (message.kind === 'vote' && equalBytes(message.value.voter, publicKey)) {
       const { kind, height, hash } = message.value
-      if (!this.#signingRecords.hasVoted(node, kind === VOTE_FINALISE ? 'finalise' : 'notarise', height, toHex(hash))) this.#failUnstoredSignature(node, height)
+      if (!this.#signingRecords.hasVoted(node, kind === VOTE_FINALISE ? 'finalise' : 'notarise', height, toHex(hash)))
+        this.#failUnstoredSignature(node, height)
     }
     if (message.kind === 'announce' && equalBytes(message.value.header.proposer, publicKey)) {
       const { header } = message.value
-      if (!this.#signingRecords.hasProposed(node, header.height, toHex(header.parent), toHex(blockHash(this.#rules.networkId, header))))
+      if (
+        !this.#signingRecords.hasProposed(
+          node,
+          header.height,
+          toHex(header.parent),
+          toHex(blockHash(this.#rules.networkId, header))
+        )
+      )
         this.#failUnstoredSignature(node, header.height)
       const { now } = this.options
-      if (now !== undefined) this.#proposed.set(header.height, [...(this.#proposed.get(header.height) ?? []), { header, at: now() }])
+      if (now !== undefined)
+        this.#proposed.set(header.height, [...(this.#proposed.get(header.height) ?? []), { header, at: now() }])
     }
   }
 
   #failUnstoredSignature(node: number, height: number): never {
-    throw new Violation('S5', `node ${node} published a signature for height ${height} before its signing record was on disk`)
+    throw new Violation(
+      'S5',
+      `node ${node} published a signature for height ${height} before its signing record was on disk`
+    )
   }
 
   /** Returns true if `checkRanking` has already run for this node's current final block. */
@@ -565,13 +674,20 @@ export class Checkers {
     this.#rankingCheckedAt[node] = hash
     const own = rules.familyOf(state).ranking(state)
     const expected = this.#rules.familyOf(reference.state).ranking(reference.state)
-    if (own.length !== expected.length || own.some(({ publicKey }, rank) => !equalBytes(publicKey, expected[rank]!.publicKey)))
-      throw new Violation('F3', `node ${node}: the proposer ranking after height ${height} differs from the reference ranking`)
+    if (
+      own.length !== expected.length ||
+      own.some(({ publicKey }, rank) => !equalBytes(publicKey, expected[rank]!.publicKey))
+    )
+      throw new Violation(
+        'F3',
+        `node ${node}: the proposer ranking after height ${height} differs from the reference ranking`
+      )
   }
 
   /** Checks S10: each of the node's queues and caches must stay within its limit. */
   checkLimits(node: number, core: NodeCore): void {
-    if (core.mempool.size > MAX_MEMPOOL_TRANSACTIONS) this.#failLimit(node, 'mempool', core.mempool.size, MAX_MEMPOOL_TRANSACTIONS)
+    if (core.mempool.size > MAX_MEMPOOL_TRANSACTIONS)
+      this.#failLimit(node, 'mempool', core.mempool.size, MAX_MEMPOOL_TRANSACTIONS)
     if (core.mempool.size > MAX_MEMPOOL_PER_SENDER && core.mempool.maxSenderCount > MAX_MEMPOOL_PER_SENDER)
       this.#failLimit(node, 'mempool of one sender', core.mempool.maxSenderCount, MAX_MEMPOOL_PER_SENDER)
     if (core.orphanCount > MAX_ORPHANS) this.#failLimit(node, 'orphans', core.orphanCount, MAX_ORPHANS)
@@ -582,7 +698,8 @@ export class Checkers {
     if (core.tree.size > maxTreeSize) this.#failLimit(node, 'block tree', core.tree.size, maxTreeSize)
     // Votes and opinions are retained for the same number of final heights as blocks.
     const prunedHeight = core.tree.final.height - RETAINED_FINAL_BLOCKS - 1
-    if (core.rounds.peek(prunedHeight) !== undefined) this.#failLimit(node, 'votes on final heights', RETAINED_FINAL_BLOCKS + 1, RETAINED_FINAL_BLOCKS)
+    if (core.rounds.peek(prunedHeight) !== undefined)
+      this.#failLimit(node, 'votes on final heights', RETAINED_FINAL_BLOCKS + 1, RETAINED_FINAL_BLOCKS)
     if (core.opinions.forBlock(prunedHeight, this.#chain[prunedHeight]?.hash ?? '').length > 0)
       this.#failLimit(node, 'opinions on final heights', RETAINED_FINAL_BLOCKS + 1, RETAINED_FINAL_BLOCKS)
   }
@@ -625,7 +742,13 @@ export class Checkers {
  * Returns the blocks that lead from the reference block at height `from` (exclusive) to the block
  * `hash`. Returns null if a block is missing or the path does not reach that reference block.
  */
-function pathTo(hash: string, from: number, chain: readonly ReferenceBlock[], batch: CommitBatch, store: StoreView): Block[] | null {
+function pathTo(
+  hash: string,
+  from: number,
+  chain: readonly ReferenceBlock[],
+  batch: CommitBatch,
+  store: StoreView
+): Block[] | null {
   const path: Block[] = []
   for (let next = hash; next !== chain[from]?.hash;) {
     const block = blockOf(next, batch, store)

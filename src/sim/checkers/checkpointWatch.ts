@@ -27,11 +27,13 @@ export class CheckpointWatch {
     if (checkpoint?.ok !== true) return
     this.#completeWrites(now)
     const { height } = checkpoint.value
-    if (height > this.#storedHeight) throw new Violation('S5', `the authority published its checkpoint at ${height} before it was stored`)
+    if (height > this.#storedHeight)
+      throw new Violation('S5', `the authority published its checkpoint at ${height} before it was stored`)
   }
 
   #completeWrites(now: number): void {
-    for (const { height, doneAt } of this.#pending) if (doneAt <= now) this.#storedHeight = Math.max(this.#storedHeight, height)
+    for (const { height, doneAt } of this.#pending)
+      if (doneAt <= now) this.#storedHeight = Math.max(this.#storedHeight, height)
     this.#pending = this.#pending.filter(({ doneAt }) => doneAt > now)
   }
 }

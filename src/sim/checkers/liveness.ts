@@ -67,7 +67,13 @@ function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: 
  * as described in docs/PROTOCOL.md.
  */
 export function maxStallMs(pace: Pace): number {
-  return pace.leakMs + Array.from({ length: TASTE_DELAYED_ROUNDS + pace.byzantineCount + 1 }, (_, lag) => roundMs(pace, lag)).reduce((sum, ms) => sum + ms, 0)
+  return (
+    pace.leakMs +
+    Array.from({ length: TASTE_DELAYED_ROUNDS + pace.byzantineCount + 1 }, (_, lag) => roundMs(pace, lag)).reduce(
+      (sum, ms) => sum + ms,
+      0
+    )
+  )
 }
 
 /**
@@ -130,12 +136,23 @@ export function checkLiveness({ pace, msSinceHeal, silence, finalAtHeal, settled
   const seconds = (ms: number): string => (ms / 1000).toFixed(1)
   const top = Math.max(...honest.map(node => node.final))
   if (silence.ms > maxStallMs(pace))
-    throw new Violation('L1', `nothing became final at node ${silence.node} for ${seconds(silence.ms)} s from ${seconds(silence.from)} s on (final ${top})`)
+    throw new Violation(
+      'L1',
+      `nothing became final at node ${silence.node} for ${seconds(silence.ms)} s from ${seconds(silence.from)} s on (final ${top})`
+    )
   const due = Math.floor((msSinceHeal - SETTLE_MS - pace.leakMs) / roundMs(pace, 0))
-  if (top - finalAtHeal < due) throw new Violation('L1', `only ${top - finalAtHeal} heights became final in ${msSinceHeal / 1000} s after the network healed, expected at least ${due}`)
+  if (top - finalAtHeal < due)
+    throw new Violation(
+      'L1',
+      `only ${top - finalAtHeal} heights became final in ${msSinceHeal / 1000} s after the network healed, expected at least ${due}`
+    )
   if (msSinceHeal < SETTLE_MS) return
   const late = honest.find(node => settled - node.final > MAX_LAG_HEIGHTS)
-  if (late !== undefined) throw new Violation('L3', `node ${late.index} is at final height ${late.final}, but other nodes had reached ${settled} a slot ago`)
+  if (late !== undefined)
+    throw new Violation(
+      'L3',
+      `node ${late.index} is at final height ${late.final}, but other nodes had reached ${settled} a slot ago`
+    )
 }
 
 /**
@@ -143,7 +160,10 @@ export function checkLiveness({ pace, msSinceHeal, silence, finalAtHeal, settled
  * submitted.
  */
 export class InclusionWatch {
-  readonly #waiting = new Map<string, { height: number; at: number; sender: number; nonce: number; madeSince: number }>()
+  readonly #waiting = new Map<
+    string,
+    { height: number; at: number; sender: number; nonce: number; madeSince: number }
+  >()
   /** The largest number of heights that a transaction has taken to become final. */
   slowest = 0
   included = 0
@@ -190,7 +210,10 @@ export class InclusionWatch {
     for (const [id, waiting] of this.#waiting) {
       if (madeAt > waiting.at && height > waiting.height) waiting.madeSince++
       if (waiting.madeSince > INCLUSION_HEIGHTS)
-        throw new Violation('L2', `transaction ${id.slice(0, 8)} of node ${waiting.sender} was valid at height ${waiting.height} but is still not final at height ${height}`)
+        throw new Violation(
+          'L2',
+          `transaction ${id.slice(0, 8)} of node ${waiting.sender} was valid at height ${waiting.height} but is still not final at height ${height}`
+        )
     }
   }
 }
@@ -207,12 +230,18 @@ export class InclusionWatch {
 export function checkNoTimerWait(node: number, core: NodeCore, effects: readonly Effect[], now: number): void {
   for (const effect of effects) {
     if (effect.type === 'event' && (effect.event.kind === 'notarised' || effect.event.kind === 'final'))
-      throw new Violation('L4', `node ${node}: height ${effect.event.height} became ${effect.event.kind} on a timer instead of a message`)
+      throw new Violation(
+        'L4',
+        `node ${node}: height ${effect.event.height} became ${effect.event.kind} on a timer instead of a message`
+      )
     if (effect.type !== 'store' || effect.row.kind === 'propose' || effect.row.kind === 'rest') continue
     const first = (core.rounds.peek(effect.row.height)?.ownNotarisations.size ?? 0) <= 1
     const entry = core.tree.get(effect.row.hash)!
     const isLate = core.rounds.timeOf(entry, core.tree.get(entry.parent)!) < now
     if (effect.row.kind === 'finalise' || (first && entry.header.rank === 0 && isLate))
-      throw new Violation('L4', `node ${node}: its vote to ${effect.row.kind} at height ${effect.row.height} waited for a timer`)
+      throw new Violation(
+        'L4',
+        `node ${node}: its vote to ${effect.row.kind} at height ${effect.row.height} waited for a timer`
+      )
   }
 }

@@ -6,9 +6,17 @@ import { memoiseJoinState } from './memoisedJoin'
 import { STANDARD } from '../engine/scenario'
 import { Simulation } from '../engine/simulation'
 
-const state = genesisState(new Simulation({ ...STANDARD, seed: 1, nodes: 4, byzantine: 0 }, { fastVerify: null }).genesis, new StateIndex())
+const state = genesisState(
+  new Simulation({ ...STANDARD, seed: 1, nodes: 4, byzantine: 0 }, { fastVerify: null }).genesis,
+  new StateIndex()
+)
 const manifest = manifestOf(state)
-const copy = () => [manifest.bytes.slice(), state.root.slice(), new Map(manifest.chunkRefs.map(place => [place.root, chunkOf(state, place)])), new StateIndex()]
+const copy = () => [
+  manifest.bytes.slice(),
+  state.root.slice(),
+  new Map(manifest.chunkRefs.map(place => [place.root, chunkOf(state, place)])),
+  new StateIndex()
+]
 
 it('reuses the result for identical bytes, and still rejects a changed manifest, root or chunk (S8)', () => {
   const [{ root }] = manifest.chunkRefs

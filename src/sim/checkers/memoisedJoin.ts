@@ -12,10 +12,21 @@ import type { WorldState } from '../../core/state/worldState'
  * bytes.
  */
 export function memoiseJoinState(): typeof joinState {
-  let last: { manifest: Uint8Array; root: Uint8Array; chunks: [string, Uint8Array][]; state: Result<WorldState> } | null = null
+  let last: {
+    manifest: Uint8Array
+    root: Uint8Array
+    chunks: [string, Uint8Array][]
+    state: Result<WorldState>
+  } | null = null
   return (manifest, root, chunks, index) => {
-    const isUnchanged = ([name, bytes]: [string, Uint8Array]): boolean => chunks.has(name) && equalBytes(chunks.get(name)!, bytes)
-    if (last?.state.ok !== true || !equalBytes(last.root, root) || !equalBytes(last.manifest, manifest) || !last.chunks.every(isUnchanged))
+    const isUnchanged = ([name, bytes]: [string, Uint8Array]): boolean =>
+      chunks.has(name) && equalBytes(chunks.get(name)!, bytes)
+    if (
+      last?.state.ok !== true ||
+      !equalBytes(last.root, root) ||
+      !equalBytes(last.manifest, manifest) ||
+      !last.chunks.every(isUnchanged)
+    )
       last = { manifest, root, chunks: [...chunks], state: joinState(manifest, root, chunks, index) }
     return last.state
   }

@@ -20,20 +20,27 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
 
 describe('invariant checkers', () => {
   it('S1: detect conflicting final blocks when more than a third of the nodes are Byzantine', { tags: 'slow' }, () => {
-    expect(findViolatingSeed(platform, 30, { ...FAULT_FREE, byzantine: 2, liars: ['equivocate'], virtualMs: 60_000 }, 23)?.invariant).toBe('S1')
+    expect(
+      findViolatingSeed(platform, 30, { ...FAULT_FREE, byzantine: 2, liars: ['equivocate'], virtualMs: 60_000 }, 23)
+        ?.invariant
+    ).toBe('S1')
   })
 
   it('L1: detect a stall after the network has healed, even if finality has since resumed', { tags: 'slow' }, () => {
     const scenario = faultFreeScenario({ seed: 1, virtualMs: 200_000 })
-    const partitionedUntil = (until: number) => new Simulation(scenario, platform, {}, [{ kind: 'partition', left: [0, 1], oneWay: false, at: 60_000, until }])
-    expect(() => partitionedUntil(90_000).run()).toThrow(/^L1: nothing became final at node \d for \d+\.\d s from [56]\d\.\d s on/)
+    const partitionedUntil = (until: number) =>
+      new Simulation(scenario, platform, {}, [{ kind: 'partition', left: [0, 1], oneWay: false, at: 60_000, until }])
+    expect(() => partitionedUntil(90_000).run()).toThrow(
+      /^L1: nothing became final at node \d for \d+\.\d s from [56]\d\.\d s on/
+    )
     expect(partitionedUntil(62_000).run().minFinalHeight).toBeGreaterThan(80)
   })
 
   it('L2: detect a transaction that is never included in a block', () => {
     const simulation = new Simulation(faultyScenario({ seed: 1 }), platform)
     simulation.runUntil(SIM_EPOCH_MS + simulation.scenario.healAtMs)
-    for (const { index } of simulation.nodes) simulation.give(index, { type: 'configure', config: { ...DEFAULT_CONFIG, maxTransactions: 0 } })
+    for (const { index } of simulation.nodes)
+      simulation.give(index, { type: 'configure', config: { ...DEFAULT_CONFIG, maxTransactions: 0 } })
     expect(() => simulation.run()).toThrow(/^L2/)
   })
 
@@ -56,7 +63,8 @@ describe('invariant checkers', () => {
         simulation.run()
         return null
       } catch (error) {
-        if (error instanceof Violation) return { invariant: error.invariant, message: error.message, at: simulation.now - SIM_EPOCH_MS }
+        if (error instanceof Violation)
+          return { invariant: error.invariant, message: error.message, at: simulation.now - SIM_EPOCH_MS }
         throw error
       }
     }
@@ -65,7 +73,10 @@ describe('invariant checkers', () => {
     expect(shrunk.plan.length).toBeLessThanOrEqual(3)
     expect(shrunk.scenario.virtualMs).toBeLessThan(original.virtualMs / 2)
     expect(attempt(shrunk)).toEqual(shrunk.failed)
-    expect(attempt({ ...shrunk, scenario: { ...shrunk.scenario, mutant: null } }), 'the shrunk run passes without the mutant').toBeNull()
+    expect(
+      attempt({ ...shrunk, scenario: { ...shrunk.scenario, mutant: null } }),
+      'the shrunk run passes without the mutant'
+    ).toBeNull()
   })
 
   it('rely on S6, S9, F1 and F2 to catch the mutants whose faulty rules they share', () => {

@@ -76,7 +76,9 @@ class TallyOverHashes extends RankedRounds {
     if (record === undefined || set === null || vote.height <= this.tree.final.height) return failure
     const finalises = vote.kind === VOTE_FINALISE
     const all = new Map(
-      [...(finalises ? record.finalise : record.notarise).values()].flatMap(({ votes }) => votes.map(each => [toHex(each.voter), each] as const))
+      [...(finalises ? record.finalise : record.notarise).values()].flatMap(({ votes }) =>
+        votes.map(each => [toHex(each.voter), each] as const)
+      )
     )
     if (
       !isQuorum(
@@ -101,7 +103,9 @@ class RankFromBlockHash extends RankedRounds {
   }
 
   override timeOf(entry: BlockEntry, parent: BlockEntry): number {
-    const position = this.tree.at(entry.height).filter(other => other.parent === entry.parent && other.hash < entry.hash).length
+    const position = this.tree
+      .at(entry.height)
+      .filter(other => other.parent === entry.parent && other.hash < entry.hash).length
     // Allow half a slot for all proposals to arrive.
     return this.startOf(parent) + Math.floor(this.slotMs / 2) + position * this.slotMs
   }
@@ -110,7 +114,9 @@ class RankFromBlockHash extends RankedRounds {
 /** Breaks R10: does not compare a block's timestamp with the local clock. */
 class TimeAhead extends RankedRounds {
   override timeOf(entry: BlockEntry, parent: BlockEntry): number {
-    return super.timeOf(entry, parent) === entry.header.timestamp - parent.state!.config.slotMs ? this.startOf(parent) : super.timeOf(entry, parent)
+    return super.timeOf(entry, parent) === entry.header.timestamp - parent.state!.config.slotMs
+      ? this.startOf(parent)
+      : super.timeOf(entry, parent)
   }
 }
 
@@ -140,7 +146,9 @@ function ignoreTurnFailures(...codes: readonly string[]): NonNullable<Mutant['ru
 }
 
 /** Replaces `check` or `apply` in the transaction rules. */
-function patchTransactionRules(change: (rules: TransactionRules) => Partial<TransactionRules>): NonNullable<Mutant['rules']> {
+function patchTransactionRules(
+  change: (rules: TransactionRules) => Partial<TransactionRules>
+): NonNullable<Mutant['rules']> {
   return (rules: ChainRules) => ({ transactions: { ...transactionRules(rules), ...change(transactionRules(rules)) } })
 }
 
@@ -153,9 +161,25 @@ const WITH_PLOTS: Partial<Scenario> = { family: 'spacetime', plots: true }
 const ONE_ADVERSARY: Partial<Scenario> = { ...FAULT_FREE, byzantine: 1 }
 
 export const MUTANTS: readonly Mutant[] = [
-  { name: 'finalise-always', breaks: 'R5: a validator votes to finalise although it notarised another block', finds: ['S1', 'S5'], rounds: FinaliseAlways, blindStore: true },
-  { name: 'votes-forgotten', breaks: 'R6: signing records are lost in a crash', finds: ['S1', 'S5'], forgetVotes: true },
-  { name: 'taste-in-comparison', breaks: 'R3: taste decides which block is better', finds: ['L1'], rounds: TasteInComparison },
+  {
+    name: 'finalise-always',
+    breaks: 'R5: a validator votes to finalise although it notarised another block',
+    finds: ['S1', 'S5'],
+    rounds: FinaliseAlways,
+    blindStore: true
+  },
+  {
+    name: 'votes-forgotten',
+    breaks: 'R6: signing records are lost in a crash',
+    finds: ['S1', 'S5'],
+    forgetVotes: true
+  },
+  {
+    name: 'taste-in-comparison',
+    breaks: 'R3: taste decides which block is better',
+    finds: ['L1'],
+    rounds: TasteInComparison
+  },
   {
     name: 'no-disqualification',
     breaks: 'R3: an equivocating proposer keeps blocking the ranks after it',
@@ -173,9 +197,21 @@ export const MUTANTS: readonly Mutant[] = [
     laggingWatermark: true,
     scenario: { byzantine: 0, wipeMilli: 30 }
   },
-  { name: 'said-too-soon', breaks: 'R6: a vote is sent before it is stored', finds: ['S5'], hastyStore: true, scenario: FAULT_FREE, seeds: 2 },
+  {
+    name: 'said-too-soon',
+    breaks: 'R6: a vote is sent before it is stored',
+    finds: ['S5'],
+    hastyStore: true,
+    scenario: FAULT_FREE,
+    seeds: 2
+  },
   { name: 'half-quorum', breaks: 'R4: half of the weight is a quorum', finds: ['S1', 'S3'], rounds: HalfQuorum },
-  { name: 'tally-over-hashes', breaks: 'R4: votes for all blocks at a height are added up', finds: ['S1', 'S3'], rounds: TallyOverHashes },
+  {
+    name: 'tally-over-hashes',
+    breaks: 'R4: votes for all blocks at a height are added up',
+    finds: ['S1', 'S3'],
+    rounds: TallyOverHashes
+  },
   {
     name: 'old-set',
     breaks: 'R9: certificates are checked against the validator set of an earlier epoch',
@@ -230,7 +266,8 @@ export const MUTANTS: readonly Mutant[] = [
         apply(context, transaction)
         const payload = transaction.kind === TX_TRANSFER ? decode(TransferPayload, transaction.payload) : null
         const sender = context.state.agent(transaction.sender)
-        if (payload?.ok === true && sender !== null) context.state.update(transaction.sender, { balance: sender.balance + payload.value.amount })
+        if (payload?.ok === true && sender !== null)
+          context.state.update(transaction.sender, { balance: sender.balance + payload.value.amount })
       }
     })),
     scenario: FAULT_FREE,
@@ -310,7 +347,10 @@ export const MUTANTS: readonly Mutant[] = [
     finds: ['S8'],
     commit: ({ snapshot, ...batch }) => ({
       ...batch,
-      snapshot: snapshot === null ? null : { ...snapshot, snapshot: { ...snapshot.snapshot, height: snapshot.snapshot.height - 1 } }
+      snapshot:
+        snapshot === null
+          ? null
+          : { ...snapshot, snapshot: { ...snapshot.snapshot, height: snapshot.snapshot.height - 1 } }
     }),
     scenario: { ...FAULT_FREE, virtualMs: 200_000 },
     seeds: 2

@@ -23,7 +23,19 @@ const FAULTS = {
   },
   'crash-safe-for-proven'(mutant) {
     const plan = [3, 4].map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
-    const room = defaultRoom(5, { mutant, visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4, byzantine: 1, clones: 1 }, plan)
+    const room = defaultRoom(
+      5,
+      {
+        mutant,
+        visitors: false,
+        membership: MEMBERSHIP_INVITED,
+        heartbeatTtl: 16,
+        minCommittee: 4,
+        byzantine: 1,
+        clones: 1
+      },
+      plan
+    )
     room.pass(15)
     room.sim.partition([0, 3])
     room.pass(30)
@@ -47,16 +59,23 @@ const FAULTS = {
     let isLossy = true
     // Node 1 stays in round HEIGHT. The server votes in the next round and then restarts below it.
     const isLost = (to, { kind, value }) => {
-      const height = (kind === 'announce' ? value.header.height : ['vote', 'certificate'].includes(kind) && value.height) || 0
+      const height =
+        (kind === 'announce' ? value.header.height : ['vote', 'certificate'].includes(kind) && value.height) || 0
       if (!isLossy || height < HEIGHT || to > 1) return false
       if (to === 1) return kind !== 'announce' || height > HEIGHT
-      return height === HEIGHT ? kind !== 'announce' || value.header.rank === 0 : kind === 'vote' && value.kind === VOTE_FINALISE
+      return height === HEIGHT
+        ? kind !== 'announce' || value.header.rank === 0
+        : kind === 'vote' && value.kind === VOTE_FINALISE
     }
     const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
     const room = defaultRoom(4, { mutant, latencyMs: [20, 40] }, [], {
       randomFor: () => room.sim.network.random,
       withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= HEIGHT - 1,
-      intercept: (_from, to, { reading }) => ({ ...untouched, random: room.sim.network.random, isLost: isLost(to, reading.decoded.value) })
+      intercept: (_from, to, { reading }) => ({
+        ...untouched,
+        random: room.sim.network.random,
+        isLost: isLost(to, reading.decoded.value)
+      })
     })
     room.join([1, 2, 3])
     for (let step = 0; step < 3000 && room.height(2) <= HEIGHT; step++) room.pass(0.02)

@@ -30,7 +30,8 @@ class CountsLaterAbstention extends RecoveryCoordinator {
   constructor(...parameters: Arguments) {
     super(...parameters)
     const covers = this.ledger.covers.bind(this.ledger)
-    this.ledger.covers = (abstention, round) => covers(abstention && { ...abstention, from: Math.min(abstention.from, round) }, round)
+    this.ledger.covers = (abstention, round) =>
+      covers(abstention && { ...abstention, from: Math.min(abstention.from, round) }, round)
   }
 }
 
@@ -43,14 +44,34 @@ class PublishesUnstored extends RecoveryCoordinator {
 }
 
 export const RECOVERY_MUTANTS: readonly Mutant[] = [
-  { name: 'forced-restart-by-default', breaks: 'the authority forces a restart after a stall of two minutes', finds: ['S1', 'S3'], coordinator: ForcesRestart },
-  { name: 'crash-safe-for-proven', breaks: 'an invited room recovers on a third of the weight', finds: ['S1', 'S3'], coordinator: AlwaysCrashSafe },
-  { name: 'forgotten-release', breaks: 'a restarted authority counts a goodbye that it has released', finds: ['S1', 'S3'], coordinator: ForgetsReleases },
+  {
+    name: 'forced-restart-by-default',
+    breaks: 'the authority forces a restart after a stall of two minutes',
+    finds: ['S1', 'S3'],
+    coordinator: ForcesRestart
+  },
+  {
+    name: 'crash-safe-for-proven',
+    breaks: 'an invited room recovers on a third of the weight',
+    finds: ['S1', 'S3'],
+    coordinator: AlwaysCrashSafe
+  },
+  {
+    name: 'forgotten-release',
+    breaks: 'a restarted authority counts a goodbye that it has released',
+    finds: ['S1', 'S3'],
+    coordinator: ForgetsReleases
+  },
   {
     name: 'abstention-above-round',
     breaks: 'an abstention counts below the height at which it starts',
     finds: ['S1', 'S3'],
     coordinator: CountsLaterAbstention
   },
-  { name: 'checkpoint-before-stored', breaks: 'a checkpoint is published before it is stored', finds: ['S5'], coordinator: PublishesUnstored }
+  {
+    name: 'checkpoint-before-stored',
+    breaks: 'a checkpoint is published before it is stored',
+    finds: ['S5'],
+    coordinator: PublishesUnstored
+  }
 ]

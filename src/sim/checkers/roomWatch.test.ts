@@ -11,7 +11,9 @@ describe('RoomWatch', () => {
     expect(() => room.checkFinalised(24_000, 6, 12)).toThrow(/^L5: 5 heights in a row, up to 11/)
     // A height that a Byzantine proposer disrupted resets the count.
     room.checkFinalised(36_000, 12, 20, height => height === 16)
-    expect(() => room.checkFinalised(50_000, 20, 28, height => height === 22)).toThrow(/^L5: 5 heights in a row, up to 27/)
+    expect(() => room.checkFinalised(50_000, 20, 28, height => height === 22)).toThrow(
+      /^L5: 5 heights in a row, up to 27/
+    )
   })
 
   it('L6: allows one proposal per node and height, and ignores a repeat on the same parent', () => {
@@ -45,7 +47,9 @@ describe('RoomWatch', () => {
     room.checkMembership(4, online, new Map([['aa', 1]]))
     room.checkMembership(8, online, undefined)
     room.checkMembership(12, online.slice(1), new Map([['bb', 1]]))
-    expect(() => room.checkMembership(16, online, new Map([['bb', 1]]))).toThrow(/^L8: node 0 is online but was removed from the validator set after height 16 \(set size 1\)/)
+    expect(() => room.checkMembership(16, online, new Map([['bb', 1]]))).toThrow(
+      /^L8: node 0 is online but was removed from the validator set after height 16 \(set size 1\)/
+    )
   })
 
   it('skips the checks that the scenario disables', () => {

@@ -98,7 +98,10 @@ export class RoomWatch {
     const { pauseLimitMs } = this.limits
     if (pauseLimitMs === 0 || this.pauseMs <= pauseLimitMs || this.#isPauseReported) return
     this.#isPauseReported = true
-    throw new Violation('L7', `no block was finalised for ${(this.pauseMs / 1000).toFixed(1)} s although the room is occupied (final height ${height})`)
+    throw new Violation(
+      'L7',
+      `no block was finalised for ${(this.pauseMs / 1000).toFixed(1)} s although the room is occupied (final height ${height})`
+    )
   }
 
   /**
@@ -110,7 +113,8 @@ export class RoomWatch {
     if (!this.limits.keepsSeats || voters === undefined) return
     for (const { index, key } of honest) {
       if (voters.has(key)) this.#validators.add(index)
-      else if (this.#validators.delete(index)) throw new Violation('L8', `node ${index} is here and votes no more after ${height}; ${voters.size} do`)
+      else if (this.#validators.delete(index))
+        throw new Violation('L8', `node ${index} is here and votes no more after ${height}; ${voters.size} do`)
     }
   }
 
@@ -130,7 +134,10 @@ export class RoomWatch {
     for (let consecutive = 0, height = from + 1; height < to; height++) {
       consecutive = isDisrupted(height) ? 0 : consecutive + 1
       if (consecutive > rowLimit)
-        throw new Violation('L5', `${consecutive} heights in a row, up to ${height}, were not finalised in their own round although no Byzantine proposer ranked first`)
+        throw new Violation(
+          'L5',
+          `${consecutive} heights in a row, up to ${height}, were not finalised in their own round although no Byzantine proposer ranked first`
+        )
     }
   }
 

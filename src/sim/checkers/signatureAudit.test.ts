@@ -4,7 +4,15 @@ import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/node
 import { systemClock } from '../../platform/systemClock'
 import { runScenario } from '../service/batchRuns'
 
-const RUN = { family: 'midnight', seed: 6, nodes: 7, byzantine: 2, faults: true, virtualSeconds: 60, blockIntervalMs: 2000 }
+const RUN = {
+  family: 'midnight',
+  seed: 6,
+  nodes: 7,
+  byzantine: 2,
+  faults: true,
+  virtualSeconds: 60,
+  blockIntervalMs: 2000
+}
 const fast = createNodeFastVerifier()
 const platform = { fastVerify: fast, fastSign: nodeFastSign }
 const working = async checks => checks.map(check => fast.verify(check))
@@ -13,26 +21,44 @@ const VERIFIER_THREADS = [
   ['fails', () => Promise.reject(new Error('verifier thread unavailable'))]
 ]
 
-it.each(VERIFIER_THREADS)('with a verifier thread that %s, a run has the same history and verifies at least as many signatures', async (_how, verifyBatch) => {
-  const end = vi.fn()
-  const inline = await runScenario(RUN, platform, systemClock)
-  const audited = await runScenario(RUN, { ...platform, openVerifierThread: () => ({ verifyBatch, end }) }, systemClock)
-  expect(audited.value.logHash).toBe(inline.value.logHash)
-  expect(audited.value.signaturesVerified).toBeGreaterThanOrEqual(inline.value.signaturesVerified)
-  expect(end).toHaveBeenCalledOnce()
-})
-
-it.each(VERIFIER_THREADS)('with a verifier thread that %s, a run fails if its first or last signature is invalid', async (_how, verifyBatch) => {
-  let signatureCount = 0
-  const run = wrong => {
-    signatureCount = 0
-    const fastSign = secret => {
-      const sign = nodeFastSign(secret)
-      return message => sign(++signatureCount === wrong ? Uint8Array.of(0) : message)
-    }
-    const faultFree = { ...RUN, byzantine: 0, faults: false, virtualSeconds: 21 }
-    return runScenario(faultFree, { ...platform, fastSign, openVerifierThread: () => ({ verifyBatch, end: () => undefined }) }, systemClock)
+it.each(VERIFIER_THREADS)(
+  'with a verifier thread that %s, a run has the same history and verifies at least as many signatures',
+  async (_how, verifyBatch) => {
+    const end = vi.fn()
+    const inline = await runScenario(RUN, platform, systemClock)
+    const audited = await runScenario(
+      RUN,
+      { ...platform, openVerifierThread: () => ({ verifyBatch, end }) },
+      systemClock
+    )
+    expect(audited.value.logHash).toBe(inline.value.logHash)
+    expect(audited.value.signaturesVerified).toBeGreaterThanOrEqual(inline.value.signaturesVerified)
+    expect(end).toHaveBeenCalledOnce()
   }
-  expect((await run(0)).ok).toBe(true)
-  for (const wrong of [signatureCount, 1]) expect(await run(wrong)).toMatchObject({ code: 'violation', message: expect.stringMatching(/ 1 of \d+ signatures/) })
-})
+)
+
+it.each(VERIFIER_THREADS)(
+  'with a verifier thread that %s, a run fails if its first or last signature is invalid',
+  async (_how, verifyBatch) => {
+    let signatureCount = 0
+    const run = wrong => {
+      signatureCount = 0
+      const fastSign = secret => {
+        const sign = nodeFastSign(secret)
+        return message => sign(++signatureCount === wrong ? Uint8Array.of(0) : message)
+      }
+      const faultFree = { ...RUN, byzantine: 0, faults: false, virtualSeconds: 21 }
+      return runScenario(
+        faultFree,
+        { ...platform, fastSign, openVerifierThread: () => ({ verifyBatch, end: () => undefined }) },
+        systemClock
+      )
+    }
+    expect((await run(0)).ok).toBe(true)
+    for (const wrong of [signatureCount, 1])
+      expect(await run(wrong)).toMatchObject({
+        code: 'violation',
+        message: expect.stringMatching(/ 1 of \d+ signatures/)
+      })
+  }
+)

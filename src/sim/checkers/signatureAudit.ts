@@ -48,6 +48,7 @@ export class SignatureAudit {
   async close(): Promise<void> {
     if (this.#batch.length > 0) this.#send()
     await Promise.all(this.#inFlight)
-    if (this.#invalidCount > 0) throw new Violation('S3', `${this.#invalidCount} of ${this.verified} signatures that nodes relied on are invalid`)
+    if (this.#invalidCount > 0)
+      throw new Violation('S3', `${this.#invalidCount} of ${this.verified} signatures that nodes relied on are invalid`)
   }
 }

@@ -32,7 +32,10 @@ export class SigningHistory {
   recordVote(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): void {
     const records = this.#recordsOf(node, height)
     const failConflict = (): never => {
-      throw new Violation('S5', `node ${node} stored a vote to ${kind} ${hash.slice(0, 8)} at height ${height} that conflicts with an earlier vote`)
+      throw new Violation(
+        'S5',
+        `node ${node} stored a vote to ${kind} ${hash.slice(0, 8)} at height ${height} that conflicts with an earlier vote`
+      )
     }
     if (records.finalise !== null && records.finalise !== hash) failConflict()
     if (kind === 'notarise') records.notarise.add(hash)
@@ -47,7 +50,10 @@ export class SigningHistory {
     const { proposed } = this.#recordsOf(node, height)
     const known = proposed.get(parent)
     if (known !== undefined && known !== hash)
-      throw new Violation('S5', `node ${node} proposed ${hash.slice(0, 8)} at height ${height} after proposing ${known.slice(0, 8)} on the same parent`)
+      throw new Violation(
+        'S5',
+        `node ${node} proposed ${hash.slice(0, 8)} at height ${height} after proposing ${known.slice(0, 8)} on the same parent`
+      )
     proposed.set(parent, hash)
   }
 
@@ -57,7 +63,10 @@ export class SigningHistory {
    */
   hasVoted(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): boolean {
     const records = this.#records.get(height)?.get(node)
-    return height < this.#oldestHeight || (kind === 'notarise' ? records?.notarise.has(hash) === true : records?.finalise === hash)
+    return (
+      height < this.#oldestHeight ||
+      (kind === 'notarise' ? records?.notarise.has(hash) === true : records?.finalise === hash)
+    )
   }
 
   /** Like `hasVoted`, for a proposal. */

@@ -8,7 +8,12 @@ import { StoredVoters } from './storedVoters'
 const random = new Random(1)
 const [known, unknown, hash] = [random.bytes(32), random.bytes(32), random.bytes(32)]
 const voters = [known, unknown, known.with(31, known[31] ^ 1), known]
-const bytes = encode(Certificate, { kind: 2, height: 2 ** 31 + 5, hash, signatures: voters.map(voter => ({ voter, signature: random.bytes(64) })) })
+const bytes = encode(Certificate, {
+  kind: 2,
+  height: 2 ** 31 + 5,
+  hash,
+  signatures: voters.map(voter => ({ voter, signature: random.bytes(64) }))
+})
 const reader = new StoredVoters([known])
 
 it('S3: reads an encoded certificate with an unknown key, a key one bit off a known key, and a duplicate voter', () => {
@@ -16,5 +21,6 @@ it('S3: reads an encoded certificate with an unknown key, a key one bit off a kn
 })
 
 it('S3: rejects a truncated certificate or a wrong list offset', () => {
-  for (const broken of [bytes.slice(0, -1), new Uint8Array(0), bytes.with(37, 42)]) expect(reader.read(broken)).toBeNull()
+  for (const broken of [bytes.slice(0, -1), new Uint8Array(0), bytes.with(37, 42)])
+    expect(reader.read(broken)).toBeNull()
 })

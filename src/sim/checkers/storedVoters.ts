@@ -11,7 +11,8 @@ import { cachedHex, toHex } from '../../core/encoding/bytes'
  */
 const [HEIGHT_AT, HASH_AT, OFFSET_AT, LIST_AT, KEY_BYTES, ENTRY_BYTES] = [1, 5, 37, 41, 32, 96]
 
-const wordAt = (bytes: Uint8Array, at: number): number => bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
+const wordAt = (bytes: Uint8Array, at: number): number =>
+  bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
 
 /** Returns 30 bits of a key, which every JavaScript engine can hold as a small integer. */
 const keyPrefixAt = (bytes: Uint8Array, at: number): number => wordAt(bytes, at) >> 2
@@ -38,8 +39,15 @@ export class StoredVoters {
     const voters: string[] = []
     for (let at = LIST_AT; at < bytes.length; at += ENTRY_BYTES) {
       const key = this.#expected.get(keyPrefixAt(bytes, at))
-      voters.push(key !== undefined && hasKeyAt(key, bytes, at) ? cachedHex(key) : toHex(bytes.slice(at, at + KEY_BYTES)))
+      voters.push(
+        key !== undefined && hasKeyAt(key, bytes, at) ? cachedHex(key) : toHex(bytes.slice(at, at + KEY_BYTES))
+      )
     }
-    return { kind: bytes[0]!, height: wordAt(bytes, HEIGHT_AT) >>> 0, hash: toHex(bytes.slice(HASH_AT, OFFSET_AT)), voters }
+    return {
+      kind: bytes[0]!,
+      height: wordAt(bytes, HEIGHT_AT) >>> 0,
+      hash: toHex(bytes.slice(HASH_AT, OFFSET_AT)),
+      voters
+    }
   }
 }

@@ -60,7 +60,10 @@ interface Target {
 /**
  * Checks that a decoded value re-encodes to the same bytes, or that a failure has an error code.
  */
-function checkRoundTrip(bytes: Uint8Array, result: { ok: true; again: Uint8Array } | { ok: false; code: string }): string | null {
+function checkRoundTrip(
+  bytes: Uint8Array,
+  result: { ok: true; again: Uint8Array } | { ok: false; code: string }
+): string | null {
   if (!result.ok) return result.code === '' ? 'a failure has no error code' : null
   return equalBytes(result.again, bytes) ? null : 'a non-canonical encoding was accepted'
 }
@@ -68,7 +71,8 @@ function checkRoundTrip(bytes: Uint8Array, result: { ok: true; again: Uint8Array
 function schemaTarget<T>(name: string, schema: Schema<T>, valid: () => Uint8Array): Target {
   return {
     name,
-    sample: random => (random.chance(300) ? valid() : encode(schema, sampleOf(schema, below => random.below(below)) as T)),
+    sample: random =>
+      random.chance(300) ? valid() : encode(schema, sampleOf(schema, below => random.below(below)) as T),
     read(bytes) {
       const decoded = decode(schema, bytes)
       return () => checkRoundTrip(bytes, decoded.ok ? { ok: true, again: encode(schema, decoded.value) } : decoded)
@@ -84,7 +88,12 @@ function messageTarget(name: MessageName): Target {
     read(bytes) {
       const answers = INGRESS_CHANNELS.map(allowedKinds => decodeMessage(bytes, allowedKinds))
       return () => {
-        const problem = answers.map(decoded => checkRoundTrip(bytes, decoded.ok ? { ok: true, again: encodeMessage(decoded.value.kind, decoded.value.value) } : decoded))
+        const problem = answers.map(decoded =>
+          checkRoundTrip(
+            bytes,
+            decoded.ok ? { ok: true, again: encodeMessage(decoded.value.kind, decoded.value.value) } : decoded
+          )
+        )
         return problem.find(each => each !== null) ?? null
       }
     }
@@ -95,7 +104,9 @@ const [alice, bob] = network.signers
 const transfer = compose.transfer(network.networkId, alice!, 0, bob!.publicKey, 5n, 1n)
 const block = makeBlock(network, network.tree.final, { transactions: [transfer] })
 const signedBlock = { header: block.header, signature: block.signature, transactions: block.transactions ?? [] }
-const second = makeBlock(network, network.tree.final, { timestamp: block.header.timestamp + network.genesis.config.blockIntervalMs })
+const second = makeBlock(network, network.tree.final, {
+  timestamp: block.header.timestamp + network.genesis.config.blockIntervalMs
+})
 
 const genesisTarget: Target = {
   name: 'genesis',
@@ -111,7 +122,12 @@ const transactionTarget: Target = {
   name: 'transaction payload',
   sample(random) {
     const kind = random.below(7)
-    const payload = kind === 5 ? encode(EvidencePayload, { first: block, second }) : random.chance(500) ? transfer.payload : random.bytes(random.below(64))
+    const payload =
+      kind === 5
+        ? encode(EvidencePayload, { first: block, second })
+        : random.chance(500)
+          ? transfer.payload
+          : random.bytes(random.below(64))
     return encode(Transaction, { ...transfer, kind, payload })
   },
   read(bytes) {
@@ -143,7 +159,12 @@ const chunkTarget: Target = {
   read(bytes) {
     const read = manifest.chunkRefs.map(place => readChunk(place, bytes))
     return () =>
-      checkRoundTrip(bytes, read.some(({ ok }) => ok) ? { ok: true, again: chunkOf(finalState, manifest.chunkRefs[read.findIndex(({ ok }) => ok)]!) } : fail('refused'))
+      checkRoundTrip(
+        bytes,
+        read.some(({ ok }) => ok)
+          ? { ok: true, again: chunkOf(finalState, manifest.chunkRefs[read.findIndex(({ ok }) => ok)]!) }
+          : fail('refused')
+      )
   }
 }
 
@@ -159,8 +180,11 @@ const snapshotTarget: Target = {
     if (!plain.ok) return () => checkRoundTrip(bytes, plain)
     const state = WorldState.decode(bytes, new StateIndex())
     return () => {
-      if (!equalBytes(state.root, State.hashTreeRoot(plain.value))) return 'the state tree and the decoded value have different roots'
-      return state.agents().length === plain.value.agents.records.length && state.sets.length > 0 ? null : 'the state tree has different agents from the decoded value, or no validator set'
+      if (!equalBytes(state.root, State.hashTreeRoot(plain.value)))
+        return 'the state tree and the decoded value have different roots'
+      return state.agents().length === plain.value.agents.records.length && state.sets.length > 0
+        ? null
+        : 'the state tree has different agents from the decoded value, or no validator set'
     }
   }
 }
@@ -180,7 +204,9 @@ const TARGETS: Target[] = [
   manifestTarget,
   chunkTarget,
   schemaTarget('stored block', Block as unknown as Schema<Block>, () => encode(Block, signedBlock)),
-  schemaTarget('stored certificate', Certificate as unknown as Schema<Certificate>, () => encode(Certificate, certificateFor(network, network.signers, block))),
+  schemaTarget('stored certificate', Certificate as unknown as Schema<Certificate>, () =>
+    encode(Certificate, certificateFor(network, network.signers, block))
+  ),
   transactionTarget,
   snapshotTarget,
   nameTarget
@@ -200,7 +226,8 @@ function mutate(bytes: Uint8Array, random: Random): Uint8Array {
     else if (strategy === 2) copy = copy.slice(0, at)
     else if (strategy === 3) copy = Uint8Array.of(...copy, ...random.bytes(random.below(40)))
     else if (strategy === 4) copy.copyWithin(at, random.below(copy.length), random.below(copy.length))
-    else if (at + 4 <= copy.length) new DataView(copy.buffer).setUint32(at, random.pick([0, 1, 0xffff_ffff, 0x8000_0000, copy.length, at]), true)
+    else if (at + 4 <= copy.length)
+      new DataView(copy.buffer).setUint32(at, random.pick([0, 1, 0xffff_ffff, 0x8000_0000, copy.length, at]), true)
   }
   return copy
 }
@@ -242,7 +269,9 @@ function testInput(target: Target, bytes: Uint8Array): { problem: string | null;
     const again = runTimed(target, bytes)
     if (again.problem !== null || again.ms < best.ms) best = again
   }
-  return best.problem === null && best.ms > SLOW_MS ? { ...best, problem: `took at least ${best.ms.toFixed(1)} ms in each of ${SLOW_REPEATS} attempts` } : best
+  return best.problem === null && best.ms > SLOW_MS
+    ? { ...best, problem: `took at least ${best.ms.toFixed(1)} ms in each of ${SLOW_REPEATS} attempts` }
+    : best
 }
 
 const { values } = parseArgs({
@@ -261,11 +290,15 @@ function exitWithError(errorMessage: string): never {
 
 function integerOption(name: 'inputs' | 'seed', min: number): number {
   const value = Number(values[name])
-  return Number.isSafeInteger(value) && value >= min ? value : exitWithError(`--${name} must be a whole number of at least ${min}, got "${values[name]}".`)
+  return Number.isSafeInteger(value) && value >= min
+    ? value
+    : exitWithError(`--${name} must be a whole number of at least ${min}, got "${values[name]}".`)
 }
 
 if (values.help) {
-  console.log(`npm run fuzz -- [--inputs 100000] [--seed 1] [--only NAME]\ndecoders: ${TARGETS.map(({ name }) => name).join(', ')}`)
+  console.log(
+    `npm run fuzz -- [--inputs 100000] [--seed 1] [--only NAME]\ndecoders: ${TARGETS.map(({ name }) => name).join(', ')}`
+  )
   process.exit(0)
 }
 const inputs = integerOption('inputs', 1)

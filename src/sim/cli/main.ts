@@ -91,9 +91,13 @@ const { values } = parseArgs({
   }
 })
 
-function integerOption(name: 'agents' | 'heights' | 'nodes' | 'byzantine' | 'seeds' | 'seed-start' | 'minutes' | 'interval', min: number): number {
+function integerOption(
+  name: 'agents' | 'heights' | 'nodes' | 'byzantine' | 'seeds' | 'seed-start' | 'minutes' | 'interval',
+  min: number
+): number {
   const value = Number(values[name] ?? 1)
-  if (!Number.isInteger(value) || value < min) exitWithError(`--${name} must be a whole number of at least ${min}, got "${values[name]}".`)
+  if (!Number.isInteger(value) || value < min)
+    exitWithError(`--${name} must be a whole number of at least ${min}, got "${values[name]}".`)
   return value
 }
 
@@ -139,7 +143,12 @@ function printUsage(): never {
 }
 
 if (values.help) printUsage()
-const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: values['trust-own'], vrf: values['real-vrf'] ? ECVRF : MODEL_VRF }
+const platform = {
+  fastVerify: createNodeFastVerifier(),
+  fastSign: nodeFastSign,
+  trustOwn: values['trust-own'],
+  vrf: values['real-vrf'] ? ECVRF : MODEL_VRF
+}
 const started = process.hrtime.bigint()
 const elapsedMs = (): number => Number(process.hrtime.bigint() - started) / 1e6
 
@@ -156,7 +165,10 @@ function attempt({ scenario, plan }: Run, observer: SimObserver = {}): Attempt {
     return { simulation, failures: [] }
   } catch (error) {
     if (!(error instanceof Violation)) throw error
-    return { simulation, failures: [{ invariant: error.invariant, message: error.message, at: simulation.now - SIM_EPOCH_MS }] }
+    return {
+      simulation,
+      failures: [{ invariant: error.invariant, message: error.message, at: simulation.now - SIM_EPOCH_MS }]
+    }
   }
 }
 
@@ -229,7 +241,9 @@ function shrinkTo(run: Run, path: string): void {
   mkdirSync(dirname(path), { recursive: true })
   writeFileSync(path, `${encodeRun(withoutFaultRates(shrunk))}\n`)
   const { scenario, plan, failed, runs } = shrunk
-  console.log(`  after ${runs} runs: ${scenario.nodes} nodes, ${(scenario.virtualMs / 1000).toFixed(1)} s, ${plan.length} events, ${failed.message}`)
+  console.log(
+    `  after ${runs} runs: ${scenario.nodes} nodes, ${(scenario.virtualMs / 1000).toFixed(1)} s, ${plan.length} events, ${failed.message}`
+  )
   for (const fault of plan) console.log(`    ${describeFault(fault)}`)
   console.log(`  replay: npm run sim -- --replay ${path} --verbose`)
 }
@@ -239,10 +253,14 @@ function shrinkTo(run: Run, path: string): void {
  * @returns exit code 0 if only the flawed rule fails
  */
 function compareRules(id: string): number {
-  const entry = FLAWED_RULES.find(each => each.id === id) ?? exitWithError(`Unknown flawed rule "${id}". Choose one of: ${FLAWED_RULES.map(each => each.id).join(', ')}.`)
+  const entry =
+    FLAWED_RULES.find(each => each.id === id) ??
+    exitWithError(`Unknown flawed rule "${id}". Choose one of: ${FLAWED_RULES.map(each => each.id).join(', ')}.`)
   const stages = supportedFamilies(entry)
   if (values.family !== undefined && !stages.includes(values.family))
-    exitWithError(`The rule "${id}" does not apply to the family ${values.family}. Choose one of: ${stages.join(', ')}.`)
+    exitWithError(
+      `The rule "${id}" does not apply to the family ${values.family}. Choose one of: ${stages.join(', ')}.`
+    )
   // A rule that belongs to one family is tested on a minimal family that contains only that rule.
   const stored = values.family === undefined ? undefined : entry.shipped[values.family]
   const stage = { ...platform, ...(stored === undefined ? {} : { family: values.family }) }
@@ -254,15 +272,25 @@ function compareRules(id: string): number {
   console.log(`seed ${seed} on ${stored === undefined ? 'the lab’s minimal family' : values.family}`)
   for (const metric of compareOutcomes(entry, written, sound)) {
     console.log(`  ${metric.label}`)
-    console.log(`    expected ${metric.expected === '' ? '—' : metric.expected}, measured ${metric.written}, with the sound rule ${metric.sound}`)
+    console.log(
+      `    expected ${metric.expected === '' ? '—' : metric.expected}, measured ${metric.written}, with the sound rule ${metric.sound}`
+    )
   }
-  console.log(`the flawed rule ${written.failed ? 'fails' : 'passes'}, and the sound rule ${sound.failed ? 'fails' : 'passes'}`)
+  console.log(
+    `the flawed rule ${written.failed ? 'fails' : 'passes'}, and the sound rule ${sound.failed ? 'fails' : 'passes'}`
+  )
   if (written.violation !== null) console.log(`first violation: ${written.violation}`)
   return written.failed && !sound.failed ? 0 : 1
 }
 
 function runModelChecker(deviations: number): number {
-  const report = explore(twoHeights(Number.isInteger(deviations) && deviations >= 0 ? deviations : exitWithError(`--explore must be a whole number, got "${values.explore}".`)))
+  const report = explore(
+    twoHeights(
+      Number.isInteger(deviations) && deviations >= 0
+        ? deviations
+        : exitWithError(`--explore must be a whole number, got "${values.explore}".`)
+    )
+  )
   for (const line of formatExploreReport(report, elapsedMs() / 1000)) console.log(line)
   return report.violation === null ? 0 : 1
 }
@@ -281,7 +309,9 @@ function runSocietyCommand(): number {
     console.log(`  ${height} heights, ${Math.round(elapsedMs() / 1000)} s`)
   })
   const problems = findSocietyProblems(report, options.heights)
-  console.log(values.json ? JSON.stringify({ ...options, ...report }) : formatSocietyReport(report, elapsedMs() / 1000).join('\n'))
+  console.log(
+    values.json ? JSON.stringify({ ...options, ...report }) : formatSocietyReport(report, elapsedMs() / 1000).join('\n')
+  )
   for (const fault of problems) console.log(fault)
   return problems.length === 0 ? 0 : 1
 }
@@ -301,17 +331,27 @@ if (values.lab !== undefined) {
 // -------------------------------------------------------------------------------------------- runs
 
 function parseBehaviour(name: string): AdversaryKind {
-  return ADVERSARY_KINDS.find(known => known === name) ?? exitWithError(`Unknown Byzantine behaviour "${name}". Choose one of: ${ADVERSARY_KINDS.join(', ')}.`)
+  return (
+    ADVERSARY_KINDS.find(known => known === name) ??
+    exitWithError(`Unknown Byzantine behaviour "${name}". Choose one of: ${ADVERSARY_KINDS.join(', ')}.`)
+  )
 }
 
 const attackBehaviour = values.attack === undefined ? null : parseBehaviour(values.attack)
 /** All families run sequentially in one process, because the first seed in a process is slow. */
-const families = (values.family ?? (attackBehaviour === null ? 'midnight' : defaultFamilyFor(attackBehaviour))).split(',').map(name => {
-  const family = familyModule(name) ?? exitWithError(`Unknown family "${name}". Choose one of: ${FAMILIES.map(each => each.name).join(', ')}.`)
-  const mode = values.mode === undefined ? 0 : family.modes.indexOf(values.mode)
-  if (mode < 0) exitWithError(`The family ${family.name} has no mode "${values.mode}". Choose one of: ${family.modes.join(', ')}.`)
-  return { name: family.name, mode }
-})
+const families = (values.family ?? (attackBehaviour === null ? 'midnight' : defaultFamilyFor(attackBehaviour)))
+  .split(',')
+  .map(name => {
+    const family =
+      familyModule(name) ??
+      exitWithError(`Unknown family "${name}". Choose one of: ${FAMILIES.map(each => each.name).join(', ')}.`)
+    const mode = values.mode === undefined ? 0 : family.modes.indexOf(values.mode)
+    if (mode < 0)
+      exitWithError(
+        `The family ${family.name} has no mode "${values.mode}". Choose one of: ${family.modes.join(', ')}.`
+      )
+    return { name: family.name, mode }
+  })
 const nodes = values.nodes === undefined ? 4 : integerOption('nodes', 1)
 /**
  * The patterns in which visitors join and leave, or null if all nodes are present from the start.
@@ -321,7 +361,11 @@ const habits =
     ? null
     : values.visitors
         .split(',')
-        .map(name => HABIT_NAMES.find(known => known === name) ?? exitWithError(`Unknown visitor habit "${name}". Choose one of: ${HABIT_NAMES.join(', ')}.`))
+        .map(
+          name =>
+            HABIT_NAMES.find(known => known === name) ??
+            exitWithError(`Unknown visitor habit "${name}". Choose one of: ${HABIT_NAMES.join(', ')}.`)
+        )
 const byzantine = values.byzantine === undefined ? (habits === null ? 1 : 0) : integerOption('byzantine', 0)
 if (habits === null && byzantine >= nodes) exitWithError('--byzantine must be smaller than --nodes.')
 const seeds = integerOption('seeds', 1)
@@ -329,11 +373,13 @@ const first = integerOption('seed-start', 0)
 const minutes = integerOption('minutes', 2)
 const interval = values.interval === undefined ? null : integerOption('interval', 1)
 const rules = values.rules === undefined ? RULES_VERSION : Number(values.rules)
-if (!Number.isInteger(rules) || rules < STATE_VERSION || rules > RULES_VERSION) exitWithError(`--rules must be a whole number from ${STATE_VERSION} to ${RULES_VERSION}, got "${values.rules}".`)
+if (!Number.isInteger(rules) || rules < STATE_VERSION || rules > RULES_VERSION)
+  exitWithError(`--rules must be a whole number from ${STATE_VERSION} to ${RULES_VERSION}, got "${values.rules}".`)
 const mutant =
   values.mutant === undefined
     ? null
-    : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ?? exitWithError(`Unknown mutant "${values.mutant}". Use --help to list the mutants.`))
+    : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ??
+      exitWithError(`Unknown mutant "${values.mutant}". Use --help to list the mutants.`))
 const behaviours = values.liars === undefined ? STANDARD.liars : values.liars.split(',').map(parseBehaviour)
 /**
  * These runs report availability statistics. They continue after an overlong pause, to show whether
@@ -342,18 +388,32 @@ const behaviours = values.liars === undefined ? STANDARD.liars : values.liars.sp
 const reportsRoomStats = habits !== null || attackBehaviour !== null
 if (
   reportsRoomStats &&
-  (mutant !== null || interval !== null || values.breaks || values.plots || values['by-space'] || (habits !== null && (values.leaks || attackBehaviour !== null)))
+  (mutant !== null ||
+    interval !== null ||
+    values.breaks ||
+    values.plots ||
+    values['by-space'] ||
+    (habits !== null && (values.leaks || attackBehaviour !== null)))
 )
   exitWithError(
     '--visitors can only be combined with --family, --mode, --byzantine, --liars, --minutes and the seed options. --attack accepts the same options except --liars, plus --nodes and --leaks.'
   )
 const needsFixedMix =
-  rules !== RULES_VERSION || values.plots || values['by-space'] || values.breaks || values.leaks || (mutant !== null && MUTANTS.includes(mutant))
+  rules !== RULES_VERSION ||
+  values.plots ||
+  values['by-space'] ||
+  values.breaks ||
+  values.leaks ||
+  (mutant !== null && MUTANTS.includes(mutant))
 const mix = values.mix ?? (needsFixedMix ? 'fixed' : 'room')
 if (mix !== 'room' && mix !== 'fixed') exitWithError(`--mix must be room or fixed, got "${mix}".`)
-if (mix === 'room' && needsFixedMix) exitWithError('--mix fixed is required for older --rules, --plots, --by-space, --breaks, --leaks and all mutants except recovery mutants.')
+if (mix === 'room' && needsFixedMix)
+  exitWithError(
+    '--mix fixed is required for older --rules, --plots, --by-space, --breaks, --leaks and all mutants except recovery mutants.'
+  )
 const maxMs = values['max-seconds'] === undefined ? Infinity : Number(values['max-seconds']) * 1000
-if (values.export !== undefined && seeds * families.length > 1) exitWithError('--export writes the log of a single run. Use --seeds 1 and one family.')
+if (values.export !== undefined && seeds * families.length > 1)
+  exitWithError('--export writes the log of a single run. Use --seeds 1 and one family.')
 
 let violations = 0
 let stalls = 0
@@ -366,11 +426,35 @@ const rooms: RoomReport[] = []
 
 function createRun(family: string, mode: number, seed: number): Run {
   const virtualMs = minutes * 60_000
-  if (attackBehaviour !== null) return attackRun({ behaviour: attackBehaviour, seed, family, mode, nodes, byzantine, virtualMs, rules, leaks: values.leaks })
-  if (habits !== null) return createVisitorRun({ seed, family, mode, byzantine, liars: behaviours, virtualMs, rules, habits })
+  if (attackBehaviour !== null)
+    return attackRun({
+      behaviour: attackBehaviour,
+      seed,
+      family,
+      mode,
+      nodes,
+      byzantine,
+      virtualMs,
+      rules,
+      leaks: values.leaks
+    })
+  if (habits !== null)
+    return createVisitorRun({ seed, family, mode, byzantine, liars: behaviours, virtualMs, rules, habits })
   if (mix === 'room') {
-    const size = { nodes: values.nodes === undefined ? null : nodes, byzantine: (values.byzantine ?? values.liars) === undefined ? null : byzantine }
-    return roomMixRun({ seed, family, mode, ...size, liars: behaviours, virtualMs, mutant, blockIntervalMs: (interval ?? 2) * 1000 })
+    const size = {
+      nodes: values.nodes === undefined ? null : nodes,
+      byzantine: (values.byzantine ?? values.liars) === undefined ? null : byzantine
+    }
+    return roomMixRun({
+      seed,
+      family,
+      mode,
+      ...size,
+      liars: behaviours,
+      virtualMs,
+      mutant,
+      blockIntervalMs: (interval ?? 2) * 1000
+    })
   }
   const scenario: Scenario = {
     ...STANDARD,
@@ -400,11 +484,14 @@ function attemptRoom(run: Run): Attempt {
   return { simulation, failures: report.failures }
 }
 
-for (const { name: family, mode, seed } of families.flatMap(each => Array.from({ length: seeds }, (_, i) => ({ ...each, seed: first + i })))) {
+for (const { name: family, mode, seed } of families.flatMap(each =>
+  Array.from({ length: seeds }, (_, i) => ({ ...each, seed: first + i }))
+)) {
   if (elapsedMs() >= maxMs) break
   ran++
   const run = createRun(family, mode, seed)
-  const result = values.export !== undefined ? exportLog(run, values.export) : reportsRoomStats ? attemptRoom(run) : attempt(run)
+  const result =
+    values.export !== undefined ? exportLog(run, values.export) : reportsRoomStats ? attemptRoom(run) : attempt(run)
   const { finalHeight, messages: sent, logHash } = result.simulation.result()
   const virtualMs = rooms.at(-1)?.virtualMs ?? result.simulation.now - SIM_EPOCH_MS
   const { isOutOfBound, checkpoints } = result.simulation
@@ -412,7 +499,17 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
   if (isOutOfBound) outOfBound++
   if (values.json) {
     console.log(
-      JSON.stringify({ seed, finalHeight, messages: sent, logHash, virtualMs, isOutOfBound, checkpoints, failed: result.failures[0] ?? null, ...rooms.at(-1) })
+      JSON.stringify({
+        seed,
+        finalHeight,
+        messages: sent,
+        logHash,
+        virtualMs,
+        isOutOfBound,
+        checkpoints,
+        failed: result.failures[0] ?? null,
+        ...rooms.at(-1)
+      })
     )
     continue
   }
@@ -423,7 +520,9 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
   if (result.failures.every(({ invariant }) => invariant.startsWith('L'))) stalls++
   else violations++
   const replayFlags = [
-    ...(['mix', 'visitors', 'nodes', 'byzantine'] as const).flatMap(name => (values[name] === undefined ? [] : [`--${name} ${values[name]}`])),
+    ...(['mix', 'visitors', 'nodes', 'byzantine'] as const).flatMap(name =>
+      values[name] === undefined ? [] : [`--${name} ${values[name]}`]
+    ),
     `--minutes ${minutes} --seeds 1 --seed-start ${seed}`,
     ...(values.mode === undefined ? [] : [`--mode ${values.mode}`]),
     ...(attackBehaviour === null ? [] : [`--attack ${attackBehaviour}`]),
@@ -437,15 +536,20 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
   ].join(' ')
   console.log(`  replay: npm run sim -- --family ${family} ${replayFlags} --verbose`)
   if (values.shrink)
-    shrinkTo(run, `${RUNS_FOLDER}/${family}-n${run.scenario.nodes}-f${run.scenario.byzantine}${mutant === null ? '' : `-${mutant.name}`}-${seed}.json`)
+    shrinkTo(
+      run,
+      `${RUNS_FOLDER}/${family}-n${run.scenario.nodes}-f${run.scenario.byzantine}${mutant === null ? '' : `-${mutant.name}`}-${seed}.json`
+    )
 }
 
 if (values.json) process.exit(0)
 if (reportsRoomStats) for (const line of formatRoomSummary(rooms)) console.log(line)
 const seconds = elapsedMs() / 1000
 const virtualHours = virtualMsRun / 3_600_000
-const isChosenBySeed = (name: 'nodes' | 'byzantine'): boolean => mix === 'room' && !reportsRoomStats && values[name] === undefined
-if (outOfBound > 0) console.log(`${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set`)
+const isChosenBySeed = (name: 'nodes' | 'byzantine'): boolean =>
+  mix === 'room' && !reportsRoomStats && values[name] === undefined
+if (outOfBound > 0)
+  console.log(`${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set`)
 console.log(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
 console.log(
   `${families.map(({ name }) => name).join(', ')}${values.mode === undefined ? '' : ` ${values.mode}`} ${habits === null ? `n=${isChosenBySeed('nodes') ? '4-7' : nodes}` : habits.join(',')} f=${isChosenBySeed('byzantine') && values.liars === undefined ? '0-1' : byzantine}${mutant === null ? '' : ` mutant ${mutant.name}`}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`

@@ -4,7 +4,18 @@ import type { RoomReport } from '../engine/runRoom'
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 const percent = (part: number, whole: number): string => `${whole === 0 ? '0.0' : ((100 * part) / whole).toFixed(1)} %`
 
-export function formatRoomReport({ seed, finalHeight, diedAtMs, anchors, alarms, peopledMs, quietMs, longestMs, newRooms, longestWaitMs }: RoomReport): string {
+export function formatRoomReport({
+  seed,
+  finalHeight,
+  diedAtMs,
+  anchors,
+  alarms,
+  peopledMs,
+  quietMs,
+  longestMs,
+  newRooms,
+  longestWaitMs
+}: RoomReport): string {
   const status = diedAtMs === null ? 'alive' : `dead since ${seconds(diedAtMs)}`
   return `seed ${seed}: ${status}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${percent(quietMs, peopledMs)} of the time without a final block, checkpoints ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
 }

@@ -13,7 +13,9 @@ const run: Run = { scenario, plan: planFaults(scenario) }
 function crashThenPartition({ plan }: Run): RunFailure | null {
   for (const crash of plan) {
     if (crash.kind !== 'crash') continue
-    const partition = plan.find(fault => fault.kind === 'partition' && fault.at > crash.at && fault.left.includes(crash.node))
+    const partition = plan.find(
+      fault => fault.kind === 'partition' && fault.at > crash.at && fault.left.includes(crash.node)
+    )
     if (partition?.kind === 'partition') return { invariant: 'S1', message: 'two finals', at: partition.until }
   }
   return null
@@ -24,7 +26,13 @@ describe('shrink', () => {
     const shrunk = shrink(run, crashThenPartition, () => true)
     expect(shrunk.plan.map(({ kind }) => kind).sort()).toEqual(['crash', 'partition'])
     expect(crashThenPartition(shrunk)).toEqual(shrunk.failed)
-    expect(shrunk.scenario).toMatchObject({ nodes: 1, byzantine: 0, taste: false, transfersPerMinute: 0, socialPerMinute: 0 })
+    expect(shrunk.scenario).toMatchObject({
+      nodes: 1,
+      byzantine: 0,
+      taste: false,
+      transfersPerMinute: 0,
+      socialPerMinute: 0
+    })
     expect(shrunk.scenario.virtualMs).toBe(Math.ceil(shrunk.failed.at) + 1000)
     expect(shrunk.runs).toBeLessThan(250)
   })
@@ -32,7 +40,8 @@ describe('shrink', () => {
   it('preserves f < n/3 when the failure needs a Byzantine node', () => {
     const shrunk = shrink(
       run,
-      ({ plan }) => (plan.some(fault => fault.kind === 'liar') ? { invariant: 'L1', message: 'stall', at: 1000 } : null),
+      ({ plan }) =>
+        plan.some(fault => fault.kind === 'liar') ? { invariant: 'L1', message: 'stall', at: 1000 } : null,
       () => true
     )
     expect(shrunk.plan).toHaveLength(1)
@@ -41,7 +50,11 @@ describe('shrink', () => {
   })
 
   it('never switches to a different failure, and stops when time is up', () => {
-    const changingFailure = (candidate: Run): RunFailure => ({ invariant: candidate.plan.length === run.plan.length ? 'S1' : 'S2', message: '', at: 1e9 })
+    const changingFailure = (candidate: Run): RunFailure => ({
+      invariant: candidate.plan.length === run.plan.length ? 'S1' : 'S2',
+      message: '',
+      at: 1e9
+    })
     expect(shrink(run, changingFailure, () => true).plan).toHaveLength(run.plan.length)
     expect(shrink(run, crashThenPartition, () => false)).toMatchObject({ runs: 1, plan: run.plan })
     expect(() =>

@@ -100,7 +100,10 @@ function halveFaultPhase({ scenario, plan }: Run): Run {
     if (fault.at >= healAtMs) return []
     return ['until' in fault ? { ...fault, until: Math.min(fault.until, healAtMs) } : fault]
   })
-  return { scenario: { ...scenario, healAtMs, virtualMs: Math.min(scenario.virtualMs, healAtMs + SETTLE_MS) }, plan: remaining }
+  return {
+    scenario: { ...scenario, healAtMs, virtualMs: Math.min(scenario.virtualMs, healAtMs + SETTLE_MS) },
+    plan: remaining
+  }
 }
 
 /**
@@ -140,12 +143,24 @@ function renumbered(fault: Fault, removed: number): Fault[] {
   if ('node' in fault) return fault.node === removed ? [] : [{ ...fault, node: newIndex(fault.node) }]
   if (fault.kind === 'partition') {
     const renumberSide = (side: readonly number[]): number[] => side.filter(node => node !== removed).map(newIndex)
-    return [{ ...fault, left: renumberSide(fault.left), ...(fault.both === undefined ? {} : { both: renumberSide(fault.both) }) }]
+    return [
+      {
+        ...fault,
+        left: renumberSide(fault.left),
+        ...(fault.both === undefined ? {} : { both: renumberSide(fault.both) })
+      }
+    ]
   }
   if (fault.kind === 'break') return [{ ...fault, nodes: fault.nodes.filter(node => node !== removed).map(newIndex) }]
   if (fault.kind !== 'clog') return [fault]
   if (fault.from === removed || fault.to === removed) return []
-  return [{ ...fault, from: fault.from === null ? null : newIndex(fault.from), to: fault.to === null ? null : newIndex(fault.to) }]
+  return [
+    {
+      ...fault,
+      from: fault.from === null ? null : newIndex(fault.from),
+      to: fault.to === null ? null : newIndex(fault.to)
+    }
+  ]
 }
 
 /**
@@ -153,6 +168,13 @@ function renumbered(fault: Fault, removed: number): Fault[] {
  * its plan.
  */
 export function withoutFaultRates(run: Run): Run {
-  const { byzantine: _byzantine, healAtMs: _healAtMs, taste: _taste, clockOffsetMs: _offset, clockDriftMilli: _drift, ...rates } = FAULT_FREE
+  const {
+    byzantine: _byzantine,
+    healAtMs: _healAtMs,
+    taste: _taste,
+    clockOffsetMs: _offset,
+    clockDriftMilli: _drift,
+    ...rates
+  } = FAULT_FREE
   return { ...run, scenario: { ...run.scenario, ...rates } }
 }

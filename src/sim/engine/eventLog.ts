@@ -32,7 +32,11 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
     case 'request':
       return { from: Number(input.from), id: input.id, message: input.message.kind }
     case 'reply':
-      return { from: Number(input.from), id: input.id, message: input.result.ok ? input.result.value.kind : input.result.code }
+      return {
+        from: Number(input.from),
+        id: input.id,
+        message: input.result.ok ? input.result.value.kind : input.result.code
+      }
     case 'stored':
       return {
         row: input.row.kind,

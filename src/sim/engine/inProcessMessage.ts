@@ -27,7 +27,8 @@ export class InProcessMessage<N extends Message['kind']> implements ParsableMess
   ) {
     this.size = messageSize(message)
     // Apply the same size limit as the codec, which excludes the leading kind byte.
-    this.decoded = this.size - 1 > MESSAGES[message.kind].maxBytes ? fail('too-large', `${this.size} bytes`) : ok(message)
+    this.decoded =
+      this.size - 1 > MESSAGES[message.kind].maxBytes ? fail('too-large', `${this.size} bytes`) : ok(message)
   }
 
   get bytes(): Uint8Array {
@@ -40,7 +41,9 @@ export class InProcessMessage<N extends Message['kind']> implements ParsableMess
 
   #open(): OpenedMessage<N> | Rejection {
     const { decoded } = this
-    const checks = decoded.ok ? signatureChecksOf(this.networkId, this.message, part => this.#isVerified(part)) : decoded
+    const checks = decoded.ok
+      ? signatureChecksOf(this.networkId, this.message, part => this.#isVerified(part))
+      : decoded
     return checks.ok ? { message: this.message, checks: checks.value } : { ...checks, verdict: 'reject' }
   }
 

@@ -55,10 +55,18 @@ export class LogComparison {
     for (; this.#next !== null; this.#next = this.#read()) this.#differing++
     const isSame = this.#differing === 0
     if (this.#hasPartialLine || (isSame && this.#endedEarly && this.#compared > 0))
-      return { lines: ['the log is cut short: the file ends before the run does. Export the run again.'], isAccepted: false }
-    if (isSame) return { lines: this.#compared === 0 ? [] : [`the log is the same, ${this.#compared} lines`], isAccepted: true }
-    if (!this.#isLegacy) return { lines: [...this.#differences, `${this.#differing} lines of the log differ`], isAccepted: false }
+      return {
+        lines: ['the log is cut short: the file ends before the run does. Export the run again.'],
+        isAccepted: false
+      }
+    if (isSame)
+      return { lines: this.#compared === 0 ? [] : [`the log is the same, ${this.#compared} lines`], isAccepted: true }
+    if (!this.#isLegacy)
+      return { lines: [...this.#differences, `${this.#differing} lines of the log differ`], isAccepted: false }
     const reason = 'it was written under earlier recovery rules, whose timers order events differently'
-    return { lines: [`the log is not comparable: ${reason}. Its faults were replayed and the invariants checked.`], isAccepted: true }
+    return {
+      lines: [`the log is not comparable: ${reason}. Its faults were replayed and the invariants checked.`],
+      isAccepted: true
+    }
   }
 }

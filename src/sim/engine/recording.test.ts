@@ -28,7 +28,13 @@ interface LiveNode {
   runtime: NodeRuntime
 }
 
-async function openLive(clock: Clock, hub: Hub, genesis: Uint8Array, index: number, backend = new MemoryDatabase()): Promise<LiveNode> {
+async function openLive(
+  clock: Clock,
+  hub: Hub,
+  genesis: Uint8Array,
+  index: number,
+  backend = new MemoryDatabase()
+): Promise<LiveNode> {
   const secret = new Uint8Array(32).fill(index + 1)
   const lines: string[] = []
   const runtime = await NodeRuntime.open({
@@ -55,8 +61,14 @@ describe('recording a live node', () => {
   it('replays four nodes from one file with the same effects and final block', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)
     const hub = new Hub(clock)
-    const founders = [0, 1, 2, 3].map(i => ({ publicKey: createSigner(new Uint8Array(32).fill(i + 1)).publicKey, name: `Agent ${i}` }))
-    const genesis = encode(Genesis, createGenesis({ name: 'recorded', time: SIM_EPOCH_MS, salt: new Uint8Array(32), founders }))
+    const founders = [0, 1, 2, 3].map(i => ({
+      publicKey: createSigner(new Uint8Array(32).fill(i + 1)).publicKey,
+      name: `Agent ${i}`
+    }))
+    const genesis = encode(
+      Genesis,
+      createGenesis({ name: 'recorded', time: SIM_EPOCH_MS, salt: new Uint8Array(32), founders })
+    )
     const nodes: LiveNode[] = []
     for (let i = 0; i < 4; i++) nodes.push(await openLive(clock, hub, genesis, i))
     await clock.runFor(8_000)
@@ -97,7 +109,13 @@ describe('recording a live node', () => {
   it('replays an invitation in the legacy format as the same transaction', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)
     const publicKey = createSigner(new Uint8Array(32).fill(1)).publicKey
-    const rules = { name: 'invited', time: SIM_EPOCH_MS, salt: new Uint8Array(32), membership: MEMBERSHIP_INVITED, authority: publicKey }
+    const rules = {
+      name: 'invited',
+      time: SIM_EPOCH_MS,
+      salt: new Uint8Array(32),
+      membership: MEMBERSHIP_INVITED,
+      authority: publicKey
+    }
     const { secret, lines, runtime } = await openLive(
       clock,
       new Hub(clock),
@@ -113,7 +131,10 @@ describe('recording a live node', () => {
     const legacyLines = lines.map(line => {
       const step = JSON.parse(line)
       if (step.input?.type !== 'submit') return line
-      return JSON.stringify({ ...step, input: { ...step.input, intent: { kind: 'invite', publicKey: { $bytes: toHex(guest) }, name: 'Bob' } } })
+      return JSON.stringify({
+        ...step,
+        input: { ...step.input, intent: { kind: 'invite', publicKey: { $bytes: toHex(guest) }, name: 'Bob' } }
+      })
     })
     expect(legacyLines).not.toEqual(lines)
     expect(replay(secret, legacyLines, 0).difference).toBeNull()
@@ -123,7 +144,9 @@ describe('recording a live node', () => {
   it('rejects input that is not a recording', () => {
     const options = { signer: createSigner(new Uint8Array(32).fill(1)), verifier: syncVerifier }
     expect(() => playBack([], options)).toThrow('no entries for node 0')
-    expect(() => playBack(['{"n":0,"t":1,"input":{"type":"tick"},"effects":[]}'], options)).toThrow('lacks its header line')
+    expect(() => playBack(['{"n":0,"t":1,"input":{"type":"tick"},"effects":[]}'], options)).toThrow(
+      'lacks its header line'
+    )
     expect(() => playBack(['{"quorumble":"recording","version":9}'], options)).toThrow('version 2')
   })
 })

@@ -43,7 +43,10 @@ const EFFECT_HASH_BYTES = 8
  * @param node identifies the node when several write to one file
  * @returns a callback for `RuntimeOptions.onInput`
  */
-export function createRecorder(write: (line: string) => void, node = 0): (input: Input | Opening, now: number, effects: readonly Effect[]) => void {
+export function createRecorder(
+  write: (line: string) => void,
+  node = 0
+): (input: Input | Opening, now: number, effects: readonly Effect[]) => void {
   return (input, now, effects) => {
     if (input.type === 'open')
       write(
@@ -70,9 +73,13 @@ export function createRecorder(write: (line: string) => void, node = 0): (input:
 
 /** Replaces the message in an input with its encoded bytes, which are its only canonical form. */
 function encodeMessages(input: Input): unknown {
-  if (input.type === 'gossip' || input.type === 'request') return { ...input, message: { kind: input.message.kind, bytes: messageBytes(input.message) } }
+  if (input.type === 'gossip' || input.type === 'request')
+    return { ...input, message: { kind: input.message.kind, bytes: messageBytes(input.message) } }
   if (input.type === 'reply' && input.result.ok)
-    return { ...input, result: { ok: true, value: { kind: input.result.value.kind, bytes: messageBytes(input.result.value) } } }
+    return {
+      ...input,
+      result: { ok: true, value: { kind: input.result.value.kind, bytes: messageBytes(input.result.value) } }
+    }
   return input
 }
 
@@ -147,7 +154,12 @@ export function playBack(lines: Iterable<string>, { node = 0, verifier, ...optio
     const step = readStep(line, lineNumber)
     if ((step.n ?? 0) !== node) continue
     if (step.quorumble !== undefined)
-      playback = { core: openRecordedNode(step, options), steps: 0, isLegacy: step.recoveryRevision !== RECOVERY_REVISION, difference: null }
+      playback = {
+        core: openRecordedNode(step, options),
+        steps: 0,
+        isLegacy: step.recoveryRevision !== RECOVERY_REVISION,
+        difference: null
+      }
     else if (playback === null) throw new Error('The recording lacks its header line.')
     else replayStep(playback, step, verifier)
   }
@@ -163,8 +175,12 @@ function readStep(line: string, lineNumber: number): Record<string, unknown> {
   }
 }
 
-function openRecordedNode(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'verifier' | 'node'>): NodeCore {
-  if (step.quorumble !== 'recording' || step.version !== VERSION) throw new Error(`The file is not a recording in format version ${VERSION}.`)
+function openRecordedNode(
+  step: Record<string, unknown>,
+  options: Omit<PlaybackOptions, 'verifier' | 'node'>
+): NodeCore {
+  if (step.quorumble !== 'recording' || step.version !== VERSION)
+    throw new Error(`The file is not a recording in format version ${VERSION}.`)
   const genesis = decodeGenesis(fromHex(String(step.genesis)) ?? new Uint8Array(0))
   if (!genesis.ok) throw new Error(`The recording's genesis is invalid: ${genesis.detail}`)
   const recordedOptions = {
@@ -178,7 +194,11 @@ function openRecordedNode(step: Record<string, unknown>, options: Omit<PlaybackO
     personality: step.personality as Personality,
     stateHeaders: (step.stateHeaders as string[]).map(header => fromHex(header)!)
   }
-  const opened = NodeCore.open({ ...options, ...recordedOptions }, fromPlain(step.stored) as Stored | null, Number(step.t))
+  const opened = NodeCore.open(
+    { ...options, ...recordedOptions },
+    fromPlain(step.stored) as Stored | null,
+    Number(step.t)
+  )
   if (!opened.ok) throw new Error(`The recording's store cannot be opened: ${opened.detail}`)
   return opened.value
 }
@@ -208,8 +228,10 @@ function withoutWakeUp(recorded: readonly string[], replayed: readonly string[])
 }
 
 function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {
-  if (input.type === 'gossip' || input.type === 'request') return { ...input, message: admit(core, input.message, verifier) } as Input
-  if (input.type === 'reply' && input.result.ok) return { ...input, result: { ok: true, value: admit(core, input.result.value, verifier) } } as Input
+  if (input.type === 'gossip' || input.type === 'request')
+    return { ...input, message: admit(core, input.message, verifier) } as Input
+  if (input.type === 'reply' && input.result.ok)
+    return { ...input, result: { ok: true, value: admit(core, input.result.value, verifier) } } as Input
   return input.type === 'submit' ? { ...input, intent: intentOf(input.intent) } : input
 }
 
@@ -220,7 +242,10 @@ function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {
 function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; name: string }): Intent {
   if (recorded.kind !== 'invite') return recorded
   const name = checkName(recorded.name)
-  return composeIntent(TX_INVITE, InvitePayload, { publicKey: recorded.publicKey, name: nameToBytes(name.ok ? name.value : '') })
+  return composeIntent(TX_INVITE, InvitePayload, {
+    publicKey: recorded.publicKey,
+    name: nameToBytes(name.ok ? name.value : '')
+  })
 }
 
 /**
@@ -230,7 +255,12 @@ function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; na
 function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Message {
   const { kind, bytes } = recorded as { kind: MessageName; bytes: Uint8Array }
   if (!(kind in MESSAGES)) throw new Error(`The recording contains a message of unknown kind "${kind}".`)
-  const ingress = new Ingress({ networkId: networkIdOf(core.genesis), finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true })
+  const ingress = new Ingress({
+    networkId: networkIdOf(core.genesis),
+    finalHeight: () => 0,
+    setAt: () => ANY_MEMBER,
+    isAgent: () => true
+  })
   const { opened } = new LazyMessage(core.networkId, bytes, [kind])
   const admitted = isRejection(opened)
     ? opened

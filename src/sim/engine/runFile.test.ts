@@ -7,7 +7,9 @@ import type { Scenario } from './scenario'
 
 const scenario: Scenario = { ...STANDARD, seed: 7, nodes: 5, byzantine: 1, mutant: MUTANTS[0]! }
 const run = { scenario, plan: planFaults(scenario) }
-const editedRun = (change: (file: { scenario: Record<string, unknown>; faults: unknown[] } & Record<string, unknown>) => void): string => {
+const editedRun = (
+  change: (file: { scenario: Record<string, unknown>; faults: unknown[] } & Record<string, unknown>) => void
+): string => {
   const file = JSON.parse(encodeRun(run))
   change(file)
   return JSON.stringify(file)
@@ -17,7 +19,10 @@ describe('run files', () => {
   it('round-trip through one line of JSON', () => {
     expect(encodeRun(run)).not.toContain('\n')
     expect(decodeRun(encodeRun(run))).toEqual(run)
-    expect(decodeRun(encodeRun({ scenario: { ...scenario, mutant: null }, plan: [] }))).toEqual({ scenario: { ...scenario, mutant: null }, plan: [] })
+    expect(decodeRun(encodeRun({ scenario: { ...scenario, mutant: null }, plan: [] }))).toEqual({
+      scenario: { ...scenario, mutant: null },
+      plan: []
+    })
   })
 
   it('round-trip the scenario of every mutant', () => {

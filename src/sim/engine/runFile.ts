@@ -44,8 +44,12 @@ export function decodeRun(text: string): Run {
   } catch {
     throw new Error('The first line of the file is not JSON.')
   }
-  if (!isRecord(value) || value.quorumble !== 'run') throw new Error('The file does not begin with a run ("quorumble": "run").')
-  if (value.version !== VERSION) throw new Error(`The run has format version ${String(value.version)}, but this program reads only version ${VERSION}.`)
+  if (!isRecord(value) || value.quorumble !== 'run')
+    throw new Error('The file does not begin with a run ("quorumble": "run").')
+  if (value.version !== VERSION)
+    throw new Error(
+      `The run has format version ${String(value.version)}, but this program reads only version ${VERSION}.`
+    )
   if (!isRecord(value.scenario)) throw new Error('The run has no scenario.')
   const scenario = parseScenario(value.scenario)
   return { scenario, plan: checkPlan(value.faults, scenario.nodes) }
@@ -62,7 +66,8 @@ function parseScenario(fields: Record<string, unknown>): Scenario {
     const reason = validateField(name, field)
     if (reason !== null) throw new Error(`The scenario field "${name}" ${reason} (got ${JSON.stringify(field)}).`)
   }
-  for (const name of REQUIRED_INTEGERS) if (!(name in plain)) throw new Error(`The scenario lacks the required field "${name}".`)
+  for (const name of REQUIRED_INTEGERS)
+    if (!(name in plain)) throw new Error(`The scenario lacks the required field "${name}".`)
   const mutant = mutantName == null ? null : [...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === mutantName)
   if (mutant === undefined) throw new Error(`The scenario names an unknown mutant "${String(mutantName)}".`)
   const scenario = { ...STANDARD, ...plain, mutant } as Scenario
@@ -76,14 +81,22 @@ const OPTIONAL_NUMBERS = ['anchorAfterMs', 'openMarkMs', 'rules']
 /** @returns the reason why the field is invalid, or null if it is valid */
 function validateField(name: string, field: unknown): string | null {
   const isNumber = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
-  if (REQUIRED_INTEGERS.includes(name)) return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a non-negative integer'
-  if (OPTIONAL_NUMBERS.includes(name)) return field === null || isNumber(field) ? null : 'must be a non-negative number or null'
-  if (name === 'recovery') return RECOVERY_MODES.some(mode => mode === field) ? null : `must be one of ${RECOVERY_MODES.join(', ')}`
+  if (REQUIRED_INTEGERS.includes(name))
+    return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a non-negative integer'
+  if (OPTIONAL_NUMBERS.includes(name))
+    return field === null || isNumber(field) ? null : 'must be a non-negative number or null'
+  if (name === 'recovery')
+    return RECOVERY_MODES.some(mode => mode === field) ? null : `must be one of ${RECOVERY_MODES.join(', ')}`
   const standard = (STANDARD as Record<string, unknown>)[name]
   if (standard === undefined) return 'is unknown'
-  if (name === 'liars') return Array.isArray(field) && field.every(kind => ADVERSARY_KINDS.some(known => known === kind)) ? null : 'must be a list of Byzantine behaviours'
+  if (name === 'liars')
+    return Array.isArray(field) && field.every(kind => ADVERSARY_KINDS.some(known => known === kind))
+      ? null
+      : 'must be a list of Byzantine behaviours'
   if (Array.isArray(standard))
-    return Array.isArray(field) && field.length === 2 && field.every(isNumber) && field[0] <= field[1] ? null : 'must be a range [min, max] in ms'
+    return Array.isArray(field) && field.length === 2 && field.every(isNumber) && field[0] <= field[1]
+      ? null
+      : 'must be a range [min, max] in ms'
   if (typeof standard === 'number') return isNumber(field) ? null : 'must be a non-negative number'
   return typeof field === typeof standard ? null : `must be a ${typeof standard}`
 }

@@ -98,5 +98,15 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
   }
   accumulateStats()
   const diedAtMs = isDead() ? elapsed() - simulation.room.pauseMs : null
-  return { simulation, report: { seed: run.scenario.seed, virtualMs: elapsed(), diedAtMs, failures, longestWaitMs: newcomers.longestWaitMs, ...counts } }
+  return {
+    simulation,
+    report: {
+      seed: run.scenario.seed,
+      virtualMs: elapsed(),
+      diedAtMs,
+      failures,
+      longestWaitMs: newcomers.longestWaitMs,
+      ...counts
+    }
+  }
 }

@@ -60,7 +60,8 @@ class NodeSeenIds implements SeenIds<TrackedMessage> {
 
   get(message: TrackedMessage): true | undefined {
     const { table, node } = this
-    if ((message.generations ??= table.generationsOf(message))[node]! < table.currentGeneration[node]! - 1) return undefined
+    if ((message.generations ??= table.generationsOf(message))[node]! < table.currentGeneration[node]! - 1)
+      return undefined
     this.set(message)
     return true
   }

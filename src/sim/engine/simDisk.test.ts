@@ -38,7 +38,14 @@ class SimBackend implements StorageBackend {
 
   async usage(): Promise<StoreUsage> {
     const blocks = await this.read(tx => tx.range('blocks'))
-    return { kind: 'memory', usedBytes: 0, quotaBytes: null, persisted: false, blocks: blocks.length, lowestBlock: blocks[0]?.height ?? 0 }
+    return {
+      kind: 'memory',
+      usedBytes: 0,
+      quotaBytes: null,
+      persisted: false,
+      blocks: blocks.length,
+      lowestBlock: blocks[0]?.height ?? 0
+    }
   }
 
   /** Wipes the disk, then writes back the metadata and votes that must outlive the chain. */

@@ -63,7 +63,8 @@ export class SimDisk {
 
   #flush(isDurable: (pending: Written) => boolean): void {
     let count = 0
-    while (count < this.#journal.length && isDurable(this.#journal[count]!)) this.#durable.apply(this.#journal[count++]!.changes)
+    while (count < this.#journal.length && isDurable(this.#journal[count]!))
+      this.#durable.apply(this.#journal[count++]!.changes)
     this.#journal.splice(0, count)
   }
 

@@ -25,19 +25,34 @@ export const SIM_EPOCH_MS = 1_767_225_600_000
 const MIN_DEPOSIT = 1_000_000n
 
 /** Returns the default configuration of the scenario's family, with the scenario's timing. */
-function configOf({ family, mode, blockIntervalMs, slotMs }: Pick<Scenario, 'family' | 'mode' | 'blockIntervalMs' | 'slotMs'>): ChainConfig {
+function configOf({
+  family,
+  mode,
+  blockIntervalMs,
+  slotMs
+}: Pick<Scenario, 'family' | 'mode' | 'blockIntervalMs' | 'slotMs'>): ChainConfig {
   const module = familyModule(family)
   assert(module !== null, `family "${family}" exists`)
   return { ...module.defaultConfig(mode), blockIntervalMs, slotMs }
 }
 
 /** Returns the genesis parameters in which a scenario may differ from a default room. */
-function parametersOf({ rules = RULES_VERSION, epochLength, lookahead, heartbeatTtl, minCommittee, membership }: Scenario): Partial<NetworkOptions> {
+function parametersOf({
+  rules = RULES_VERSION,
+  epochLength,
+  lookahead,
+  heartbeatTtl,
+  minCommittee,
+  membership
+}: Scenario): Partial<NetworkOptions> {
   return { schemaVersion: rules, epochLength, lookahead, heartbeatTtl, minCommittee, membership }
 }
 
 /** Returns each founder's plot. Byzantine founders may have a different plot size. */
-function plotsOf({ nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_VERSION }: Scenario, founders: readonly Signer[]): Plot[] {
+function plotsOf(
+  { nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_VERSION }: Scenario,
+  founders: readonly Signer[]
+): Plot[] {
   return founders.map(({ publicKey: owner }, i) => {
     const isAdversary = i >= nodes - byzantine - clones
     return foundersPlot(owner, rules, isAdversary && adversaryLeaves > 0 ? adversaryLeaves : undefined)
@@ -49,7 +64,10 @@ function plotsOf({ nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules 
  *   `visitors`, only the first is.
  */
 export function genesisOf(scenario: Scenario, signers: readonly Signer[], random: Random): Genesis {
-  const founders = signers.slice(0, scenario.visitors ? 1 : scenario.nodes - Math.max(scenario.clones, scenario.newcomers))
+  const founders = signers.slice(
+    0,
+    scenario.visitors ? 1 : scenario.nodes - Math.max(scenario.clones, scenario.newcomers)
+  )
   const byStake = scenario.membership === MEMBERSHIP_STAKE
   const deposit = byStake ? MIN_DEPOSIT : 0n
   return createGenesis({
@@ -58,7 +76,9 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     salt: random.bytes(32),
     founders: founders.map((signer, i) => ({ publicKey: signer.publicKey, name: nameAt(i), deposit })),
     config: configOf(scenario),
-    ...(scenario.visitors ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION } : parametersOf(scenario)),
+    ...(scenario.visitors
+      ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION }
+      : parametersOf(scenario)),
     ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),
     // As in a server's stake-weighted room, the rewards of ten blocks earn a vote.
     ...(byStake ? { blockReward: MIN_DEPOSIT / 10n } : {}),

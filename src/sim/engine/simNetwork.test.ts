@@ -4,12 +4,14 @@ import { SimClock } from './simClock'
 import { FAULT_FREE_CONDITIONS, LOST, SimNetwork } from './simNetwork'
 import { Random } from './random'
 
-const network = (nodes = 4, latency: readonly [number, number] = [10, 50]) => new SimNetwork(nodes, latency, new Random(1))
+const network = (nodes = 4, latency: readonly [number, number] = [10, 50]) =>
+  new SimNetwork(nodes, latency, new Random(1))
 
 describe('SimNetwork', () => {
   it('delivers within the latency range, and never instantly', () => {
     const faultFree = network()
-    for (let i = 0; i < 500; i++) expect(faultFree.arrival(0, 1, 1000) - 1000).toSatisfy((ms: number) => ms >= 10 && ms <= 50)
+    for (let i = 0; i < 500; i++)
+      expect(faultFree.arrival(0, 1, 1000) - 1000).toSatisfy((ms: number) => ms >= 10 && ms <= 50)
     expect(network(2, [0, 0]).arrival(0, 1, 7)).toBe(8)
   })
 
@@ -17,10 +19,16 @@ describe('SimNetwork', () => {
     const partitioned = network()
     const both = partitioned.partition([0, 1], false)
     const oneWay = partitioned.partition([0], true)
-    expect([partitioned.arrival(0, 2, 0), partitioned.arrival(2, 0, 0), partitioned.arrival(0, 1, 0)]).toEqual([LOST, LOST, LOST])
+    expect([partitioned.arrival(0, 2, 0), partitioned.arrival(2, 0, 0), partitioned.arrival(0, 1, 0)]).toEqual([
+      LOST,
+      LOST,
+      LOST
+    ])
     expect(partitioned.arrival(1, 0, 0)).toBeGreaterThan(0)
     partitioned.heal(both)
-    expect([partitioned.isPartitioned(2, 0), partitioned.isPartitioned(0, 2), partitioned.isPartitioned(0, 1)]).toEqual([false, true, true])
+    expect([partitioned.isPartitioned(2, 0), partitioned.isPartitioned(0, 2), partitioned.isPartitioned(0, 1)]).toEqual(
+      [false, true, true]
+    )
     partitioned.heal(oneWay)
     partitioned.heal(oneWay)
     for (let a = 0; a < 4; a++) for (let b = 0; b < 4; b++) expect(partitioned.isPartitioned(a, b)).toBe(false)
@@ -38,12 +46,18 @@ describe('SimNetwork', () => {
     const faulty = network()
     const permilleOf = (hit: () => boolean) => Array.from({ length: 4000 }, hit).filter(Boolean).length / 4
     faulty.conditions = { ...FAULT_FREE_CONDITIONS, lossMilli: 200 }
-    expect(permilleOf(() => faulty.arrival(0, 1, 0) === LOST)).toSatisfy((permille: number) => permille > 160 && permille < 240)
+    expect(permilleOf(() => faulty.arrival(0, 1, 0) === LOST)).toSatisfy(
+      (permille: number) => permille > 160 && permille < 240
+    )
     faulty.conditions = { ...FAULT_FREE_CONDITIONS, duplicateMilli: 100 }
     expect(permilleOf(() => faulty.shouldDuplicate())).toSatisfy((permille: number) => permille > 70 && permille < 130)
     faulty.conditions = { ...FAULT_FREE_CONDITIONS, delayMilli: 300, delayMs: 3000, reorderMilli: 300, reorderMs: 300 }
-    expect(permilleOf(() => faulty.arrival(0, 1, 0) > 350)).toSatisfy((permille: number) => permille > 200 && permille < 330)
-    expect(permilleOf(() => faulty.arrival(0, 1, 0) > 50)).toSatisfy((permille: number) => permille > 400 && permille < 560)
+    expect(permilleOf(() => faulty.arrival(0, 1, 0) > 350)).toSatisfy(
+      (permille: number) => permille > 200 && permille < 330
+    )
+    expect(permilleOf(() => faulty.arrival(0, 1, 0) > 50)).toSatisfy(
+      (permille: number) => permille > 400 && permille < 560
+    )
   })
 })
 

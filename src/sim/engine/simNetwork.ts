@@ -21,7 +21,14 @@ export interface NetworkConditions {
 }
 
 /** No loss, duplication, extra delay or reordering. */
-export const FAULT_FREE_CONDITIONS: NetworkConditions = { lossMilli: 0, duplicateMilli: 0, delayMilli: 0, delayMs: 0, reorderMilli: 0, reorderMs: 0 }
+export const FAULT_FREE_CONDITIONS: NetworkConditions = {
+  lossMilli: 0,
+  duplicateMilli: 0,
+  delayMilli: 0,
+  delayMs: 0,
+  reorderMilli: 0,
+  reorderMs: 0
+}
 
 /**
  * Lower bound on latency, so that a message is never received in the millisecond in which it was
@@ -75,9 +82,12 @@ export class SimNetwork {
     if (this.#partitionCounts[link]! > 0) return LOST
     if (conditions.lossMilli > 0 && random.chance(conditions.lossMilli)) return LOST
     const [low, high] = this.latencyMs
-    let delay = Math.max(MIN_LATENCY_MS, low + random.below(high - low + 1)) + Math.max(this.#extraLatencyMs[from]!, this.#extraLatencyMs[to]!)
+    let delay =
+      Math.max(MIN_LATENCY_MS, low + random.below(high - low + 1)) +
+      Math.max(this.#extraLatencyMs[from]!, this.#extraLatencyMs[to]!)
     if (conditions.delayMilli > 0 && random.chance(conditions.delayMilli)) delay += random.below(conditions.delayMs)
-    if (conditions.reorderMilli > 0 && random.chance(conditions.reorderMilli)) delay += random.below(conditions.reorderMs)
+    if (conditions.reorderMilli > 0 && random.chance(conditions.reorderMilli))
+      delay += random.below(conditions.reorderMs)
     return Math.max(now + delay, this.#cloggedUntil[link]!)
   }
 

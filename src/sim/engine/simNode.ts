@@ -69,9 +69,20 @@ export interface SimEnvironment {
  * @param behaviour null for an honest node
  * @param now virtual time
  */
-export function createNode(environment: SimEnvironment, index: number, signer: Signer, clock: SimClock, behaviour: AdversaryKind | null, now: number): SimNode {
+export function createNode(
+  environment: SimEnvironment,
+  index: number,
+  signer: Signer,
+  clock: SimClock,
+  behaviour: AdversaryKind | null,
+  now: number
+): SimNode {
   const { mutant } = environment.scenario
-  const store = new SimStore(encode(Genesis, environment.rules.genesis), { blind: mutant?.blindStore, forgetful: mutant?.forgetVotes, laggingWatermark: mutant?.laggingWatermark })
+  const store = new SimStore(encode(Genesis, environment.rules.genesis), {
+    blind: mutant?.blindStore,
+    forgetful: mutant?.forgetVotes,
+    laggingWatermark: mutant?.laggingWatermark
+  })
   const core = openCore(environment, index, signer, store, clock.at(now))
   return {
     index,
@@ -105,7 +116,11 @@ export function reopen(environment: SimEnvironment, node: SimNode, now: number):
 }
 
 function openCore(
-  { scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers }, rules, agentIndex }: SimEnvironment,
+  {
+    scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers },
+    rules,
+    agentIndex
+  }: SimEnvironment,
   index: number,
   signer: Signer,
   store: SimStore,
@@ -119,7 +134,12 @@ function openCore(
       name: nameAt(index),
       // Every second node delays its votes by 0 to 7 slots. The delay is fixed for each pair of
       // voter and proposer.
-      taste: tasteOf !== undefined ? header => tasteOf(index, header) : taste && index % 2 === 1 ? header => (header.proposer[0]! + index) % 8 : undefined,
+      taste:
+        tasteOf !== undefined
+          ? header => tasteOf(index, header)
+          : taste && index % 2 === 1
+            ? header => (header.proposer[0]! + index) % 8
+            : undefined,
       // In families that use personalities, the personality replaces the taste function above.
       personality: taste && tasteOf === undefined ? personalityAt(index) : undefined,
       // Every run has archive nodes, which keep all blocks, and full nodes, which prune old ones.
@@ -154,7 +174,13 @@ function ingressFor({ seen, buckets }: SimEnvironment, index: number, core: Node
   )
 }
 
-function createAdversary({ scenario, adversaryRandom, coalition }: SimEnvironment, kind: AdversaryKind, index: number, signer: Signer, core: NodeCore): Adversary {
+function createAdversary(
+  { scenario, adversaryRandom, coalition }: SimEnvironment,
+  kind: AdversaryKind,
+  index: number,
+  signer: Signer,
+  core: NodeCore
+): Adversary {
   const others = Array.from({ length: scenario.nodes }, (_, i) => i).filter(i => i !== index)
   return new (adversaryClassFor(kind))(kind, core, signer, others, adversaryRandom, coalition)
 }
@@ -169,7 +195,9 @@ export function describeNode({ index, core, online, adversary }: SimNode): strin
     return `${entry.hash.slice(0, 6)}/r${entry.header.rank}${flaw}:${record?.notarise.get(entry.hash)?.size ?? 0}`
   })
   const votedFor = [...(record?.ownNotarisations ?? [])].map(hash => hash.slice(0, 6)).join(',')
-  const peers = core.peers.all().map(note => `${note.peer}@${note.finalHeight}${note.failures > 0 ? `!${note.failures}` : ''}`)
+  const peers = core.peers
+    .all()
+    .map(note => `${note.peer}@${note.finalHeight}${note.failures > 0 ? `!${note.failures}` : ''}`)
   return [
     `node ${index}${adversary === null ? '' : ` (Byzantine: ${adversary.kind}${adversary.isActive ? '' : ', honest so far'})`}${online ? '' : ' offline'}: final ${core.tree.final.height}, round ${round}`,
     `validators ${validatorSet === null ? 'unknown' : validatorSet.weights.size}, voted for ${votedFor}, blocks ${blocks.join(' ')}`,

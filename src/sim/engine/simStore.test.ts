@@ -6,7 +6,12 @@ import type { CommitBatch } from '../../node/ports'
 import { WRITES } from '../faults/faultPlan'
 import { SimStore } from './simStore'
 
-const row = (height: number, hash: string, kind: VoteRow['kind'] = 'notarise'): VoteRow => ({ kind, height, hash, parent: 'aa' })
+const row = (height: number, hash: string, kind: VoteRow['kind'] = 'notarise'): VoteRow => ({
+  kind,
+  height,
+  hash,
+  parent: 'aa'
+})
 const commit = (height: number, overrides: Partial<CommitBatch> = {}): CommitBatch => ({
   ...EMPTY_BATCH,
   blocks: [{ hash: `b${height}`, height, bytes: new Uint8Array(1), subjects: [] }],
@@ -23,43 +28,53 @@ describe('SimStore', () => {
   it('R6: keeps an acknowledged vote and all earlier writes through any crash, and never keeps part of a later write', () => {
     const step = fc.oneof(fc.constant('vote'), fc.constant('commit'), fc.constant('acknowledge'))
     fc.assert(
-      fc.property(fc.array(step, { maxLength: 30 }), fc.constantFrom(...WRITES), fc.nat(3000), (steps, writes, crashAfter) => {
-        const store = open()
-        let now = 0
-        let height = 0
-        const accepted: { row: VoteRow; number: number; acknowledged: boolean }[] = []
-        let committed = 0
-        let committedBeforeAck = 0
-        for (const kind of steps) {
-          now += 100
-          if (kind === 'vote') {
-            const vote = row(height + 1, 'cc')
-            const { outcome, number } = store.castVote(vote, [], now, 7)
-            if (outcome.ok) accepted.push({ row: vote, number, acknowledged: false })
-          } else if (kind === 'commit') {
-            store.commit(commit(++height), now, 7)
-            committed = height
-          } else {
-            const last = accepted.at(-1)
-            if (last === undefined) continue
-            store.acknowledge(last.number)
-            for (const each of accepted) each.acknowledged = true
-            committedBeforeAck = Math.max(committedBeforeAck, last.row.height - 1)
+      fc.property(
+        fc.array(step, { maxLength: 30 }),
+        fc.constantFrom(...WRITES),
+        fc.nat(3000),
+        (steps, writes, crashAfter) => {
+          const store = open()
+          let now = 0
+          let height = 0
+          const accepted: { row: VoteRow; number: number; acknowledged: boolean }[] = []
+          let committed = 0
+          let committedBeforeAck = 0
+          for (const kind of steps) {
+            now += 100
+            if (kind === 'vote') {
+              const vote = row(height + 1, 'cc')
+              const { outcome, number } = store.castVote(vote, [], now, 7)
+              if (outcome.ok) accepted.push({ row: vote, number, acknowledged: false })
+            } else if (kind === 'commit') {
+              store.commit(commit(++height), now, 7)
+              committed = height
+            } else {
+              const last = accepted.at(-1)
+              if (last === undefined) continue
+              store.acknowledge(last.number)
+              for (const each of accepted) each.acknowledged = true
+              committedBeforeAck = Math.max(committedBeforeAck, last.row.height - 1)
+            }
           }
+          store.crash(now + crashAfter, writes)
+          const stored = store.load()
+          const final = stored?.final.height ?? 0
+          for (const { row: vote, acknowledged } of accepted) {
+            if (!acknowledged) continue
+            // The vote is either still stored or at a height that is already final.
+            expect(
+              vote.height <= final ||
+                stored!.votes.some(storedVote => storedVote.height === vote.height && storedVote.hash === vote.hash)
+            ).toBe(true)
+          }
+          expect(final).toBeGreaterThanOrEqual(committedBeforeAck)
+          expect(final).toBeLessThanOrEqual(committed)
+          if (writes === 'kept') expect(final).toBe(committed)
+          expect(stored?.blocks.map(block => block.height) ?? []).toEqual(
+            Array.from({ length: final }, (_, i) => i + 1)
+          )
         }
-        store.crash(now + crashAfter, writes)
-        const stored = store.load()
-        const final = stored?.final.height ?? 0
-        for (const { row: vote, acknowledged } of accepted) {
-          if (!acknowledged) continue
-          // The vote is either still stored or at a height that is already final.
-          expect(vote.height <= final || stored!.votes.some(storedVote => storedVote.height === vote.height && storedVote.hash === vote.hash)).toBe(true)
-        }
-        expect(final).toBeGreaterThanOrEqual(committedBeforeAck)
-        expect(final).toBeLessThanOrEqual(committed)
-        if (writes === 'kept') expect(final).toBe(committed)
-        expect(stored?.blocks.map(block => block.height) ?? []).toEqual(Array.from({ length: final }, (_, i) => i + 1))
-      }),
+      ),
       { numRuns: 300 }
     )
   })
@@ -89,26 +104,29 @@ describe('SimStore', () => {
     expect(store.load()?.final.height).toBe(1)
   })
 
-  it.each([true, false])('R6: after a wipe, rejects votes up to the highest height ever signed with this key (backup: %s)', backup => {
-    const store = open()
-    store.commit(commit(4), 0, 5)
-    for (const height of [5, 6]) {
-      const { number } = store.castVote(row(height, 'cc'), [], 10, 5)
+  it.each([true, false])(
+    'R6: after a wipe, rejects votes up to the highest height ever signed with this key (backup: %s)',
+    backup => {
+      const store = open()
+      store.commit(commit(4), 0, 5)
+      for (const height of [5, 6]) {
+        const { number } = store.castVote(row(height, 'cc'), [], 10, 5)
+        store.acknowledge(number)
+      }
+      store.crash(20, 'kept')
+      store.wipe(backup)
+      store.load()
+      expect(store.castVote(row(6, 'dd'), [], 30, 5).outcome).toMatchObject({ ok: false, code: 'below-watermark' })
+      expect(store.castVote(row(7, 'dd'), [], 30, 5).outcome).toEqual({ ok: true })
+      // Once the database has stored a new vote it is no longer outdated, so a restart causes no
+      // further abstention.
+      const { number } = store.castVote(row(8, 'dd'), [], 40, 5)
       store.acknowledge(number)
+      store.crash(50, 'kept')
+      store.load()
+      expect(store.castVote(row(8, 'dd', 'finalise'), [], 60, 5).outcome).toEqual({ ok: true })
     }
-    store.crash(20, 'kept')
-    store.wipe(backup)
-    store.load()
-    expect(store.castVote(row(6, 'dd'), [], 30, 5).outcome).toMatchObject({ ok: false, code: 'below-watermark' })
-    expect(store.castVote(row(7, 'dd'), [], 30, 5).outcome).toEqual({ ok: true })
-    // Once the database has stored a new vote it is no longer outdated, so a restart causes no
-    // further abstention.
-    const { number } = store.castVote(row(8, 'dd'), [], 40, 5)
-    store.acknowledge(number)
-    store.crash(50, 'kept')
-    store.load()
-    expect(store.castVote(row(8, 'dd', 'finalise'), [], 60, 5).outcome).toEqual({ ok: true })
-  })
+  )
 
   it('accepts a conflicting vote after a wipe if the watermark tracks only final blocks', () => {
     const store = open({ laggingWatermark: true })

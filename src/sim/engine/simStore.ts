@@ -8,7 +8,15 @@
  */
 import { admitVote } from '../../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import type { CommitBatch, SigningWatermark, Stored, StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot } from '../../node/ports'
+import type {
+  CommitBatch,
+  SigningWatermark,
+  Stored,
+  StoredBlock,
+  StoredCertificate,
+  StoredChunk,
+  StoredSnapshot
+} from '../../node/ports'
 import { commit } from '../../node/storage/store/commits'
 import { castVote, reconcileWithWatermark } from '../../node/storage/store/voteRecords'
 import { maxWatermark, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
@@ -64,7 +72,12 @@ export class SimStore {
    * @returns the outcome and, for an accepted record, the write number to acknowledge and the time
    *   at which the write completes
    */
-  castVote(row: VoteRow, blocks: readonly StoredBlock[], now: number, latencyMs: number): { outcome: VoteOutcome } & Written {
+  castVote(
+    row: VoteRow,
+    blocks: readonly StoredBlock[],
+    now: number,
+    latencyMs: number
+  ): { outcome: VoteOutcome } & Written {
     const { blind = false, forgetful = false } = this.options
     const admit: typeof admitVote = blind || forgetful ? () => ({ ok: true }) : admitVote
     const { result, changes } = this.#disk.run(tx => castVote(tx, row, blocks, [], admit))
@@ -83,7 +96,10 @@ export class SimStore {
     this.#disk.acknowledge(number)
     const { promises: recordCount, height } = this.#pendingWatermarks.get(number) ?? EMPTY_WATERMARK
     this.#pendingWatermarks.delete(number)
-    this.#watermark = maxWatermark(this.#watermark, { promises: recordCount, height: this.options.laggingWatermark === true ? (this.#read(tx => tx.meta('final')).final?.height ?? 0) : height })
+    this.#watermark = maxWatermark(this.#watermark, {
+      promises: recordCount,
+      height: this.options.laggingWatermark === true ? (this.#read(tx => tx.meta('final')).final?.height ?? 0) : height
+    })
   }
 
   /** @returns the time at which the write completes */
@@ -120,7 +136,11 @@ export class SimStore {
 
   /** The finalisation certificate of a height. */
   certificate(height: number): StoredCertificate | null {
-    return this.#read(tx => tx.range('certificates', { from: height, to: height })).find(({ kind }) => kind === 'finalise') ?? null
+    return (
+      this.#read(tx => tx.range('certificates', { from: height, to: height })).find(
+        ({ kind }) => kind === 'finalise'
+      ) ?? null
+    )
   }
 
   block(hash: string): StoredBlock | null {

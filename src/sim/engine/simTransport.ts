@@ -99,7 +99,14 @@ export interface Interception {
  * it would have arrived at maximum latency.
  */
 export interface SentObserver {
-  sent?(sent: { from: number; to: number; message: SharedMessage; sentAt: number; arriveAt: number; lost: boolean }): void
+  sent?(sent: {
+    from: number
+    to: number
+    message: SharedMessage
+    sentAt: number
+    arriveAt: number
+    lost: boolean
+  }): void
 }
 
 /**
@@ -183,11 +190,19 @@ export class SimTransport {
    * the platform disables sharing.
    */
   #readable<N extends Message['kind']>(message: MessageOf<N>): ParsableMessage<N> {
-    return this.#sharesMessages ? new InProcessMessage<N>(this.networkId, message, this.#proven) : new LazyMessage<N>(this.networkId, messageBytes(message), [message.kind])
+    return this.#sharesMessages
+      ? new InProcessMessage<N>(this.networkId, message, this.#proven)
+      : new LazyMessage<N>(this.networkId, messageBytes(message), [message.kind])
   }
 
   /** Like `#send`, but lets the interceptor decide what happens to the message. */
-  #sendIntercepted(interceptor: MessageInterceptor, from: number, to: number, message: SharedMessage, sentAt: number): void {
+  #sendIntercepted(
+    interceptor: MessageInterceptor,
+    from: number,
+    to: number,
+    message: SharedMessage,
+    sentAt: number
+  ): void {
     const { now, nodes, scenario } = this.host
     const interception = interceptor.intercept(from, to, message, now)
     const carried = interception.changed === null ? message : this.pool.of(message.topic, interception.changed)
@@ -195,7 +210,8 @@ export class SimTransport {
     for (let copy = 0; copy < copies; copy++) {
       this.messages++
       const isLost = interception.isSilenced || (interception.isLost && copy === 0)
-      const baseArrival = nodes[to]!.online && !isLost ? this.network.arrival(from, to, sentAt, interception.random) : LOST
+      const baseArrival =
+        nodes[to]!.online && !isLost ? this.network.arrival(from, to, sentAt, interception.random) : LOST
       const arriveAt = baseArrival === LOST ? LOST : baseArrival + interception.lateMs
       interception.sent(arriveAt)
       if (arriveAt === LOST) continue
@@ -220,7 +236,8 @@ export class SimTransport {
       const arriveAt = online ? this.network.arrival(from, to, sentAt) : LOST
       if (this.host.observer.sent !== undefined) this.#notifySent(from, to, message, arriveAt)
       if (arriveAt === LOST) continue
-      if (this.host.scenario.handsOn) (message.due ??= new Map<number, number>()).set(to, Math.min(arriveAt, dueAt(message, to)))
+      if (this.host.scenario.handsOn)
+        (message.due ??= new Map<number, number>()).set(to, Math.min(arriveAt, dueAt(message, to)))
       this.host.plan(arriveAt, gossip, to)
     }
   }
@@ -270,12 +287,17 @@ export class SimTransport {
    * Verifies a message's signatures and admits it through ingress. The parts of an admitted
    * in-process message are marked as verified.
    */
-  #admit<N extends Message['kind']>(node: SimNode, opened: OpenedMessage<N>, reading?: ParsableMessage<N>): Verified<MessageOf<N>> | Rejection {
+  #admit<N extends Message['kind']>(
+    node: SimNode,
+    opened: OpenedMessage<N>,
+    reading?: ParsableMessage<N>
+  ): Verified<MessageOf<N>> | Rejection {
     const message = node.ingress.admit(
       opened,
       opened.checks.map(check => this.#verifySignature(check))
     )
-    if (reading instanceof InProcessMessage && reading.opened === opened && !isRejection(message)) reading.recordVerified()
+    if (reading instanceof InProcessMessage && reading.opened === opened && !isRejection(message))
+      reading.recordVerified()
     return message
   }
 
@@ -286,7 +308,8 @@ export class SimTransport {
    */
   #verifySignature(check: SignatureCheck): boolean {
     const known = this.#verifiedSignatures.get(check.signature)
-    if (known !== undefined && equalBytes(known.publicKey, check.publicKey) && equalBytes(known.message, check.message)) return true
+    if (known !== undefined && equalBytes(known.publicKey, check.publicKey) && equalBytes(known.message, check.message))
+      return true
     const isValid = this.verifier.verify(check)
     if (isValid && this.#sharesMessages) this.#verifiedSignatures.set(check.signature, check)
     return isValid
@@ -306,7 +329,14 @@ export class SimTransport {
       const asked = this.#readable<RequestName>(message)
       this.host.plan(arriveAt, { kind: 'request', ...route, asked })
     }
-    this.host.plan(this.host.now + REQUEST_TIMEOUT_MS, { kind: 'reply', from: responder, to: node.index, life: node.life, id, answer: null })
+    this.host.plan(this.host.now + REQUEST_TIMEOUT_MS, {
+      kind: 'reply',
+      from: responder,
+      to: node.index,
+      life: node.life,
+      id,
+      answer: null
+    })
   }
 
   deliverRequest(event: Extract<Delivery, { kind: 'request' }>): void {
@@ -323,7 +353,8 @@ export class SimTransport {
     const effects = this.host.input(node, { type: 'request', id, from: this.#peerIds[from]!, message }, id)
     const honest = this.#replyOf(node, effects)
     const isWithheld = honest !== null && this.host.interceptor?.withholds(to, honest.kind, this.host.now) === true
-    const reply = honest === null || isWithheld ? null : node.adversary === null ? honest : node.adversary.answer(honest)
+    const reply =
+      honest === null || isWithheld ? null : node.adversary === null ? honest : node.adversary.answer(honest)
     this.messages++
     const arriveAt = reply === null || !this.host.nodes[from]!.online ? LOST : this.#arrival(to, from)
     if (reply === null || arriveAt === LOST) return
@@ -336,7 +367,9 @@ export class SimTransport {
       if (effect.type === 'serveRange') return rangeReply(node.store, effect.from, effect.count)
       if (effect.type !== 'reply') continue
       const { message } = effect
-      return message.kind === 'roundsReply' && this.host.scenario.mutant?.withholdProofs === true ? withoutProofs(message) : message
+      return message.kind === 'roundsReply' && this.host.scenario.mutant?.withholdProofs === true
+        ? withoutProofs(message)
+        : message
     }
     return null
   }
@@ -349,12 +382,17 @@ export class SimTransport {
     if (!awake(node, this.host.now)) return this.host.plan(node.frozenUntil, event)
     node.requests.delete(id)
     const peer = this.#peerIds[from]!
-    if (answer === null) return void this.host.input(node, { type: 'reply', id, from: peer, result: fail('timeout') }, -id)
+    if (answer === null)
+      return void this.host.input(node, { type: 'reply', id, from: peer, result: fail('timeout') }, -id)
     const opened = node.ingress.filterReply(answer.opened)
     const message = isRejection(opened) ? opened : this.#admit(node, opened, answer)
     if (isRejection(message)) {
       this.countRejection(`reply-${message.code}`)
-      return void this.host.input(node, { type: 'reply', id, from: peer, result: fail('bad-reply', message.code) }, answer.size)
+      return void this.host.input(
+        node,
+        { type: 'reply', id, from: peer, result: fail('bad-reply', message.code) },
+        answer.size
+      )
     }
     assert(message.kind === replyTo(asked), 'the kind of a reply must match its request')
     this.host.input(node, { type: 'reply', id, from: peer, result: ok(message) }, answer.size)

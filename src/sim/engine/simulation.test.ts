@@ -21,13 +21,16 @@ describe('Simulation', () => {
     for (let seed = 1; seed <= 20; seed++) {
       // The operator's restart of a restored authority is not a fault.
       const plan = planFaults(faultyScenario({ seed })).filter(({ ifPaused }) => !ifPaused)
-      expect(new Set(plan.map(({ kind }) => kind))).toEqual(new Set<FaultKind>(FAULT_KINDS.filter(kind => kind !== 'break' && kind !== 'anchor')))
+      expect(new Set(plan.map(({ kind }) => kind))).toEqual(
+        new Set<FaultKind>(FAULT_KINDS.filter(kind => kind !== 'break' && kind !== 'anchor'))
+      )
       for (const fault of plan) if ('until' in fault) expect(fault.until).toBeLessThanOrEqual(150_000)
     }
   })
 
   it('produces the same history for the same seed and a different one for another seed', () => {
-    const run = (seed: number) => new Simulation(faultyScenario({ seed, virtualMs: 60_000, healAtMs: 40_000 }), platform)
+    const run = (seed: number) =>
+      new Simulation(faultyScenario({ seed, virtualMs: 60_000, healAtMs: 40_000 }), platform)
     const first = run(42)
     const second = run(42)
     for (const simulation of [first, second]) simulation.runUntil(SIM_EPOCH_MS + 60_000)
@@ -40,11 +43,26 @@ describe('Simulation', () => {
   it('logs inputs, events and faults in time order without changing the run', () => {
     const lines: LogLine[] = []
     const unlogged = new Simulation(faultyScenario({ seed: 4, rules: LEAVING_RULES }), platform)
-    const logged = new Simulation(faultyScenario({ seed: 4, rules: LEAVING_RULES }), platform, { log: line => lines.push(line) })
+    const logged = new Simulation(faultyScenario({ seed: 4, rules: LEAVING_RULES }), platform, {
+      log: line => lines.push(line)
+    })
     for (const simulation of [unlogged, logged]) simulation.runUntil(SIM_EPOCH_MS + 30_000)
     expect(logged.result()).toEqual(unlogged.result())
     expect(lines.map(({ t }) => t)).toEqual(lines.map(({ t }) => t).sort((a, b) => a - b))
-    for (const kind of ['gossip', 'request', 'reply', 'stored', 'links', 'submit', 'tick', 'begin', 'end', 'proposed', 'notarised', 'final'])
+    for (const kind of [
+      'gossip',
+      'request',
+      'reply',
+      'stored',
+      'links',
+      'submit',
+      'tick',
+      'begin',
+      'end',
+      'proposed',
+      'notarised',
+      'final'
+    ])
       expect(
         lines.some(line => line.k === kind),
         kind
@@ -61,19 +79,28 @@ describe('Simulation', () => {
         return fast.verify(check)
       }
     }
-    const shared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), { ...platform, fastVerify: counting })
+    const shared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), {
+      ...platform,
+      fastVerify: counting
+    })
     shared.runUntil(SIM_EPOCH_MS + 40_000)
     expect(new Set(verified).size).toBe(verified.length)
     expect(shared.work.signaturesVerified).toBe(verified.length)
     expect(shared.work.deliveries).toBeGreaterThan(3 * shared.work.distinctMessages)
-    const unshared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), { ...platform, shareMessages: false })
+    const unshared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), {
+      ...platform,
+      shareMessages: false
+    })
     unshared.runUntil(SIM_EPOCH_MS + 40_000)
     // The result is the same whether nodes share decoded messages or decode their own copies.
     expect(unshared.result()).toEqual(shared.result())
   })
 
   it('shares one verification cache among fifty nodes', () => {
-    const simulation = new Simulation(faultFreeScenario({ seed: 1, nodes: 50, byzantine: 0, transfersPerMinute: 0, socialPerMinute: 0 }), platform)
+    const simulation = new Simulation(
+      faultFreeScenario({ seed: 1, nodes: 50, byzantine: 0, transfersPerMinute: 0, socialPerMinute: 0 }),
+      platform
+    )
     simulation.runUntil(SIM_EPOCH_MS + 12_000)
     expect(Math.min(...finalHeights(simulation))).toBeGreaterThanOrEqual(4)
     const { deliveries, distinctMessages, signaturesVerified } = simulation.work

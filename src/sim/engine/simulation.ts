@@ -162,14 +162,18 @@ export interface SimWork {
  * safety violation or missing stored data.
  */
 const violationFromError = (node: SimNode, activity: string, error: unknown): Violation =>
-  new Violation('throw', `node ${node.index}, ${activity}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
+  new Violation('throw', `node ${node.index}, ${activity}: ${error instanceof Error ? error.message : String(error)}`, {
+    cause: error
+  })
 
 export class Simulation {
   readonly nodes: SimNode[] = []
   readonly genesis: Genesis
   readonly rules: ChainRules
   readonly checkers: Checkers
-  readonly inclusion = new InclusionWatch(({ sender }) => this.nodes.findIndex(({ signer }) => equalBytes(signer.publicKey, sender)))
+  readonly inclusion = new InclusionWatch(({ sender }) =>
+    this.nodes.findIndex(({ signer }) => equalBytes(signer.publicKey, sender))
+  )
   readonly network: SimNetwork
   readonly room: RoomWatch
   /** The virtual time, in ms since 1970. */
@@ -227,11 +231,19 @@ export class Simulation {
     this.#log = new EventLog(observer.log?.bind(observer) ?? null)
     this.network = new SimNetwork(nodes, scenario.latencyMs, new Random(seed, streams.network))
     const vrf = platform.vrf ?? ECVRF
-    const isIdeal = plan.length === 0 && !scenario.taste && scenario.clockOffsetMs === 0 && scenario.clockDriftMilli === 0
-    const signers = Array.from({ length: nodes }, () => this.#withTrustedSignatures(createInsecureSigner(keys.bytes(32), platform.fastSign, vrf)))
+    const isIdeal =
+      plan.length === 0 && !scenario.taste && scenario.clockOffsetMs === 0 && scenario.clockDriftMilli === 0
+    const signers = Array.from({ length: nodes }, () =>
+      this.#withTrustedSignatures(createInsecureSigner(keys.bytes(32), platform.fastSign, vrf))
+    )
     for (let clone = nodes - scenario.clones; clone < nodes; clone++) signers[clone] = signers[clone - scenario.clones]!
     this.genesis = genesisOf(scenario, signers, keys)
-    this.rules = { genesis: this.genesis, networkId: networkIdOf(this.genesis), familyOf: scenario.familyOf?.(this.genesis) ?? createFamilyResolver(this.genesis), vrf }
+    this.rules = {
+      genesis: this.genesis,
+      networkId: networkIdOf(this.genesis),
+      familyOf: scenario.familyOf?.(this.genesis) ?? createFamilyResolver(this.genesis),
+      vrf
+    }
     // The checkers recompute everything independently of the nodes.
     const checked = mutant?.everywhere === true ? { ...this.rules, ...mutant.rules?.(this.rules) } : this.rules
     this.checkers = new Checkers(
@@ -249,7 +261,11 @@ export class Simulation {
     const behaviours = new Map(plan.flatMap(fault => (fault.kind === 'liar' ? [[fault.node, fault.lie] as const] : [])))
     this.#environment = {
       scenario,
-      rules: { ...this.rules, executions: new ExecutionMemo(scenario.familyOf === undefined && mutant === null, scenario.nodes), transactions: memoisedTransactionRules() },
+      rules: {
+        ...this.rules,
+        executions: new ExecutionMemo(scenario.familyOf === undefined && mutant === null, scenario.nodes),
+        transactions: memoisedTransactionRules()
+      },
       // A shared table does not pay off with visitors, because only a few of hundreds are online at
       // a time.
       seen: platform.shareMessages === false || scenario.visitors ? undefined : new SeenTable(nodes),
@@ -269,7 +285,16 @@ export class Simulation {
     signers.forEach((signer, index) => {
       const offset = clocks.between(-scenario.clockOffsetMs, scenario.clockOffsetMs)
       const rate = clocks.between(-scenario.clockDriftMilli, scenario.clockDriftMilli)
-      this.nodes.push(createNode(this.#environment, index, signer, new SimClock(SIM_EPOCH_MS, offset, rate), behaviours.get(index) ?? null, this.now))
+      this.nodes.push(
+        createNode(
+          this.#environment,
+          index,
+          signer,
+          new SimClock(SIM_EPOCH_MS, offset, rate),
+          behaviours.get(index) ?? null,
+          this.now
+        )
+      )
     })
     this.#faults = new FaultInjector(plan, this.#faultTarget())
     for (const node of this.nodes) this.#queue.push(this.now, { kind: 'links', node: node.index, life: 0 })
@@ -343,7 +368,12 @@ export class Simulation {
     const now = this.now - SIM_EPOCH_MS
     const { graceSlots, tasteSlots } = this.rules.familyOf(honest[0]!.core.tree.final.state!)
     checkLiveness({
-      pace: { ...scenario, byzantineCount: nodes.length - honest.length, leakMs: scenario.leakAfter * scenario.blockIntervalMs, turnSlots: graceSlots - tasteSlots },
+      pace: {
+        ...scenario,
+        byzantineCount: nodes.length - honest.length,
+        leakMs: scenario.leakAfter * scenario.blockIntervalMs,
+        turnSlots: graceSlots - tasteSlots
+      },
       msSinceHeal: now - scenario.healAtMs,
       silence: this.#stalls.longest(
         honest.map(({ index }) => index),
@@ -379,7 +409,9 @@ export class Simulation {
   /** Describes each node in one line for a failure report. */
   describe(): string[] {
     const reported = this.nodes.filter(({ online }) => online || !this.scenario.visitors)
-    return reported.map(node => describeNode(node)).concat(`rejected ${[...this.rejections].map(([code, n]) => `${code}:${n}`).join(' ')}`)
+    return reported
+      .map(node => describeNode(node))
+      .concat(`rejected ${[...this.rejections].map(([code, n]) => `${code}:${n}`).join(' ')}`)
   }
 
   /**
@@ -391,7 +423,10 @@ export class Simulation {
       const event = this.#queue.pop()!
       this.#eventsThisMs = at > this.now ? 0 : this.#eventsThisMs + 1
       if (this.#eventsThisMs > MAX_EVENTS_PER_MS)
-        throw new Violation('L1', `virtual time is stuck at ${this.now - SIM_EPOCH_MS} ms in an endless series of ${event.kind} events`)
+        throw new Violation(
+          'L1',
+          `virtual time is stuck at ${this.now - SIM_EPOCH_MS} ms in an endless series of ${event.kind} events`
+        )
       this.now = Math.max(this.now, at)
       this.events++
       this.#dispatch(event)
@@ -412,7 +447,9 @@ export class Simulation {
       case 'stored':
         return this.#deliverStored(event)
       case 'opened':
-        return this.#canDeliverNow(this.nodes[event.node]!, event) ? this.#store(this.nodes[event.node]!, event.effect) : undefined
+        return this.#canDeliverNow(this.nodes[event.node]!, event)
+          ? this.#store(this.nodes[event.node]!, event.effect)
+          : undefined
       case 'links':
         return this.#links(event)
       case 'disk':
@@ -443,9 +480,12 @@ export class Simulation {
   #checkRoom(): void {
     const awakeNodes = this.nodes.filter(node => awake(node, this.now))
     const { height } = this.checkers
-    const isOccupied = awakeNodes[0]?.index === 0 && awakeNodes.some(({ index, adversary }) => index > 0 && adversary === null)
+    const isOccupied =
+      awakeNodes[0]?.index === 0 && awakeNodes.some(({ index, adversary }) => index > 0 && adversary === null)
     this.#check(() => this.room.checkPause(this.now, isOccupied, height))
-    const stableNodes = awakeNodes.flatMap(({ index, life, adversary, signer }) => (life === 0 && adversary === null ? [{ index, key: toHex(signer.publicKey) }] : []))
+    const stableNodes = awakeNodes.flatMap(({ index, life, adversary, signer }) =>
+      life === 0 && adversary === null ? [{ index, key: toHex(signer.publicKey) }] : []
+    )
     this.#check(() => this.room.checkMembership(height, stableNodes, this.checkers.setAt(height + 1)?.weights))
     this.#queue.push(this.now + ROOM_CHECK_INTERVAL_MS, { kind: 'look' })
   }
@@ -521,8 +561,11 @@ export class Simulation {
   #links(event: Extract<SimEvent, { kind: 'links' }>): void {
     const node = this.nodes[event.node]!
     if (!this.#canDeliverNow(node, event)) return
-    const isLinked = ({ index }: SimNode): boolean => [...this.#closedPartitions].every(left => left.includes(index) === left.includes(node.index))
-    const peers = this.nodes.filter(other => other !== node && other.online && !other.asleep && isLinked(other)).map(other => String(other.index))
+    const isLinked = ({ index }: SimNode): boolean =>
+      [...this.#closedPartitions].every(left => left.includes(index) === left.includes(node.index))
+    const peers = this.nodes
+      .filter(other => other !== node && other.online && !other.asleep && isLinked(other))
+      .map(other => String(other.index))
     this.#input(node, { type: 'links', peers }, peers.length)
   }
 
@@ -595,7 +638,8 @@ export class Simulation {
 
   #watchAuthority({ core }: SimNode, message: Extract<Effect, { type: 'publish' }>['message']): void {
     if (message.kind === 'rest' && message.value.what === ABSTENTION_CALL) this.#planInterrupt('call')
-    if (message.kind === 'transaction' && core.tree.final.state!.knowsLeaving) this.#check(() => this.#checkpointWatch.checkPublished(message.value, this.now))
+    if (message.kind === 'transaction' && core.tree.final.state!.knowsLeaving)
+      this.#check(() => this.#checkpointWatch.checkPublished(message.value, this.now))
   }
 
   /**
@@ -604,10 +648,16 @@ export class Simulation {
    */
   #checkBound(): void {
     if (!this.scenario.stopsAtBound) return
-    const adversaryKeys = new Set(this.nodes.filter(node => !this.isHonest(node)).map(({ signer }) => toHex(signer.publicKey)))
+    const adversaryKeys = new Set(
+      this.nodes.filter(node => !this.isHonest(node)).map(({ signer }) => toHex(signer.publicKey))
+    )
     for (let ahead = 1; ahead <= this.genesis.epochLength * this.genesis.lookahead; ahead++) {
       const set = this.checkers.setAt(this.checkers.height + ahead)
-      if (set !== undefined && 3 * [...adversaryKeys].reduce((sum, key) => sum + (set.weights.get(key) ?? 0), 0) >= set.total) this.isOutOfBound = true
+      if (
+        set !== undefined &&
+        3 * [...adversaryKeys].reduce((sum, key) => sum + (set.weights.get(key) ?? 0), 0) >= set.total
+      )
+        this.isOutOfBound = true
     }
   }
 
@@ -615,7 +665,13 @@ export class Simulation {
     if (event.kind === 'anchored') this.#recordAnchor(node, event)
     this.observer.event?.(node.index, event, this.now)
     if (this.#log.sink !== null && 'hash' in event)
-      this.#log.sink({ t: this.now - SIM_EPOCH_MS, n: node.index, k: event.kind, h: event.height, hash: event.hash.slice(0, 16) })
+      this.#log.sink({
+        t: this.now - SIM_EPOCH_MS,
+        n: node.index,
+        k: event.kind,
+        h: event.height,
+        hash: event.hash.slice(0, 16)
+      })
   }
 
   #planWake(node: SimNode): void {
@@ -648,7 +704,8 @@ export class Simulation {
 
   #recordProposal({ index, core: { rounds, tree } }: SimNode, { height, parent }: VoteRow): void {
     const entry = tree.get(parent)
-    if (height === rounds.round && entry !== undefined && rounds.isNotarised(entry)) this.#check(() => this.room.checkProposal(index, height, parent))
+    if (height === rounds.round && entry !== undefined && rounds.isNotarised(entry))
+      this.#check(() => this.room.checkProposal(index, height, parent))
   }
 
   #findChunks(node: SimNode, roots: readonly string[]): void {
@@ -656,7 +713,12 @@ export class Simulation {
       const bytes = node.store.chunk(root)
       return bytes === null ? [] : [{ root, bytes }]
     })
-    this.#queue.push(this.now + this.#diskLatencyMs(), { kind: 'disk', node: node.index, life: node.life, input: { type: 'chunks', chunks, last: true } })
+    this.#queue.push(this.now + this.#diskLatencyMs(), {
+      kind: 'disk',
+      node: node.index,
+      life: node.life,
+      input: { type: 'chunks', chunks, last: true }
+    })
   }
 
   #deliverChunks(event: Extract<SimEvent, { kind: 'disk' }>): void {
@@ -685,13 +747,19 @@ export class Simulation {
     const before = this.checkers.height
     if (this.isHonest(node)) this.#check(() => this.checkers.checkCommit(node.index, batch, node.store))
     const { height } = this.checkers
-    if (height > before) this.#check(() => this.room.checkFinalised(this.now, before, height, each => this.nodes.some(({ adversary }) => adversary?.disruptedHeights.has(each) === true)))
+    if (height > before)
+      this.#check(() =>
+        this.room.checkFinalised(this.now, before, height, each =>
+          this.nodes.some(({ adversary }) => adversary?.disruptedHeights.has(each) === true)
+        )
+      )
     const doneAt = node.store.commit(batch, this.now, this.#diskLatencyMs())
     if (batch.final === null) return
     if (node.index === 0) this.#checkpointWatch.recordWrite(batch.final.height, this.now, doneAt)
     if (height > before) this.#checkBound()
     if (this.isHonest(node)) this.#stalls.final(node.index, this.now - SIM_EPOCH_MS)
-    if (this.checkers.height > this.#finalHeightHistory.at(-1)!.height) this.#finalHeightHistory.push({ at: this.now, height: this.checkers.height })
+    if (this.checkers.height > this.#finalHeightHistory.at(-1)!.height)
+      this.#finalHeightHistory.push({ at: this.now, height: this.checkers.height })
     this.#settledHeight()
     // Use the time of finalisation, because a block may have been tentative for a while.
     if (this.now < SIM_EPOCH_MS + this.scenario.healAtMs) this.#finalAtHeal = this.checkers.height
@@ -711,7 +779,8 @@ export class Simulation {
       get now() {
         return now()
       },
-      onHonestPublish: (node, message) => this.#check(() => this.checkers.checkPublished(node.index, node.core.publicKey, message)),
+      onHonestPublish: (node, message) =>
+        this.#check(() => this.checkers.checkPublished(node.index, node.core.publicKey, message)),
       plan: (at, delivery, to) => this.#queue.push(at, delivery, to),
       input: (node, input, word) => this.#input(node, input, word)
     }
@@ -737,7 +806,8 @@ export class Simulation {
       // A second request at the same moment is rejected, as it would be for a user.
       anchor: ifPaused => {
         const server = this.nodes[0]!
-        if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled) this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
+        if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled)
+          this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
       },
       corrupt: index => void (this.nodes[index]!.adversary!.isActive = true),
       // An unregistered node's goodbye is rejected, but its page still closes.
@@ -877,14 +947,18 @@ export class Simulation {
   }
 
   #announceLinks(): void {
-    for (const node of this.nodes) if (node.online) this.#queue.push(this.now + LINK_DELAY_MS, { kind: 'links', node: node.index, life: node.life })
+    for (const node of this.nodes)
+      if (node.online) this.#queue.push(this.now + LINK_DELAY_MS, { kind: 'links', node: node.index, life: node.life })
   }
 
   /**
    * Passes an agent's intent or producer configuration to a node. A rejected intent is returned as
    * a failure, not thrown.
    */
-  give(index: number, input: { type: 'configure'; config: ProducerConfig } | { type: 'submit'; intent: Intent }): Result<{ id: string }> | null {
+  give(
+    index: number,
+    input: { type: 'configure'; config: ProducerConfig } | { type: 'submit'; intent: Intent }
+  ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)
     for (const effect of effects) if (effect.type === 'submitted') return effect.result
@@ -895,7 +969,8 @@ export class Simulation {
   submit(index: number, intent: Intent): void {
     const node = this.nodes[index]!
     for (const effect of this.#input(node, { type: 'submit', id: 1, intent }, intent.kind.length)) {
-      if (effect.type === 'submitted' && !effect.result.ok) throw new Error(`assertion failed: the ${intent.kind} intent was rejected: ${effect.result.code}`)
+      if (effect.type === 'submitted' && !effect.result.ok)
+        throw new Error(`assertion failed: the ${intent.kind} intent was rejected: ${effect.result.code}`)
     }
   }
 
@@ -904,7 +979,9 @@ export class Simulation {
     const { state } = node.core.tree.final
     const intent = state === null || !awake(node, this.now) ? null : this.#socialIntent(state, node.signer.publicKey)
     if (intent !== null) this.#input(node, { type: 'submit', id: SOCIAL_SUBMIT_ID, intent }, node.index)
-    this.#queue.push(this.now + this.#socialRandom.between(1, Math.ceil(120_000 / this.scenario.socialPerMinute)), { kind: 'social' })
+    this.#queue.push(this.now + this.#socialRandom.between(1, Math.ceil(120_000 / this.scenario.socialPerMinute)), {
+      kind: 'social'
+    })
   }
 
   #socialIntent(state: WorldState, self: Uint8Array): Intent | null {
@@ -918,8 +995,14 @@ export class Simulation {
   #transfer(): void {
     const from = this.#loadRandom.pick(this.nodes)
     const to = this.#loadRandom.pick(this.nodes)
-    const intent = transferOf(to.signer.publicKey, BigInt(this.#loadRandom.between(1, 50)), BigInt(this.#loadRandom.below(4)))
+    const intent = transferOf(
+      to.signer.publicKey,
+      BigInt(this.#loadRandom.between(1, 50)),
+      BigInt(this.#loadRandom.below(4))
+    )
     if (from !== to && awake(from, this.now)) this.#input(from, { type: 'submit', id: 0, intent }, to.index)
-    this.#queue.push(this.now + this.#loadRandom.between(1, Math.ceil(120_000 / this.scenario.transfersPerMinute)), { kind: 'transfer' })
+    this.#queue.push(this.now + this.#loadRandom.between(1, Math.ceil(120_000 / this.scenario.transfersPerMinute)), {
+      kind: 'transfer'
+    })
   }
 }

@@ -134,7 +134,8 @@ export class FaultInjector {
 
   #endVisit({ node, until, writes }: Extract<Fault, { kind: 'visit' }>): void {
     this.target.switchOff(node, writes)
-    if (!this.plan.some(other => other.kind === 'visit' && other.node === node && other.at >= until)) this.target.forget(node)
+    if (!this.plan.some(other => other.kind === 'visit' && other.node === node && other.at >= until))
+      this.target.forget(node)
   }
 
   #sleep(index: number, node: number, until: number): void {
@@ -164,8 +165,10 @@ export class FaultInjector {
       const fault = this.plan[index]!
       if (fault.kind === 'loss') conditions.lossMilli = Math.max(conditions.lossMilli, fault.milli)
       if (fault.kind === 'duplicate') conditions.duplicateMilli = Math.max(conditions.duplicateMilli, fault.milli)
-      if (fault.kind === 'delay' && fault.milli > conditions.delayMilli) Object.assign(conditions, { delayMilli: fault.milli, delayMs: fault.ms })
-      if (fault.kind === 'reorder' && fault.milli > conditions.reorderMilli) Object.assign(conditions, { reorderMilli: fault.milli, reorderMs: fault.ms })
+      if (fault.kind === 'delay' && fault.milli > conditions.delayMilli)
+        Object.assign(conditions, { delayMilli: fault.milli, delayMs: fault.ms })
+      if (fault.kind === 'reorder' && fault.milli > conditions.reorderMilli)
+        Object.assign(conditions, { reorderMilli: fault.milli, reorderMs: fault.ms })
     }
     this.target.network.conditions = conditions
   }

@@ -5,7 +5,12 @@ import type { Fault } from './faultPlan'
 import { FAULT_FREE, STANDARD } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 
-const scenario = (change: Partial<Scenario> & { seed: number }): Scenario => ({ ...STANDARD, nodes: 4, byzantine: 1, ...change })
+const scenario = (change: Partial<Scenario> & { seed: number }): Scenario => ({
+  ...STANDARD,
+  nodes: 4,
+  byzantine: 1,
+  ...change
+})
 
 describe('planFaults', () => {
   it('is deterministic, and produces a valid plan that survives a JSON round trip', () => {
@@ -41,7 +46,9 @@ describe('planFaults', () => {
 
   it('uses every standard behaviour, but no snapshot attacks, since a standard run is too short for snapshot sync', () => {
     const behaviours = new Set(
-      Array.from({ length: 200 }, (_, seed) => planFaults(scenario({ seed })).flatMap(fault => (fault.kind === 'liar' ? [fault.lie] : []))).flat()
+      Array.from({ length: 200 }, (_, seed) =>
+        planFaults(scenario({ seed })).flatMap(fault => (fault.kind === 'liar' ? [fault.lie] : []))
+      ).flat()
     )
     expect([...behaviours].sort()).toEqual([...STANDARD.liars].sort())
     expect(behaviours).not.toContain('lyingSnapshot')
@@ -49,7 +56,9 @@ describe('planFaults', () => {
   })
 
   it('wipes an honest node instead of a Byzantine node that votes reliably', () => {
-    const wiped = planFaults(scenario({ seed: 5, liars: ['forge'], wipeMilli: 500 })).flatMap(fault => (fault.kind === 'wipe' ? [fault.node] : []))
+    const wiped = planFaults(scenario({ seed: 5, liars: ['forge'], wipeMilli: 500 })).flatMap(fault =>
+      fault.kind === 'wipe' ? [fault.node] : []
+    )
     expect(new Set(wiped).size).toBe(1)
     expect(wiped).not.toContain(3)
   })
@@ -88,7 +97,9 @@ describe('checkPlan', () => {
 
   it('accepts one fault of each kind', () => {
     const plan = planFaults(scenario({ seed: 2, breakMilli: 50 }))
-    const each = FAULT_KINDS.map(kind => plan.find(fault => fault.kind === kind)).filter((fault): fault is Fault => fault !== undefined)
+    const each = FAULT_KINDS.map(kind => plan.find(fault => fault.kind === kind)).filter(
+      (fault): fault is Fault => fault !== undefined
+    )
     expect(checkPlan(each, 4)).toHaveLength(FAULT_KINDS.length)
   })
 })

@@ -29,7 +29,13 @@ export type Fault =
    * `both` lists any nodes that can reach both sides. With `closesLinks`, the nodes are notified
    * that their links across the partition have closed.
    */
-  | ({ kind: 'partition'; left: readonly number[]; oneWay: boolean; both?: readonly number[]; closesLinks?: boolean } & Span)
+  | ({
+      kind: 'partition'
+      left: readonly number[]
+      oneWay: boolean
+      both?: readonly number[]
+      closesLinks?: boolean
+    } & Span)
   /**
    * Holds back messages on a link until the span ends. A null `from` or `to` matches every node.
    */
@@ -55,7 +61,14 @@ export type Fault =
    * The authority crashes `afterMs` after its first call or checkpoint in the span and is off for
    * `downMs`. With `restores` it returns on a backup.
    */
-  | ({ kind: 'interrupt'; on: 'call' | 'checkpoint'; afterMs: number; downMs: number; writes: Writes; restores: boolean } & Span)
+  | ({
+      kind: 'interrupt'
+      on: 'call' | 'checkpoint'
+      afterMs: number
+      downMs: number
+      writes: Writes
+      restores: boolean
+    } & Span)
   /** In a `visitors` scenario, every node except node 0 is online only during its visits. */
   | ({ kind: 'visit'; node: number; writes: Writes } & Span)
   /** The node sends a goodbye. It goes offline when its visit ends. */
@@ -119,7 +132,15 @@ const MAX_DRIFT_PERMILLE = 100
  * Byzantine behaviours under which the node stays in the validator set and votes as reliably as an
  * honest node.
  */
-const VOTING_BEHAVIOURS: readonly AdversaryKind[] = ['forge', 'height', 'replay', 'sybil', 'foreign', 'lyingSnapshot', 'stalledServer']
+const VOTING_BEHAVIOURS: readonly AdversaryKind[] = [
+  'forge',
+  'height',
+  'replay',
+  'sybil',
+  'foreign',
+  'lyingSnapshot',
+  'stalledServer'
+]
 
 /**
  * Returns f, the largest number of nodes below a third of all nodes. At most f nodes may be
@@ -143,8 +164,10 @@ export function planFaults(scenario: Scenario): Fault[] {
   const always = { at: 0, until: healAt }
   if (scenario.lossMilli > 0) faults.push({ kind: 'loss', milli: scenario.lossMilli, ...always })
   if (scenario.duplicateMilli > 0) faults.push({ kind: 'duplicate', milli: scenario.duplicateMilli, ...always })
-  if (scenario.delayMilli > 0 && scenario.extraDelayMs > 0) faults.push({ kind: 'delay', milli: scenario.delayMilli, ms: scenario.extraDelayMs, ...always })
-  if (scenario.reorderMilli > 0) faults.push({ kind: 'reorder', milli: scenario.reorderMilli, ms: 2 * scenario.latencyMs[1], ...always })
+  if (scenario.delayMilli > 0 && scenario.extraDelayMs > 0)
+    faults.push({ kind: 'delay', milli: scenario.delayMilli, ms: scenario.extraDelayMs, ...always })
+  if (scenario.reorderMilli > 0)
+    faults.push({ kind: 'reorder', milli: scenario.reorderMilli, ms: 2 * scenario.latencyMs[1], ...always })
 
   /**
    * Starts a fault with the given probability in each second before the network heals, and at least
@@ -152,9 +175,13 @@ export function planFaults(scenario: Scenario): Fault[] {
    */
   const schedule = (permille: number, maxMs: number, make: (span: Span) => Fault | null): void => {
     if (permille <= 0) return
-    const span = (at: number): Span => ({ at, until: Math.min(healAt, at + random.between(Math.floor(maxMs / 40), maxMs)) })
+    const span = (at: number): Span => ({
+      at,
+      until: Math.min(healAt, at + random.between(Math.floor(maxMs / 40), maxMs))
+    })
     const times: number[] = []
-    for (let second = FIRST_FAULT_MS; second + 1000 <= healAt; second += 1000) if (random.chance(permille)) times.push(second + random.below(1000))
+    for (let second = FIRST_FAULT_MS; second + 1000 <= healAt; second += 1000)
+      if (random.chance(permille)) times.push(second + random.below(1000))
     if (times.length === 0) times.push(random.between(FIRST_FAULT_MS, healAt - 1))
     for (const at of times) {
       const fault = make(span(at))
@@ -175,7 +202,12 @@ export function planFaults(scenario: Scenario): Fault[] {
       return { kind: 'clog', from: way === 1 ? null : from, to: way === 2 ? null : to, ...span }
     })
   }
-  schedule(scenario.crashMilli, MAX_DOWN_MS, span => ({ kind: 'crash', node: anyNode(), writes: random.pick(WRITES), ...span }))
+  schedule(scenario.crashMilli, MAX_DOWN_MS, span => ({
+    kind: 'crash',
+    node: anyNode(),
+    writes: random.pick(WRITES),
+    ...span
+  }))
   const wipeable = chooseWipeableNodes(scenario, faults, random)
   schedule(scenario.wipeMilli, MAX_DOWN_MS, span =>
     wipeable.length === 0 ? null : { kind: 'wipe', node: random.pick(wipeable), backup: random.chance(500), ...span }
@@ -197,7 +229,9 @@ export function planFaults(scenario: Scenario): Fault[] {
  * has an operator: there, a pause that outlasts the faults is a liveness failure.
  */
 export function planOperatorRestarts(faults: FaultPlan, healAt: number): Fault[] {
-  const isRestored = faults.some(fault => (fault.kind === 'wipe' && fault.node === 0) || (fault.kind === 'interrupt' && fault.restores))
+  const isRestored = faults.some(
+    fault => (fault.kind === 'wipe' && fault.node === 0) || (fault.kind === 'interrupt' && fault.restores)
+  )
   return isRestored ? OPERATOR_CHECK_TIMES_MS.map(ms => ({ kind: 'anchor', at: healAt + ms, ifPaused: true })) : []
 }
 
@@ -219,7 +253,10 @@ function planBreaks({ seed, nodes, breakMilli, leakAfter }: Scenario, healAt: nu
 }
 
 /** Assigns a behaviour and a start time to each of the last `byzantine` nodes. */
-export function planAdversaries({ seed, nodes, byzantine, liars: kinds, lateLiarMilli, virtualMs }: Scenario, random: Random): Fault[] {
+export function planAdversaries(
+  { seed, nodes, byzantine, liars: kinds, lateLiarMilli, virtualMs }: Scenario,
+  random: Random
+): Fault[] {
   const times = new Random(seed, streams.attackTimes)
   return Array.from({ length: byzantine }, (_, i) => {
     const at = times.chance(lateLiarMilli) ? times.below(virtualMs) : 0
@@ -234,9 +271,12 @@ export function planAdversaries({ seed, nodes, byzantine, liars: kinds, lateLiar
  * nodes, plus as many honest nodes as the fault budget still allows.
  */
 function chooseWipeableNodes({ nodes, byzantine }: Scenario, faults: readonly Fault[], random: Random): number[] {
-  const wipeable = faults.flatMap(fault => (fault.kind === 'liar' && !VOTING_BEHAVIOURS.includes(fault.lie) ? [fault.node] : []))
+  const wipeable = faults.flatMap(fault =>
+    fault.kind === 'liar' && !VOTING_BEHAVIOURS.includes(fault.lie) ? [fault.node] : []
+  )
   const honest = Array.from({ length: nodes - byzantine }, (_, i) => i)
-  for (let budget = faultBudget(nodes) - wipeable.length; budget > 0; budget--) wipeable.push(...honest.splice(random.below(honest.length), 1))
+  for (let budget = faultBudget(nodes) - wipeable.length; budget > 0; budget--)
+    wipeable.push(...honest.splice(random.below(honest.length), 1))
   return wipeable
 }
 
@@ -261,34 +301,57 @@ function validateFault(value: unknown, nodes: number): string | null {
   const fault = value as Record<string, unknown>
   const isNode = (node: unknown): boolean => Number.isInteger(node) && (node as number) >= 0 && (node as number) < nodes
   const isNonNegativeInteger = (number: unknown): boolean => Number.isSafeInteger(number) && (number as number) >= 0
-  if (![...FAULT_KINDS, ...OTHER_KINDS].some(kind => kind === fault.kind)) return `unknown fault kind "${String(fault.kind)}"`
+  if (![...FAULT_KINDS, ...OTHER_KINDS].some(kind => kind === fault.kind))
+    return `unknown fault kind "${String(fault.kind)}"`
   if (fault.kind === 'liar')
-    return isNode(fault.node) && ADVERSARY_KINDS.some(kind => kind === fault.lie) && isNonNegativeInteger(fault.at) ? null : 'a "liar" event needs a valid "node", a known behaviour in "lie" and a time "at"'
-  if (fault.kind === 'anchor') return isNonNegativeInteger(fault.at) ? null : 'an "anchor" event needs a time "at" in whole milliseconds'
-  if (fault.kind === 'goodbye') return isNode(fault.node) && isNonNegativeInteger(fault.at) ? null : 'a "goodbye" event needs a valid "node" and a time "at"'
-  if (!isNonNegativeInteger(fault.at) || !isNonNegativeInteger(fault.until) || (fault.until as number) < (fault.at as number)) return '"at" and "until" must be whole milliseconds, with at ≤ until'
+    return isNode(fault.node) && ADVERSARY_KINDS.some(kind => kind === fault.lie) && isNonNegativeInteger(fault.at)
+      ? null
+      : 'a "liar" event needs a valid "node", a known behaviour in "lie" and a time "at"'
+  if (fault.kind === 'anchor')
+    return isNonNegativeInteger(fault.at) ? null : 'an "anchor" event needs a time "at" in whole milliseconds'
+  if (fault.kind === 'goodbye')
+    return isNode(fault.node) && isNonNegativeInteger(fault.at)
+      ? null
+      : 'a "goodbye" event needs a valid "node" and a time "at"'
+  if (
+    !isNonNegativeInteger(fault.at) ||
+    !isNonNegativeInteger(fault.until) ||
+    (fault.until as number) < (fault.at as number)
+  )
+    return '"at" and "until" must be whole milliseconds, with at ≤ until'
   switch (fault.kind) {
     case 'loss':
     case 'duplicate':
-      return isNonNegativeInteger(fault.milli) ? null : `a "${fault.kind}" event needs "milli", a whole number of parts per thousand`
+      return isNonNegativeInteger(fault.milli)
+        ? null
+        : `a "${fault.kind}" event needs "milli", a whole number of parts per thousand`
     case 'delay':
     case 'reorder':
-      return isNonNegativeInteger(fault.milli) && isNonNegativeInteger(fault.ms) ? null : `a "${fault.kind}" event needs whole numbers for "milli" (parts per thousand) and "ms"`
+      return isNonNegativeInteger(fault.milli) && isNonNegativeInteger(fault.ms)
+        ? null
+        : `a "${fault.kind}" event needs whole numbers for "milli" (parts per thousand) and "ms"`
     case 'partition':
-      return [fault.left, fault.both ?? []].every(side => Array.isArray(side) && side.every(isNode)) && typeof fault.oneWay === 'boolean'
+      return [fault.left, fault.both ?? []].every(side => Array.isArray(side) && side.every(isNode)) &&
+        typeof fault.oneWay === 'boolean'
         ? null
         : 'a "partition" event needs valid nodes in "left" and in the optional "both", and a boolean "oneWay"'
     case 'clog':
-      return [fault.from, fault.to].every(node => node === null || isNode(node)) ? null : 'a "clog" event needs "from" and "to", each a valid node or null'
+      return [fault.from, fault.to].every(node => node === null || isNode(node))
+        ? null
+        : 'a "clog" event needs "from" and "to", each a valid node or null'
     case 'crash':
     case 'visit':
       return isNode(fault.node) && WRITES.some(writes => writes === fault.writes)
         ? null
         : `a "${fault.kind}" event needs a valid "node" and "writes" (one of ${WRITES.join(', ')})`
     case 'wipe':
-      return isNode(fault.node) && typeof fault.backup === 'boolean' ? null : 'a "wipe" event needs a valid "node" and a boolean "backup"'
+      return isNode(fault.node) && typeof fault.backup === 'boolean'
+        ? null
+        : 'a "wipe" event needs a valid "node" and a boolean "backup"'
     case 'break':
-      return Array.isArray(fault.nodes) && fault.nodes.every(isNode) && WRITES.some(writes => writes === fault.writes) ? null : 'a "break" event needs a list of valid "nodes" and "writes" (kept, torn or lost)'
+      return Array.isArray(fault.nodes) && fault.nodes.every(isNode) && WRITES.some(writes => writes === fault.writes)
+        ? null
+        : 'a "break" event needs a list of valid "nodes" and "writes" (kept, torn or lost)'
     case 'interrupt':
       return (fault.on === 'call' || fault.on === 'checkpoint') &&
         isNonNegativeInteger(fault.afterMs) &&
@@ -297,7 +360,9 @@ function validateFault(value: unknown, nodes: number): string | null {
         ? null
         : 'an "interrupt" event needs "on" (call or checkpoint), "afterMs", "downMs" and "writes"'
     case 'slow':
-      return isNode(fault.node) && isNonNegativeInteger(fault.ms) ? null : 'a "slow" event needs a valid "node" and a whole number "ms"'
+      return isNode(fault.node) && isNonNegativeInteger(fault.ms)
+        ? null
+        : 'a "slow" event needs a valid "node" and a whole number "ms"'
     case 'freeze':
     case 'sleep':
       return isNode(fault.node) ? null : `a "${fault.kind}" event needs a valid "node"`

@@ -7,7 +7,16 @@ import { STANDARD } from '../engine/scenario'
 import { Simulation } from '../engine/simulation'
 import { defaultRoom, range } from '../testing/defaultRoom'
 
-const options = { family: 'midnight', mode: 0, liars: STANDARD.liars, virtualMs: 240_000, mutant: null, blockIntervalMs: 2000, nodes: null, byzantine: null }
+const options = {
+  family: 'midnight',
+  mode: 0,
+  liars: STANDARD.liars,
+  virtualMs: 240_000,
+  mutant: null,
+  blockIntervalMs: 2000,
+  nodes: null,
+  byzantine: null
+}
 
 describe('the room mix', () => {
   const runs = range(1, 300).map(seed => roomMixRun({ ...options, seed }))
@@ -17,30 +26,39 @@ describe('the room mix', () => {
   })
 
   it('includes partitions that last from seconds to more than half an hour', () => {
-    const lengths = runs.flatMap(({ plan }) => plan.filter(({ kind }) => kind === 'partition').map(({ at, until }) => until - at))
+    const lengths = runs.flatMap(({ plan }) =>
+      plan.filter(({ kind }) => kind === 'partition').map(({ at, until }) => until - at)
+    )
     expect(Math.min(...lengths)).toBeLessThan(5000)
     expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
   })
 
   it('forces a restart only if the authority was restored from a backup', () => {
-    for (const { plan } of runs) expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
+    for (const { plan } of runs)
+      expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
   })
 })
 
 it.each([
   ['midnight', 20016],
   ['chaos', 20038]
-])('recovers promptly when validators still abstain for an earlier call (%s, seed %i)', { tags: 'slow' }, (family, seed) => {
-  const { scenario, plan } = roomMixRun({ ...options, family, seed, byzantine: 0 })
-  const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
-  expect(() => simulation.run()).not.toThrow()
-})
+])(
+  'recovers promptly when validators still abstain for an earlier call (%s, seed %i)',
+  { tags: 'slow' },
+  (family, seed) => {
+    const { scenario, plan } = roomMixRun({ ...options, family, seed, byzantine: 0 })
+    const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
+    expect(() => simulation.run()).not.toThrow()
+  }
+)
 
 describe('room mix faults', () => {
   const founders = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
 
   it('close the links across a partition and reopen them', () => {
-    const room = defaultRoom(4, founders, [{ kind: 'partition', left: [0], oneWay: false, closesLinks: true, at: 1000, until: 3000 }])
+    const room = defaultRoom(4, founders, [
+      { kind: 'partition', left: [0], oneWay: false, closesLinks: true, at: 1000, until: 3000 }
+    ])
     const peers = () => range(0, 3).map(node => room.core(node).peers.size)
     room.pass(2)
     expect(peers()).toEqual([0, 2, 2, 2])
@@ -49,7 +67,16 @@ describe('room mix faults', () => {
   })
 
   it('crash the authority once, during its call', () => {
-    const interrupt = { kind: 'interrupt', on: 'call', afterMs: 0, downMs: 1000, writes: 'lost', restores: false, at: 0, until: 60_000 }
+    const interrupt = {
+      kind: 'interrupt',
+      on: 'call',
+      afterMs: 0,
+      downMs: 1000,
+      writes: 'lost',
+      restores: false,
+      at: 0,
+      until: 60_000
+    }
     const room = defaultRoom(5, founders, [interrupt])
     room.pass(6)
     for (const node of [3, 4]) room.sim.crash(node, null)
@@ -60,7 +87,9 @@ describe('room mix faults', () => {
   })
 
   it('end the run when a Byzantine node holds a third of a shrunken validator set', () => {
-    const room = defaultRoom(4, { ...founders, minCommittee: 1, byzantine: 1, stopsAtBound: true }, [{ kind: 'liar', node: 3, lie: 'replay', at: 0 }])
+    const room = defaultRoom(4, { ...founders, minCommittee: 1, byzantine: 1, stopsAtBound: true }, [
+      { kind: 'liar', node: 3, lie: 'replay', at: 0 }
+    ])
     room.pass(6)
     expect(room.sim.isOutOfBound).toBe(false)
     room.leave([2])

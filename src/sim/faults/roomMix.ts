@@ -30,7 +30,10 @@ const MIN_SETTLE_MS = 90_000
 /** Time allowed for the operator of a restored authority to act before liveness is required. */
 const OPERATOR_MS = 30_000
 
-export interface RoomMixOptions extends Pick<Scenario, 'seed' | 'family' | 'mode' | 'liars' | 'virtualMs' | 'mutant' | 'blockIntervalMs'> {
+export interface RoomMixOptions extends Pick<
+  Scenario,
+  'seed' | 'family' | 'mode' | 'liars' | 'virtualMs' | 'mutant' | 'blockIntervalMs'
+> {
   /** If null, the seed picks 4 to 7 nodes. */
   nodes: number | null
   /** If null, even seeds have one Byzantine node and odd seeds have none. */
@@ -76,8 +79,17 @@ export function roomMixRun(options: RoomMixOptions): Run {
   const healAtMs = lastFaultAt + (operator.length > 0 ? OPERATOR_MS : 0)
   const virtualMs = healAtMs + Math.max(MIN_SETTLE_MS, options.virtualMs - planner.endMs)
   const arrival = (): number => random.below(random.chance(700) ? 2 * FIRST_FAULT_MS : planner.endMs >> 1)
-  const visits = range(1, isOpen ? members - 1 : 0).map((node): Fault => ({ kind: 'visit', node, writes: 'kept', at: arrival(), until: virtualMs + 1 }))
-  return { scenario: { ...room, nodes: members + clones, clones, healAtMs, virtualMs }, plan: [...adversaries, ...cloneFaults, ...visits, ...faults, ...operator] }
+  const visits = range(1, isOpen ? members - 1 : 0).map((node): Fault => ({
+    kind: 'visit',
+    node,
+    writes: 'kept',
+    at: arrival(),
+    until: virtualMs + 1
+  }))
+  return {
+    scenario: { ...room, nodes: members + clones, clones, healAtMs, virtualMs },
+    plan: [...adversaries, ...cloneFaults, ...visits, ...faults, ...operator]
+  }
 }
 
 const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, i) => first + i)
@@ -97,15 +109,28 @@ class Planner {
     const { random } = this
     const always = { at: 0, until: this.endMs }
     if (random.chance(500)) {
-      this.#faults.push({ kind: 'loss', milli: random.between(20, 150), ...always }, { kind: 'duplicate', milli: 100, ...always })
+      this.#faults.push(
+        { kind: 'loss', milli: random.between(20, 150), ...always },
+        { kind: 'duplicate', milli: 100, ...always }
+      )
       this.#faults.push({ kind: 'delay', milli: 100, ms: 2500, ...always })
     }
     this.#repeat(1.5, () => this.#partition(this.#span([3000, 45_000])))
-    if (random.chance(200)) this.#partition(this.#longSpan(random.chance(100) ? [300_000, 3_600_000] : [120_000, 300_000]))
+    if (random.chance(200))
+      this.#partition(this.#longSpan(random.chance(100) ? [300_000, 3_600_000] : [120_000, 300_000]))
     this.#repeat(2, () => this.#reload())
     this.#repeat(0.6, () => this.#crash(random.below(this.members), this.#span([500, 20_000])))
-    this.#repeat(0.4, () => this.#faults.push({ kind: 'sleep', node: random.below(this.members), ...this.#span([5000, 60_000]) }))
-    this.#repeat(0.4, () => this.#faults.push({ kind: 'break', nodes: this.#someVisitors(500), writes: random.pick(WRITES), ...this.#span([5000, 90_000]) }))
+    this.#repeat(0.4, () =>
+      this.#faults.push({ kind: 'sleep', node: random.below(this.members), ...this.#span([5000, 60_000]) })
+    )
+    this.#repeat(0.4, () =>
+      this.#faults.push({
+        kind: 'break',
+        nodes: this.#someVisitors(500),
+        writes: random.pick(WRITES),
+        ...this.#span([5000, 90_000])
+      })
+    )
     const restores = random.chance(300)
     if (restores) this.#faults.push({ kind: 'wipe', node: 0, backup: true, ...this.#span([500, 20_000]) })
     this.#repeat(0.8, () => this.#interrupt(restores && random.chance(500)))
@@ -144,7 +169,14 @@ class Planner {
     this.#faults.push({ kind: 'partition', left, oneWay: random.chance(200), at, until })
     const closesAt = at + random.between(...LINK_TIMEOUT_MS)
     if (closesAt < until)
-      this.#faults.push({ kind: 'partition', left, oneWay: false, closesLinks: true, at: closesAt, until: until + random.between(...REDIAL_MS) })
+      this.#faults.push({
+        kind: 'partition',
+        left,
+        oneWay: false,
+        closesLinks: true,
+        at: closesAt,
+        until: until + random.between(...REDIAL_MS)
+      })
     if (random.chance(400)) this.#crash(0, this.#span([300, 3000], at + random.below(5000)))
   }
 
@@ -153,7 +185,10 @@ class Planner {
     if (this.members === 1) return
     const node = random.between(1, this.members - 1)
     const span = this.#span([500, random.chance(700) ? 3000 : 60_000])
-    this.#faults.push({ kind: 'goodbye', node, at: span.at - GOODBYE_MS }, { kind: 'crash', node, writes: 'kept', ...span })
+    this.#faults.push(
+      { kind: 'goodbye', node, at: span.at - GOODBYE_MS },
+      { kind: 'crash', node, writes: 'kept', ...span }
+    )
   }
 
   #interrupt(restores: boolean): void {
@@ -164,6 +199,16 @@ class Planner {
     const { at, until } = this.#span([20_000, 120_000])
     // The authority must be back online by the end of the fault phase.
     const latest = Math.min(until, this.endMs - afterMs - downMs)
-    if (at < latest) this.#faults.push({ kind: 'interrupt', on, afterMs, downMs, writes: random.pick(WRITES), restores, at, until: latest })
+    if (at < latest)
+      this.#faults.push({
+        kind: 'interrupt',
+        on,
+        afterMs,
+        downMs,
+        writes: random.pick(WRITES),
+        restores,
+        at,
+        until: latest
+      })
   }
 }

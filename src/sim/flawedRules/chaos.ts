@@ -28,7 +28,9 @@ function roundsWithAdversary(room: TrialRoom, trustsClaimedState: boolean): type
   const greedyFamily = {
     ...base,
     payouts: (parent: WorldState, proposer: Uint8Array, fees: bigint, treasury: bigint) =>
-      equalBytes(proposer, adversaryKey) ? [{ to: proposer, amount: INFLATED_REWARD + fees }] : base.payouts(parent, proposer, fees, treasury)
+      equalBytes(proposer, adversaryKey)
+        ? [{ to: proposer, amount: INFLATED_REWARD + fees }]
+        : base.payouts(parent, proposer, fees, treasury)
   }
   const claimedStates = new Map<string, WorldState>()
   return class extends RankedRounds {
@@ -40,7 +42,11 @@ function roundsWithAdversary(room: TrialRoom, trustsClaimedState: boolean): type
       if (isAdversary) Object.assign(tree.rules, { familyOf: () => greedyFamily, executions: undefined })
       else if (trustsClaimedState)
         Object.assign(tree.rules, {
-          executions: { get: (hash: string) => (claimedStates.has(hash) ? ok(claimedStates.get(hash)!) : undefined), set: () => undefined, made: () => undefined }
+          executions: {
+            get: (hash: string) => (claimedStates.has(hash) ? ok(claimedStates.get(hash)!) : undefined),
+            set: () => undefined,
+            made: () => undefined
+          }
         })
       super(...args)
       this.#isAdversary = isAdversary
@@ -56,9 +62,11 @@ function roundsWithAdversary(room: TrialRoom, trustsClaimedState: boolean): type
 export const approvesInvalid = defineFlawedRule({
   id: 'personality-approves-invalid',
   family: 'chaos',
-  flawedRule: 'Validity has no fixed rules: a personality may approve an invalid block, and nodes trust the result that the block claims.',
+  flawedRule:
+    'Validity has no fixed rules: a personality may approve an invalid block, and nodes trust the result that the block claims.',
   soundRule: 'Every node rejects an invalid block. A personality can only delay a vote (R8).',
-  symptom: 'One of four nodes pays itself a thousand times the block reward. The others approve its blocks, and the blocks become final.',
+  symptom:
+    'One of four nodes pays itself a thousand times the block reward. The others approve its blocks, and the blocks become final.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
@@ -66,9 +74,15 @@ export const approvesInvalid = defineFlawedRule({
     heights: { label: 'final blocks', unit: '' }
   },
   run(isSound, seed, platform) {
-    const trial = startTrial({ seed, nodes: 4, family: useBaseFamily, rounds: room => roundsWithAdversary(room, !isSound) }, platform).runUntil(60_000)
+    const trial = startTrial(
+      { seed, nodes: 4, family: useBaseFamily, rounds: room => roundsWithAdversary(room, !isSound) },
+      platform
+    ).runUntil(60_000)
     const invalid = trial.chain().filter(({ proposer, node }) => proposer === ADVERSARY && node !== ADVERSARY).length
-    return { measurements: { invalid, heights: trial.topHeight() }, violation: trial.violation('S4') ?? trial.violation() }
+    return {
+      measurements: { invalid, heights: trial.topHeight() },
+      violation: trial.violation('S4') ?? trial.violation()
+    }
   },
   failed: ({ invalid }) => invalid > 0
 })
@@ -93,7 +107,8 @@ export const unlimitedVeto = defineFlawedRule({
   family: 'chaos',
   flawedRule: 'A personality may reject a valid block indefinitely.',
   soundRule: 'A dislike delays a vote by at most seven slots, and by less while finality lags (R8).',
-  symptom: 'Two of four nodes never vote for one proposer’s blocks, and the other two will not vote for a lower-ranked block. No block gets a quorum, so the chain halts permanently.',
+  symptom:
+    'Two of four nodes never vote for one proposer’s blocks, and the other two will not vote for a lower-ranked block. No block gets a quorum, so the chain halts permanently.',
   storedSeed: 6,
   shipped: { chaos: 6, midnight: 6, spacetime: 6, vision: 6 },
   measures: {
@@ -111,11 +126,17 @@ export const unlimitedVeto = defineFlawedRule({
           return trialRoom.baseFamily
         },
         ...(isSound ? {} : { rounds: () => VetoRounds }),
-        mutant: { taste: (node, header) => (VETOING.includes(node) && room?.indexOf(header.proposer) === DISLIKED ? MAX_TASTE_SLOTS : 0) }
+        mutant: {
+          taste: (node, header) =>
+            VETOING.includes(node) && room?.indexOf(header.proposer) === DISLIKED ? MAX_TASTE_SLOTS : 0
+        }
       },
       platform
     ).runUntil(90_000)
-    return { measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() }, violation: trial.violation() }
+    return {
+      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
+      violation: trial.violation()
+    }
   },
   failed: ({ silent }) => silent > 40
 })

@@ -47,7 +47,8 @@ export class SingleVoteRounds extends OnePhaseRounds {
 /** Returns one finalisation vote per voter at the record's height, keyed by voter. */
 export function votersAt(record: RoundRecord): ReadonlyMap<string, Vote> {
   const voters = new Map<string, Vote>()
-  for (const { votes } of record.finalise.values()) for (const vote of votes) if (!voters.has(cachedHex(vote.voter))) voters.set(cachedHex(vote.voter), vote)
+  for (const { votes } of record.finalise.values())
+    for (const vote of votes) if (!voters.has(cachedHex(vote.voter))) voters.set(cachedHex(vote.voter), vote)
   return voters
 }
 
@@ -76,7 +77,11 @@ export function leadingBlock(rounds: RankedRounds, record: RoundRecord): BlockEn
  * Returns the weight of the voters and the total weight of the validator set at a height. Both are
  * 0 while the set is unknown.
  */
-export function weightOf(rounds: RankedRounds, height: number, voters: Iterable<string>): { weight: number; total: number } {
+export function weightOf(
+  rounds: RankedRounds,
+  height: number,
+  voters: Iterable<string>
+): { weight: number; total: number } {
   const set = rounds.setAt(height)
   if (set === null) return { weight: 0, total: 0 }
   return { weight: [...voters].reduce((sum, voter) => sum + (set.weights.get(voter) ?? 0), 0), total: set.total }

@@ -41,7 +41,12 @@ describe.each(FLAWED_RULES.map(rule => [rule.id, rule] as const))('flawed rule %
 
 describe('flawed rules in shipped families (PROTOCOL §3)', () => {
   const shipped = FLAWED_RULES.flatMap(rule =>
-    Object.entries(rule.shipped).map(([family, seed]) => ({ name: `${rule.id} on ${family}, seed ${seed}`, entry: rule, family, seed }))
+    Object.entries(rule.shipped).map(([family, seed]) => ({
+      name: `${rule.id} on ${family}, seed ${seed}`,
+      entry: rule,
+      family,
+      seed
+    }))
   )
   it.each(shipped)('$name: fails with the flawed rule but not with the sound rule', ({ entry: rule, family, seed }) => {
     const flawed = rule.run(false, seed, { ...platform, family })

@@ -70,7 +70,11 @@ export function defineFlawedRule<F extends Measurements>(
   definition: Omit<FlawedRule, 'measures' | 'run' | 'shipped'> & {
     shipped?: FlawedRule['shipped']
     measures: Readonly<Record<keyof F & string, Measure>>
-    run: (isSound: boolean, seed: number, environment: TrialEnvironment) => { measurements: F; violation: string | null }
+    run: (
+      isSound: boolean,
+      seed: number,
+      environment: TrialEnvironment
+    ) => { measurements: F; violation: string | null }
     failed: (measurements: F) => boolean
   }
 ): FlawedRule {

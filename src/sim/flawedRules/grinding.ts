@@ -18,7 +18,11 @@ import type { RoundsArguments } from './flawedRounds'
  * the variants are scored as empty blocks.
  * @param score The grinder picks the variant with the lowest score, compared as bytes.
  */
-export function grindingRounds(grinder: Signer, variants: number, score: (header: Header, rules: ChainRules) => Uint8Array): typeof RankedRounds {
+export function grindingRounds(
+  grinder: Signer,
+  variants: number,
+  score: (header: Header, rules: ChainRules) => Uint8Array
+): typeof RankedRounds {
   return class extends RankedRounds {
     readonly #isGrinder: boolean
 
@@ -30,7 +34,12 @@ export function grindingRounds(grinder: Signer, variants: number, score: (header
     override advance(now: number): { actions: ConsensusAction[]; wakeAt: number } {
       const { actions, wakeAt } = super.advance(now)
       if (!this.#isGrinder) return { actions, wakeAt }
-      return { wakeAt, actions: actions.map(action => (action.do === 'propose' ? { ...action, turn: this.#grind(action.parent, action.turn, now) } : action)) }
+      return {
+        wakeAt,
+        actions: actions.map(action =>
+          action.do === 'propose' ? { ...action, turn: this.#grind(action.parent, action.turn, now) } : action
+        )
+      }
     }
 
     /** Varies only the claim, which changes the block hash without requiring re-execution. */

@@ -1,7 +1,14 @@
 /** All flawed rules, in the order of the table in docs/PROTOCOL.md. */
 import type { FlawedRule } from './flawedRule'
 import { approvesInvalid, unlimitedVeto } from './chaos'
-import { leaderOnly, lowestBlockHash, ownBlockOnly, receivedVotesOnly, revoteWithoutLock, tallyAllHashes } from './midnight'
+import {
+  leaderOnly,
+  lowestBlockHash,
+  ownBlockOnly,
+  receivedVotesOnly,
+  revoteWithoutLock,
+  tallyAllHashes
+} from './midnight'
 import { votesNotPersisted } from './votesNotPersisted'
 import { challengeIsBlockHash, challengeOnlyFromBlocks, plotNotBound } from './spacetime'
 import { heightTriedOnce, localPool, rerollsWithReplacement, slotFromNotice } from './vision'

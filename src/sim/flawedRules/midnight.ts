@@ -18,7 +18,15 @@ import { defineFlawedRule } from './flawedRule'
 import { grindingRounds } from './grinding'
 import { useBaseFamily, startTrial } from './trial'
 import { rankByTicket, plainFamily, rankSeedOf } from './plainFamily'
-import { declareFinal, leadingBlock, OnePhaseRounds, selfKeyOf, SingleVoteRounds, votersAt, weightOf } from './flawedRounds'
+import {
+  declareFinal,
+  leadingBlock,
+  OnePhaseRounds,
+  selfKeyOf,
+  SingleVoteRounds,
+  votersAt,
+  weightOf
+} from './flawedRounds'
 import type { RoundsArguments } from './flawedRounds'
 
 /**
@@ -46,7 +54,8 @@ export const ownBlockOnly = defineFlawedRule({
   family: 'midnight',
   flawedRule: 'A node approves the winning block only if it proposed that block itself.',
   soundRule: 'A node approves the best-ranked valid block, no matter which node proposed it (R3).',
-  symptom: 'Every node proposes a different block, so the winning block gets just one approval, from its own proposer. No block ever becomes final.',
+  symptom:
+    'Every node proposes a different block, so the winning block gets just one approval, from its own proposer. No block ever becomes final.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
@@ -54,10 +63,18 @@ export const ownBlockOnly = defineFlawedRule({
     approvals: { label: 'approvals (of 4) for the best block at height 1', unit: '', expected: '1' }
   },
   run(isSound, seed, platform) {
-    const trial = startTrial({ seed, nodes: 4, family: useBaseFamily, ...(isSound ? {} : { rounds: () => OwnBlockOnly }) }, platform).runUntil(60_000)
+    const trial = startTrial(
+      { seed, nodes: 4, family: useBaseFamily, ...(isSound ? {} : { rounds: () => OwnBlockOnly }) },
+      platform
+    ).runUntil(60_000)
     const { nodes } = trial.simulation
-    const approvals = nodes.flatMap(({ core }) => [...(core.rounds.peek(1)?.notarise.values() ?? [])].map(votes => votes.size))
-    return { measurements: { heights: trial.topHeight(), approvals: Math.max(...approvals) }, violation: trial.violation() }
+    const approvals = nodes.flatMap(({ core }) =>
+      [...(core.rounds.peek(1)?.notarise.values() ?? [])].map(votes => votes.size)
+    )
+    return {
+      measurements: { heights: trial.topHeight(), approvals: Math.max(...approvals) },
+      violation: trial.violation()
+    }
   },
   failed: ({ heights, approvals }) => heights === 0 && approvals === 1
 })
@@ -97,7 +114,8 @@ function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boole
     proposalTime: (_parent, _turn, _self, clock) => clock.start,
     // Collect proposals for one slot before choosing the lowest hash. Ranked blocks need no such
     // window.
-    voteTime: (parent, header, clock) => (byBlockHash ? clock.start + clock.slotMs : plain.voteTime(parent, header, clock))
+    voteTime: (parent, header, clock) =>
+      byBlockHash ? clock.start + clock.slotMs : plain.voteTime(parent, header, clock)
   }
 }
 
@@ -105,7 +123,8 @@ export const lowestBlockHash = defineFlawedRule({
   id: 'lowest-block-hash',
   family: 'midnight',
   flawedRule: 'Every node proposes a block, and the block with the lowest hash wins (option A).',
-  soundRule: 'The lowest hash of the chain’s random beacon and the proposer’s key wins. A proposer can change neither (R1).',
+  soundRule:
+    'The lowest hash of the chain’s random beacon and the proposer’s key wins. A proposer can change neither (R1).',
   symptom: `One of ten nodes tries ${VARIANTS} variants of each block, publishes the one with the lowest hash, and almost always wins.`,
   storedSeed: 1,
   measures: {
@@ -118,7 +137,8 @@ export const lowestBlockHash = defineFlawedRule({
         seed,
         nodes: 10,
         family: (config, genesis) => contestFamily(config, genesis, !isSound),
-        rounds: room => grindingRounds(room.signers[GRINDER]!, VARIANTS, (header, { networkId }) => blockHash(networkId, header))
+        rounds: room =>
+          grindingRounds(room.signers[GRINDER]!, VARIANTS, (header, { networkId }) => blockHash(networkId, header))
       },
       platform
     ).runUntil(120_000)
@@ -135,9 +155,11 @@ const OFFLINE_NODE = 3
 export const leaderOnly = defineFlawedRule({
   id: 'leader-only',
   family: 'midnight',
-  flawedRule: 'Only the block of a randomly drawn leader can win. If that block is missing, selection fails (option B).',
+  flawedRule:
+    'Only the block of a randomly drawn leader can win. If that block is missing, selection fails (option B).',
   soundRule: 'The leader has rank 0, and the other nodes follow as backups, one per slot (R2).',
-  symptom: 'One of four nodes is switched off. The chain halts permanently the first time that node is drawn as leader.',
+  symptom:
+    'One of four nodes is switched off. The chain halts permanently the first time that node is drawn as leader.',
   storedSeed: 6,
   measures: {
     heights: { label: 'final blocks in 60 s', unit: '' },
@@ -145,11 +167,16 @@ export const leaderOnly = defineFlawedRule({
   },
   run(isSound, seed, platform) {
     const family = (config: ChainConfig, genesis: Genesis): Family =>
-      isSound ? plainFamily(config, genesis) : plainFamily(config, genesis, parent => rankByTicket(rankSeedOf(parent), parent.agents()).slice(0, 1))
+      isSound
+        ? plainFamily(config, genesis)
+        : plainFamily(config, genesis, parent => rankByTicket(rankSeedOf(parent), parent.agents()).slice(0, 1))
     const trial = startTrial({ seed, nodes: 4, family }, platform)
     trial.simulation.crash(OFFLINE_NODE, null)
     trial.runUntil(60_000)
-    return { measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() }, violation: trial.violation() }
+    return {
+      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
+      violation: trial.violation()
+    }
   },
   failed: ({ silent }) => silent > 20
 })
@@ -159,9 +186,11 @@ export const leaderOnly = defineFlawedRule({
 export const revoteWithoutLock = defineFlawedRule({
   id: 'revote-without-lock',
   family: 'midnight',
-  flawedRule: 'The first block to reach a quorum is final. A node that sees no quorum votes again, for another block (option C).',
+  flawedRule:
+    'The first block to reach a quorum is final. A node that sees no quorum votes again, for another block (option C).',
   soundRule: 'A node may vote for a second block, but then it must not vote to finalise at that height (R5).',
-  symptom: 'Two blocks at the same height each reach a quorum, and different nodes finalise different blocks. Every node is honest.',
+  symptom:
+    'Two blocks at the same height each reach a quorum, and different nodes finalise different blocks. Every node is honest.',
   storedSeed: 1,
   shipped: { midnight: 1 },
   measures: {
@@ -179,7 +208,10 @@ export const revoteWithoutLock = defineFlawedRule({
       },
       platform
     ).runUntil(60_000)
-    return { measurements: { forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() }, violation: trial.violation('S1') ?? trial.violation() }
+    return {
+      measurements: { forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() },
+      violation: trial.violation('S1') ?? trial.violation()
+    }
   },
   failed: ({ forked }) => forked > 0
 })
@@ -197,7 +229,13 @@ class TalliesAllHashes extends SingleVoteRounds {
   override addVote(vote: Vote): ReturnType<RankedRounds['addVote']> {
     const failure = super.addVote(vote)
     const record = this.peek(vote.height)
-    if (vote.kind !== VOTE_FINALISE || record === undefined || record.finalisation !== null || vote.height <= this.tree.final.height) return failure
+    if (
+      vote.kind !== VOTE_FINALISE ||
+      record === undefined ||
+      record.finalisation !== null ||
+      vote.height <= this.tree.final.height
+    )
+      return failure
     const { weight, total } = weightOf(this, vote.height, votersAt(record).keys())
     const choice = [...record.ownNotarisations].map(hash => this.tree.get(hash))[0]
     if (choice !== undefined && isQuorum(weight, total)) declareFinal(this, record, choice)
@@ -210,7 +248,8 @@ export const tallyAllHashes = defineFlawedRule({
   family: 'midnight',
   flawedRule: 'All votes at a height are added up, no matter which block they are for.',
   soundRule: 'Votes are counted separately for each height, kind of vote and block hash (R4).',
-  symptom: 'Slow proposals split the vote. The total still reaches a quorum, so each node finalises its own choice without a real quorum for it.',
+  symptom:
+    'Slow proposals split the vote. The total still reaches a quorum, so each node finalises its own choice without a real quorum for it.',
   storedSeed: 1,
   shipped: { midnight: 1, vision: 2 },
   measures: {
@@ -223,13 +262,19 @@ export const tallyAllHashes = defineFlawedRule({
       {
         seed,
         nodes: 4,
-        family: (_config, _genesis, { baseFamily }) => ({ ...baseFamily, voteTime: (_parent, _header, clock) => clock.start + COLLECT_MS }),
+        family: (_config, _genesis, { baseFamily }) => ({
+          ...baseFamily,
+          voteTime: (_parent, _header, clock) => clock.start + COLLECT_MS
+        }),
         ...(isSound ? {} : { rounds: () => TalliesAllHashes, mutant: { blindStore: true } }),
         scenario: { latencyMs: [10, 500] }
       },
       platform
     ).runUntil(60_000)
-    return { measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() }, violation: trial.violation() }
+    return {
+      measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() },
+      violation: trial.violation()
+    }
   },
   failed: ({ fewest, forked }) => fewest < 3 && forked > 0
 })
@@ -249,7 +294,9 @@ class TalliesReceived extends SingleVoteRounds {
   override advance(now: number): { actions: ConsensusAction[]; wakeAt: number } {
     for (const [height, at] of this.#countAt) if (at <= now) this.#count(height)
     const { actions, wakeAt } = super.advance(now)
-    for (const action of actions) if (action.do === 'store' && action.row.kind === 'notarise') this.#countAt.set(action.row.height, now + this.slotMs)
+    for (const action of actions)
+      if (action.do === 'store' && action.row.kind === 'notarise')
+        this.#countAt.set(action.row.height, now + this.slotMs)
     return { actions, wakeAt: Math.min(wakeAt, this.#nextCount()) }
   }
 
@@ -263,7 +310,8 @@ class TalliesReceived extends SingleVoteRounds {
     if (height <= this.tree.final.height || record.finalisation !== null) return
     const received = votersAt(record).size
     const best = leadingBlock(this, record)
-    if (best !== null && 3 * (record.finalise.get(best.hash)?.size ?? 0) > 2 * received) declareFinal(this, record, best)
+    if (best !== null && 3 * (record.finalise.get(best.hash)?.size ?? 0) > 2 * received)
+      declareFinal(this, record, best)
   }
 }
 
@@ -272,7 +320,8 @@ export const receivedVotesOnly = defineFlawedRule({
   family: 'chaos',
   flawedRule: 'A block is final once it has two thirds of the votes that a node has received.',
   soundRule: 'A quorum is more than two thirds of the total registered voting weight (R4).',
-  symptom: 'The network is split into two pairs of nodes for 30 s. Each pair receives two votes out of two and keeps finalising, so the chain forks permanently.',
+  symptom:
+    'The network is split into two pairs of nodes for 30 s. Each pair receives two votes out of two and keeps finalising, so the chain forks permanently.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
@@ -286,7 +335,10 @@ export const receivedVotesOnly = defineFlawedRule({
     const partition = trial.simulation.partition([0, 1])
     trial.runUntil(50_000).simulation.heal(partition)
     trial.runUntil(90_000)
-    return { measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() }, violation: trial.violation() }
+    return {
+      measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() },
+      violation: trial.violation()
+    }
   },
   failed: ({ fewest, forked }) => fewest < 3 && forked > 0
 })

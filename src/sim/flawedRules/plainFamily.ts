@@ -4,7 +4,15 @@
  */
 import { u32le } from '../../core/encoding/bytes'
 import { taggedHash } from '../../core/crypto/hash'
-import { byTicket, checkKnownRank, familyDefaults, NO_CLAIM, cachePerParent, rankIn, slotAfterStart } from '../../core/families/common'
+import {
+  byTicket,
+  checkKnownRank,
+  familyDefaults,
+  NO_CLAIM,
+  cachePerParent,
+  rankIn,
+  slotAfterStart
+} from '../../core/families/common'
 import type { Family, RankedProposer } from '../../core/families/family'
 import { checkGridTimestamp } from '../../core/families/grid'
 import type { ChainConfig, Genesis } from '../../core/schema'
@@ -15,7 +23,9 @@ import type { WorldState } from '../../core/state/worldState'
  * influence the order.
  */
 export function rankByTicket(seed: Uint8Array, agents: readonly { publicKey: Uint8Array }[]): RankedProposer[] {
-  return agents.map(({ publicKey }) => ({ publicKey, ticket: taggedHash('lab-ticket', seed, publicKey) })).sort(byTicket)
+  return agents
+    .map(({ publicKey }) => ({ publicKey, ticket: taggedHash('lab-ticket', seed, publicKey) }))
+    .sort(byTicket)
 }
 
 /** Returns the beacon that ranks the proposers of the height after `parent` (R1). */
@@ -43,7 +53,8 @@ export function plainFamily(
       return rank === null ? null : { rank, claim: NO_CLAIM }
     },
     checkTurn: (parent, header) =>
-      checkKnownRank(rankIn(ranked(parent), header.proposer), header) ?? checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header),
+      checkKnownRank(rankIn(ranked(parent), header.proposer), header) ??
+      checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header),
     proposalTime: (_parent, turn, _self, clock) => slotAfterStart(turn.rank, clock)
   }
 }

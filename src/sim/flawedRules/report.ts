@@ -26,7 +26,11 @@ export function supportedFamilies({ family, shipped }: FlawedRule): readonly str
  * Returns one display row per measurement, with its expected value and its values under the flawed
  * and the sound rule.
  */
-export function compareOutcomes(entry: FlawedRule, flawed: Outcome, sound: Outcome): { label: string; expected: string; written: string; sound: string }[] {
+export function compareOutcomes(
+  entry: FlawedRule,
+  flawed: Outcome,
+  sound: Outcome
+): { label: string; expected: string; written: string; sound: string }[] {
   return Object.entries(entry.measures).map(([name, measure]) => ({
     label: measure.label,
     expected: measure.expected ?? '',
@@ -37,13 +41,20 @@ export function compareOutcomes(entry: FlawedRule, flawed: Outcome, sound: Outco
 
 /** Returns one line per measurement, followed by the result and the first violation, if any. */
 export function formatOutcome(entry: FlawedRule, { measurements, failed, violation }: Outcome): string[] {
-  const lines = Object.entries(entry.measures).map(([name, measure]) => `${measure.label}: ${formatMeasurement(measurements[name], measure)}`)
-  return [...lines, `the failure ${failed ? 'occurred' : 'did not occur'}`, ...(violation === null ? [] : [`first violation: ${violation}`])]
+  const lines = Object.entries(entry.measures).map(
+    ([name, measure]) => `${measure.label}: ${formatMeasurement(measurements[name], measure)}`
+  )
+  return [
+    ...lines,
+    `the failure ${failed ? 'occurred' : 'did not occur'}`,
+    ...(violation === null ? [] : [`first violation: ${violation}`])
+  ]
 }
 
 function renderSection({ entry, flawed, sound, trials }: RuleResults): string {
   const rows = Object.entries(entry.measures).map(
-    ([name, measure]) => `| ${measure.label} | ${measure.expected ?? ''} | ${formatMeasurement(flawed.measurements[name], measure)} | ${formatMeasurement(sound.measurements[name], measure)} |`
+    ([name, measure]) =>
+      `| ${measure.label} | ${measure.expected ?? ''} | ${formatMeasurement(flawed.measurements[name], measure)} | ${formatMeasurement(sound.measurements[name], measure)} |`
   )
   const violationNote = flawed.violation === null ? '' : `\nThe checkers report: \`${flawed.violation}\`.\n`
   return `### ${entry.id}

@@ -31,7 +31,10 @@ function scoreOf(challenge: Uint8Array, leaf: Uint8Array): Uint8Array {
 
 /** Returns the best leaf of an honest plot. The lowest score wins. */
 function bestLeaf(challenge: Uint8Array, owner: Uint8Array): { score: Uint8Array; index: number } {
-  const scores = Array.from({ length: LEAVES }, (_, index) => ({ score: scoreOf(challenge, leafOf(owner, index)), index }))
+  const scores = Array.from({ length: LEAVES }, (_, index) => ({
+    score: scoreOf(challenge, leafOf(owner, index)),
+    index
+  }))
   return scores.reduce((best, next) => (compareBytes(next.score, best.score) < 0 ? next : best))
 }
 
@@ -90,7 +93,8 @@ export const challengeIsBlockHash = defineFlawedRule({
   id: 'challenge-is-block-hash',
   family: 'spacetime',
   flawedRule: 'The next challenge is derived from the hash of the accepted block.',
-  soundRule: 'The challenge is derived from the chain’s random beacon, which does not depend on the contents of any block.',
+  soundRule:
+    'The challenge is derived from the chain’s random beacon, which does not depend on the contents of any block.',
   symptom: `Five miners have equal plots. One tries ${VARIANTS} variants of each block it proposes and picks the one whose next challenge favours its own plot. It almost never loses again.`,
   storedSeed: 1,
   measures: {
@@ -107,7 +111,10 @@ export const challengeIsBlockHash = defineFlawedRule({
       },
       platform
     ).runUntil(120_000)
-    return { measurements: { share: trial.shareAfterFirst(GRINDER), heights: trial.topHeight() }, violation: trial.violation() }
+    return {
+      measurements: { share: trial.shareAfterFirst(GRINDER), heights: trial.topHeight() },
+      violation: trial.violation()
+    }
   },
   failed: ({ share }) => share > 75
 })
@@ -161,8 +168,10 @@ function targetFamily(config: ChainConfig, genesis: Genesis, epochs: number): Fa
       if (rankIn(winners(parent)(epoch), header.proposer) !== header.rank % RANKS_PER_EPOCH) return fail('bad-rank')
       return checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header)
     },
-    proposalTime: (_parent, turn, _self, clock) => clock.start + Math.max(0, slotOf(turn.rank) - firstOpenRank(clock)) * clock.slotMs,
-    voteTime: (_parent, header, clock) => clock.start + Math.max(0, slotOf(header.rank) - firstOpenRank(clock)) * clock.slotMs
+    proposalTime: (_parent, turn, _self, clock) =>
+      clock.start + Math.max(0, slotOf(turn.rank) - firstOpenRank(clock)) * clock.slotMs,
+    voteTime: (_parent, header, clock) =>
+      clock.start + Math.max(0, slotOf(header.rank) - firstOpenRank(clock)) * clock.slotMs
   }
 }
 
@@ -171,16 +180,21 @@ export const challengeOnlyFromBlocks = defineFlawedRule({
   family: 'spacetime',
   flawedRule: 'A new challenge is issued only when a block is accepted.',
   soundRule: 'A new challenge is issued at fixed time intervals, whether or not a block was accepted.',
-  symptom: 'Eventually no plot meets the target. Without a block there is no new challenge, so the chain halts permanently.',
+  symptom:
+    'Eventually no plot meets the target. Without a block there is no new challenge, so the chain halts permanently.',
   storedSeed: 1,
   measures: {
     heights: { label: 'final blocks in 120 s', unit: '' },
     silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
   },
   run(isSound, seed, platform) {
-    const family = (config: ChainConfig, genesis: Genesis): Family => targetFamily(config, genesis, isSound ? MAX_EPOCHS : 1)
+    const family = (config: ChainConfig, genesis: Genesis): Family =>
+      targetFamily(config, genesis, isSound ? MAX_EPOCHS : 1)
     const trial = startTrial({ seed, nodes: 4, family }, platform).runUntil(120_000)
-    return { measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() }, violation: trial.violation() }
+    return {
+      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
+      violation: trial.violation()
+    }
   },
   failed: ({ silent }) => silent > 40
 })
@@ -214,7 +228,10 @@ function forgeLeaf(challenge: Uint8Array): Uint8Array {
 function plotFamily(config: ChainConfig, genesis: Genesis, room: TrialRoom, isBound: boolean): Family {
   const forger = room.signers[FORGER]!.publicKey
   const leafIn = (proposer: Uint8Array, proof: Uint8Array): Uint8Array | null => {
-    if (!isBound) return proof.length === 64 && equalBytes(proof.subarray(32), taggedHash('lab-root', proof.subarray(0, 32))) ? proof.subarray(0, 32) : null
+    if (!isBound)
+      return proof.length === 64 && equalBytes(proof.subarray(32), taggedHash('lab-root', proof.subarray(0, 32)))
+        ? proof.subarray(0, 32)
+        : null
     const count = equalBytes(proposer, forger) ? 0 : LEAVES
     return proof.length === 1 && proof[0]! < count ? leafOf(proposer, proof[0]!) : null
   }
@@ -248,7 +265,8 @@ function plotFamily(config: ChainConfig, genesis: Genesis, room: TrialRoom, isBo
     checkTurn(parent, header) {
       const { claim } = header
       const leaf = leafIn(header.proposer, claim.subarray(0, -32))
-      if (leaf === null || !equalBytes(claim.subarray(-32), scoreOf(rankSeedOf(parent), leaf))) return fail('bad-proof', 'not a leaf of a registered plot')
+      if (leaf === null || !equalBytes(claim.subarray(-32), scoreOf(rankSeedOf(parent), leaf)))
+        return fail('bad-proof', 'not a leaf of a registered plot')
       if (header.rank !== rankOf(claim)) return fail('bad-rank')
       return checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header)
     },
@@ -260,7 +278,8 @@ export const plotNotBound = defineFlawedRule({
   id: 'plot-not-bound',
   family: 'spacetime',
   flawedRule: 'The verifier trusts the plot root given in the block and does not recompute the leaf.',
-  soundRule: 'Each plot is registered to its owner, and the verifier recomputes the leaf from the owner’s key and the leaf’s index.',
+  soundRule:
+    'Each plot is registered to its owner, and the verifier recomputes the leaf from the owner’s key and the leaf’s index.',
   symptom: `One of four nodes has no plot. It makes up ${FORGED_LEAVES} leaves per challenge, presents the best as a one-leaf plot, and wins nearly every block.`,
   storedSeed: 1,
   measures: {
@@ -268,7 +287,10 @@ export const plotNotBound = defineFlawedRule({
     heights: { label: 'final blocks in 120 s', unit: '' }
   },
   run(isSound, seed, platform) {
-    const trial = startTrial({ seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, isSound) }, platform).runUntil(120_000)
+    const trial = startTrial(
+      { seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, isSound) },
+      platform
+    ).runUntil(120_000)
     return { measurements: { share: trial.shareOf(FORGER), heights: trial.topHeight() }, violation: trial.violation() }
   },
   failed: ({ share }) => share > 50

@@ -139,9 +139,17 @@ export class Trial {
           observer.event?.(node, event, now)
           if (event.kind === 'final') {
             const { height, hash, rank } = event
-            this.finals.push({ node, height, hash, rank, proposer: this.room.indexOf(event.proposer), at: now - SIM_EPOCH_MS })
+            this.finals.push({
+              node,
+              height,
+              hash,
+              rank,
+              proposer: this.room.indexOf(event.proposer),
+              at: now - SIM_EPOCH_MS
+            })
           }
-          if (event.kind === 'proposed' && !event.tentative) this.proposals.push({ node, height: event.height, hash: event.hash })
+          if (event.kind === 'proposed' && !event.tentative)
+            this.proposals.push({ node, height: event.height, hash: event.hash })
         }
       },
       setup.plan
@@ -172,7 +180,10 @@ export class Trial {
    * is given.
    */
   violation(...invariants: Invariant[]): string | null {
-    return this.violations.find(({ invariant }) => invariants.length === 0 || invariants.includes(invariant))?.message ?? null
+    return (
+      this.violations.find(({ invariant }) => invariants.length === 0 || invariants.includes(invariant))?.message ??
+      null
+    )
   }
 
   /** Returns the final height of each node. */

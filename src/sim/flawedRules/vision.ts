@@ -55,7 +55,11 @@ interface SlotRules {
  * Creates a family whose slots count from the parent's timestamp. A proposer's rank is its slot
  * number.
  */
-function slotFamily(config: ChainConfig, genesis: Genesis, { replacement, rotations, pool, seed: seedOf = rankSeedOf }: SlotRules): Family {
+function slotFamily(
+  config: ChainConfig,
+  genesis: Genesis,
+  { replacement, rotations, pool, seed: seedOf = rankSeedOf }: SlotRules
+): Family {
   const plain = plainFamily(config, genesis)
   const poolOf = pool ?? ((parent: WorldState) => parent.agents().map(({ publicKey }) => publicKey))
   const drawn = cachePerParent(() => new Map<number, Uint8Array[]>())
@@ -83,7 +87,9 @@ function slotFamily(config: ChainConfig, genesis: Genesis, { replacement, rotati
     checkTurn(parent, { rank, proposer }) {
       const rotation = Math.floor(rank / DRAWS)
       const winner = winners(parent, rotation)[rank % DRAWS]
-      return winner !== undefined && equalBytes(winner, proposer) && (rotations || rotation === 0) ? null : fail('bad-rank')
+      return winner !== undefined && equalBytes(winner, proposer) && (rotations || rotation === 0)
+        ? null
+        : fail('bad-rank')
     },
     proposalTime: (_parent, turn, _self, clock) => slotAfterAnchor(turn.rank, clock),
     voteTime: (_parent, header, clock) => slotAfterAnchor(header.rank, clock)
@@ -134,7 +140,8 @@ export const localPool = defineFlawedRule({
   family: 'vision',
   flawedRule: 'Each node draws the winner from its own pool: itself and the peers it is connected to.',
   soundRule: 'The pool is the list of registered agents in the parent block’s state, which is the same on every node.',
-  symptom: 'One of the 28 links between 8 nodes is missing. The two affected nodes draw from 7 names instead of 8, get different winners, and reject the other nodes’ blocks.',
+  symptom:
+    'One of the 28 links between 8 nodes is missing. The two affected nodes draw from 7 names instead of 8, get different winners, and reject the other nodes’ blocks.',
   storedSeed: 1,
   measures: {
     agree: { label: 'heights (of 20,000) where an affected node draws the same winner', unit: '%', expected: '12 %' },
@@ -154,8 +161,11 @@ export const localPool = defineFlawedRule({
           : {
               rounds: room => {
                 const allNodes = room.signers.map((_, i) => i)
-                const poolOf = (node: number) => localPoolOf(node, allNodes).map(member => room.signers[member]!.publicKey)
-                return roundsWithLocalPools(room, node => slotFamily(room.genesis.config, room.genesis, { ...base, pool: () => poolOf(node) }))
+                const poolOf = (node: number) =>
+                  localPoolOf(node, allNodes).map(member => room.signers[member]!.publicKey)
+                return roundsWithLocalPools(room, node =>
+                  slotFamily(room.genesis.config, room.genesis, { ...base, pool: () => poolOf(node) })
+                )
               }
             })
       },
@@ -163,7 +173,11 @@ export const localPool = defineFlawedRule({
     ).runUntil(60_000)
     const heights = trial.heights()
     return {
-      measurements: { agree: agreement(isSound), heights: Math.max(...heights), behind: Math.max(...heights) - heights[UNLINKED[0]]! },
+      measurements: {
+        agree: agreement(isSound),
+        heights: Math.max(...heights),
+        behind: Math.max(...heights) - heights[UNLINKED[0]]!
+      },
       violation: trial.violation()
     }
   },
@@ -178,8 +192,12 @@ function agreement(isSound: boolean): number {
   const allNodes = syntheticPool(8)
   const members = allNodes.map((_, i) => i)
   const own = (isSound ? members : localPoolOf(UNLINKED[0], members)).map(member => allNodes[member]!)
-  const winner = (height: number, pool: readonly Uint8Array[]): number => drawWinners(syntheticSeed(height), pool, 1, true)[0]![0]!
-  return percent(sampledHeights().filter(height => winner(height, own) === winner(height, allNodes)).length, SAMPLED_HEIGHTS)
+  const winner = (height: number, pool: readonly Uint8Array[]): number =>
+    drawWinners(syntheticSeed(height), pool, 1, true)[0]![0]!
+  return percent(
+    sampledHeights().filter(height => winner(height, own) === winner(height, allNodes)).length,
+    SAMPLED_HEIGHTS
+  )
 }
 
 // --------------------------------------------------------------------------------- drawing backups
@@ -192,7 +210,8 @@ export const rerollsWithReplacement = defineFlawedRule({
   family: 'vision',
   flawedRule: 'Each of the six backups is drawn from the whole pool, including nodes that were already drawn.',
   soundRule: 'The winner and its backups are all different nodes.',
-  symptom: 'With n nodes, the first backup is the winner itself at one height in n. If the winner is offline, the backup’s slot is wasted too.',
+  symptom:
+    'With n nodes, the first backup is the winner itself at one height in n. If the winner is offline, the backup’s slot is wasted too.',
   storedSeed: 1,
   measures: {
     again: { label: 'heights (of 20,000) where the first backup is the winner, 3 nodes', unit: '%', expected: '33 %' },
@@ -201,17 +220,30 @@ export const rerollsWithReplacement = defineFlawedRule({
     longest: { label: 'most slots lost to an offline winner in 120 s, 4 nodes', unit: '', expected: '> 1' }
   },
   run(isSound, seed, platform) {
-    const draw = (height: number, size: number): number[] => drawWinners(syntheticSeed(height), syntheticPool(size), DRAWS, !isSound).map(winner => winner[0]!)
+    const draw = (height: number, size: number): number[] =>
+      drawWinners(syntheticSeed(height), syntheticPool(size), DRAWS, !isSound).map(winner => winner[0]!)
     const heights = sampledHeights()
     const again = heights.filter(height => draw(height, 3)[0] === draw(height, 3)[1]).length
     const allSame = heights.filter(height => new Set(draw(height, 2)).size === 1).length
     const names = heights.reduce((sum, height) => sum + new Set(draw(height, 8)).size, 0)
-    const trial = startTrial({ seed, nodes: 4, family: (config, genesis) => slotFamily(config, genesis, { replacement: !isSound, rotations: true }) }, platform)
+    const trial = startTrial(
+      {
+        seed,
+        nodes: 4,
+        family: (config, genesis) => slotFamily(config, genesis, { replacement: !isSound, rotations: true })
+      },
+      platform
+    )
     trial.simulation.crash(OFFLINE_NODE, null)
     trial.runUntil(120_000)
     const longest = Math.max(...trial.finals.map(({ rank }) => rank))
     return {
-      measurements: { again: percent(again, SAMPLED_HEIGHTS), distinct: Math.round((100 * names) / SAMPLED_HEIGHTS), allSame: percent(allSame, SAMPLED_HEIGHTS), longest },
+      measurements: {
+        again: percent(again, SAMPLED_HEIGHTS),
+        distinct: Math.round((100 * names) / SAMPLED_HEIGHTS),
+        allSame: percent(allSame, SAMPLED_HEIGHTS),
+        longest
+      },
       violation: trial.violation()
     }
   },
@@ -260,14 +292,21 @@ export const heightTriedOnce = defineFlawedRule({
         seed,
         nodes: 4,
         family: (config, genesis) =>
-          slotFamily(config, genesis, { replacement: true, rotations: isSound, seed: parent => saltedSeed(genesis.salt, parent.height + 1) }),
+          slotFamily(config, genesis, {
+            replacement: true,
+            rotations: isSound,
+            seed: parent => saltedSeed(genesis.salt, parent.height + 1)
+          }),
         scenario: { genesis: () => ({ salt }) }
       },
       platform
     )
     trial.simulation.crash(OFFLINE_NODE, null)
     trial.runUntil(120_000)
-    return { measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() }, violation: trial.violation() }
+    return {
+      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
+      violation: trial.violation()
+    }
   },
   failed: ({ heights, silent }) => heights < UNLUCKY_HEIGHT && silent > 60
 })
@@ -343,7 +382,9 @@ class PollingRounds extends RankedRounds {
 
   #scheduleProposal(now: number): void {
     const parent = this.#tip
-    const turn = this.tree.rules.familyOf(parent.state!).turnOf(parent.state!, this.#self, { start: now, anchor: now, slotMs: this.slotMs })
+    const turn = this.tree.rules
+      .familyOf(parent.state!)
+      .turnOf(parent.state!, this.#self, { start: now, anchor: now, slotMs: this.slotMs })
     if (turn === null) return
     this.#attempted = parent.height + 1
     this.#pendingProposal = { parent, turn, at: now + turn.rank * this.slotMs + jitterOf(parent.state!, this.#self) }
@@ -386,7 +427,8 @@ function doubleProduction(isSound: boolean, latencyMs: number, seed: number, pla
     const setup = { seed: seed * ROOMS + room, nodes: 4, family, scenario }
     const trial = startTrial(isSound ? setup : { ...setup, rounds: () => PollingRounds }, platform).runUntil(30_000)
     const proposers = new Map<number, Set<number>>()
-    for (const { height, node } of trial.proposals) proposers.set(height, (proposers.get(height) ?? new Set()).add(node))
+    for (const { height, node } of trial.proposals)
+      proposers.set(height, (proposers.get(height) ?? new Set()).add(node))
     const counted = [...proposers].filter(([height]) => height <= trial.topHeight())
     heights += counted.length
     duplicated += counted.filter(([, nodes]) => nodes.size > 1).length
@@ -398,9 +440,12 @@ function doubleProduction(isSound: boolean, latencyMs: number, seed: number, pla
 export const slotFromNotice = defineFlawedRule({
   id: 'slot-from-notice',
   family: 'vision',
-  flawedRule: 'Slots count from the moment a node notices the newest block, and the node checks for that block only once a second.',
-  soundRule: 'Slots count from the parent block’s timestamp, the random delay stays within the slot, and a node notices a new block immediately.',
-  symptom: 'A backup proposes even though the winner already has. This never happens on the fastest links, but does at about a quarter of all heights on slow ones.',
+  flawedRule:
+    'Slots count from the moment a node notices the newest block, and the node checks for that block only once a second.',
+  soundRule:
+    'Slots count from the parent block’s timestamp, the random delay stays within the slot, and a node notices a new block immediately.',
+  symptom:
+    'A backup proposes even though the winner already has. This never happens on the fastest links, but does at about a quarter of all heights on slow ones.',
   storedSeed: 1,
   measures: {
     at20: { label: 'heights with competing blocks at 20 ms latency', unit: '%', expected: '10.4 %' },
@@ -410,7 +455,10 @@ export const slotFromNotice = defineFlawedRule({
   },
   run(isSound, seed, platform) {
     const [fast, usual, slow] = [20, 100, 300].map(latency => doubleProduction(isSound, latency, seed, platform))
-    return { measurements: { at20: fast!.twice, at100: usual!.twice, at300: slow!.twice, heights: usual!.heights }, violation: usual!.violation }
+    return {
+      measurements: { at20: fast!.twice, at100: usual!.twice, at300: slow!.twice, heights: usual!.heights },
+      violation: usual!.violation
+    }
   },
   failed: ({ at100, at300 }) => at100 > 3 && at300 > 3
 })

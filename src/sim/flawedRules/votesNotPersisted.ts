@@ -18,8 +18,16 @@ const INTERVAL_MS = 10_000
  */
 const [FIRST, SECOND, THIRD, FOURTH] = [0, 1, 2, 3]
 
-const isolate = (node: number, at: number, until: number, both: number[] = []): Fault => ({ kind: 'partition', left: [node], both, oneWay: false, at, until })
-const crashLastTwo = (at: number, until: number): Fault[] => [THIRD, FOURTH].map(node => ({ kind: 'crash', node, writes: 'lost', at, until }))
+const isolate = (node: number, at: number, until: number, both: number[] = []): Fault => ({
+  kind: 'partition',
+  left: [node],
+  both,
+  oneWay: false,
+  at,
+  until
+})
+const crashLastTwo = (at: number, until: number): Fault[] =>
+  [THIRD, FOURTH].map(node => ({ kind: 'crash', node, writes: 'lost', at, until }))
 
 /**
  * A fault plan that forks the chain although every node is honest. Random crashes cause the same
@@ -44,7 +52,8 @@ export const votesNotPersisted = defineFlawedRule({
   family: 'all',
   flawedRule: 'A node keeps its votes only in memory, so it forgets them when it restarts.',
   soundRule: 'A node sends a vote only after checking and storing its vote record in one database transaction (R6).',
-  symptom: 'Two of four nodes vote for a block, crash, and then finalise a different block at the same height. After a second crash they build on the original block. Every node is honest, yet two blocks are final.',
+  symptom:
+    'Two of four nodes vote for a block, crash, and then finalise a different block at the same height. After a second crash they build on the original block. Every node is honest, yet two blocks are final.',
   storedSeed: 1,
   measures: {
     broken: { label: 'conflicting votes (until the first fork, or in 30 s)', unit: '', expected: '> 0' },
@@ -57,7 +66,8 @@ export const votesNotPersisted = defineFlawedRule({
         seed,
         nodes: 4,
         endsAtFork: true,
-        family: (config, genesis, { signers }) => plainFamily(config, genesis, () => signers.map(({ publicKey }) => ({ publicKey, ticket: publicKey }))),
+        family: (config, genesis, { signers }) =>
+          plainFamily(config, genesis, () => signers.map(({ publicKey }) => ({ publicKey, ticket: publicKey }))),
         ...(isSound ? {} : { mutant: { forgetVotes: true } }),
         scenario: { virtualMs: RUN_MS, healAtMs: RUN_MS, blockIntervalMs: INTERVAL_MS },
         plan: PLAN
@@ -65,7 +75,10 @@ export const votesNotPersisted = defineFlawedRule({
       platform
     ).runUntil(RUN_MS)
     const broken = trial.violations.filter(({ invariant }) => invariant === 'S5').length
-    return { measurements: { broken, forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() }, violation: trial.violation('S1') ?? trial.violation() }
+    return {
+      measurements: { broken, forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() },
+      violation: trial.violation('S1') ?? trial.violation()
+    }
   },
   failed: ({ broken, forked }) => broken > 0 && forked > 0
 })

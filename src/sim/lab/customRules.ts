@@ -51,7 +51,8 @@ interface ScriptNode {
 
 const UNTAMPERED: Tampering = { isLost: false, lateMs: 0, isDouble: false, isChanged: false }
 
-const lineOf = (line: number | null, source: string): number | null => (line !== null && line <= source.split('\n').length ? line : null)
+const lineOf = (line: number | null, source: string): number | null =>
+  line !== null && line <= source.split('\n').length ? line : null
 
 export class CustomRulesRunner {
   /** The first script error of the run, and when it occurred. */
@@ -88,7 +89,8 @@ export class CustomRulesRunner {
       return fail('bad-script', line === null ? result.message : `Line ${line}: ${result.message}`)
     }
     const functionNames = JSON.parse(result.json) as FunctionName[]
-    if (functionNames.length === 0) return fail('bad-script', 'The script must define at least one of the functions rank, taste and lie.')
+    if (functionNames.length === 0)
+      return fail('bad-script', 'The script must define at least one of the functions rank, taste and lie.')
     return ok(new CustomRulesRunner(sandbox, script, functionNames))
   }
 
@@ -120,7 +122,9 @@ export class CustomRulesRunner {
 
   #expectNumber(call: FunctionName, value: unknown, fallback: number): number {
     if (typeof value === 'number' && Number.isFinite(value)) return value
-    this.#recordError(`${call} must return a number, but returned ${value === null ? 'nothing' : JSON.stringify(value)}.`)
+    this.#recordError(
+      `${call} must return a number, but returned ${value === null ? 'nothing' : JSON.stringify(value)}.`
+    )
     return fallback
   }
 
@@ -130,7 +134,10 @@ export class CustomRulesRunner {
    * Creates a family in which all nodes propose simultaneously and the script ranks their blocks.
    */
   family(config: ChainConfig, genesis: Genesis): Family {
-    return { ...plainFamily(config, genesis, parent => this.#ranking(parent)), proposalTime: (_parent, _turn, _self, clock) => clock.start }
+    return {
+      ...plainFamily(config, genesis, parent => this.#ranking(parent)),
+      proposalTime: (_parent, _turn, _self, clock) => clock.start
+    }
   }
 
   #ranking(parent: WorldState): RankedProposer[] {
@@ -138,12 +145,23 @@ export class CustomRulesRunner {
     const height = parent.height + 1
     const args = byTicket.map(({ publicKey, ticket }) => {
       const made = parent.agent(publicKey)!.blocksMade
-      return [{ ...this.#nodes[this.#numbers.get(cachedHex(publicKey))!]!, made, luck: ((ticket[0]! << 8) | ticket[1]!) % RANDOM_RANGE }, height]
+      return [
+        {
+          ...this.#nodes[this.#numbers.get(cachedHex(publicKey))!]!,
+          made,
+          luck: ((ticket[0]! << 8) | ticket[1]!) % RANDOM_RANGE
+        },
+        height
+      ]
     })
     // Every node makes the same call, so cache the result.
     const key = JSON.stringify(args)
     let order = this.#orders.get(key)
-    if (order === undefined) this.#orders.set(key, (order = this.#callScript('rank', key, args)?.map(value => this.#expectNumber('rank', value, 0)) ?? null))
+    if (order === undefined)
+      this.#orders.set(
+        key,
+        (order = this.#callScript('rank', key, args)?.map(value => this.#expectNumber('rank', value, 0)) ?? null)
+      )
     if (order === null) return byTicket
     const scores = order
     return byTicket
@@ -159,13 +177,21 @@ export class CustomRulesRunner {
     const key = `${header.height}/${cachedHex(header.proposer)}`
     let tastes = this.#tastes.get(key)
     if (tastes === undefined) {
-      const block = { height: header.height, rank: header.rank, maker: this.#nodes[this.#numbers.get(cachedHex(header.proposer)) ?? 0]! }
+      const block = {
+        height: header.height,
+        rank: header.rank,
+        maker: this.#nodes[this.#numbers.get(cachedHex(header.proposer)) ?? 0]!
+      }
       const answers = this.#callScript(
         'taste',
         key,
         this.#nodes.map(node => [node, block])
       )
-      tastes = this.#nodes.map((_, i) => (answers === null ? 0 : Math.max(0, Math.min(MAX_TASTE_SLOTS, Math.floor(this.#expectNumber('taste', answers[i], 0))))))
+      tastes = this.#nodes.map((_, i) =>
+        answers === null
+          ? 0
+          : Math.max(0, Math.min(MAX_TASTE_SLOTS, Math.floor(this.#expectNumber('taste', answers[i], 0))))
+      )
       this.#tastes.set(key, tastes)
     }
     return tastes[voter]!
@@ -175,7 +201,8 @@ export class CustomRulesRunner {
 
   tamper(from: number, to: number, message: SharedMessage, networkId: Uint8Array): Tampering {
     let tamperings = this.#tamperings.get(message)
-    if (tamperings === undefined) this.#tamperings.set(message, (tamperings = this.#tamperingsOf(from, message, networkId)))
+    if (tamperings === undefined)
+      this.#tamperings.set(message, (tamperings = this.#tamperingsOf(from, message, networkId)))
     if (tamperings[to]!.isLost) this.#withholders.add(from)
     return tamperings[to]!
   }
@@ -188,9 +215,14 @@ export class CustomRulesRunner {
     const description = describeMessage(message)
     const { decoded } = message.reading
     if (description === null || !decoded.ok) return this.#nodes.map(() => UNTAMPERED)
-    if (decoded.value.kind === 'announce') this.#proposers.set(toHex(blockHash(networkId, decoded.value.value.header)), from)
+    if (decoded.value.kind === 'announce')
+      this.#proposers.set(toHex(blockHash(networkId, decoded.value.value.header)), from)
     const proposer = description.kind === 'block' ? from : this.#proposers.get(toHex(description.hash!))
-    const what = { kind: description.kind, height: description.height, maker: proposer === undefined ? null : this.#nodes[proposer]! }
+    const what = {
+      kind: description.kind,
+      height: description.height,
+      maker: proposer === undefined ? null : this.#nodes[proposer]!
+    }
     const answers = this.#callScript(
       'lie',
       `${description.kind}/${description.height}/${from}`,
@@ -204,8 +236,11 @@ export class CustomRulesRunner {
     if (answer === false) return { ...UNTAMPERED, isLost: true }
     if (answer === 'twice') return { ...UNTAMPERED, isDouble: true }
     if (answer === 'change') return { ...UNTAMPERED, isChanged: true }
-    if (typeof answer === 'number' && answer >= 0) return { ...UNTAMPERED, lateMs: Math.min(MAX_DELAY_MS, Math.floor(answer)) }
-    this.#recordError(`lie must return false, “twice”, “change” or a delay in milliseconds, but returned ${JSON.stringify(answer)}.`)
+    if (typeof answer === 'number' && answer >= 0)
+      return { ...UNTAMPERED, lateMs: Math.min(MAX_DELAY_MS, Math.floor(answer)) }
+    this.#recordError(
+      `lie must return false, “twice”, “change” or a delay in milliseconds, but returned ${JSON.stringify(answer)}.`
+    )
     return UNTAMPERED
   }
 }
@@ -214,4 +249,5 @@ export class CustomRulesRunner {
  * The sandbox seeds its random numbers from the head hash, so each call passes its own seed in that
  * field.
  */
-const viewOf = (randomSeed: string, request: { call: FunctionName | 'names'; args: unknown }): ScriptView => ({ head: { hash: randomSeed }, ...request }) as unknown as ScriptView
+const viewOf = (randomSeed: string, request: { call: FunctionName | 'names'; args: unknown }): ScriptView =>
+  ({ head: { hash: randomSeed }, ...request }) as unknown as ScriptView

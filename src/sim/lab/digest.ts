@@ -18,6 +18,8 @@ const WORD_LIST = (
 
 /** @param logHash The hash of the run's event log, as 16 hex digits. */
 export function digestOf(logHash: string): string {
-  const bytes = [0, 2, 4, 6].map(at => Number.parseInt(logHash.slice(at, at + 2), 16) ^ Number.parseInt(logHash.slice(at + 8, at + 10), 16))
+  const bytes = [0, 2, 4, 6].map(
+    at => Number.parseInt(logHash.slice(at, at + 2), 16) ^ Number.parseInt(logHash.slice(at + 8, at + 10), 16)
+  )
   return bytes.map(byte => WORD_LIST[byte]).join(' ')
 }

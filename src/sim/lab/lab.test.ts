@@ -33,8 +33,15 @@ function messagesOf({ messages: m }: LabPiece): MessageRecord[] {
     arriveAt: m.arriveAt[i]!
   }))
 }
-const eventsOf = ({ marks: m }: LabPiece) => Array.from(m.mark, (mark, i) => ({ mark: TRACE_EVENT_KINDS[mark]!, node: m.node[i]!, height: m.height[i]!, at: m.at[i]! }))
-const finalAt = (piece: LabPiece, height: number) => eventsOf(piece).filter(each => each.mark === 'final' && each.height === height)
+const eventsOf = ({ marks: m }: LabPiece) =>
+  Array.from(m.mark, (mark, i) => ({
+    mark: TRACE_EVENT_KINDS[mark]!,
+    node: m.node[i]!,
+    height: m.height[i]!,
+    at: m.at[i]!
+  }))
+const finalAt = (piece: LabPiece, height: number) =>
+  eventsOf(piece).filter(each => each.mark === 'final' && each.height === height)
 
 const VOTE: LabMessageId = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 }
 const NAME = 'vote.3.1.0.0'
@@ -65,7 +72,9 @@ describe('LabRun', () => {
           expect(new Set(finals.map(({ node }) => node)).size, `${name} ${mode}`).toBe(5)
           expect(piece.broken).toBeNull()
           const { block, mark } = piece.marks
-          const winners = [...block].filter((_, i) => TRACE_EVENT_KINDS[mark[i]!] === 'final').map(i => piece.blocks[i]!)
+          const winners = [...block]
+            .filter((_, i) => TRACE_EVENT_KINDS[mark[i]!] === 'final')
+            .map(i => piece.blocks[i]!)
           for (const { height, maker } of winners) expect([height > 0, maker >= 0 && maker < 5]).toEqual([true, true])
         }
       }
@@ -84,7 +93,8 @@ describe('LabRun', () => {
     expect(affected).toMatchObject(expected)
     expect(affected.sentAt).toBe(original.sentAt)
     if (act.do === 'late') expect(affected.arriveAt).toBe(original.arriveAt + 300)
-    const early = (messages: MessageRecord[]) => messages.filter(({ sentAt, name }) => sentAt <= original.sentAt && name !== NAME)
+    const early = (messages: MessageRecord[]) =>
+      messages.filter(({ sentAt, name }) => sentAt <= original.sentAt && name !== NAME)
     expect(early(after)).toEqual(early(before))
     // Every other message that both runs send has the same latency in both.
     const latencies = new Map(before.map(({ name, sentAt, arriveAt }) => [name, arriveAt - sentAt]))
@@ -94,7 +104,9 @@ describe('LabRun', () => {
   })
 
   it('delivers a duplicated message twice', async () => {
-    const copies = messagesOf(await play({ acts: [{ do: 'twice', message: VOTE }] })).filter(({ name }) => name === NAME)
+    const copies = messagesOf(await play({ acts: [{ do: 'twice', message: VOTE }] })).filter(
+      ({ name }) => name === NAME
+    )
     expect(copies).toHaveLength(2)
   })
 

@@ -43,12 +43,15 @@ export interface SentMessage {
  * Returns the kind, height and block hash of a consensus message, or null for any other message.
  * Only consensus messages have names.
  */
-export function describeMessage({ reading }: SharedMessage): { kind: LabMessageKind; height: number; hash: Uint8Array | null } | null {
+export function describeMessage({
+  reading
+}: SharedMessage): { kind: LabMessageKind; height: number; hash: Uint8Array | null } | null {
   const { decoded } = reading
   if (!decoded.ok) return null
   const { kind, value } = decoded.value
   if (kind === 'announce') return { kind: 'block', height: value.header.height, hash: null }
-  if (kind === 'vote') return { kind: value.kind === VOTE_FINALISE ? 'final' : 'vote', height: value.height, hash: value.hash }
+  if (kind === 'vote')
+    return { kind: value.kind === VOTE_FINALISE ? 'final' : 'vote', height: value.height, hash: value.hash }
   return kind === 'certificate' ? { kind: 'proof', height: value.height, hash: value.hash } : null
 }
 
@@ -101,7 +104,15 @@ export class LabInterceptor implements MessageInterceptor {
   intercept(from: number, to: number, message: SharedMessage, now: number): Interception {
     const description = describeMessage(message)
     if (description === null)
-      return { random: this.randomFor(from, to, now), changed: null, isLost: false, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
+      return {
+        random: this.randomFor(from, to, now),
+        changed: null,
+        isLost: false,
+        isSilenced: false,
+        isDouble: false,
+        lateMs: 0,
+        sent: () => undefined
+      }
     const { kind, height } = description
     const name = { kind, height, from, to, nth: this.#nextOccurrence(kind, height, from, to) }
     const actions = this.#actionsByMessage.get(keyOf(name)) ?? []
@@ -115,7 +126,14 @@ export class LabInterceptor implements MessageInterceptor {
       isDouble: hasAction('twice') || tampering?.isDouble === true,
       lateMs: actions.reduce((sum, action) => sum + (action.do === 'late' ? action.ms : 0), tampering?.lateMs ?? 0),
       sent: arriveAt =>
-        this.onSent({ name, hash: description.hash ?? NO_HASH, message, sentAt: now, arriveAt, userAction: tampering?.isChanged ? 'change' : (actions[0]?.do ?? null) })
+        this.onSent({
+          name,
+          hash: description.hash ?? NO_HASH,
+          message,
+          sentAt: now,
+          arriveAt,
+          userAction: tampering?.isChanged ? 'change' : (actions[0]?.do ?? null)
+        })
     }
   }
 

@@ -15,7 +15,17 @@ const UNANNOUNCED = { maker: 0, rank: 0 }
 
 type Rows<Columns> = { [name in keyof Columns]: number[] }
 
-const emptyMessages = (): Rows<MessageColumns> => ({ kind: [], height: [], from: [], to: [], nth: [], block: [], fate: [], sentAt: [], arriveAt: [] })
+const emptyMessages = (): Rows<MessageColumns> => ({
+  kind: [],
+  height: [],
+  from: [],
+  to: [],
+  nth: [],
+  block: [],
+  fate: [],
+  sentAt: [],
+  arriveAt: []
+})
 const emptyEvents = (): Rows<TraceEventColumns> => ({ mark: [], node: [], height: [], block: [], at: [] })
 
 export class LabRecorder {
@@ -46,7 +56,11 @@ export class LabRecorder {
     rows.from.push(name.from)
     rows.to.push(name.to)
     rows.nth.push(name.nth)
-    rows.block.push(name.kind === 'block' ? this.#announcedBlock(message, name.from, sentAt) : this.#numberOf(toHex(hash), name.height, sentAt, UNANNOUNCED))
+    rows.block.push(
+      name.kind === 'block'
+        ? this.#announcedBlock(message, name.from, sentAt)
+        : this.#numberOf(toHex(hash), name.height, sentAt, UNANNOUNCED)
+    )
     rows.fate.push(FATES.indexOf(arriveAt === LOST ? lossReason : userAction === 'change' ? 'changed' : 'arrived'))
     rows.sentAt.push(sentAt - this.start)
     rows.arriveAt.push((arriveAt === LOST ? sentAt + this.lostAfterMs : arriveAt) - this.start)

@@ -3,7 +3,14 @@
  * and a changed script needs a new run.
  */
 import type { LabAction, LabViolation, LabPiece, LabRoom, LabScript, ByzantineBehaviour } from '../../bridge/lab'
-import { MIN_LAB_NODES, MIN_PACE_MS, MAX_LAB_ACTIONS, MAX_LAB_NODES, MAX_PACE_MS, DEFAULT_PACE_MS } from '../../bridge/lab'
+import {
+  MIN_LAB_NODES,
+  MIN_PACE_MS,
+  MAX_LAB_ACTIONS,
+  MAX_LAB_NODES,
+  MAX_PACE_MS,
+  DEFAULT_PACE_MS
+} from '../../bridge/lab'
 import { nameAt } from '../../agent/names'
 import { FAMILIES, familyModule, parametersOf } from '../../core/families/registry'
 import { fail, ok } from '../../core/result'
@@ -33,9 +40,13 @@ const PINNED_RULES_VERSION = 5
 const NEVER_MS = 1_000_000_000
 
 /** The `quiet` behaviour needs no adversary, because the interceptor drops the node's messages. */
-const ADVERSARY_OF_BEHAVIOUR: Record<Exclude<ByzantineBehaviour, 'quiet'>, AdversaryKind> = { two: 'equivocate', height: 'height' }
+const ADVERSARY_OF_BEHAVIOUR: Record<Exclude<ByzantineBehaviour, 'quiet'>, AdversaryKind> = {
+  two: 'equivocate',
+  height: 'height'
+}
 
-const isIntegerInRange = (value: number, min: number, max: number): boolean => Number.isInteger(value) && value >= min && value <= max
+const isIntegerInRange = (value: number, min: number, max: number): boolean =>
+  Number.isInteger(value) && value >= min && value <= max
 
 /**
  * @returns the reason why the action is invalid in a run with `nodes` nodes, or null if it is valid
@@ -45,22 +56,39 @@ function validateAction(action: LabAction, nodes: number): string | null {
   const isTime = (time: number): boolean => isIntegerInRange(time, 0, NEVER_MS)
   if ('message' in action) {
     const { from, to, height, nth } = action.message
-    if (!isNode(from) || !isNode(to) || from === to || !isIntegerInRange(height, 1, NEVER_MS) || !isIntegerInRange(nth, 0, 255)) return 'there is no such message'
+    if (
+      !isNode(from) ||
+      !isNode(to) ||
+      from === to ||
+      !isIntegerInRange(height, 1, NEVER_MS) ||
+      !isIntegerInRange(nth, 0, 255)
+    )
+      return 'there is no such message'
     return action.do === 'late' && !isTime(action.ms) ? 'a delay must be a whole number of milliseconds' : null
   }
-  if (!isTime(action.at) || ('until' in action && action.until !== null && (!isTime(action.until) || action.until < action.at)))
+  if (
+    !isTime(action.at) ||
+    ('until' in action && action.until !== null && (!isTime(action.until) || action.until < action.at))
+  )
     return 'times must be whole milliseconds, and the end must not be before the start'
-  if (action.do === 'split') return action.left.length > 0 && action.left.length < nodes && action.left.every(isNode) ? null : 'each side of a partition needs at least one of the run’s nodes'
+  if (action.do === 'split')
+    return action.left.length > 0 && action.left.length < nodes && action.left.every(isNode)
+      ? null
+      : 'each side of a partition needs at least one of the run’s nodes'
   return isNode(action.node) ? null : 'there is no such node'
 }
 
 /** Returns the nodes that have started to equivocate by the given time. */
-const equivocatorsAt = (actions: readonly LabAction[], at: number): number[] => actions.flatMap(action => (action.do === 'lie' && action.how === 'two' && action.at <= at ? [action.node] : []))
+const equivocatorsAt = (actions: readonly LabAction[], at: number): number[] =>
+  actions.flatMap(action => (action.do === 'lie' && action.how === 'two' && action.at <= at ? [action.node] : []))
 
 function faultsOf(action: LabAction, actions: readonly LabAction[]): Fault[] {
   if ('message' in action) return []
   const { at } = action
-  if (action.do === 'lie') return action.how === 'quiet' ? [] : [{ kind: 'liar', node: action.node, lie: ADVERSARY_OF_BEHAVIOUR[action.how], at }]
+  if (action.do === 'lie')
+    return action.how === 'quiet'
+      ? []
+      : [{ kind: 'liar', node: action.node, lie: ADVERSARY_OF_BEHAVIOUR[action.how], at }]
   const until = action.until ?? NEVER_MS
   switch (action.do) {
     case 'off':
@@ -75,13 +103,24 @@ function faultsOf(action: LabAction, actions: readonly LabAction[]): Fault[] {
 }
 
 /** @returns the scenario, or a `bad-run` failure with the reason if the script is invalid */
-export function scenarioOfScript({ family, mode, seed, nodes, acts: actions, pace = DEFAULT_PACE_MS }: LabScript): Result<Scenario> {
+export function scenarioOfScript({
+  family,
+  mode,
+  seed,
+  nodes,
+  acts: actions,
+  pace = DEFAULT_PACE_MS
+}: LabScript): Result<Scenario> {
   const module = familyModule(family)
   const modeIndex = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
-  if (module?.modes[modeIndex] === undefined) return fail('bad-run', `there is no family ${[family, mode].join(' ').trim()}`)
-  if (!isIntegerInRange(nodes, MIN_LAB_NODES, MAX_LAB_NODES)) return fail('bad-run', `a run must have ${MIN_LAB_NODES} to ${MAX_LAB_NODES} nodes`)
-  if (!isIntegerInRange(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
-  if (!isIntegerInRange(pace, MIN_PACE_MS, MAX_PACE_MS)) return fail('bad-run', `the block interval must be ${MIN_PACE_MS / 1000} to ${MAX_PACE_MS / 1000} seconds`)
+  if (module?.modes[modeIndex] === undefined)
+    return fail('bad-run', `there is no family ${[family, mode].join(' ').trim()}`)
+  if (!isIntegerInRange(nodes, MIN_LAB_NODES, MAX_LAB_NODES))
+    return fail('bad-run', `a run must have ${MIN_LAB_NODES} to ${MAX_LAB_NODES} nodes`)
+  if (!isIntegerInRange(seed, 0, 0xffff_ffff))
+    return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
+  if (!isIntegerInRange(pace, MIN_PACE_MS, MAX_PACE_MS))
+    return fail('bad-run', `the block interval must be ${MIN_PACE_MS / 1000} to ${MAX_PACE_MS / 1000} seconds`)
   if (actions.length > MAX_LAB_ACTIONS) return fail('bad-run', `a run can have at most ${MAX_LAB_ACTIONS} actions`)
   for (const [i, action] of actions.entries()) {
     const reason = validateAction(action, nodes)
@@ -125,7 +164,14 @@ function withCustomRules(scenario: Scenario, customRules: CustomRulesRunner, nam
         }
       : {}),
     ...(customRules.has('taste')
-      ? { mutant: { name: 'own', breaks: 'nothing: it only delays votes (R8)', finds: [], taste: (node, header) => customRules.taste(node, header) } }
+      ? {
+          mutant: {
+            name: 'own',
+            breaks: 'nothing: it only delays votes (R8)',
+            finds: [],
+            taste: (node, header) => customRules.taste(node, header)
+          }
+        }
       : {})
   }
 }
@@ -152,11 +198,17 @@ export class LabRun {
     const interceptor = new LabInterceptor(seed, nodes, script.acts, sent => {
       const { from, to } = sent.name
       const isOff = !this.simulation.nodes[to]!.online
-      this.#recorder.recordMessage(sent, isOff ? 'off' : this.simulation.network.isPartitioned(from, to) ? 'cut' : 'lost')
+      this.#recorder.recordMessage(
+        sent,
+        isOff ? 'off' : this.simulation.network.isPartitioned(from, to) ? 'cut' : 'lost'
+      )
     })
-    interceptor.isQuiet = (node, now) => silent.some(action => 'node' in action && action.node === node && now >= SIM_EPOCH_MS + action.at)
+    interceptor.isQuiet = (node, now) =>
+      silent.some(action => 'node' in action && action.node === node && now >= SIM_EPOCH_MS + action.at)
     if (customRules !== null) {
-      interceptor.tamper = customRules.has('lie') ? (from, to, message) => customRules.tamper(from, to, message, this.simulation.rules.networkId) : null
+      interceptor.tamper = customRules.has('lie')
+        ? (from, to, message) => customRules.tamper(from, to, message, this.simulation.rules.networkId)
+        : null
       interceptor.hasWithheld = node => customRules.hasWithheld(node)
     }
     this.simulation = new Simulation(
@@ -169,15 +221,27 @@ export class LabRun {
     this.#recorder = new LabRecorder(this.simulation.rules.networkId, SIM_EPOCH_MS, latencyMs[1])
     const quorum = Math.floor((2 * nodes) / 3) + 1
     const rules = { family: scenario.family, mode: familyModule(scenario.family)!.modes[mode]! }
-    const families = FAMILIES.map(module => ({ name: module.name, modes: [...module.modes], parameters: parametersOf(module, module.defaultConfig(0)) }))
-    this.about = { rules, families, names: this.simulation.nodes.map(({ name }) => name), quorum, intervalMs: blockIntervalMs, wayMs: latencyMs[1] }
+    const families = FAMILIES.map(module => ({
+      name: module.name,
+      modes: [...module.modes],
+      parameters: parametersOf(module, module.defaultConfig(0))
+    }))
+    this.about = {
+      rules,
+      families,
+      names: this.simulation.nodes.map(({ name }) => name),
+      quorum,
+      intervalMs: blockIntervalMs,
+      wayMs: latencyMs[1]
+    }
   }
 
   #observer(): SimObserver {
     return {
       event: (node, event, now) => {
         if (event.kind === 'notarised') this.#recorder.recordEvent('proved', node, event.height, event.hash, now)
-        if (event.kind === 'final' || event.kind === 'evidence') this.#recorder.recordEvent(event.kind, node, event.height, event.hash, now)
+        if (event.kind === 'final' || event.kind === 'evidence')
+          this.#recorder.recordEvent(event.kind, node, event.height, event.hash, now)
       },
       violation: violation => this.#recordViolation(violation)
     }
@@ -199,6 +263,12 @@ export class LabRun {
       this.#hasHalted = true
       this.#recordViolation(error)
     }
-    return { until, ...this.#recorder.drain(), digest: digestOf(this.simulation.result().logHash), broken: this.#firstViolation, trouble: this.customRules?.firstError ?? null }
+    return {
+      until,
+      ...this.#recorder.drain(),
+      digest: digestOf(this.simulation.result().logHash),
+      broken: this.#firstViolation,
+      trouble: this.customRules?.firstError ?? null
+    }
   }
 }

@@ -47,7 +47,8 @@ export class LabRunManager {
 
   async #loadCustomRules(customScript: CustomRules): Promise<CoreResult<CustomRulesRunner>> {
     if (this.openSandbox === undefined) return fail('no-sandbox', 'Scripts cannot be run here.')
-    if (customScript.text.length > MAX_CUSTOM_RULES_LENGTH) return fail('bad-script', `The script is longer than ${MAX_CUSTOM_RULES_LENGTH} characters.`)
+    if (customScript.text.length > MAX_CUSTOM_RULES_LENGTH)
+      return fail('bad-script', `The script is longer than ${MAX_CUSTOM_RULES_LENGTH} characters.`)
     try {
       return CustomRulesRunner.open(await (this.#sandbox ??= this.openSandbox()), customScript)
     } catch {

@@ -12,7 +12,11 @@ import { LabRun, scenarioOfScript } from './labRun'
  * @param openSandbox Loads the sandbox if the run has custom rules.
  * @returns the lines to print, or a single error message if the link is invalid
  */
-export async function describeLinkedRun(link: string, platform: SimPlatform, openSandbox: () => Promise<RulesSandbox>): Promise<string[] | string> {
+export async function describeLinkedRun(
+  link: string,
+  platform: SimPlatform,
+  openSandbox: () => Promise<RulesSandbox>
+): Promise<string[] | string> {
   const parsed = parseLabLink(link.slice(link.indexOf('?') + 1))
   if (parsed === null) return 'This is not a valid link to a lab run.'
   const scenario = scenarioOfScript(parsed.script)
@@ -25,7 +29,9 @@ export async function describeLinkedRun(link: string, platform: SimPlatform, ope
   return [
     ...describeBlocks(piece, run.about.names),
     ...(piece.trouble
-      ? [`script error after ${piece.trouble.at} ms: ${piece.trouble.line === null ? '' : `line ${piece.trouble.line}: `}${piece.trouble.text}`]
+      ? [
+          `script error after ${piece.trouble.at} ms: ${piece.trouble.line === null ? '' : `line ${piece.trouble.line}: `}${piece.trouble.text}`
+        ]
       : []),
     ...(piece.broken === null ? [] : [`invariant violated after ${piece.broken.at} ms: ${piece.broken.text}`]),
     `four words: ${piece.digest}`
@@ -37,11 +43,24 @@ function describeBlocks({ messages: m, marks, blocks }: LabPiece, names: readonl
   const last = blocks.reduce((max, { height }) => Math.max(max, height), 0)
   for (let height = 1; height <= last; height++) {
     const proposedAt = Math.min(...blocks.filter(block => block.height === height).map(({ madeAt }) => madeAt))
-    const final = marks.at.findIndex((_, i) => TRACE_EVENT_KINDS[marks.mark[i]!] === 'final' && marks.height[i] === height)
-    const messageCount = m.kind.reduce((sum, kind, i) => sum + Number(m.height[i] === height && LAB_MESSAGE_KINDS[kind] !== 'proof'), 0)
-    const undelivered = m.fate.reduce((sum, fate, i) => sum + Number(m.height[i] === height && FATES[fate] !== 'arrived'), 0)
-    const outcome = final < 0 ? 'not final' : `${names[blocks[marks.block[final]!]!.maker]}, final after ${marks.at[final]! - proposedAt} ms`
-    lines.push(`#${height} ${(proposedAt / 1000).toFixed(3)} s: ${outcome}; ${messageCount} messages${undelivered > 0 ? `, ${undelivered} did not arrive` : ''}`)
+    const final = marks.at.findIndex(
+      (_, i) => TRACE_EVENT_KINDS[marks.mark[i]!] === 'final' && marks.height[i] === height
+    )
+    const messageCount = m.kind.reduce(
+      (sum, kind, i) => sum + Number(m.height[i] === height && LAB_MESSAGE_KINDS[kind] !== 'proof'),
+      0
+    )
+    const undelivered = m.fate.reduce(
+      (sum, fate, i) => sum + Number(m.height[i] === height && FATES[fate] !== 'arrived'),
+      0
+    )
+    const outcome =
+      final < 0
+        ? 'not final'
+        : `${names[blocks[marks.block[final]!]!.maker]}, final after ${marks.at[final]! - proposedAt} ms`
+    lines.push(
+      `#${height} ${(proposedAt / 1000).toFixed(3)} s: ${outcome}; ${messageCount} messages${undelivered > 0 ? `, ${undelivered} did not arrive` : ''}`
+    )
   }
   return lines
 }

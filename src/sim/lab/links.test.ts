@@ -28,9 +28,16 @@ async function digestInWorker(link: string): Promise<string> {
 }
 
 describe('lab links', () => {
-  it.each(sampleOf(SEEDS, 3))('give the same four-word digest in the terminal and in a page’s worker (seed %i)', async seed => {
-    const link = randomLabLink(seed)
-    const lines = await describeLinkedRun(link, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }, openSandbox)
-    expect(lines.at(-1), link).toBe(`four words: ${await digestInWorker(link)}`)
-  })
+  it.each(sampleOf(SEEDS, 3))(
+    'give the same four-word digest in the terminal and in a page’s worker (seed %i)',
+    async seed => {
+      const link = randomLabLink(seed)
+      const lines = await describeLinkedRun(
+        link,
+        { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign },
+        openSandbox
+      )
+      expect(lines.at(-1), link).toBe(`four words: ${await digestInWorker(link)}`)
+    }
+  )
 })

@@ -32,13 +32,28 @@ export class TrialRecorder {
         const key = [kind, height, from, to].join('.')
         const nth = Math.min(MAX_OCCURRENCE, this.#occurrences.get(key) ?? 0)
         this.#occurrences.set(key, nth + 1)
-        const lossReason = simulation().nodes[to]!.online ? (simulation().network.isPartitioned(from, to) ? 'cut' : 'lost') : 'off'
+        const lossReason = simulation().nodes[to]!.online
+          ? simulation().network.isPartitioned(from, to)
+            ? 'cut'
+            : 'lost'
+          : 'off'
         const name = { kind, height, from, to, nth }
-        this.#activeRecorder.recordMessage({ name, hash: description.hash ?? new Uint8Array(0), message, sentAt, arriveAt: lost ? LOST : arriveAt, userAction: null }, lossReason)
+        this.#activeRecorder.recordMessage(
+          {
+            name,
+            hash: description.hash ?? new Uint8Array(0),
+            message,
+            sentAt,
+            arriveAt: lost ? LOST : arriveAt,
+            userAction: null
+          },
+          lossReason
+        )
       },
       event: (node, event, now) => {
         if (event.kind === 'notarised') this.#activeRecorder.recordEvent('proved', node, event.height, event.hash, now)
-        if (event.kind === 'final' || event.kind === 'evidence') this.#activeRecorder.recordEvent(event.kind, node, event.height, event.hash, now)
+        if (event.kind === 'final' || event.kind === 'evidence')
+          this.#activeRecorder.recordEvent(event.kind, node, event.height, event.hash, now)
       },
       violation: ({ invariant, message }) => {
         if (invariant === 'S1') this.#firstFork ??= { at: simulation().now - SIM_EPOCH_MS, isFork: true, text: message }
@@ -57,8 +72,20 @@ export class TrialRecorder {
     const names = simulation.nodes.map(({ name }) => name)
     const quorum = Math.floor((2 * nodes) / 3) + 1
     return {
-      room: { rules: { family, mode: '' }, families: [], names, quorum, intervalMs: blockIntervalMs, wayMs: latencyMs[1] },
-      piece: { until: simulation.now - SIM_EPOCH_MS, ...this.#activeRecorder.drain(), digest: '', broken: this.#firstFork }
+      room: {
+        rules: { family, mode: '' },
+        families: [],
+        names,
+        quorum,
+        intervalMs: blockIntervalMs,
+        wayMs: latencyMs[1]
+      },
+      piece: {
+        until: simulation.now - SIM_EPOCH_MS,
+        ...this.#activeRecorder.drain(),
+        digest: '',
+        broken: this.#firstFork
+      }
     }
   }
 }

@@ -26,9 +26,19 @@ describe('model checker', () => {
   })
 
   it('reports an incomplete search when it reaches a limit or is stopped', () => {
-    expect(explore({ ...ONE_HEIGHT, progress: 'none', maxSteps: 4 })).toMatchObject({ exhausted: false, depth: 4, violation: null })
-    expect(explore({ ...ONE_HEIGHT, progress: 'none', maxStates: 500 })).toMatchObject({ exhausted: false, states: 500 })
-    expect(explore({ ...ONE_HEIGHT, progress: 'none', stop: () => true })).toMatchObject({ exhausted: false, states: 1 })
+    expect(explore({ ...ONE_HEIGHT, progress: 'none', maxSteps: 4 })).toMatchObject({
+      exhausted: false,
+      depth: 4,
+      violation: null
+    })
+    expect(explore({ ...ONE_HEIGHT, progress: 'none', maxStates: 500 })).toMatchObject({
+      exhausted: false,
+      states: 500
+    })
+    expect(explore({ ...ONE_HEIGHT, progress: 'none', stop: () => true })).toMatchObject({
+      exhausted: false,
+      states: 1
+    })
   })
 
   it('returns the same report for the same options', () => {
@@ -48,11 +58,14 @@ describe('model checker', () => {
     expect(report.progressChecked).toBe(report.states)
   })
 
-  it.each(EXPLORE_MUTANTS.map(mutant => [mutant.name, mutant] as const))('finds the mutant %s', (_, { options, finds }) => {
-    const { violation } = explore(options)
-    expect(violation?.invariant).toBe(finds)
-    expect(violation?.schedule.length).toBeGreaterThan(0)
-  })
+  it.each(EXPLORE_MUTANTS.map(mutant => [mutant.name, mutant] as const))(
+    'finds the mutant %s',
+    (_, { options, finds }) => {
+      const { violation } = explore(options)
+      expect(violation?.invariant).toBe(finds)
+      expect(violation?.schedule.length).toBeGreaterThan(0)
+    }
+  )
 
   it('returns the shortest counterexample, which is five steps when vote records are lost in a crash', () => {
     const forgotten = EXPLORE_MUTANTS.find(({ name }) => name === 'votes-forgotten')!

@@ -231,7 +231,8 @@ class ReplicaGraph {
       this.states[replica.number]!.push(state)
       this.full ||= state.id >= MAX_REPLICA_STATES
       this.#byDigest.set(digest, state)
-    } else if (before !== null && this.#mergeCount++ % AUDIT_EVERY === 0) this.#auditSamples.push({ state, before, code })
+    } else if (before !== null && this.#mergeCount++ % AUDIT_EVERY === 0)
+      this.#auditSamples.push({ state, before, code })
     if (this.#cachedReplicas.size < MAX_CACHED_REPLICAS) this.#cachedReplicas.set(state, replica)
     return state
   }
@@ -251,9 +252,11 @@ class ReplicaGraph {
       const record = replica.rounds.peek(height)
       if (record === undefined) continue
       for (const hash of record.notarisations.keys()) certificates.add(table.idOf(hash) * 2 + VOTE_NOTARISE - 1)
-      if (record.finalisation !== null) certificates.add(table.idOf(toHex(record.finalisation.hash)) * 2 + VOTE_FINALISE - 1)
+      if (record.finalisation !== null)
+        certificates.add(table.idOf(toHex(record.finalisation.hash)) * 2 + VOTE_FINALISE - 1)
     }
-    if (replica.finalProof !== null) certificates.add(table.idOf(toHex(replica.finalProof.hash)) * 2 + VOTE_FINALISE - 1)
+    if (replica.finalProof !== null)
+      certificates.add(table.idOf(toHex(replica.finalProof.hash)) * 2 + VOTE_FINALISE - 1)
     return {
       id: this.states[replica.number]!.length,
       number: replica.number,
@@ -303,7 +306,15 @@ class RoomStateList {
    * @param from the index of the predecessor, or -1 for the initial state
    * @param choice the choice that leads from the predecessor to this state
    */
-  add(room: RoomState, cut: number, from: number, choice: Choice, depth: number, deviations: number, paths: number): void {
+  add(
+    room: RoomState,
+    cut: number,
+    from: number,
+    choice: Choice,
+    depth: number,
+    deviations: number,
+    paths: number
+  ): void {
     if (this.length === this.#columns.from.length) this.#grow()
     const { seats: replicas, cuts, from: before, by, codes, depths, left, paths: counts } = this.#columns
     const at = this.length++
@@ -450,7 +461,8 @@ class Explorer {
     const cut = this.#rooms.cut(at)
     const fairStep = deviations === null ? null : this.#fairStep(at, room)
     const successors: { room: RoomState; cut: number; choice: Choice; isDeviation: boolean }[] = []
-    if (fairStep !== null) successors.push({ room: this.#follow(room, fairStep), cut, choice: fairStep, isDeviation: false })
+    if (fairStep !== null)
+      successors.push({ room: this.#follow(room, fairStep), cut, choice: fairStep, isDeviation: false })
     if (deviations !== null && fairStep === null) this.#rooms.setTerminal(at)
     if (deviations !== null && this.#rooms.deviations(at) >= deviations) return successors
     for (const choice of this.#choices(room)) {
@@ -459,7 +471,8 @@ class Explorer {
     }
     if (deviations === null && successors.length === 0) this.#rooms.setTerminal(at)
     if (deviations !== null) {
-      for (let replica = 0; replica < HONEST; replica++) successors.push({ room, cut: cut ^ (1 << replica), choice: { replica, code: TOGGLE_CUT }, isDeviation: true })
+      for (let replica = 0; replica < HONEST; replica++)
+        successors.push({ room, cut: cut ^ (1 << replica), choice: { replica, code: TOGGLE_CUT }, isDeviation: true })
     }
     return successors
   }
@@ -488,7 +501,10 @@ class Explorer {
   }
 
   #roomAt(at: number): RoomState {
-    return Array.from({ length: HONEST }, (_, replica) => this.#graph.states[replica]![this.#rooms.replicaStateId(at, replica)]!)
+    return Array.from(
+      { length: HONEST },
+      (_, replica) => this.#graph.states[replica]![this.#rooms.replicaStateId(at, replica)]!
+    )
   }
 
   #report(violation: Counterexample | null, exhausted: boolean): ExploreReport {
@@ -515,7 +531,10 @@ class Explorer {
     for (let roomIndex = at; this.#rooms.from(roomIndex) !== -1; roomIndex = this.#rooms.from(roomIndex)) {
       const choice = this.#rooms.choice(roomIndex)
       if (choice.code !== TOGGLE_CUT) steps.push(this.#describeChoice(choice))
-      else steps.push(`replica ${choice.replica} ${(this.#rooms.cut(roomIndex) >> choice.replica) & 1 ? 'is disconnected' : 'is reconnected'}`)
+      else
+        steps.push(
+          `replica ${choice.replica} ${(this.#rooms.cut(roomIndex) >> choice.replica) & 1 ? 'is disconnected' : 'is reconnected'}`
+        )
     }
     return steps.reverse()
   }
@@ -556,14 +575,19 @@ class Explorer {
     const made = room.flatMap(state => state.made)
     const mayCrash = room.reduce((sum, { restarts }) => sum + restarts, 0) < crashes
     for (const state of room) {
-      for (const block of this.#arrivals(state, [...made, ...[...state.blocks].flatMap(parent => this.#equivocations(parent, heights))], heights))
+      for (const block of this.#arrivals(
+        state,
+        [...made, ...[...state.blocks].flatMap(parent => this.#equivocations(parent, heights))],
+        heights
+      ))
         choices.push({ replica: state.number, code: encodeStep({ do: 'block', block }) })
       for (const [vote, who] of votersByVote) {
         const step = this.#quorumFor(state, vote, who | (1 << ADVERSARY), heights)
         if (step !== null) choices.push({ replica: state.number, code: encodeStep(step) })
       }
       // A replica that has passed the last explored height needs no more timers.
-      if (state.wakeAt <= until && state.round <= heights) choices.push({ replica: state.number, code: encodeStep({ do: 'timer' }) })
+      if (state.wakeAt <= until && state.round <= heights)
+        choices.push({ replica: state.number, code: encodeStep({ do: 'timer' }) })
       if (mayCrash) choices.push({ replica: state.number, code: encodeStep({ do: 'crash' }) })
     }
     return choices
@@ -587,14 +611,21 @@ class Explorer {
   /** Maps each encoded vote to the bitmask of honest replicas that have cast it. */
   #votesIn(room: RoomState): Map<number, number> {
     const votersByVote = new Map<number, number>()
-    for (const { number, votes } of room) for (const vote of votes) votersByVote.set(vote, (votersByVote.get(vote) ?? 0) | (1 << number))
+    for (const { number, votes } of room)
+      for (const vote of votes) votersByVote.set(vote, (votersByVote.get(vote) ?? 0) | (1 << number))
     return votersByVote
   }
 
   #quorumFor(state: ReplicaState, vote: number, who: number, heights: number): Step | null {
     const block = vote >> 1
     const { height } = this.#table.blocks[block]!
-    if (height > heights || height < state.finals.length || state.certificates.has(vote) || popcount(who) < this.#quorum) return null
+    if (
+      height > heights ||
+      height < state.finals.length ||
+      state.certificates.has(vote) ||
+      popcount(who) < this.#quorum
+    )
+      return null
     return { do: 'votes', kind: (vote & 1) + 1, block, who }
   }
 
@@ -617,11 +648,15 @@ class Explorer {
       if (this.#graph.full) return null
       if (this.#knownToProgress.has(key)) break
       path.push(key)
-      const choice = path.length > MAX_FAIR_STEPS ? null : this.#fairChoice(at, this.options.heights + MAX_FAIR_HEIGHTS, Infinity, 0)
+      const choice =
+        path.length > MAX_FAIR_STEPS ? null : this.#fairChoice(at, this.options.heights + MAX_FAIR_HEIGHTS, Infinity, 0)
       if (choice === null) {
         const trace = this.#describeFairSteps(taken.slice(0, MAX_REPORTED_STEPS))
         if (taken.length > trace.length) trace.push(`fair: ${taken.length - trace.length} more steps omitted`)
-        return { problem: { invariant: 'L1', detail: `no block is finalised at height ${height(at)} on a fair network` }, trace }
+        return {
+          problem: { invariant: 'L1', detail: `no block is finalised at height ${height(at)} on a fair network` },
+          trace
+        }
       }
       const after = this.#follow(at, choice)
       taken.push(choice)
@@ -641,7 +676,8 @@ class Explorer {
     const known = [...new Set(room.flatMap(({ blocks, made, finals }) => [...made, ...finals, ...blocks]))]
     const votersByVote = this.#votesIn(room)
     // A certificate that a replica holds may include the Byzantine vote as well as honest votes.
-    for (const { certificates } of room) for (const vote of certificates) votersByVote.set(vote, (votersByVote.get(vote) ?? 0) | (1 << ADVERSARY))
+    for (const { certificates } of room)
+      for (const vote of certificates) votersByVote.set(vote, (votersByVote.get(vote) ?? 0) | (1 << ADVERSARY))
     for (const state of room) {
       if ((cut >> state.number) & 1) continue
       const [block] = this.#arrivals(state, known, heights)
@@ -652,7 +688,10 @@ class Explorer {
       }
     }
     const waiting = room.filter(({ round, wakeAt }) => round <= heights && wakeAt < Infinity && wakeAt <= until)
-    const first = waiting.reduce<ReplicaState | null>((best, state) => (best === null || state.wakeAt < best.wakeAt ? state : best), null)
+    const first = waiting.reduce<ReplicaState | null>(
+      (best, state) => (best === null || state.wakeAt < best.wakeAt ? state : best),
+      null
+    )
     return first === null ? null : { replica: first.number, code: encodeStep({ do: 'timer' }) }
   }
 
@@ -696,7 +735,10 @@ export function explore(options: ExploreOptions): ExploreReport {
  */
 export function formatExploreReport({ violation, ...report }: ExploreReport, seconds: number): string[] {
   const { states, replicaStates, transitions, schedules, depth, exhausted, progressChecked, audited } = report
-  const steps = violation === null ? [] : [`${violation.invariant}: ${violation.detail}`, ...violation.schedule.map((step, i) => `  ${i + 1}. ${step}`)]
+  const steps =
+    violation === null
+      ? []
+      : [`${violation.invariant}: ${violation.detail}`, ...violation.schedule.map((step, i) => `  ${i + 1}. ${step}`)]
   return [
     ...steps,
     `${states} states (${replicaStates} replica states), ${transitions} transitions, ${schedules.toExponential(1)} schedules of up to ${depth} steps`,

@@ -22,7 +22,14 @@ const NO_LIMIT = {
  * Explores every schedule of one height, with clocks running up to the turn of the second-ranked
  * proposer.
  */
-export const ONE_HEIGHT: ExploreOptions = { heights: 1, slots: 1, crashes: 0, deviations: null, progress: 'every', ...NO_LIMIT }
+export const ONE_HEIGHT: ExploreOptions = {
+  heights: 1,
+  slots: 1,
+  crashes: 0,
+  deviations: null,
+  progress: 'every',
+  ...NO_LIMIT
+}
 
 /** Like `ONE_HEIGHT`, but any one replica may crash once at any point. */
 export const ONE_CRASH: ExploreOptions = { ...ONE_HEIGHT, crashes: 1 }
@@ -64,7 +71,8 @@ const roundsOf = (name: string): typeof RankedRounds | undefined => MUTANTS.find
  * Tastes that delay votes by three slots: replica 0 dislikes the blocks of replica 2, and replica 1
  * dislikes those of replica 0.
  */
-const tasteOf = (replica: number, proposer: number): number => ((replica === 0 && proposer === 2) || (replica === 1 && proposer === 0) ? 3 : 0)
+const tasteOf = (replica: number, proposer: number): number =>
+  (replica === 0 && proposer === 2) || (replica === 1 && proposer === 0) ? 3 : 0
 
 /** The model checker must find each of these bugs, with the fewest possible steps or deviations. */
 export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
@@ -78,7 +86,12 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
     name: 'finalise-always, to the end',
     breaks: 'R5: as finalise-always, continued until two blocks of one height are final',
     finds: 'S1',
-    options: { ...twoHeights(4), progress: 'none', onlyForks: true, rules: { rounds: roundsOf('finalise-always'), blind: true } }
+    options: {
+      ...twoHeights(4),
+      progress: 'none',
+      onlyForks: true,
+      rules: { rounds: roundsOf('finalise-always'), blind: true }
+    }
   },
   {
     name: 'half-is-enough',
@@ -98,7 +111,12 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
     finds: 'L1',
     options: { ...ONE_HEIGHT, rules: { rounds: roundsOf('taste-in-comparison'), taste: tasteOf } }
   },
-  { name: 'votes-forgotten', breaks: 'R6: vote records are lost in a crash', finds: 'S5', options: { ...ONE_CRASH, progress: 'none', rules: { forgetful: true } } },
+  {
+    name: 'votes-forgotten',
+    breaks: 'R6: vote records are lost in a crash',
+    finds: 'S5',
+    options: { ...ONE_CRASH, progress: 'none', rules: { forgetful: true } }
+  },
   {
     name: 'certificates-forgotten',
     breaks: 'R6: a finalise vote survives a crash, but the certificate that justifies it does not',

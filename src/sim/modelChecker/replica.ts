@@ -86,7 +86,9 @@ export class ModelContext {
   readonly #keys: readonly string[]
 
   constructor(readonly replicaRules: ReplicaRules) {
-    this.signers = Array.from({ length: REPLICA_COUNT }, (_, i) => createInsecureSigner(taggedHash('explore-key', u32le(i)), undefined, MODEL_VRF))
+    this.signers = Array.from({ length: REPLICA_COUNT }, (_, i) =>
+      createInsecureSigner(taggedHash('explore-key', u32le(i)), undefined, MODEL_VRF)
+    )
     this.#keys = this.signers.map(({ publicKey }) => toHex(publicKey))
     const { rules, state } = this.#createNetwork()
     this.rules = rules
@@ -101,7 +103,11 @@ export class ModelContext {
   #createNetwork(): { rules: ChainRules; state: WorldState } {
     const module = familyModule('midnight')
     assert(module !== null, 'the midnight family must be registered')
-    const config = { ...module.defaultConfig(module.modes.indexOf('leader')), blockIntervalMs: INTERVAL_MS, slotMs: SLOT_MS }
+    const config = {
+      ...module.defaultConfig(module.modes.indexOf('leader')),
+      blockIntervalMs: INTERVAL_MS,
+      slotMs: SLOT_MS
+    }
     const founders = this.signers.map(({ publicKey }, i) => ({ publicKey, name: `Seat ${i}` }))
     for (let salt = 0; salt < MAX_SALTS; salt++) {
       const genesis = createGenesis({
@@ -127,20 +133,41 @@ export class ModelContext {
           .ranking(parent)
           .map(({ publicKey }) => this.#keys.indexOf(toHex(publicKey)))
       if (rankingAfter(state).join() !== FIRST_RANKING.join()) continue
-      const first = this.#build(rules, rootEntry(rules.networkId, genesisHeader(genesis.time, state), state), ADVERSARY, START_MS, [])
+      const first = this.#build(
+        rules,
+        rootEntry(rules.networkId, genesisHeader(genesis.time, state), state),
+        ADVERSARY,
+        START_MS,
+        []
+      )
       if (rankingAfter(first.state!)[0] === ADVERSARY) return { rules, state }
     }
     throw new Error(`assertion failed: none of ${MAX_SALTS} genesis salts gives the required proposer ranking`)
   }
 
-  #build(rules: ChainRules, parent: BlockEntry, author: number, now: number, transactions: Transaction[], turn?: Turn): BlockEntry {
+  #build(
+    rules: ChainRules,
+    parent: BlockEntry,
+    author: number,
+    now: number,
+    transactions: Transaction[],
+    turn?: Turn
+  ): BlockEntry {
     const signer = this.signers[author]!
     const state = parent.state!
     const family = rules.familyOf(state)
     const anchor = state.timestamp + INTERVAL_MS
     const ownTurn = turn ?? family.turnOf(state, signer.publicKey, { start: anchor, anchor, slotMs: SLOT_MS })
     assert(ownTurn !== null, 'every replica must have a turn')
-    const built = buildBlock(rules, state, parent.hashBytes, signer, ownTurn, family.timestamp(state, ownTurn, now), transactions)
+    const built = buildBlock(
+      rules,
+      state,
+      parent.hashBytes,
+      signer,
+      ownTurn,
+      family.timestamp(state, ownTurn, now),
+      transactions
+    )
     const hash = blockHash(rules.networkId, built.header)
     return rootEntry(hash, built.header, built.state, NO_SIGNATURE, built.transactions)
   }
@@ -171,7 +198,11 @@ export class ModelContext {
   honestBlock(parent: number, author: number, turn: Turn, now: number): number {
     const key = `${parent}/${author}/${turn.rank}/${now}`
     let id = this.#honestBlocks.get(key)
-    if (id === undefined) this.#honestBlocks.set(key, (id = this.#register(this.#build(this.rules, this.blocks[parent]!, author, now, [], turn))))
+    if (id === undefined)
+      this.#honestBlocks.set(
+        key,
+        (id = this.#register(this.#build(this.rules, this.blocks[parent]!, author, now, [], turn)))
+      )
     return id
   }
 
@@ -183,9 +214,15 @@ export class ModelContext {
       const signer = this.signers[ADVERSARY]!
       const payload = encode(HeartbeatPayload, { height: 0, hash: this.rules.networkId })
       const nonce = entry.state!.agent(signer.publicKey)!.nonce
-      const heartbeat = signTransaction(this.rules.networkId, { kind: TX_HEARTBEAT, sender: signer.publicKey, nonce, fee: 1n, payload }, signer)
+      const heartbeat = signTransaction(
+        this.rules.networkId,
+        { kind: TX_HEARTBEAT, sender: signer.publicKey, nonce, fee: 1n, payload },
+        signer
+      )
       const now = entry.state!.timestamp + INTERVAL_MS
-      siblings = [[], [heartbeat]].map(transactions => this.#register(this.#build(this.rules, entry, ADVERSARY, now, transactions)))
+      siblings = [[], [heartbeat]].map(transactions =>
+        this.#register(this.#build(this.rules, entry, ADVERSARY, now, transactions))
+      )
       assert(siblings[0] !== siblings[1], 'the two equivocating blocks must differ')
       this.#adversaryBlocks.set(parent, siblings)
     }
@@ -201,7 +238,10 @@ export class ModelContext {
     let vote = this.#votes.get(key)
     if (vote === undefined) {
       const { height, hashBytes } = this.blocks[block]!
-      this.#votes.set(key, (vote = { kind, height, hash: hashBytes, voter: this.signers[voter]!.publicKey, signature: NO_SIGNATURE }))
+      this.#votes.set(
+        key,
+        (vote = { kind, height, hash: hashBytes, voter: this.signers[voter]!.publicKey, signature: NO_SIGNATURE })
+      )
     }
     return vote
   }
@@ -209,7 +249,9 @@ export class ModelContext {
   describe(block: number): string {
     const { height, header, parent } = this.blocks[block]!
     const author = this.replicaOf(header.proposer)
-    const siblings = this.blocks.filter(other => other.parent === parent && other.height === height && equalBytes(other.header.proposer, header.proposer))
+    const siblings = this.blocks.filter(
+      other => other.parent === parent && other.height === height && equalBytes(other.header.proposer, header.proposer)
+    )
     const which = siblings.length < 2 ? '' : ` #${siblings.indexOf(this.blocks[block]!) + 1}`
     return `block ${block} (height ${height}, rank ${header.rank}, by ${author === ADVERSARY ? 'the Byzantine replica' : `replica ${author}`}${which}, parent ${this.idOf(parent)})`
   }
@@ -222,7 +264,11 @@ export function popcount(mask: number): number {
 }
 
 /** An event that a replica can process. `who` is a bitmask of the voting replicas. */
-export type Step = { do: 'block'; block: number } | { do: 'votes'; kind: number; block: number; who: number } | { do: 'timer' } | { do: 'crash' }
+export type Step =
+  | { do: 'block'; block: number }
+  | { do: 'votes'; kind: number; block: number; who: number }
+  | { do: 'timer' }
+  | { do: 'crash' }
 
 export class Replica {
   #tree: BlockTree
@@ -248,7 +294,10 @@ export class Replica {
     readonly table: ModelContext,
     readonly number: number
   ) {
-    this.#tree = new BlockTree(table.rules, rootEntry(table.rules.networkId, genesisHeader(table.rules.genesis.time, table.state), table.state))
+    this.#tree = new BlockTree(
+      table.rules,
+      rootEntry(table.rules.networkId, genesisHeader(table.rules.genesis.time, table.state), table.state)
+    )
     this.#rounds = this.#open()
     this.#runUntilIdle()
   }
@@ -269,7 +318,10 @@ export class Replica {
   #open(): RankedRounds {
     const { rounds: Rounds = RankedRounds, taste } = this.table.replicaRules
     const options = { self: this.table.signers[this.number]!.publicKey }
-    const tasteOf = taste === undefined ? {} : { taste: (header: { proposer: Uint8Array }) => taste(this.number, this.table.replicaOf(header.proposer)) }
+    const tasteOf =
+      taste === undefined
+        ? {}
+        : { taste: (header: { proposer: Uint8Array }) => taste(this.number, this.table.replicaOf(header.proposer)) }
     return new Rounds(this.#tree, { ...options, ...tasteOf }, this.now)
   }
 
@@ -279,7 +331,8 @@ export class Replica {
         this.#addBlock(step.block)
         break
       case 'votes':
-        for (let voter = 0; voter < REPLICA_COUNT; voter++) if ((step.who >> voter) & 1) this.#rounds.addVote(this.table.vote(step.kind, step.block, voter))
+        for (let voter = 0; voter < REPLICA_COUNT; voter++)
+          if ((step.who >> voter) & 1) this.#rounds.addVote(this.table.vote(step.kind, step.block, voter))
         break
       case 'timer':
         this.now = this.wakeAt
@@ -313,7 +366,8 @@ export class Replica {
     this.#tree = new BlockTree(this.table.rules, { ...root, children: [], seenAt: this.now })
     this.#rounds = this.#open()
     if (this.#proof !== null) this.#rounds.restoreCertificate(this.#proof)
-    for (const certificate of this.#certificates) if (certificate.height > root.height) this.#rounds.restoreCertificate(certificate)
+    for (const certificate of this.#certificates)
+      if (certificate.height > root.height) this.#rounds.restoreCertificate(certificate)
     for (const row of this.#rows) {
       if (row.height <= root.height) continue
       if (this.#tree.get(row.parent) !== undefined) this.#addBlock(this.table.idOf(row.hash))
@@ -362,13 +416,16 @@ export class Replica {
     if (this.table.replicaRules.blind !== true && !admitVote(rows, this.finals.length - 1, row).ok) return false
     this.#rows.push(row)
     const certificate = row.kind === 'finalise' ? this.#rounds.peek(row.height)?.notarisations.get(row.hash) : undefined
-    if (certificate !== undefined && this.table.replicaRules.losesCertificates !== true) this.#certificates.push(certificate)
+    if (certificate !== undefined && this.table.replicaRules.losesCertificates !== true)
+      this.#certificates.push(certificate)
     this.#sign(row)
     return true
   }
 
   #countOwnVote(row: VoteRow): void {
-    this.#rounds.addVote(this.table.vote(row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE, this.table.idOf(row.hash), this.number))
+    this.#rounds.addVote(
+      this.table.vote(row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE, this.table.idOf(row.hash), this.number)
+    )
   }
 
   /**
@@ -393,10 +450,16 @@ export class Replica {
   #finalised(finals: readonly BlockEntry[], certificate: Certificate | null): void {
     const voters = new Set(certificate?.signatures.map(({ voter }) => this.table.replicaOf(voter)))
     if (certificate === null || voters.has(-1) || voters.size < QUORUM || voters.size !== certificate.signatures.length)
-      this.problem ??= { invariant: 'S3', detail: `replica ${this.number} finalised a block without a valid quorum (${voters.size} distinct voters)` }
+      this.problem ??= {
+        invariant: 'S3',
+        detail: `replica ${this.number} finalised a block without a valid quorum (${voters.size} distinct voters)`
+      }
     for (const entry of finals) {
       if (entry.height !== this.finals.length || this.table.idOf(entry.parent) !== this.finals.at(-1))
-        this.problem ??= { invariant: 'S2', detail: `replica ${this.number} finalised block ${this.table.idOf(entry.hash)}, which does not extend its final chain` }
+        this.problem ??= {
+          invariant: 'S2',
+          detail: `replica ${this.number} finalised block ${this.table.idOf(entry.hash)}, which does not extend its final chain`
+        }
       this.finals.push(this.table.idOf(entry.hash))
     }
     this.#proof = certificate
@@ -417,8 +480,18 @@ export class Replica {
         .sort((a, b) => a - b)
         .join()
     const row = (each: VoteRow): string => `${each.kind[0]}${table.idOf(each.hash)}`
-    const parts: (string | number)[] = [this.now - START_MS, this.wakeAt - START_MS, this.#rounds.round, this.restarts, this.finals.join()]
-    parts.push(this.signed.map(row).sort().join(), this.#rows.map(row).sort().join(), sorted(this.#certificates.map(({ hash }) => toHex(hash))))
+    const parts: (string | number)[] = [
+      this.now - START_MS,
+      this.wakeAt - START_MS,
+      this.#rounds.round,
+      this.restarts,
+      this.finals.join()
+    ]
+    parts.push(
+      this.signed.map(row).sort().join(),
+      this.#rows.map(row).sort().join(),
+      sorted(this.#certificates.map(({ hash }) => toHex(hash)))
+    )
     for (let height = this.finals.length - 1; height <= table.topHeight; height++) {
       const entries = this.#tree.at(height)
       const record = this.#rounds.peek(height)
@@ -426,7 +499,9 @@ export class Replica {
       const entered = record?.enteredAt ?? null
       // R2 depends on whether a better block arrived before the round began.
       const early = (seenAt: number): string => (seenAt < (entered ?? this.now) ? '<' : '')
-      const blocks = entries.map(({ hash, seenAt, invalid }) => `${table.idOf(hash)}${early(seenAt)}${invalid === null ? '' : '!'}`)
+      const blocks = entries.map(
+        ({ hash, seenAt, invalid }) => `${table.idOf(hash)}${early(seenAt)}${invalid === null ? '' : '!'}`
+      )
       parts.push(`h${height}`, blocks.sort().join())
       if (record === undefined) continue
       parts.push(

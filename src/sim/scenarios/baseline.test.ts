@@ -24,7 +24,10 @@ const platform = { ...crypto, vrf: MODEL_VRF, trustOwn: true }
 const SCRIPT = `const rank = (node, height) => (node.luck + node.made + node.name.length + height) % 7 + Math.random()
 const taste = (judge, block) => (judge.number + block.height + block.rank + block.maker.number) % 3
 const lie = (from, to, message) => message.kind === "vote" && message.maker ? 20 * (to.number + message.height + message.maker.number) : undefined`
-const escapedScript = SCRIPT.replace(/[^a-z0-9]/gi, character => `-${character.charCodeAt(0).toString(16).padStart(2, '0')}`)
+const escapedScript = SCRIPT.replace(
+  /[^a-z0-9]/gi,
+  character => `-${character.charCodeAt(0).toString(16).padStart(2, '0')}`
+)
 
 const LINKS = {
   chaos: 'r=chaos&n=4&s=1&t=0&a=off.1.500.3000',
@@ -35,15 +38,29 @@ const LINKS = {
 }
 
 function expectRecorded(name, actual) {
-  if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, `${JSON.stringify(Object.assign(recorded, { [name]: actual }), null, 2)}\n`)
+  if (process.env['UPDATE_VECTORS'] === '1')
+    writeFileSync(FILE, `${JSON.stringify(Object.assign(recorded, { [name]: actual }), null, 2)}\n`)
   expect(actual).toBe(recorded[name])
 }
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
-it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))('keeps the log hash of %s under the room mix, seed %i', (family, seed) => {
-  const run = roomMixRun({ seed, family, mode: 0, nodes: 4, byzantine: null, liars: ADVERSARY_KINDS, virtualMs: 30_000, mutant: null, blockIntervalMs: 4000 })
-  expectRecorded(`room mix: ${family}`, runRoom(run, platform).simulation.result().logHash)
-})
+it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))(
+  'keeps the log hash of %s under the room mix, seed %i',
+  (family, seed) => {
+    const run = roomMixRun({
+      seed,
+      family,
+      mode: 0,
+      nodes: 4,
+      byzantine: null,
+      liars: ADVERSARY_KINDS,
+      virtualMs: 30_000,
+      mutant: null,
+      blockIntervalMs: 4000
+    })
+    expectRecorded(`room mix: ${family}`, runRoom(run, platform).simulation.result().logHash)
+  }
+)
 
 it.each(Object.entries(LINKS))('keeps the digest of the lab link "%s"', async (name, link) => {
   const lines = await describeLinkedRun(link, crypto, openSandbox)

@@ -21,7 +21,9 @@ describe('Byzantine nodes', () => {
   })
 
   it('cause only a short stall when the votes of all three honest nodes are needed and tastes delay them (R8)', () => {
-    expect(violatedInvariant(platform, { family: 'spacetime', seed: 21013, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
+    expect(
+      violatedInvariant(platform, { family: 'spacetime', seed: 21013, virtualMs: 600_000, healAtMs: 420_000 })
+    ).toBeNull()
   })
 
   it.each(STANDARD.liars)('violate no invariant with the behaviour %s while f < n/3', kind => {
@@ -29,7 +31,9 @@ describe('Byzantine nodes', () => {
   })
 
   it('stay honest until their start time, and are penalised once they equivocate', () => {
-    const simulation = new Simulation(faultFreeScenario({ seed: 21 }), platform, {}, [{ kind: 'liar', node: 3, lie: 'equivocate', at: 60_000 }])
+    const simulation = new Simulation(faultFreeScenario({ seed: 21 }), platform, {}, [
+      { kind: 'liar', node: 3, lie: 'equivocate', at: 60_000 }
+    ])
     const adversaryStatus = () => simulation.nodes[0]!.core.agent(simulation.nodes[3]!.signer.publicKey)?.status
     simulation.runUntil(SIM_EPOCH_MS + 60_000)
     expect(finalHeights(simulation)[0]).toBeGreaterThan(20)
@@ -41,7 +45,17 @@ describe('Byzantine nodes', () => {
   it('cannot stall a room by flooding it, even with tiny mempool and orphan limits (S10)', () => {
     const limits = { mempool: { transactions: 6, perSender: 3 }, orphans: { blocks: 2, parentsPerProposer: 2 } }
     const mutant: Mutant = { name: 'little-room', breaks: 'nothing', finds: [], limits }
-    const simulation = new Simulation(faultFreeScenario({ seed: 3, byzantine: 1, liars: ['flood'], mutant, transfersPerMinute: 60, virtualMs: 100_000 }), platform)
+    const simulation = new Simulation(
+      faultFreeScenario({
+        seed: 3,
+        byzantine: 1,
+        liars: ['flood'],
+        mutant,
+        transfersPerMinute: 60,
+        virtualMs: 100_000
+      }),
+      platform
+    )
     simulation.runUntil(SIM_EPOCH_MS + 60_000)
     for (const { core } of simulation.nodes) {
       expect(core.orphanCount).toBeLessThanOrEqual(2)
@@ -54,7 +68,10 @@ describe('Byzantine nodes', () => {
   it('cannot register sybils in an invitation-only room, and cannot stall an open room with them', () => {
     const agents = (simulation: Simulation) => simulation.nodes[0]!.core.tree.final.state!.agents().length
     const invited = new Simulation(faultFreeScenario({ seed: 3, byzantine: 1, liars: ['sybil'] }), platform)
-    const open = new Simulation(faultFreeScenario({ seed: 3, byzantine: 1, liars: ['sybil'], membership: MEMBERSHIP_OPEN, virtualMs: 200_000 }), platform)
+    const open = new Simulation(
+      faultFreeScenario({ seed: 3, byzantine: 1, liars: ['sybil'], membership: MEMBERSHIP_OPEN, virtualMs: 200_000 }),
+      platform
+    )
     invited.runUntil(SIM_EPOCH_MS + 100_000)
     expect(agents(invited)).toBe(4)
     expect(finalHeights(invited)[0]).toBeGreaterThan(30)

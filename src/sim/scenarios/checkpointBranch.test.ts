@@ -8,7 +8,15 @@ it('fetches the branch of a checkpoint, including missing bodies, even when the 
     randomFor: () => room.sim.network.random,
     // These replies would deliver a short branch parent first, so that no block is an orphan.
     withholds: (_from, kind) => kind === 'roundsReply',
-    intercept: () => ({ changed: null, isSilenced: false, isDouble: false, isLost: false, lateMs: 0, sent: () => undefined, random: room.sim.network.random })
+    intercept: () => ({
+      changed: null,
+      isSilenced: false,
+      isDouble: false,
+      isLost: false,
+      lateMs: 0,
+      sent: () => undefined,
+      random: room.sim.network.random
+    })
   })
   room.pass(6)
   for (const node of [2, 3]) room.sim.crash(node, null)

@@ -3,7 +3,10 @@ import { storedCheckpointHeight } from '../../node/runtime/blocks/checkpointLabe
 import { chainView } from '../../node/views/nodeViews'
 import { defaultRoom } from '../testing/defaultRoom'
 
-const labelsOf = core => chainView(core).blocks.flatMap(({ height, checkpointHeight }) => (checkpointHeight === undefined ? [] : [[height, checkpointHeight]]))
+const labelsOf = core =>
+  chainView(core).blocks.flatMap(({ height, checkpointHeight }) =>
+    checkpointHeight === undefined ? [] : [[height, checkpointHeight]]
+  )
 
 it('labels exactly the blocks that a checkpoint finalised, including after a restart and in the store', async () => {
   const room = defaultRoom(5)
@@ -30,5 +33,10 @@ it('labels exactly the blocks that a checkpoint finalised, including after a res
     certificate: async (kind, height) => certificates.find(each => each.kind === kind && each.height === height) ?? null
   }
   const heights = [lastByQuorum, lastByQuorum + 1, checkpoint, checkpoint + 1]
-  expect(await Promise.all(heights.map(height => storedCheckpointHeight(store, height)))).toEqual([undefined, checkpoint, checkpoint, undefined])
+  expect(await Promise.all(heights.map(height => storedCheckpointHeight(store, height)))).toEqual([
+    undefined,
+    checkpoint,
+    checkpoint,
+    undefined
+  ])
 })

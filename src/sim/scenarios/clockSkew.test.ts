@@ -23,7 +23,18 @@ it.each([
   ['chaos', 1000]
 ])('%s: a node whose clock is off by %i ms keeps proposing its blocks', (family, error) => {
   const simulation = new Simulation(
-    { ...STANDARD, ...FAULT_FREE, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
+    {
+      ...STANDARD,
+      ...FAULT_FREE,
+      seed: 5,
+      rules: RULES_VERSION,
+      nodes: 5,
+      family,
+      plots: true,
+      clockOffsetMs: 1,
+      transfersPerMinute: 0,
+      socialPerMinute: 0
+    },
     { ...PLATFORM, cache: new VerificationCache() }
   )
   simulation.nodes[3]!.clock = new SimClock(SIM_EPOCH_MS, error, 0)
@@ -46,7 +57,18 @@ it.each([
 ])('%s: keeps finalising while a majority of clocks that were off by %i ms are corrected', (family, error) => {
   const ahead: string[] = []
   const simulation = new Simulation(
-    { ...STANDARD, ...FAULT_FREE, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
+    {
+      ...STANDARD,
+      ...FAULT_FREE,
+      seed: 5,
+      rules: RULES_VERSION,
+      nodes: 5,
+      family,
+      plots: true,
+      clockOffsetMs: 1,
+      transfersPerMinute: 0,
+      socialPerMinute: 0
+    },
     { ...PLATFORM, cache: new VerificationCache() },
     // Until the correction, only a minority of clocks show the true time, so R10 violations are
     // expected.
@@ -71,7 +93,16 @@ it.each([
 it('does not let replayed messages from an offline peer set back the room time of a restarted node', () => {
   const replayer = { byzantine: 1, liars: ['replay' as const], lateLiarMilli: 0 }
   const simulation = new Simulation(
-    { ...STANDARD, ...FAULT_FREE, ...replayer, seed: 3, rules: RULES_VERSION, nodes: 4, family: 'midnight', socialPerMinute: 0 },
+    {
+      ...STANDARD,
+      ...FAULT_FREE,
+      ...replayer,
+      seed: 3,
+      rules: RULES_VERSION,
+      nodes: 4,
+      family: 'midnight',
+      socialPerMinute: 0
+    },
     PLATFORM
   )
   const honest = simulation.nodes.filter(node => simulation.isHonest(node))
@@ -82,7 +113,8 @@ it('does not let replayed messages from an offline peer set back the room time o
   for (let second = 70; second < 200; second++) {
     if (second % 30 === 10) simulation.crash(back!, 1000)
     simulation.runUntil(SIM_EPOCH_MS + second * 1000)
-    for (const { core, clock, index } of honest) if (index !== gone) errors.push(Math.abs(core.roomTime(clock.at(simulation.now)) - simulation.now))
+    for (const { core, clock, index } of honest)
+      if (index !== gone) errors.push(Math.abs(core.roomTime(clock.at(simulation.now)) - simulation.now))
   }
   expect(Math.max(...errors), errors.join(' ')).toBeLessThan(1000)
 })

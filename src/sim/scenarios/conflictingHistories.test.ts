@@ -12,7 +12,10 @@ const NODES = 5
 const MAJORITY = range(1, NODES - 1)
 
 /** Collects the peers that a node penalises from now on. */
-function watchPenalties(core: { handle(input: never, now: number): { type: string; peer?: string }[] }, penalised: string[]): void {
+function watchPenalties(
+  core: { handle(input: never, now: number): { type: string; peer?: string }[] },
+  penalised: string[]
+): void {
   const handle = core.handle.bind(core)
   core.handle = (input, now) => {
     const effects = handle(input, now)
@@ -21,7 +24,8 @@ function watchPenalties(core: { handle(input: never, now: number): { type: strin
   }
 }
 
-const statusOf = (core: LightCore) => lightStatus(core, { peerId: 'phone', name: 'Phone', role: 'light', peers: [], version: '' }, 0)
+const statusOf = (core: LightCore) =>
+  lightStatus(core, { peerId: 'phone', name: 'Phone', role: 'light', peers: [], version: '' }, 0)
 
 /** The server is partitioned from the majority and forces a restart, so both sides finalise. */
 function forkedRoom(withPhones: boolean) {

@@ -20,7 +20,10 @@ const LEAK_MS = LEAK_HEIGHTS * 2000
 
 function createRoom(change: Partial<Scenario> & { seed: number }, leakAfter = LEAK_HEIGHTS): Simulation {
   const genesis = () => ({ leakAfter, authority: new Uint8Array(32) })
-  return new Simulation({ ...STANDARD, ...FAULT_FREE, nodes: 7, virtualMs: 900_000, heartbeatTtl: 16, genesis, ...change }, platform)
+  return new Simulation(
+    { ...STANDARD, ...FAULT_FREE, nodes: 7, virtualMs: 900_000, heartbeatTtl: 16, genesis, ...change },
+    platform
+  )
 }
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finalHeights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
@@ -52,7 +55,8 @@ describe('inactivity leak (R12)', () => {
     expect(finalHeights(leaking)[0], 'nothing is finalised before the leak period ends').toBe(stalledHeight)
     for (const simulation of [leaking, withoutLeak]) simulation.runUntil(at(200))
     expect(finalHeights(withoutLeak)[0]).toBe(stalledHeight)
-    for (const node of [0, 1, 2, 3]) expect(finalHeights(leaking)[node]).toBeGreaterThan(stalledHeight! + LEAK_HEIGHTS + 20)
+    for (const node of [0, 1, 2, 3])
+      expect(finalHeights(leaking)[node]).toBeGreaterThan(stalledHeight! + LEAK_HEIGHTS + 20)
     const { rounds } = leaking.nodes[0]!.core
     expect(rounds.setAt(rounds.round)!.weights.size).toBe(4)
     expect(leaking.nodes[0]!.core.stalled).toBe(false)
@@ -77,7 +81,9 @@ describe('inactivity leak (R12)', () => {
       [3, [1]]
     ] as const) {
       const simulation = createRoom({ seed: 3, nodes, rules: STATE_VERSION })
-      const away = simulation.nodes.map(({ index }) => index).filter(node => !(stay as readonly number[]).includes(node))
+      const away = simulation.nodes
+        .map(({ index }) => index)
+        .filter(node => !(stay as readonly number[]).includes(node))
       simulation.runUntil(at(31))
       for (const gone of away) simulation.crash(gone, null)
       simulation.runUntil(at(410))
@@ -97,28 +103,33 @@ describe('inactivity leak (R12)', () => {
     simulation.runUntil(at(150))
     for (const node of [0, 1, 2, 3]) simulation.crash(node, 1000)
     simulation.runUntil(at(320))
-    expect(Math.min(...finalHeights(simulation).slice(0, 4))).toBeGreaterThan(finalHeights(simulation)[4]! + LEAK_HEIGHTS + 20)
+    expect(Math.min(...finalHeights(simulation).slice(0, 4))).toBeGreaterThan(
+      finalHeights(simulation)[4]! + LEAK_HEIGHTS + 20
+    )
   })
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('stays safe in any partition that is shorter than the leak period (seed %i)', seed => {
-    const eventKinds: string[] = []
-    const simulation = createRoom({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
-    Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => eventKinds.push(kind) })
-    simulation.runUntil(at(20))
-    const left = [0, 1, 2, 3, 4, 5, 6].filter(node => ((seed * 37) >> node) % 2 === 1)
-    const cut = simulation.partition(left)
-    simulation.runUntil(at(20 + (LEAK_MS - 8000) / 1000))
-    simulation.heal(cut)
-    const apart = Math.min(...finalHeights(simulation))
-    expect(violationUntil(simulation, 110), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
-    // Ten seconds after message loss ends, all nodes have converged. From then on, every block
-    // interval must produce a final block.
-    const together = Math.min(...finalHeights(simulation))
-    expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
-    expect(violationUntil(simulation, 160), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
-    expect(eventKinds, `seed ${seed}`).not.toContain('leaked')
-    expect(Math.min(...finalHeights(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
-  })
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])(
+    'stays safe in any partition that is shorter than the leak period (seed %i)',
+    seed => {
+      const eventKinds: string[] = []
+      const simulation = createRoom({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
+      Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => eventKinds.push(kind) })
+      simulation.runUntil(at(20))
+      const left = [0, 1, 2, 3, 4, 5, 6].filter(node => ((seed * 37) >> node) % 2 === 1)
+      const cut = simulation.partition(left)
+      simulation.runUntil(at(20 + (LEAK_MS - 8000) / 1000))
+      simulation.heal(cut)
+      const apart = Math.min(...finalHeights(simulation))
+      expect(violationUntil(simulation, 110), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
+      // Ten seconds after message loss ends, all nodes have converged. From then on, every block
+      // interval must produce a final block.
+      const together = Math.min(...finalHeights(simulation))
+      expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
+      expect(violationUntil(simulation, 160), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
+      expect(eventKinds, `seed ${seed}`).not.toContain('leaked')
+      expect(Math.min(...finalHeights(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
+    }
+  )
 
   it('lets only the majority continue in a long partition, whereas the older one-third rule forks (S1)', () => {
     const apart = (rules: number): string | null => {
@@ -147,27 +158,34 @@ describe('inactivity leak (R12)', () => {
     const cut = simulation.partition([0])
     simulation.runUntil(at(200))
     const alone = simulation.nodes[0]!.core
-    expect(alone.head().height, 'the isolated node has waited longer than the leak period').toBeGreaterThan(alone.tree.final.height + LEAK_HEIGHTS + 4)
+    expect(alone.head().height, 'the isolated node has waited longer than the leak period').toBeGreaterThan(
+      alone.tree.final.height + LEAK_HEIGHTS + 4
+    )
     expect(finalHeights(simulation)[1]! - finalHeights(simulation)[0]!).toBeGreaterThan(60)
     simulation.heal(cut)
     simulation.runUntil(at(240))
     expect(Math.max(...finalHeights(simulation)) - finalHeights(simulation)[0]!).toBeLessThanOrEqual(1)
   })
 
-  it.each([1, 2, 3, 4])('does not fork when a partition heals just after one side has started to leak (seed %i)', seed => {
-    const begun = new Set<boolean>()
-    // Three of five nodes are not a quorum, and two of five are more than a third.
-    const simulation = createRoom({ seed, nodes: 5, rules: STATE_VERSION })
-    Object.assign(simulation.observer, { event: (node: number, { kind }: { kind: string }) => (kind === 'leaked' ? begun.add(node < 2) : undefined) })
-    simulation.runUntil(at(20))
-    const cut = simulation.partition([0, 1])
-    // One side is offline for a while, so that the other side leaks first.
-    for (const asleep of seed % 2 === 1 ? [0, 1] : [2, 3, 4]) simulation.crash(asleep, 12_000, 'kept')
-    let now = 20_000
-    while (begun.size === 0 && now < 300_000) simulation.runUntil(SIM_EPOCH_MS + (now += 20))
-    expect(begun.size, `seed ${seed}: only one side has leaked`).toBe(1)
-    simulation.heal(cut)
-    expect(violationUntil(simulation, 240), `seed ${seed}`).toBeNull()
-    expect(Math.min(...finalHeights(simulation)), `seed ${seed}`).toBeGreaterThan(8 + LEAK_HEIGHTS)
-  })
+  it.each([1, 2, 3, 4])(
+    'does not fork when a partition heals just after one side has started to leak (seed %i)',
+    seed => {
+      const begun = new Set<boolean>()
+      // Three of five nodes are not a quorum, and two of five are more than a third.
+      const simulation = createRoom({ seed, nodes: 5, rules: STATE_VERSION })
+      Object.assign(simulation.observer, {
+        event: (node: number, { kind }: { kind: string }) => (kind === 'leaked' ? begun.add(node < 2) : undefined)
+      })
+      simulation.runUntil(at(20))
+      const cut = simulation.partition([0, 1])
+      // One side is offline for a while, so that the other side leaks first.
+      for (const asleep of seed % 2 === 1 ? [0, 1] : [2, 3, 4]) simulation.crash(asleep, 12_000, 'kept')
+      let now = 20_000
+      while (begun.size === 0 && now < 300_000) simulation.runUntil(SIM_EPOCH_MS + (now += 20))
+      expect(begun.size, `seed ${seed}: only one side has leaked`).toBe(1)
+      simulation.heal(cut)
+      expect(violationUntil(simulation, 240), `seed ${seed}`).toBeNull()
+      expect(Math.min(...finalHeights(simulation)), `seed ${seed}`).toBeGreaterThan(8 + LEAK_HEIGHTS)
+    }
+  )
 })

@@ -74,13 +74,15 @@ it.each([4, 13, 26])('does not ask validators to abstain just because new valida
       simulation.restart(visitor)
       simulation.runUntil(simulation.now + 40 * (seed % 7))
     }
-    const validatorCount = (): number => simulation.nodes[1]!.core.rounds.setAt(simulation.nodes[1]!.core.tree.final.height + 1)?.weights.size ?? 0
+    const validatorCount = (): number =>
+      simulation.nodes[1]!.core.rounds.setAt(simulation.nodes[1]!.core.tree.final.height + 1)?.weights.size ?? 0
     const end = simulation.now + 12_000
     let maxValidators = 0
     while (simulation.now < end) {
       simulation.runUntil(simulation.now + 20)
       maxValidators = Math.max(maxValidators, validatorCount())
-      for (const visitor of visitors) expect(simulation.nodes[visitor]!.core.rounds.abstention, `${family}, node ${visitor}`).toBeNull()
+      for (const visitor of visitors)
+        expect(simulation.nodes[visitor]!.core.rounds.abstention, `${family}, node ${visitor}`).toBeNull()
     }
     expect(maxValidators).toBe(5)
   }
@@ -95,7 +97,10 @@ it('reports that it is waiting for an authority that went offline during a recov
     while (!condition() && simulation.now < end) simulation.runUntil(simulation.now + 20)
     expect(condition()).toBe(true)
   }
-  until(() => core(1).rounds.setAt(core(1).tree.final.height + 1)?.weights.size === 5 && simulation.now > SIM_EPOCH_MS + 20_000)
+  until(
+    () =>
+      core(1).rounds.setAt(core(1).tree.final.height + 1)?.weights.size === 5 && simulation.now > SIM_EPOCH_MS + 20_000
+  )
   // These two validators leave without a goodbye.
   for (const sleeper of [3, 4]) simulation.crash(sleeper, null)
   until(() => [1, 2].every(node => core(node).rounds.abstention !== null))

@@ -11,7 +11,10 @@ import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 function createRoom(family: string, nodes: number): Simulation {
-  return new Simulation({ ...STANDARD, ...FAULT_FREE, seed: 1, family, nodes, heartbeatTtl: 16, transfersPerMinute: 0, socialPerMinute: 0 }, platform)
+  return new Simulation(
+    { ...STANDARD, ...FAULT_FREE, seed: 1, family, nodes, heartbeatTtl: 16, transfersPerMinute: 0, socialPerMinute: 0 },
+    platform
+  )
 }
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finalHeightOf = ({ nodes }: Simulation): number => nodes.at(-1)!.core.tree.final.height

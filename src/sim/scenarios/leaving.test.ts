@@ -76,36 +76,44 @@ describe.each(Object.entries(DEPARTURES))('visitors who %s', (way, leave) => {
     expect(untilFinal(2)).toBeLessThan(8000)
   })
 
-  it(way === 'vanish' ? 'pause the room until the operator forces a restart when they all leave together' : 'do not stall the room when they all leave together', () => {
-    const { simulation, final, pass, untilFinal } = openRoom(4, 4)
-    pass(60_000)
-    for (const node of [1, 2, 3, 4]) leave(simulation, node)
-    pass(5000)
-    simulation.restart(5)
-    if (way === 'vanish') {
-      const pausedAt = final()
-      pass(150_000)
-      expect(final()).toBe(pausedAt)
-      simulation.submit(0, { kind: 'reanchor' })
+  it(
+    way === 'vanish'
+      ? 'pause the room until the operator forces a restart when they all leave together'
+      : 'do not stall the room when they all leave together',
+    () => {
+      const { simulation, final, pass, untilFinal } = openRoom(4, 4)
+      pass(60_000)
+      for (const node of [1, 2, 3, 4]) leave(simulation, node)
+      pass(5000)
+      simulation.restart(5)
+      if (way === 'vanish') {
+        const pausedAt = final()
+        pass(150_000)
+        expect(final()).toBe(pausedAt)
+        simulation.submit(0, { kind: 'reanchor' })
+      }
+      expect(untilFinal(3)).toBeLessThan(10_000)
     }
-    expect(untilFinal(3)).toBeLessThan(10_000)
-  })
+  )
 })
 
-it.each([1, 2, 3, 4, 5, 6])('resumes promptly after the server restarts in the middle of a recovery call (seed %i)', seed => {
-  const { simulation, pass, untilFinal } = openRoom(seed, 4)
-  pass(60_000)
-  for (const node of [3, 4]) simulation.crash(node, null)
-  // By the time of at least one of these restarts, the remaining validators have signed
-  // abstentions.
-  for (let again = 0; again < 3; again++) {
-    pass(2500 + 700 * seed)
-    simulation.crash(0, null)
-    pass(500)
-    simulation.restart(0)
+it.each([1, 2, 3, 4, 5, 6])(
+  'resumes promptly after the server restarts in the middle of a recovery call (seed %i)',
+  seed => {
+    const { simulation, pass, untilFinal } = openRoom(seed, 4)
+    pass(60_000)
+    for (const node of [3, 4]) simulation.crash(node, null)
+    // By the time of at least one of these restarts, the remaining validators have signed
+    // abstentions.
+    for (let again = 0; again < 3; again++) {
+      pass(2500 + 700 * seed)
+      simulation.crash(0, null)
+      pass(500)
+      simulation.restart(0)
+    }
+    expect(untilFinal(2)).toBeLessThan(30_000)
   }
-  expect(untilFinal(2)).toBeLessThan(30_000)
-})
+)
 
 it('removes a permanently offline server from the validator set, after which three of the four visitors are a quorum', () => {
   const { simulation, pass } = openRoom(5, 4)

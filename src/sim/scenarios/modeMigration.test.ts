@@ -42,7 +42,8 @@ describe('changing the mode of midnight twice on a running chain', () => {
         event(node, event) {
           const { final } = simulation.nodes[node]!.core.tree
           if (event.kind === 'final') modes.set(final.height, final.state!.config.mode)
-          if (event.kind === 'proposed') proposers.set(event.height, (proposers.get(event.height) ?? new Set()).add(node))
+          if (event.kind === 'proposed')
+            proposers.set(event.height, (proposers.get(event.height) ?? new Set()).add(node))
         }
       }
     )
@@ -63,7 +64,8 @@ describe('changing the mode of midnight twice on a running chain', () => {
     expect(heights.at(-1)! - changes[1]!).toBeGreaterThan(10)
     for (const { core } of honest) expect(core.tree.final.height).toBeGreaterThanOrEqual(heights.at(-1)! - 1)
     // In leader mode only the leader proposes. In both parallel modes every node does.
-    const proposerCounts = (from: number, to: number) => [...proposers].filter(([height]) => height > from + 1 && height < to).map(([, nodes]) => nodes.size)
+    const proposerCounts = (from: number, to: number) =>
+      [...proposers].filter(([height]) => height > from + 1 && height < to).map(([, nodes]) => nodes.size)
     if (byzantine === 0) expect(Math.max(...proposerCounts(0, changes[0]!))).toBe(1)
     expect(Math.min(...proposerCounts(changes[0]!, heights.at(-1)!))).toBeGreaterThanOrEqual(honest.length)
   })

@@ -14,7 +14,10 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
 
 describe('node outages', () => {
   it('a node that returns over slow links catches up with a chain that grows by two blocks a second', () => {
-    const simulation = new Simulation(faultFreeScenario({ seed: 3, nodes: 5, byzantine: 0, blockIntervalMs: 500, slotMs: 600, transfersPerMinute: 0 }), platform)
+    const simulation = new Simulation(
+      faultFreeScenario({ seed: 3, nodes: 5, byzantine: 0, blockIntervalMs: 500, slotMs: 600, transfersPerMinute: 0 }),
+      platform
+    )
     const pass = (ms: number) => simulation.runUntil(simulation.now + ms)
     const behind = () => Math.max(...finalHeights(simulation)) - finalHeights(simulation)[4]!
     pass(20_000)
@@ -53,22 +56,32 @@ describe('node outages', () => {
 
   it('S7, S8, L4: a fault-free run never waits for a timer, and starting from a snapshot matches a replay from genesis', () => {
     for (const nodes of [1, 4, 10]) {
-      const simulation = new Simulation(faultFreeScenario({ seed: 1, nodes, virtualMs: nodes === 4 ? 180_000 : 60_000 }), platform)
+      const simulation = new Simulation(
+        faultFreeScenario({ seed: 1, nodes, virtualMs: nodes === 4 ? 180_000 : 60_000 }),
+        platform
+      )
       const { minFinalHeight } = simulation.run()
       expect(minFinalHeight).toBeGreaterThanOrEqual(nodes === 4 ? 85 : 27)
-      if (nodes === 4) for (const node of simulation.nodes) expect(node.store.peek()?.snapshot?.height).toBeGreaterThanOrEqual(64)
+      if (nodes === 4)
+        for (const node of simulation.nodes) expect(node.store.peek()?.snapshot?.height).toBeGreaterThanOrEqual(64)
     }
   })
 
   it('L2: transfers from honest senders are final within a few heights', () => {
-    const simulation = new Simulation(faultFreeScenario({ seed: 2, transfersPerMinute: 60, virtualMs: 150_000 }), platform)
+    const simulation = new Simulation(
+      faultFreeScenario({ seed: 2, transfersPerMinute: 60, virtualMs: 150_000 }),
+      platform
+    )
     simulation.run()
     expect(simulation.inclusion.included).toBeGreaterThan(50)
     expect(simulation.inclusion.slowest).toBeLessThanOrEqual(3)
   })
 
-  it('L2: a reconnected node\'s transactions reach the only proposer, although that peer left its requests unanswered (seed 2117302)', () => {
-    const simulation = new Simulation({ ...STANDARD, seed: 2_117_302, family: 'vision', nodes: 4, byzantine: 1 }, platform)
+  it("L2: a reconnected node's transactions reach the only proposer, although that peer left its requests unanswered (seed 2117302)", () => {
+    const simulation = new Simulation(
+      { ...STANDARD, seed: 2_117_302, family: 'vision', nodes: 4, byzantine: 1 },
+      platform
+    )
     simulation.run()
     expect(simulation.inclusion.included).toBeGreaterThan(10)
   })
@@ -101,7 +114,9 @@ describe('node outages', () => {
     expect(simulation.nodes[0]!.core.head().hash).not.toBe(simulation.nodes[2]!.core.head().hash)
     simulation.heal(partition)
     simulation.runUntil(SIM_EPOCH_MS + 160_000)
-    expect(Math.min(...finalHeights(simulation))).toBeGreaterThan(Math.max(...finalsBefore.map(entry => entry.height)) + 10)
+    expect(Math.min(...finalHeights(simulation))).toBeGreaterThan(
+      Math.max(...finalsBefore.map(entry => entry.height)) + 10
+    )
     for (const entry of finalsBefore) expect(simulation.checkers.hashAt(entry.height)).toBe(entry.hash)
   })
 
@@ -116,7 +131,10 @@ describe('node outages', () => {
 
   it('L3: a node that restarts with its only reachable peer catches up within two slots, without waiting for a presence message', () => {
     const waits = Array.from({ length: 5 }, (_, i) => {
-      const simulation = new Simulation(faultFreeScenario({ seed: i + 1, nodes: 7, byzantine: 0, blockIntervalMs: 1000, slotMs: 1000 }), platform)
+      const simulation = new Simulation(
+        faultFreeScenario({ seed: i + 1, nodes: 7, byzantine: 0, blockIntervalMs: 1000, slotMs: 1000 }),
+        platform
+      )
       const crashAt = (node: number, ms: number): void => {
         simulation.runUntil(SIM_EPOCH_MS + ms)
         simulation.crash(node, null)
@@ -133,7 +151,8 @@ describe('node outages', () => {
       simulation.runUntil((now += 300))
       simulation.restart(6)
       const since = now
-      while (finalHeights(simulation)[6]! < finalHeights(simulation)[1]! - 1 && now < since + 10_000) simulation.runUntil((now += 50))
+      while (finalHeights(simulation)[6]! < finalHeights(simulation)[1]! - 1 && now < since + 10_000)
+        simulation.runUntil((now += 50))
       return now - since
     }).sort((a, b) => a - b)
     expect(waits[2], `ms: ${waits.join(', ')}`).toBeLessThanOrEqual(2000)

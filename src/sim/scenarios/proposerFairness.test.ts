@@ -24,9 +24,14 @@ const AGENTS = 7
 const CHI_SQUARED_CRITICAL = 22.46
 
 function countBlocksPerAgent(family: string, mode: number): number[] {
-  const network = createNetwork(AGENTS, { heartbeatTtl: 2 * HEIGHTS, config: familyModule(family)!.defaultConfig(mode) })
+  const network = createNetwork(AGENTS, {
+    heartbeatTtl: 2 * HEIGHTS,
+    config: familyModule(family)!.defaultConfig(mode)
+  })
   const rules = { ...network.rules, vrf: MODEL_VRF }
-  const signers: Signer[] = Array.from({ length: AGENTS }, (_, i) => createSigner(taggedHash('test-key', u32le(i)), nodeFastSign, MODEL_VRF))
+  const signers: Signer[] = Array.from({ length: AGENTS }, (_, i) =>
+    createSigner(taggedHash('test-key', u32le(i)), nodeFastSign, MODEL_VRF)
+  )
   const wins = signers.map(() => 0)
   let { hashBytes, state } = network.tree.final
   for (let height = 1; height <= HEIGHTS; height++) {
@@ -34,7 +39,15 @@ function countBlocksPerAgent(family: string, mode: number): number[] {
     const familyRules = rules.familyOf(state!)
     const turns = signers.map(({ publicKey }) => familyRules.turnOf(state!, publicKey, clock))
     const first = turns.findIndex(turn => turn?.rank === 0)
-    const built = buildBlock(rules, state!, hashBytes, signers[first]!, turns[first]!, familyRules.timestamp(state!, turns[first]!, clock.anchor), [])
+    const built = buildBlock(
+      rules,
+      state!,
+      hashBytes,
+      signers[first]!,
+      turns[first]!,
+      familyRules.timestamp(state!, turns[first]!, clock.anchor),
+      []
+    )
     wins[first]!++
     hashBytes = blockHash(network.networkId, built.header)
     state = built.state

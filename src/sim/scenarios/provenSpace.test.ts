@@ -22,7 +22,17 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
  * @returns the violated invariant, or null
  */
 function runClaimantAttack(rules: number | undefined, family: string): string | null {
-  const { scenario, plan } = attackRun({ behaviour: 'claimant', seed: 1, mode: 0, nodes: 4, byzantine: 1, virtualMs: 180_000, leaks: false, rules, family })
+  const { scenario, plan } = attackRun({
+    behaviour: 'claimant',
+    seed: 1,
+    mode: 0,
+    nodes: 4,
+    byzantine: 1,
+    virtualMs: 180_000,
+    leaks: false,
+    rules,
+    family
+  })
   try {
     new Simulation(scenario, platform, {}, plan).run()
     return null
@@ -38,7 +48,14 @@ it('a false claim of space stalls a room that weights votes by claims, but not o
 
 it('vote weights follow the space that each node stores (1 : 1 : 1 : 4)', () => {
   const scenario: Scenario = {
-    ...faultFreeScenario({ seed: 4, membership: MEMBERSHIP_SPACE, plots: true, byzantine: 1, liarLeaves: 1024, liars: ['gate'] }),
+    ...faultFreeScenario({
+      seed: 4,
+      membership: MEMBERSHIP_SPACE,
+      plots: true,
+      byzantine: 1,
+      liarLeaves: 1024,
+      liars: ['gate']
+    }),
     crashMilli: 20
   }
   const simulation = new Simulation(scenario, platform, {})
@@ -50,5 +67,13 @@ it('vote weights follow the space that each node stores (1 : 1 : 1 : 4)', () => 
 })
 
 it('a room weighted by space tolerates every kind of fault and one Byzantine node of four (seed 1)', () => {
-  expect(violatedInvariant(platform, { seed: 1, membership: MEMBERSHIP_SPACE, plots: true, virtualMs: 400_000, healAtMs: 300_000 })).toBeNull()
+  expect(
+    violatedInvariant(platform, {
+      seed: 1,
+      membership: MEMBERSHIP_SPACE,
+      plots: true,
+      virtualMs: 400_000,
+      healAtMs: 300_000
+    })
+  ).toBeNull()
 })

@@ -19,7 +19,8 @@ function votingRoom(count: number, changes = {}, spareNodes = 0) {
 }
 
 const pauseAt = (room, node) => pauseView(room.core(node), room.sim.now, () => 'name')
-const expectOneChain = (room, nodes) => expect(Math.max(...nodes.map(room.height)) - Math.min(...nodes.map(room.height))).toBeLessThanOrEqual(1)
+const expectOneChain = (room, nodes) =>
+  expect(Math.max(...nodes.map(room.height)) - Math.min(...nodes.map(room.height))).toBeLessThanOrEqual(1)
 
 describe('a server that is partitioned from the majority', () => {
   it('pauses during the partition, lists the missing validators, and then catches up', () => {
@@ -112,15 +113,29 @@ describe('recovery modes', () => {
   it.each([
     [4, 1],
     [7, 2]
-  ])('an invited room of %i tolerates %i Byzantine validators that abstain on one side and vote on the other', (members, byzantine) => {
-    const nodes = members + byzantine
-    const plan = range(members - byzantine, nodes - 1).map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
-    const room = defaultRoom(nodes, { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4, byzantine, clones: byzantine }, plan)
-    room.pass(15)
-    room.sim.partition([0, ...range(members - byzantine, members - 1)])
-    expect(room.blockCountDelta(1, 30)).toBeGreaterThan(5)
-    expect(room.checkpoints).toEqual([])
-  })
+  ])(
+    'an invited room of %i tolerates %i Byzantine validators that abstain on one side and vote on the other',
+    (members, byzantine) => {
+      const nodes = members + byzantine
+      const plan = range(members - byzantine, nodes - 1).map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
+      const room = defaultRoom(
+        nodes,
+        {
+          visitors: false,
+          membership: MEMBERSHIP_INVITED,
+          heartbeatTtl: 16,
+          minCommittee: 4,
+          byzantine,
+          clones: byzantine
+        },
+        plan
+      )
+      room.pass(15)
+      room.sim.partition([0, ...range(members - byzantine, members - 1)])
+      expect(room.blockCountDelta(1, 30)).toBeGreaterThan(5)
+      expect(room.checkpoints).toEqual([])
+    }
+  )
 
   it('a peer that claims to be one block ahead does not hold up recovery', () => {
     const plan = [
@@ -160,16 +175,23 @@ describe('a restarted authority', () => {
     let isLossy = true
     // Node 1 stays in round HEIGHT. The server votes in the next round but cannot prove it later.
     const isLost = (to, { kind, value }) => {
-      const height = (kind === 'announce' ? value.header.height : ['vote', 'certificate'].includes(kind) && value.height) || 0
+      const height =
+        (kind === 'announce' ? value.header.height : ['vote', 'certificate'].includes(kind) && value.height) || 0
       if (!isLossy || height < HEIGHT || to > 1) return false
       if (to === 1) return kind !== 'announce' || height > HEIGHT
-      return height === HEIGHT ? kind !== 'announce' || value.header.rank === 0 : kind === 'vote' && value.kind === VOTE_FINALISE
+      return height === HEIGHT
+        ? kind !== 'announce' || value.header.rank === 0
+        : kind === 'vote' && value.kind === VOTE_FINALISE
     }
     const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
     const room = defaultRoom(4, { seed, latencyMs: [20, 40] }, [], {
       randomFor: () => room.sim.network.random,
       withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= HEIGHT - 1,
-      intercept: (_from, to, { reading }) => ({ ...untouched, random: room.sim.network.random, isLost: isLost(to, reading.decoded.value) })
+      intercept: (_from, to, { reading }) => ({
+        ...untouched,
+        random: room.sim.network.random,
+        isLost: isLost(to, reading.decoded.value)
+      })
     })
     room.join([1, 2, 3])
     for (let step = 0; step < 3000 && room.height(2) <= HEIGHT; step++) room.pass(0.02)
@@ -204,7 +226,7 @@ describe('a room whose server has stopped', () => {
   })
 })
 
-it('applies a pending checkpoint before counting the old validator set\'s votes for the block that carries it', () => {
+it("applies a pending checkpoint before counting the old validator set's votes for the block that carries it", () => {
   const room = votingRoom(4)
   // Advance to a time between two blocks.
   room.pass(1)
@@ -223,11 +245,19 @@ it('applies a pending checkpoint before counting the old validator set\'s votes 
   expect(lagging.rounds.setAt(carrier.height).total).toBe(4)
 
   const gossip = (kind, value) => room.sim.give(3, { type: 'gossip', from: '0', message: { kind, value } })
-  const announce = ({ header, signature }, body) => gossip('announce', { header, signature, parentCertificate: [], body })
+  const announce = ({ header, signature }, body) =>
+    gossip('announce', { header, signature, parentCertificate: [], body })
   announce(first, [])
   for (const block of [...above, carrier]) announce(block, [block.transactions])
   for (const node of [1, 2, 3])
-    gossip('vote', signVote(server.networkId, { kind: VOTE_FINALISE, height: carrier.height, hash: carrier.hashBytes }, room.sim.nodes[node].signer))
+    gossip(
+      'vote',
+      signVote(
+        server.networkId,
+        { kind: VOTE_FINALISE, height: carrier.height, hash: carrier.hashBytes },
+        room.sim.nodes[node].signer
+      )
+    )
   announce(first, [first.transactions])
   expect(lagging.tree.final.hash).toBe(target.hash)
 })

@@ -16,7 +16,15 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
 const NODES = 5
 
 function createRoom(seed: number): Simulation {
-  const scenario: Scenario = { ...STANDARD, ...FAULT_FREE, rules: STATE_VERSION, seed, nodes: NODES, virtualMs: 600_000, heartbeatTtl: 12 }
+  const scenario: Scenario = {
+    ...STANDARD,
+    ...FAULT_FREE,
+    rules: STATE_VERSION,
+    seed,
+    nodes: NODES,
+    virtualMs: 600_000,
+    heartbeatTtl: 12
+  }
   return new Simulation(scenario, platform)
 }
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
@@ -84,32 +92,35 @@ describe('recovery checkpoint', () => {
     [2, 180],
     [3, 600]
   ] as const
-  it.each(stalls)('restarts the room however long it has stalled, and returning nodes catch up (seed %i, stall of %i s)', (seed, stall) => {
-    const simulation = createRoom(seed)
-    simulation.runUntil(at(30))
-    for (const gone of [2, 3, 4]) simulation.crash(gone, null)
-    simulation.runUntil(at(30 + stall))
-    simulation.submit(0, { kind: 'reanchor' })
-    simulation.runUntil(at(32 + stall))
-    const [anchored] = finalHeights(simulation)
-    simulation.runUntil(at(90 + stall))
-    expect(finalHeights(simulation)[0], `stalled for ${stall} s`).toBeGreaterThan(anchored! + 20)
-    const penalties: string[] = []
-    for (const back of [2, 3, 4]) {
-      simulation.restart(back)
-      const { core } = simulation.nodes[back]!
-      const handle = core.handle.bind(core)
-      core.handle = (input, now) => {
-        const effects = handle(input, now)
-        for (const effect of effects) if (effect.type === 'penalise') penalties.push(effect.reason)
-        return effects
+  it.each(stalls)(
+    'restarts the room however long it has stalled, and returning nodes catch up (seed %i, stall of %i s)',
+    (seed, stall) => {
+      const simulation = createRoom(seed)
+      simulation.runUntil(at(30))
+      for (const gone of [2, 3, 4]) simulation.crash(gone, null)
+      simulation.runUntil(at(30 + stall))
+      simulation.submit(0, { kind: 'reanchor' })
+      simulation.runUntil(at(32 + stall))
+      const [anchored] = finalHeights(simulation)
+      simulation.runUntil(at(90 + stall))
+      expect(finalHeights(simulation)[0], `stalled for ${stall} s`).toBeGreaterThan(anchored! + 20)
+      const penalties: string[] = []
+      for (const back of [2, 3, 4]) {
+        simulation.restart(back)
+        const { core } = simulation.nodes[back]!
+        const handle = core.handle.bind(core)
+        core.handle = (input, now) => {
+          const effects = handle(input, now)
+          for (const effect of effects) if (effect.type === 'penalise') penalties.push(effect.reason)
+          return effects
+        }
       }
+      simulation.runUntil(at(120 + stall))
+      expect(penalties, 'no honest peer is penalised').toEqual([])
+      const now = finalHeights(simulation)
+      expect(Math.max(...now) - Math.min(...now), `back after ${stall} s`).toBeLessThanOrEqual(1)
     }
-    simulation.runUntil(at(120 + stall))
-    expect(penalties, 'no honest peer is penalised').toEqual([])
-    const now = finalHeights(simulation)
-    expect(Math.max(...now) - Math.min(...now), `back after ${stall} s`).toBeLessThanOrEqual(1)
-  })
+  )
 
   it('recovers when the authority lacks the tentative chain and then loses its checkpoint in a crash', () => {
     const simulation = createRoom(6)
@@ -119,7 +130,9 @@ describe('recovery checkpoint', () => {
     simulation.restart(0)
     simulation.runUntil(at(103))
     const [stalledHeight] = finalHeights(simulation)
-    expect(simulation.nodes[1]!.core.head().height, 'precondition: the authority is behind its peer').toBeGreaterThan(simulation.nodes[0]!.core.head().height)
+    expect(simulation.nodes[1]!.core.head().height, 'precondition: the authority is behind its peer').toBeGreaterThan(
+      simulation.nodes[0]!.core.head().height
+    )
     simulation.submit(0, { kind: 'reanchor' })
     simulation.runUntil(at(103) + 60)
     simulation.crash(0, 1000, 'lost')
@@ -155,7 +168,11 @@ describe('recovery checkpoint', () => {
     store.castVote = (row, blocks, now, takesMs) =>
       row.height > silentUpTo
         ? castVote(row, blocks, now, takesMs)
-        : { outcome: { ok: false, code: 'below-watermark', existing: null, closedUpTo: row.height }, number: 0, doneAt: now + takesMs }
+        : {
+            outcome: { ok: false, code: 'below-watermark', existing: null, closedUpTo: row.height },
+            number: 0,
+            doneAt: now + takesMs
+          }
     simulation.restart(lone)
     simulation.runUntil(at(90))
     for (const { core } of simulation.nodes) {
@@ -167,18 +184,21 @@ describe('recovery checkpoint', () => {
     expect(Math.min(...finalHeights(simulation))).toBeGreaterThan(silentUpTo + 20)
   })
 
-  it.each([2, 3, 6])('prevents a returning quorum of the old validator set from finalising a different chain (S1), seed %i', seed => {
-    const simulation = createRoom(seed)
-    simulation.runUntil(at(30))
-    for (const gone of [1, 2, 3, 4]) simulation.crash(gone, null)
-    simulation.runUntil(at(150 + 3 * seed))
-    simulation.submit(0, { kind: 'reanchor' })
-    simulation.runUntil(at(200 + 20 * seed))
-    for (const back of [1, 2, 3, 4]) simulation.restart(back)
-    simulation.runUntil(at(240 + 20 * seed))
-    const now = finalHeights(simulation)
-    expect(Math.max(...now) - Math.min(...now), `seed ${seed}: ${now.join(' ')}`).toBeLessThanOrEqual(1)
-  })
+  it.each([2, 3, 6])(
+    'prevents a returning quorum of the old validator set from finalising a different chain (S1), seed %i',
+    seed => {
+      const simulation = createRoom(seed)
+      simulation.runUntil(at(30))
+      for (const gone of [1, 2, 3, 4]) simulation.crash(gone, null)
+      simulation.runUntil(at(150 + 3 * seed))
+      simulation.submit(0, { kind: 'reanchor' })
+      simulation.runUntil(at(200 + 20 * seed))
+      for (const back of [1, 2, 3, 4]) simulation.restart(back)
+      simulation.runUntil(at(240 + 20 * seed))
+      const now = finalHeights(simulation)
+      expect(Math.max(...now) - Math.min(...now), `seed ${seed}: ${now.join(' ')}`).toBeLessThanOrEqual(1)
+    }
+  )
 
   it('forks the room when it is forced during a partition, which is why only an operator may force it', () => {
     const scenario: Scenario = { ...STANDARD, ...FAULT_FREE, seed: 5, nodes: NODES, virtualMs: 600_000 }

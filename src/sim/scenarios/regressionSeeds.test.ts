@@ -16,16 +16,49 @@ const REGRESSIONS = [
   ['S3: a Byzantine node is the first to assemble a certificate', 'vision', 20364],
   ['S3: a Byzantine node is the first to assemble a certificate, late in the run', 'vision', 20857],
   ['L2: a transfer with an already used nonce is expected to become final', 'midnight', 20128],
-  ['S3: a partitioned authority restored from an old backup checkpoints a block that the other nodes have passed', 'midnight', 70002, 7],
-  ['L1: after a checkpoint by a restored authority, the other nodes all wait for the one deciding node', 'midnight', 72020, 7],
-  ['S1: an authority that lost its storage checkpoints a height again while the holder of its first checkpoint is partitioned', 'chaos', 74009, 7],
-  ['L1: the authority waits indefinitely for missing nodes while the abstentions that it needs expire', 'vision', 75116, 7],
+  [
+    'S3: a partitioned authority restored from an old backup checkpoints a block that the other nodes have passed',
+    'midnight',
+    70002,
+    7
+  ],
+  [
+    'L1: after a checkpoint by a restored authority, the other nodes all wait for the one deciding node',
+    'midnight',
+    72020,
+    7
+  ],
+  [
+    'S1: an authority that lost its storage checkpoints a height again while the holder of its first checkpoint is partitioned',
+    'chaos',
+    74009,
+    7
+  ],
+  [
+    'L1: the authority waits indefinitely for missing nodes while the abstentions that it needs expire',
+    'vision',
+    75116,
+    7
+  ],
   ['L2: a busy agent never forwards its transactions when blocks take 10 s', 'midnight', 20026, null, 10_000],
   ['L2: a busy agent never forwards its transactions when blocks take 10 s', 'spacetime', 20025, null, 10_000],
-  ['S1: an authority that voted at greater heights before a restart checkpoints alone while a larger set continues', 'vision', 20128],
+  [
+    'S1: an authority that voted at greater heights before a restart checkpoints alone while a larger set continues',
+    'vision',
+    20128
+  ],
   ['a forgotten checkpoint is treated as valid after votes have finalised its block', 'vision', 20050]
 ] as const
 
 it.each(REGRESSIONS)('avoids the bug "%s" (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
-  expect(violatedInvariant(platform, { family, seed, ...(rules && { rules }), blockIntervalMs, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
+  expect(
+    violatedInvariant(platform, {
+      family,
+      seed,
+      ...(rules && { rules }),
+      blockIntervalMs,
+      virtualMs: 600_000,
+      healAtMs: 420_000
+    })
+  ).toBeNull()
 })

@@ -28,7 +28,16 @@ describe('a reorganisation', () => {
     () => {
       const reorgs: { node: number; at: number; event: Extract<CoreEvent, { kind: 'reorg' }> }[] = []
       const simulation = new Simulation(
-        { ...STANDARD, ...FAULT_FREE, ...NO_AUTHORITY, seed: 5, nodes: 4, transfersPerMinute: 0, socialPerMinute: 0, virtualMs: 180_000 },
+        {
+          ...STANDARD,
+          ...FAULT_FREE,
+          ...NO_AUTHORITY,
+          seed: 5,
+          nodes: 4,
+          transfersPerMinute: 0,
+          socialPerMinute: 0,
+          virtualMs: 180_000
+        },
         { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache },
         {
           event: (node, event, now) => {
@@ -52,7 +61,11 @@ describe('a reorganisation', () => {
       const transfersOf = (node: number): bigint[] => {
         const { core } = simulation.nodes[node]!
         const amounts: bigint[] = []
-        for (let entry: BlockEntry | undefined = core.head(); entry !== undefined && entry.height > 0; entry = core.tree.get(entry.parent))
+        for (
+          let entry: BlockEntry | undefined = core.head();
+          entry !== undefined && entry.height > 0;
+          entry = core.tree.get(entry.parent)
+        )
           for (const { kind, payload } of entry.transactions ?? []) {
             const transfer = kind === TX_TRANSFER ? decode(TransferPayload, payload) : null
             if (transfer?.ok === true) amounts.push(transfer.value.amount)
@@ -65,7 +78,10 @@ describe('a reorganisation', () => {
 
       // Parallel proposals also cause reorganisations within each half. Only those after healing
       // matter here.
-      const reorgsAfterHealing = reorgs.filter(({ at, event }) => at >= PARTITION_END_MS && event.ancestorHeight >= common - 1 && event.ancestorHeight < heads[0]!.height)
+      const reorgsAfterHealing = reorgs.filter(
+        ({ at, event }) =>
+          at >= PARTITION_END_MS && event.ancestorHeight >= common - 1 && event.ancestorHeight < heads[0]!.height
+      )
       const losers = [...new Set(reorgsAfterHealing.map(({ node }) => node))].sort()
       expect(['0,1', '2,3']).toContain(losers.join())
       for (const { event } of reorgsAfterHealing) expect(event.depth).toBeGreaterThan(0)

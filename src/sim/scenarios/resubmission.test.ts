@@ -30,7 +30,8 @@ it('resubmits only the transfers that the surviving chain lacks, after their non
   }
   function run(seconds) {
     pass(seconds)
-    for (const { hash, bytes } of sim.nodes[0].store.range(1, 1000)) if (!blocks.has(hash)) blocks.set(hash, decodeTrusted(Block, bytes))
+    for (const { hash, bytes } of sim.nodes[0].store.range(1, 1000))
+      if (!blocks.has(hash)) blocks.set(hash, decodeTrusted(Block, bytes))
   }
   const pay = amount => sim.submit(1, transferOf(core(2).publicKey, amount))
   const transfers = async () => (await readOwnHistory(node)).transactions.filter(({ kind }) => kind === TX_TRANSFER)
@@ -44,7 +45,9 @@ it('resubmits only the transfers that the surviving chain lacks, after their non
   run(30)
   sim.submit(0, { kind: 'reanchor' })
   run(20)
-  const stored = new Map(sim.nodes[1].store.range(1, 1000).map(({ hash, bytes }) => [hash, decodeTrusted(Block, bytes)]))
+  const stored = new Map(
+    sim.nodes[1].store.range(1, 1000).map(({ hash, bytes }) => [hash, decodeTrusted(Block, bytes)])
+  )
   const discarded = await readOwnHistory({ core: core(1), block: async hash => stored.get(hash) ?? null })
   expect(discarded.transactions).toHaveLength(MAX_RESUBMITTED + 3)
 
@@ -59,7 +62,11 @@ it('resubmits only the transfers that the surviving chain lacks, after their non
   const result = await resubmit(node, discarded)
   expect(result).toEqual({
     ok: true,
-    value: { resubmitted: MAX_RESUBMITTED, alreadyIncluded: 1, failed: [{ reason: expect.stringContaining('At most'), count: 1 }] }
+    value: {
+      resubmitted: MAX_RESUBMITTED,
+      alreadyIncluded: 1,
+      failed: [{ reason: expect.stringContaining('At most'), count: 1 }]
+    }
   })
   expect(sent.map(({ amount }) => amount)).toEqual(['2', ...Array(MAX_RESUBMITTED - 1).fill('3')])
   expect(sent[0].finalNonce).toBeGreaterThan(discarded.transactions.at(-1).nonce)

@@ -26,11 +26,31 @@ const fast = createNodeFastVerifier()
  * Starts five nodes with a block interval of 500 ms. Nodes with odd indices prune. The late joiner
  * starts offline.
  */
-function setUp(seed: number, behaviours: Readonly<Record<number, AdversaryKind>> = {}, scenario: Partial<Scenario> = {}, lateNode = LATE_NODE) {
+function setUp(
+  seed: number,
+  behaviours: Readonly<Record<number, AdversaryKind>> = {},
+  scenario: Partial<Scenario> = {},
+  lateNode = LATE_NODE
+) {
   const events: Extract<CoreEvent, { kind: 'state-sync' }>[] = []
-  const plan = Object.entries(behaviours).map(([node, behaviour]) => ({ kind: 'liar' as const, node: Number(node), lie: behaviour, at: 0 }))
+  const plan = Object.entries(behaviours).map(([node, behaviour]) => ({
+    kind: 'liar' as const,
+    node: Number(node),
+    lie: behaviour,
+    at: 0
+  }))
   const simulation = new Simulation(
-    { ...STANDARD, ...FAULT_FREE, seed, nodes: 5, blockIntervalMs: 500, slotMs: 400, epochLength: 8, transfersPerMinute: 20, ...scenario },
+    {
+      ...STANDARD,
+      ...FAULT_FREE,
+      seed,
+      nodes: 5,
+      blockIntervalMs: 500,
+      slotMs: 400,
+      epochLength: 8,
+      transfersPerMinute: 20,
+      ...scenario
+    },
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() },
     {
       event: (node, event) => {
@@ -44,7 +64,8 @@ function setUp(seed: number, behaviours: Readonly<Record<number, AdversaryKind>>
   const tip = () => simulation.nodes[0]!.core.tree.final.height
   /** @returns whether the condition was met within `ms` */
   const until = (condition: () => boolean, ms: number, step = 100) => {
-    for (const end = simulation.now + ms; !condition() && simulation.now < end;) simulation.runUntil(simulation.now + step)
+    for (const end = simulation.now + ms; !condition() && simulation.now < end;)
+      simulation.runUntil(simulation.now + step)
     return condition()
   }
   const steps = () => events.map(({ step }) => step)
@@ -123,7 +144,9 @@ describe('a late joiner', () => {
     expect(until(() => late().tree.final.height >= tip() - 2, 60_000)).toBe(true)
     expect(steps()).toEqual([])
     const { store } = simulation.nodes[LATE_ARCHIVE_NODE]!
-    expect(store.range(1, FAR_HEIGHT).map(({ height }) => height)).toEqual(Array.from({ length: FAR_HEIGHT }, (_, i) => i + 1))
+    expect(store.range(1, FAR_HEIGHT).map(({ height }) => height)).toEqual(
+      Array.from({ length: FAR_HEIGHT }, (_, i) => i + 1)
+    )
   })
 
   it('finds the few up-to-date peers after a break, although most of its peers are also behind', () => {
@@ -143,9 +166,10 @@ describe('a late joiner', () => {
       simulation.crash(node, null)
     }
     runTo(280)
-    expect(simulation.nodes[1]!.store.range(1, 1e9)[0]!.height, 'the blocks that the absent nodes lack are pruned').toBeGreaterThan(
-      simulation.nodes[6]!.core.tree.final.height
-    )
+    expect(
+      simulation.nodes[1]!.store.range(1, 1e9)[0]!.height,
+      'the blocks that the absent nodes lack are pruned'
+    ).toBeGreaterThan(simulation.nodes[6]!.core.tree.final.height)
     for (const [node] of leaves) simulation.restart(node)
     runTo(300)
     const finals = simulation.nodes.map(({ core }) => core.tree.final.height)
@@ -193,7 +217,9 @@ describe('a late joiner', () => {
     expect(tip() - Math.min(...finals), finals.join(' ')).toBeLessThanOrEqual(2)
     // Nodes with even indices are archives, which replay all blocks.
     expect(events.sort()).toEqual(['1 begun', '1 complete', '3 begun', '3 complete'])
-    const registered = together.map(node => simulation.nodes[0]!.core.agent(simulation.nodes[node]!.signer.publicKey)?.registeredAt ?? 0)
+    const registered = together.map(
+      node => simulation.nodes[0]!.core.agent(simulation.nodes[node]!.signer.publicKey)?.registeredAt ?? 0
+    )
     expect(Math.min(...registered), registered.join(' ')).toBeGreaterThan(FAR_HEIGHT)
     // The newcomers soon become validators, and finality continues.
     const before = tip()

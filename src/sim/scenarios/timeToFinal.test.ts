@@ -38,7 +38,11 @@ interface Conditions {
 }
 
 /** Returns one sample for each height and each node that finalised it. */
-function measureFinality(family: string, mode: number, { dead = false, virtualMs = 200_000, overrides = {}, proposed }: Conditions = {}): FinalitySample[] {
+function measureFinality(
+  family: string,
+  mode: number,
+  { dead = false, virtualMs = 200_000, overrides = {}, proposed }: Conditions = {}
+): FinalitySample[] {
   const all: FinalitySample[] = []
   const proposedAt = new Map<string, number>()
   const simulation: Simulation = new Simulation(
@@ -106,19 +110,24 @@ describe('time to finality with 50 ms links', () => {
     ['vision', 0],
     ['vision', 1]
   ] as const
-  it.each(rules)('%s, mode %i: finalises a block three message delays after its turn, or one slot later if the top-ranked proposer is dead', (family, mode) => {
-    const limitMs = 1.2 * MIN_FINALITY_MS
-    const faultFree = measureFinality(family, mode)
-    expect(faultFree.length).toBeGreaterThan(50 * NODES)
-    expect(Math.max(...faultFree.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(limitMs)
-    // In vision, the dead node is ranked only while it counts as present, so not every seed ranks
-    // it first.
-    let second: FinalitySample[] = []
-    for (let seed = 5; second.length === 0 && seed < 9; seed++)
-      second = measureFinality(family, mode, { dead: true, overrides: { seed } }).filter(({ rank }) => rank === 1)
-    expect(second.length).toBeGreaterThan(0)
-    expect(Math.max(...second.map(({ sinceDue }) => sinceDue))).toBeLessThanOrEqual(SLOT_MS + (FAMILY_JITTER_MS[family] ?? 0) + limitMs)
-  })
+  it.each(rules)(
+    '%s, mode %i: finalises a block three message delays after its turn, or one slot later if the top-ranked proposer is dead',
+    (family, mode) => {
+      const limitMs = 1.2 * MIN_FINALITY_MS
+      const faultFree = measureFinality(family, mode)
+      expect(faultFree.length).toBeGreaterThan(50 * NODES)
+      expect(Math.max(...faultFree.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(limitMs)
+      // In vision, the dead node is ranked only while it counts as present, so not every seed ranks
+      // it first.
+      let second: FinalitySample[] = []
+      for (let seed = 5; second.length === 0 && seed < 9; seed++)
+        second = measureFinality(family, mode, { dead: true, overrides: { seed } }).filter(({ rank }) => rank === 1)
+      expect(second.length).toBeGreaterThan(0)
+      expect(Math.max(...second.map(({ sinceDue }) => sinceDue))).toBeLessThanOrEqual(
+        SLOT_MS + (FAMILY_JITTER_MS[family] ?? 0) + limitMs
+      )
+    }
+  )
 
   it('spacetime: a dead proposer rarely costs more than one slot, because another node has a proof for the same or the next slot', () => {
     // Run about 400 heights. In a smaller sample, random variation sometimes exceeds the 1 % bound.

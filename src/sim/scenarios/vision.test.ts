@@ -20,16 +20,34 @@ interface TimedEvent {
   event: CoreEvent
 }
 
-function start(change: Partial<Scenario> = {}): { simulation: Simulation; events: TimedEvent[]; until: (seconds: number) => void } {
+function start(change: Partial<Scenario> = {}): {
+  simulation: Simulation
+  events: TimedEvent[]
+  until: (seconds: number) => void
+} {
   const events: TimedEvent[] = []
-  const scenario = { ...STANDARD, ...FAULT_FREE, family: 'vision', nodes: 4, byzantine: 0, seed: 5, virtualMs: 600_000, ...change }
-  const simulation = new Simulation(scenario, platform, { event: (node, event, now) => void events.push({ at: (now - SIM_EPOCH_MS) / 1000, node, event }) })
+  const scenario = {
+    ...STANDARD,
+    ...FAULT_FREE,
+    family: 'vision',
+    nodes: 4,
+    byzantine: 0,
+    seed: 5,
+    virtualMs: 600_000,
+    ...change
+  }
+  const simulation = new Simulation(scenario, platform, {
+    event: (node, event, now) => void events.push({ at: (now - SIM_EPOCH_MS) / 1000, node, event })
+  })
   return { simulation, events, until: seconds => simulation.runUntil(SIM_EPOCH_MS + 1000 * seconds) }
 }
 
 const ofKind = <K extends CoreEvent['kind']>(events: readonly TimedEvent[], kind: K) =>
-  events.flatMap(({ event, ...rest }) => (event.kind === kind ? [{ ...rest, ...(event as Extract<CoreEvent, { kind: K }>) }] : []))
-const finals = (events: readonly TimedEvent[], node: number) => ofKind(events, 'final').filter(final => final.node === node)
+  events.flatMap(({ event, ...rest }) =>
+    event.kind === kind ? [{ ...rest, ...(event as Extract<CoreEvent, { kind: K }>) }] : []
+  )
+const finals = (events: readonly TimedEvent[], node: number) =>
+  ofKind(events, 'final').filter(final => final.node === node)
 const heights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
 describe('the vision family in the simulator', () => {
@@ -38,7 +56,11 @@ describe('the vision family in the simulator', () => {
     until(120)
     const [first, ...others] = simulation.nodes.map(({ core }) => miningView(core, 0))
     for (const other of others)
-      expect([other.next_height, other.current_winner, other.backups]).toEqual([first!.next_height, first!.current_winner, first!.backups])
+      expect([other.next_height, other.current_winner, other.backups]).toEqual([
+        first!.next_height,
+        first!.current_winner,
+        first!.backups
+      ])
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
     const ranks = finals(events, 0).map(({ rank }) => rank)
     // The first turn waits for the eligibility streak. After that, the winner proposes every block.
@@ -49,7 +71,7 @@ describe('the vision family in the simulator', () => {
     expect(claims.every(produced => produced >= 5)).toBe(true)
   })
 
-  it('has one proposal per height, because backups see the winner\'s block in time', () => {
+  it("has one proposal per height, because backups see the winner's block in time", () => {
     const { events, until } = start({ seed: 6, latencyMs: [10, 300] })
     until(120)
     const proposed = ofKind(events, 'proposed').filter(({ height }) => height > 3)
@@ -100,7 +122,9 @@ describe('the vision family in the simulator', () => {
       const { rounds } = simulation.nodes.find(({ index }) => index !== attacked)!.core
       const state = rounds.notarisedAt(rounds.round - 1)[0]?.state
       const winner = state == null ? undefined : rounds.family.ranking(state)[0]
-      const victim = simulation.nodes.findIndex(({ signer }) => winner !== undefined && equalBytes(signer.publicKey, winner.publicKey))
+      const victim = simulation.nodes.findIndex(
+        ({ signer }) => winner !== undefined && equalBytes(signer.publicKey, winner.publicKey)
+      )
       if (victim === -1 || victim === attacked) continue
       if (partition !== null) simulation.heal(partition)
       partition = simulation.partition([victim])
@@ -117,9 +141,15 @@ describe('the vision family in the simulator', () => {
     const partition = simulation.partition([3])
     until(90)
     const states = (after: number) => ofKind(events, 'sync-state').filter(({ node, at }) => node === 3 && at > after)
-    expect(simulation.nodes[3]!.core.sync.latest).toMatchObject({ state: 'Isolated', eligible: false, networkHeight: null })
+    expect(simulation.nodes[3]!.core.sync.latest).toMatchObject({
+      state: 'Isolated',
+      eligible: false,
+      networkHeight: null
+    })
     const closedAt = states(30).find(({ snapshot }) => !snapshot.eligible)!.at
-    expect(ofKind(events, 'proposed').filter(({ node, at, tentative }) => node === 3 && at > closedAt && !tentative)).toEqual([])
+    expect(
+      ofKind(events, 'proposed').filter(({ node, at, tentative }) => node === 3 && at > closedAt && !tentative)
+    ).toEqual([])
     expect(Math.min(...heights(simulation).slice(0, 3))).toBeGreaterThan(heights(simulation)[3]! + 15)
     simulation.heal(partition)
     until(150)

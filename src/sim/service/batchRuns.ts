@@ -27,7 +27,10 @@ export async function runScenario(options: SimRun, platform: SimPlatform, clock:
   const startedAt = clock.now()
   const thread = platform.openVerifierThread?.() ?? null
   const audit = thread && new SignatureAudit(thread)
-  const simulation = new Simulation(scenario.value, audit ? { ...platform, trustOwn: true, onTrusted: audit.add } : platform)
+  const simulation = new Simulation(
+    scenario.value,
+    audit ? { ...platform, trustOwn: true, onTrusted: audit.add } : platform
+  )
   const end = SIM_EPOCH_MS + scenario.value.virtualMs
   try {
     for (let at = SIM_EPOCH_MS, lastYieldAt = startedAt; at < end;) {
@@ -40,34 +43,61 @@ export async function runScenario(options: SimRun, platform: SimPlatform, clock:
     simulation.checkEndOfRun()
     await audit?.close()
   } catch (error) {
-    if (error instanceof Violation) return { ok: false, code: 'violation', message: `An invariant was violated: ${error.message}.` }
+    if (error instanceof Violation)
+      return { ok: false, code: 'violation', message: `An invariant was violated: ${error.message}.` }
     throw error
   } finally {
     thread?.end()
   }
   const { finalHeight, logHash, messages, virtualMs } = simulation.result()
   const signaturesVerified = simulation.work.signaturesVerified + (audit?.verified ?? 0)
-  return { ok: true, value: { finalHeight, logHash, messages, signaturesVerified, virtualMs, wallMs: clock.now() - startedAt } }
+  return {
+    ok: true,
+    value: { finalHeight, logHash, messages, signaturesVerified, virtualMs, wallMs: clock.now() - startedAt }
+  }
 }
 
 /** Runs a flawed rule and then its sound replacement on the same seed. */
-export function compareFlawedRule({ asWritten: ruleId, family, seed, seeks: isSearch, told: withRecording }: FlawedRuleRun, clock: Clock): Result<FlawedRuleReport> {
+export function compareFlawedRule(
+  { asWritten: ruleId, family, seed, seeks: isSearch, told: withRecording }: FlawedRuleRun,
+  clock: Clock
+): Result<FlawedRuleReport> {
   const rule = FLAWED_RULES.find(({ id }) => id === ruleId)
   if (rule === undefined || (family !== undefined && rule.shipped[family] === undefined)) {
     const known = FLAWED_RULES.map(({ id, shipped }) => [id, ...Object.keys(shipped)].join(' ')).join('; ')
-    return { ok: false, code: 'unknown-rule', message: `Unknown flawed rule or family “${[ruleId, family].join(' ').trim()}”. The rules and their families are: ${known}.` }
+    return {
+      ok: false,
+      code: 'unknown-rule',
+      message: `Unknown flawed rule or family “${[ruleId, family].join(' ').trim()}”. The rules and their families are: ${known}.`
+    }
   }
   const startedAt = clock.now()
   const runSeed = seed ?? (family === undefined ? rule.storedSeed : rule.shipped[family]!)
   const [recorder, soundRecorder] = [new TrialRecorder(), new TrialRecorder()]
   const run = (isSound: boolean, { createObserver }: TrialRecorder) =>
-    rule.run(isSound, runSeed, { fastVerify: null, trustOwn: isSearch, family, ...(withRecording ? { createObserver } : {}) })
+    rule.run(isSound, runSeed, {
+      fastVerify: null,
+      trustOwn: isSearch,
+      family,
+      ...(withRecording ? { createObserver } : {})
+    })
   const flawed = run(false, recorder)
   const sound = isSearch && !flawed.failed ? flawed : run(true, soundRecorder)
   const runs = withRecording ? { written: recorder.toLabRun(), sound: soundRecorder.toLabRun() } : null
   const { id, flawedRule, soundRule, symptom } = rule
   const failed = { written: flawed.failed, sound: sound.failed }
   const comparison = compareOutcomes(rule, flawed, sound)
-  const report = { id, seed: runSeed, family: family ?? null, seedRule: flawedRule, soundRule, seen: symptom, figures: comparison, failed, violation: flawed.violation, runs }
+  const report = {
+    id,
+    seed: runSeed,
+    family: family ?? null,
+    seedRule: flawedRule,
+    soundRule,
+    seen: symptom,
+    figures: comparison,
+    failed,
+    violation: flawed.violation,
+    runs
+  }
   return { ok: true, value: { ...report, wallMs: clock.now() - startedAt } }
 }

@@ -19,7 +19,11 @@ const PLOT_LEAVES = [1024, 256, 512] as const
 
 function unknownFamily({ family, mode }: SimStart): Failure {
   const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
-  return { ok: false, code: 'unknown-family', message: `Unknown family or mode “${[family, mode].join(' ').trim()}”. Choose one of: ${known}.` }
+  return {
+    ok: false,
+    code: 'unknown-family',
+    message: `Unknown family or mode “${[family, mode].join(' ').trim()}”. Choose one of: ${known}.`
+  }
 }
 
 /**
@@ -40,12 +44,40 @@ export function demoScenario(options: SimStart): Result<Scenario> {
   const modes = familyModule(family)?.modes ?? []
   const mode = options.mode === undefined ? 0 : modes.indexOf(options.mode)
   if (modes[mode] === undefined) return unknownFamily(options)
-  const faultFree = { lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0, extraDelayMs: 0, clockOffsetMs: 0, clockDriftMilli: 0 }
+  const faultFree = {
+    lossMilli: 0,
+    duplicateMilli: 0,
+    partitionMilli: 0,
+    crashMilli: 0,
+    freezeMilli: 0,
+    extraDelayMs: 0,
+    clockOffsetMs: 0,
+    clockDriftMilli: 0
+  }
   const endless = { virtualMs: Infinity, healAtMs: 0 }
-  const chosen = { seed, family, mode, nodes, blockIntervalMs, slotMs, latencyMs, ...(family === 'spacetime' ? { genesis: foundersPlots } : {}) }
+  const chosen = {
+    seed,
+    family,
+    mode,
+    nodes,
+    blockIntervalMs,
+    slotMs,
+    latencyMs,
+    ...(family === 'spacetime' ? { genesis: foundersPlots } : {})
+  }
   // Without recovery, a 3|2 split halts both sides, as the lessons teach.
   return {
     ok: true,
-    value: { ...STANDARD, recovery: 'none', ...faultFree, ...endless, ...chosen, byzantine: 0, transfersPerMinute: 6, socialPerMinute: 0, taste: false }
+    value: {
+      ...STANDARD,
+      recovery: 'none',
+      ...faultFree,
+      ...endless,
+      ...chosen,
+      byzantine: 0,
+      transfersPerMinute: 6,
+      socialPerMinute: 0,
+      taste: false
+    }
   }
 }

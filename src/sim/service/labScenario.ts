@@ -24,10 +24,14 @@ export function labScenario(run: SimRun): Result<Scenario> {
   const module = familyModule(family)
   const mode = run.mode === undefined ? 0 : (module?.modes.indexOf(run.mode) ?? -1)
   if (module === null || mode < 0) return fail('bad-run', `there is no family ${[family, run.mode].join(' ').trim()}`)
-  const isIntegerInRange = (value: number, min: number, max: number): boolean => Number.isInteger(value) && value >= min && value <= max
-  if (!isIntegerInRange(nodes, 1, MAX_LAB_NODES)) return fail('bad-run', `nodes must be a whole number from 1 to ${MAX_LAB_NODES}`)
-  if (!isIntegerInRange(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
-  if (!isIntegerInRange(virtualSeconds, 1, MAX_LAB_SECONDS)) return fail('bad-run', `virtualSeconds must be a whole number from 1 to ${MAX_LAB_SECONDS}`)
+  const isIntegerInRange = (value: number, min: number, max: number): boolean =>
+    Number.isInteger(value) && value >= min && value <= max
+  if (!isIntegerInRange(nodes, 1, MAX_LAB_NODES))
+    return fail('bad-run', `nodes must be a whole number from 1 to ${MAX_LAB_NODES}`)
+  if (!isIntegerInRange(seed, 0, 0xffff_ffff))
+    return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
+  if (!isIntegerInRange(virtualSeconds, 1, MAX_LAB_SECONDS))
+    return fail('bad-run', `virtualSeconds must be a whole number from 1 to ${MAX_LAB_SECONDS}`)
   if (!isIntegerInRange(byzantine, 0, nodes - 1)) return fail('bad-run', 'byzantine must be smaller than nodes')
   const { blockIntervalMs, slotMs } = module.defaultConfig(mode)
   const virtualMs = virtualSeconds * 1000

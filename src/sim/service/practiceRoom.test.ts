@@ -7,7 +7,15 @@ import { MODEL_VRF } from '../engine/modelVrf'
 import { demoScenario } from './demoScenario'
 import { SimPlayer } from './simPlayer'
 
-const START = { seed: 7, nodes: 5, family: 'midnight', blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
+const START = {
+  seed: 7,
+  nodes: 5,
+  family: 'midnight',
+  blockIntervalMs: 4000,
+  slotMs: 1200,
+  latencyMs: [90, 320],
+  speed: 1
+}
 const split = left => [{ kind: 'split', left }]
 const each = (kind, nodes) => nodes.map(node => ({ kind, node }))
 const HEAL = [{ kind: 'heal' }]
@@ -20,7 +28,13 @@ it.each([
   ['the authority and another node going offline', each('offline', [0, 1]), 40, each('online', [1])],
   ['all nodes going offline', each('offline', [0, 1, 2, 3, 4]), 40, HEAL]
 ])('the practice room halts after %s, and then resumes', (_, faults, seconds, repairs) => {
-  const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
+  const platform = {
+    fastVerify: createNodeFastVerifier(),
+    fastSign: nodeFastSign,
+    vrf: MODEL_VRF,
+    trustOwn: true,
+    cache: new VerificationCache()
+  }
   const player = new SimPlayer(demoScenario(START).value, START, platform, systemClock)
   const { simulation } = player
   const heightsAfter = (passed, nodes = simulation.nodes) => {

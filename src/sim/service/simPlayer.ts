@@ -73,7 +73,11 @@ export class SimPlayer {
       sent: ({ from, to, message, sentAt, arriveAt, lost }) => {
         if (!this.#isConstructed) return
         const { nodes } = this.simulation
-        const messageEvent = messageEventOf(nodes[from]!, nodes[to]!, message.bytes, { sentAt: sentAt + this.#shift, arriveAt: arriveAt + this.#shift, lost })
+        const messageEvent = messageEventOf(nodes[from]!, nodes[to]!, message.bytes, {
+          sentAt: sentAt + this.#shift,
+          arriveAt: arriveAt + this.#shift,
+          lost
+        })
         if (messageEvent !== null) this.publisher.addPulse(messageEvent)
       },
       // Keep running for the user's sake, and report the seed so that the violation can be
@@ -83,7 +87,8 @@ export class SimPlayer {
         this.#narrator.add({ kind: 'error', text }, this.#clock.now())
       },
       event: (node, event, now) => {
-        if (this.#isConstructed && node === this.#focus) this.#narrator.narrate(this.focusedNode.core, event, now + this.#shift)
+        if (this.#isConstructed && node === this.#focus)
+          this.#narrator.narrate(this.focusedNode.core, event, now + this.#shift)
       }
     }
   }

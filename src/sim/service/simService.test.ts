@@ -8,7 +8,15 @@ import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { systemClock } from '../../platform/systemClock'
 import { SimService } from './simService'
 
-const START: SimStart = { seed: 7, nodes: 5, family: 'midnight', blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
+const START: SimStart = {
+  seed: 7,
+  nodes: 5,
+  family: 'midnight',
+  blockIntervalMs: 4000,
+  slotMs: 1200,
+  latencyMs: [90, 320],
+  speed: 1
+}
 
 const fast = createNodeFastVerifier()
 const open = () => new SimService(async () => ({ fastVerify: fast, cache: new VerificationCache() }), systemClock)
@@ -23,12 +31,17 @@ const firstUpdate = () => new Promise<SimUpdate>(resolve => void service.subscri
 describe('SimService: flawed rules', () => {
   it('runs the flawed and the sound rule on the stored seed, on the plain family and on a shipped one, and reports their measurements', async () => {
     const plain = await service.asWritten({ asWritten: 'own-block-only' })
-    expect(plain.ok && plain.value).toMatchObject({ id: 'own-block-only', family: null, failed: { written: true, sound: false } })
+    expect(plain.ok && plain.value).toMatchObject({
+      id: 'own-block-only',
+      family: null,
+      failed: { written: true, sound: false }
+    })
     const shipped = await service.asWritten({ asWritten: 'own-block-only', family: 'vision' })
     if (!shipped.ok) throw new Error(shipped.message)
     expect(shipped.value).toMatchObject({ family: 'vision', failed: { written: true, sound: false } })
     expect(shipped.value.figures.length).toBeGreaterThan(0)
-    for (const { label, written, sound } of shipped.value.figures) expect([label, written, sound].every(text => text !== '' && text !== '?')).toBe(true)
+    for (const { label, written, sound } of shipped.value.figures)
+      expect([label, written, sound].every(text => text !== '' && text !== '?')).toBe(true)
     expect(structuredClone(shipped.value), 'the report survives structured cloning').toEqual(shipped.value)
   })
 
@@ -48,9 +61,15 @@ describe('SimService: flawed rules', () => {
     const { written, sound } = recorded.value.runs!
     expect([written.piece.broken?.isFork, sound.piece.broken]).toEqual([true, null])
     const finals = ({ marks, blocks }: typeof written.piece) =>
-      [...marks.mark].flatMap((mark, i) => (TRACE_EVENT_KINDS[mark] === 'final' && marks.at[i]! <= written.piece.broken!.at ? [blocks[marks.block[i]!]!] : []))
+      [...marks.mark].flatMap((mark, i) =>
+        TRACE_EVENT_KINDS[mark] === 'final' && marks.at[i]! <= written.piece.broken!.at
+          ? [blocks[marks.block[i]!]!]
+          : []
+      )
     const forked = ({ piece }: typeof written) =>
-      finals(piece).some(({ height, hash }) => finals(piece).some(other => other.height === height && other.hash !== hash))
+      finals(piece).some(({ height, hash }) =>
+        finals(piece).some(other => other.height === height && other.hash !== hash)
+      )
     expect([forked(written), forked(sound)]).toEqual([true, false])
   })
 
@@ -64,11 +83,14 @@ describe('SimService: flawed rules', () => {
 })
 
 describe('SimService: on-screen simulation', () => {
-  it.each([0xb3, 0x146, 0x16f])('runs seed %i without errors, although slow messages make a node think that its clock is fast', async seed => {
-    expect(await service.start({ ...START, seed, mode: 'lowestHash' })).toEqual({ ok: true, value: null })
-    const { events } = await firstUpdate()
-    expect(events.filter(({ kind }) => kind === 'error')).toEqual([])
-  })
+  it.each([0xb3, 0x146, 0x16f])(
+    'runs seed %i without errors, although slow messages make a node think that its clock is fast',
+    async seed => {
+      expect(await service.start({ ...START, seed, mode: 'lowestHash' })).toEqual({ ok: true, value: null })
+      const { events } = await firstUpdate()
+      expect(events.filter(({ kind }) => kind === 'error')).toEqual([])
+    }
+  )
 
   for (const { name, modes } of FAMILIES) {
     it(`runs ${name} (${modes.join(', ')}) with final blocks before the first update, and reports the family and mode`, async () => {
@@ -80,7 +102,11 @@ describe('SimService: on-screen simulation', () => {
         expect(nodes).toHaveLength(START.nodes)
         expect(slices.status).toMatchObject({ family: name, mode })
         expect(slices.status?.room.families).toEqual(
-          FAMILIES.map(each => ({ name: each.name, modes: [...each.modes], parameters: parametersOf(each, each.defaultConfig(0)) }))
+          FAMILIES.map(each => ({
+            name: each.name,
+            modes: [...each.modes],
+            parameters: parametersOf(each, each.defaultConfig(0))
+          }))
         )
         expect(slices.round?.rules).toEqual({ family: name, mode })
       }

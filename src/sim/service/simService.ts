@@ -1,6 +1,17 @@
 /** Implements `SimApi`, the simulator interface that a page calls. */
 import type { BlockAudit } from '../../bridge/audit'
-import type { FlawedRuleReport, FlawedRuleRun, Failure, Result, SimApi, SimFault, SimRun, SimRunReport, SimStart, SimUpdate } from '../../bridge/api'
+import type {
+  FlawedRuleReport,
+  FlawedRuleRun,
+  Failure,
+  Result,
+  SimApi,
+  SimFault,
+  SimRun,
+  SimRunReport,
+  SimStart,
+  SimUpdate
+} from '../../bridge/api'
 import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab'
 import type { BlockDetail } from '../../bridge/views'
 import type { FoundBlock } from '../../node/full/findBlock'
@@ -117,7 +128,11 @@ export class SimService implements SimApi {
     const id = parseBlockId(heightOrHash)
     const found = id === null ? null : this.#player.find(id)
     if (found === null)
-      return { ok: false, code: 'unknown-block', message: 'This block is no longer in memory. The simulation keeps only the newest 64 final blocks.' }
+      return {
+        ok: false,
+        code: 'unknown-block',
+        message: 'This block is no longer in memory. The simulation keeps only the newest 64 final blocks.'
+      }
     return { ok: true, value: found }
   }
 

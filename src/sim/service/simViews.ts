@@ -14,7 +14,11 @@ export function simSlices(simulation: Simulation, node: SimNode, shift: number):
   const { core } = node
   const others = simulation.nodes.filter(other => other !== node && other.online)
   const peers = others.map(other => ({ peerId: String(other.index), transport: 'webrtc' as const }))
-  const status = statusView(core, { peerId: String(node.index), name: node.name, role: 'full', peers, version: 'simulation', storeSound: true }, simulation.now)
+  const status = statusView(
+    core,
+    { peerId: String(node.index), name: node.name, role: 'full', peers, version: 'simulation', storeSound: true },
+    simulation.now
+  )
   const round = roundView(core)
   const chain = chainView(core)
   return {
@@ -35,7 +39,12 @@ export function simSlices(simulation: Simulation, node: SimNode, shift: number):
 }
 
 /** @returns null for a kind of message that the ring does not animate */
-export function messageEventOf(from: SimNode, to: SimNode, bytes: Uint8Array, times: Pick<MessagePulse, 'sentAt' | 'arriveAt' | 'lost'>): MessagePulse | null {
+export function messageEventOf(
+  from: SimNode,
+  to: SimNode,
+  bytes: Uint8Array,
+  times: Pick<MessagePulse, 'sentAt' | 'arriveAt' | 'lost'>
+): MessagePulse | null {
   const decoded = decodeMessage(bytes, ['announce', 'vote', 'transaction', 'certificate'])
   if (!decoded.ok) return null
   const { kind, value } = decoded.value

@@ -8,21 +8,42 @@ import { Simulation } from '../engine/simulation'
 import type { SimObserver, SimPlatform } from '../engine/simulation'
 
 /** The integers from `first` to `last`, inclusive. */
-export const range = (first: number, last: number): number[] => Array.from({ length: last - first + 1 }, (_, i) => first + i)
+export const range = (first: number, last: number): number[] =>
+  Array.from({ length: last - first + 1 }, (_, i) => first + i)
 
 /**
  * Creates the room. Nodes other than the server are offline until `join`, and `pass` throws if an
  * invariant is violated.
  */
-export function defaultRoom(nodes: number, changes: Partial<Scenario> = {}, plan: FaultPlan = [], interceptor?: SimPlatform['interceptor']) {
-  const scenario = { ...STANDARD, ...FAULT_FREE, seed: 1, nodes, visitors: true, clockOffsetMs: 20, transfersPerMinute: 0, socialPerMinute: 0, ...changes }
+export function defaultRoom(
+  nodes: number,
+  changes: Partial<Scenario> = {},
+  plan: FaultPlan = [],
+  interceptor?: SimPlatform['interceptor']
+) {
+  const scenario = {
+    ...STANDARD,
+    ...FAULT_FREE,
+    seed: 1,
+    nodes,
+    visitors: true,
+    clockOffsetMs: 20,
+    transfersPerMinute: 0,
+    socialPerMinute: 0,
+    ...changes
+  }
   const checkpoints: number[] = []
   const observer: SimObserver = {
     event(node, event) {
       if (node === 0 && event.kind === 'anchored') checkpoints.push(event.height)
     }
   }
-  const sim = new Simulation(scenario, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, interceptor }, observer, plan)
+  const sim = new Simulation(
+    scenario,
+    { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, interceptor },
+    observer,
+    plan
+  )
   const core = (node: number) => sim.nodes[node]!.core
   const height = (node: number): number => core(node).tree.final.height
   const pass = (seconds: number): void => sim.runUntil(sim.now + Math.round(seconds * 1000))

@@ -25,7 +25,13 @@ export function randomLabLink(seed: number): string {
   const randomAction = (): LabAction => {
     const [node, other, at] = [below(nodes), 1 + below(nodes - 1), below(ACTION_WINDOW_MS)]
     const until = below(2) === 0 ? null : at + below(MAX_ACTION_MS)
-    const message: LabMessageId = { kind: LAB_MESSAGE_KINDS[below(LAB_MESSAGE_KINDS.length)]!, height: 1 + below(3), from: node, to: (node + other) % nodes, nth: 0 }
+    const message: LabMessageId = {
+      kind: LAB_MESSAGE_KINDS[below(LAB_MESSAGE_KINDS.length)]!,
+      height: 1 + below(3),
+      from: node,
+      to: (node + other) % nodes,
+      nth: 0
+    }
     const acts: LabAction[] = [
       { do: 'lose', message },
       { do: 'twice', message },
@@ -39,7 +45,14 @@ export function randomLabLink(seed: number): string {
     ]
     return acts[below(acts.length)]!
   }
-  const own = below(5) === 0 ? { own: { text: CUSTOM_SCRIPTS[below(CUSTOM_SCRIPTS.length)]!, isRule: below(2) === 0 } } : {}
-  const script = { ...RULES[seed % RULES.length]!, seed: random.uint32(), nodes, acts: Array.from({ length: below(6) }, randomAction), ...own }
+  const own =
+    below(5) === 0 ? { own: { text: CUSTOM_SCRIPTS[below(CUSTOM_SCRIPTS.length)]!, isRule: below(2) === 0 } } : {}
+  const script = {
+    ...RULES[seed % RULES.length]!,
+    seed: random.uint32(),
+    nodes,
+    acts: Array.from({ length: below(6) }, randomAction),
+    ...own
+  }
   return formatLabLink({ script, at: below(ACTION_WINDOW_MS) })!
 }

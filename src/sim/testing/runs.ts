@@ -16,7 +16,8 @@ export function faultyScenario(overrides: Overrides): Scenario {
 }
 
 /** Returns a scenario with transfers but without injected faults. */
-export const faultFreeScenario = (overrides: Overrides): Scenario => faultyScenario({ ...FAULT_FREE, virtualMs: 400_000, ...overrides })
+export const faultFreeScenario = (overrides: Overrides): Scenario =>
+  faultyScenario({ ...FAULT_FREE, virtualMs: 400_000, ...overrides })
 
 /** @returns the invariant that the run violates, or null if it violates none */
 export function violatedInvariant(platform: SimPlatform, overrides: Overrides): string | null {
@@ -30,7 +31,12 @@ export function violatedInvariant(platform: SimPlatform, overrides: Overrides): 
 }
 
 /** Runs seeds 1 to `seeds`, starting with `likely`, until one violates an invariant. */
-export function findViolatingSeed(platform: SimPlatform, seeds: number, overrides: Partial<Scenario>, likely = 1): { seed: number; invariant: string } | null {
+export function findViolatingSeed(
+  platform: SimPlatform,
+  seeds: number,
+  overrides: Partial<Scenario>,
+  likely = 1
+): { seed: number; invariant: string } | null {
   const others = Array.from({ length: seeds }, (_, i) => i + 1).filter(seed => seed !== likely)
   for (const seed of [likely, ...others]) {
     const invariant = violatedInvariant(platform, { ...overrides, seed })

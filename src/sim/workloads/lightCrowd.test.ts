@@ -15,23 +15,48 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 
 function crowd(change: Partial<Scenario> & { seed: number }, lights: number, byzantineServers: number[]) {
   const simulation = new Simulation({ ...STANDARD, nodes: 4, byzantine: 0, ...change }, platform)
-  return { simulation, crowd: new LightCrowd(simulation, lights, new Set(byzantineServers), check => verifier.verify(check), new Random(change.seed, 9)) }
+  return {
+    simulation,
+    crowd: new LightCrowd(
+      simulation,
+      lights,
+      new Set(byzantineServers),
+      check => verifier.verify(check),
+      new Random(change.seed, 9)
+    )
+  }
 }
 
 describe('light nodes in the simulator', () => {
-  it.each([1, 2, 3])('accept only final data under all faults while three of four peers forge replies (seed %i)', seed => {
-    const { simulation, crowd: lights } = crowd({ seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 }, 3, [0, 1, 3])
-    const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
-    expect(report.wrong).toEqual([])
-    expect(report.forgedReplies).toBeGreaterThan(30)
-    expect(report.heads).toBeGreaterThan(20)
-    expect(report.values).toBeGreaterThan(20)
-    const final = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
-    for (const { core } of lights.lights) expect(core.head.height).toBeGreaterThan(final - 20)
-  })
+  it.each([1, 2, 3])(
+    'accept only final data under all faults while three of four peers forge replies (seed %i)',
+    seed => {
+      const { simulation, crowd: lights } = crowd(
+        { seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 },
+        3,
+        [0, 1, 3]
+      )
+      const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
+      expect(report.wrong).toEqual([])
+      expect(report.forgedReplies).toBeGreaterThan(30)
+      expect(report.heads).toBeGreaterThan(20)
+      expect(report.values).toBeGreaterThan(20)
+      const final = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
+      for (const { core } of lights.lights) expect(core.head.height).toBeGreaterThan(final - 20)
+    }
+  )
 
   it('follow a room through at least ten validator set changes', () => {
-    const change = { seed: 5, ...FAULT_FREE, nodes: 6, heartbeatTtl: 8, minCommittee: 2, epochLength: 2, lookahead: 1, virtualMs: 600_000 }
+    const change = {
+      seed: 5,
+      ...FAULT_FREE,
+      nodes: 6,
+      heartbeatTtl: 8,
+      minCommittee: 2,
+      epochLength: 2,
+      lookahead: 1,
+      virtualMs: 600_000
+    }
     const { simulation, crowd: lights } = crowd(change, 2, [2])
     // Three nodes take turns going offline, so that the validator set changes every few epochs.
     for (let round = 0; round < 12; round++) {

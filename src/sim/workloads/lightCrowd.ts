@@ -113,9 +113,17 @@ export class LightCrowd {
   #join(): void {
     const { genesis } = this.simulation
     const core = new LightCore({ genesis, signer: createInsecureSigner(this.#random.bytes(32)), name: null })
-    const ingress = new Ingress({ networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false })
+    const ingress = new Ingress({
+      networkId: core.network.networkId,
+      finalHeight: () => core.head.height,
+      setAt: () => null,
+      isAgent: () => false
+    })
     this.lights.push({ core, ingress, wakeAt: this.simulation.now, members: '' })
-    this.#handleInput(this.lights.at(-1)!, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })
+    this.#handleInput(this.lights.at(-1)!, {
+      type: 'links',
+      peers: this.simulation.nodes.map(({ index }) => String(index))
+    })
   }
 
   /** Advances the simulation and the light nodes together until `time`. */
@@ -124,7 +132,8 @@ export class LightCrowd {
       this.simulation.runUntil(Math.min(time, this.simulation.now + STEP_MS))
       this.#recordFinalBlocks()
       for (const due of this.#queue.splice(0)) due.run()
-      for (const light of this.lights) if (light.wakeAt <= this.simulation.now) this.#handleInput(light, { type: 'tick' })
+      for (const light of this.lights)
+        if (light.wakeAt <= this.simulation.now) this.#handleInput(light, { type: 'tick' })
     }
     return this.report
   }
@@ -138,7 +147,9 @@ export class LightCrowd {
       while (entry !== undefined && entry.height > 0 && !this.#final.has(entry.height)) {
         const { state } = entry
         if (state !== null) {
-          const records = new Map(state.agents().map(({ publicKey, balance }) => [cachedHex(publicKey), balance] as const))
+          const records = new Map(
+            state.agents().map(({ publicKey, balance }) => [cachedHex(publicKey), balance] as const)
+          )
           this.#final.set(entry.height, { hash: entry.hash, stateRoot: cachedHex(state.root), records })
         }
         entry = node.core.tree.get(entry.parent)
@@ -161,14 +172,19 @@ export class LightCrowd {
     const members = [...head.sets[0]!.weights.keys()].sort().join()
     if (light.members !== '' && light.members !== members) this.report.changes++
     light.members = members
-    const validate = (final: FinalSummary) => (final.hash === hash && final.stateRoot === stateRoot ? null : `accepted a head at height ${head.height} that is not the final block`)
+    const validate = (final: FinalSummary) =>
+      final.hash === hash && final.stateRoot === stateRoot
+        ? null
+        : `accepted a head at height ${head.height} that is not the final block`
     this.#pendingChecks.push({ height: head.height, validate })
   }
 
   #checkRecords(height: number, records: readonly AgentRecord[]): void {
     this.report.values += records.length
     const validate = (final: FinalSummary) =>
-      records.every(({ publicKey, balance }) => final.records.get(cachedHex(publicKey)) === balance) ? null : `accepted a balance at height ${height} that differs from the final state`
+      records.every(({ publicKey, balance }) => final.records.get(cachedHex(publicKey)) === balance)
+        ? null
+        : `accepted a balance at height ${height} that differs from the final state`
     this.#pendingChecks.push({ height, validate })
   }
 
@@ -184,8 +200,10 @@ export class LightCrowd {
   #perform(light: SimLightNode, effect: LightEffect): void {
     if (effect.type === 'wake') light.wakeAt = effect.at
     else if (effect.type === 'event' && effect.event.kind === 'head') this.#checkHead(light)
-    else if (effect.type === 'event' && effect.event.kind === 'fork') this.report.wrong.push(`a fork at height ${effect.event.height}`)
-    else if (effect.type === 'request') this.#queue.push({ at: this.simulation.now, run: () => this.#sendRequest(light, effect) })
+    else if (effect.type === 'event' && effect.event.kind === 'fork')
+      this.report.wrong.push(`a fork at height ${effect.event.height}`)
+    else if (effect.type === 'request')
+      this.#queue.push({ at: this.simulation.now, run: () => this.#sendRequest(light, effect) })
   }
 
   #sendRequest(light: SimLightNode, { id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
@@ -201,7 +219,12 @@ export class LightCrowd {
           opened,
           opened.checks.map(check => this.verify(check))
         )
-    this.#handleInput(light, { type: 'reply', id, from: to, result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
+    this.#handleInput(light, {
+      type: 'reply',
+      id,
+      from: to,
+      result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message }
+    })
   }
 
   #answer(node: SimNode, name: RequestName, bytes: Uint8Array): Uint8Array | null {
@@ -245,18 +268,26 @@ export class LightCrowd {
     const hash = blockHash(node.core.networkId, header)
     const votes = new Map(
       this.#fakeValidators.map(
-        signer => [cachedHex(signer.publicKey), signVote(node.core.networkId, { kind: VOTE_FINALISE, height: header.height, hash }, signer)] as const
+        signer =>
+          [
+            cachedHex(signer.publicKey),
+            signVote(node.core.networkId, { kind: VOTE_FINALISE, height: header.height, hash }, signer)
+          ] as const
       )
     )
     const shown = makeStateHeader(header, state, makeCertificate(VOTE_FINALISE, header.height, hash, votes))
-    return message.kind === 'stateHeaderRequest' ? encodeMessage('stateHeaderReply', { headers: [shown] }) : this.#inventedProof(node, message, shown)
+    return message.kind === 'stateHeaderRequest'
+      ? encodeMessage('stateHeaderReply', { headers: [shown] })
+      : this.#inventedProof(node, message, shown)
   }
 
   /** Attaches the forged header to an honest proof. */
   #inventedProof(node: SimNode, message: MessageOf<RequestName>, header: StateHeader): Uint8Array | null {
     if (message.kind !== 'proofRequest') return null
     const { proof } = proofReply(node.core, message.value.subject)
-    return proof[0] === undefined ? null : encodeMessage('proofReply', { proof: [{ ...proof[0], header }], code: new Uint8Array(0) })
+    return proof[0] === undefined
+      ? null
+      : encodeMessage('proofReply', { proof: [{ ...proof[0], header }], code: new Uint8Array(0) })
   }
 }
 

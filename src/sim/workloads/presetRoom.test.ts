@@ -9,7 +9,10 @@ import { PRESET_ROOM, runPresets } from './presetRoom'
 import type { PresetStats, PresetRoom } from './presetRoom'
 
 const configs = Object.fromEntries(
-  PRESETS.map(name => [name, parseConfig(readFileSync(new URL(`../../../public/agents/${name}.toml`, import.meta.url), 'utf8')).config!])
+  PRESETS.map(name => [
+    name,
+    parseConfig(readFileSync(new URL(`../../../public/agents/${name}.toml`, import.meta.url), 'utf8')).config!
+  ])
 )
 
 let room: PresetRoom
@@ -17,7 +20,10 @@ const statsOf = (name: (typeof PRESETS)[number]): PresetStats => room.stats.find
 
 describe('the four presets in one room (docs/PRESETS.md)', () => {
   beforeAll(() => {
-    room = runPresets({ ...PRESET_ROOM, configs }, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true })
+    room = runPresets(
+      { ...PRESET_ROOM, configs },
+      { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+    )
   })
 
   it('every preset produces at least 20 final blocks', () => {
@@ -25,12 +31,19 @@ describe('the four presets in one room (docs/PRESETS.md)', () => {
   })
 
   it('the statistics shown in the app match this run', () => {
-    const shown = JSON.parse(readFileSync(new URL('../../app/features/agent/presetMetrics.json', import.meta.url), 'utf8')) as unknown
-    expect(shown).toEqual({ finalHeight: room.finalHeight, blockIntervalMs: PRESET_ROOM.blockIntervalMs, figures: room.stats })
+    const shown = JSON.parse(
+      readFileSync(new URL('../../app/features/agent/presetMetrics.json', import.meta.url), 'utf8')
+    ) as unknown
+    expect(shown).toEqual({
+      finalHeight: room.finalHeight,
+      blockIntervalMs: PRESET_ROOM.blockIntervalMs,
+      figures: room.stats
+    })
   })
 
   it('presets that wait ten seconds produce fewer blocks than the preset that waits two', () => {
-    for (const slow of ['basic', 'meme', 'social'] as const) expect(2 * statsOf(slow).made, slow).toBeLessThan(statsOf('performance').made)
+    for (const slow of ['basic', 'meme', 'social'] as const)
+      expect(2 * statsOf(slow).made, slow).toBeLessThan(statsOf('performance').made)
   })
 
   it('presets with a lower transaction limit produce fuller blocks', () => {
@@ -41,12 +54,14 @@ describe('the four presets in one room (docs/PRESETS.md)', () => {
   it('only presets with memes enabled publish memes, and a higher threshold gives higher quality', () => {
     expect(statsOf('performance').memes).toBe(0)
     for (const name of ['basic', 'meme', 'social'] as const) expect(statsOf(name).memes, name).toBeGreaterThan(0)
-    for (const name of ['basic', 'meme', 'social'] as const) expect(statsOf(name).memeQuality, name).toBeGreaterThanOrEqual(configs[name]!.meme.qualityThreshold)
+    for (const name of ['basic', 'meme', 'social'] as const)
+      expect(statsOf(name).memeQuality, name).toBeGreaterThanOrEqual(configs[name]!.meme.qualityThreshold)
     expect(statsOf('meme').memeQuality).toBeGreaterThan(statsOf('social').memeQuality)
   })
 
   it('only presets with alliances enabled propose or join alliances', () => {
-    for (const name of ['basic', 'performance'] as const) expect(statsOf(name), name).toMatchObject({ proposed: 0, alliances: 0 })
+    for (const name of ['basic', 'performance'] as const)
+      expect(statsOf(name), name).toMatchObject({ proposed: 0, alliances: 0 })
     for (const name of ['meme', 'social'] as const) expect(statsOf(name).proposed, name).toBeGreaterThan(0)
     expect(statsOf('meme').alliances + statsOf('social').alliances).toBeGreaterThan(0)
   })

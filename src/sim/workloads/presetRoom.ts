@@ -110,12 +110,19 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
       }
     }
   )
-  const members = simulation.nodes.map((node, index): Member => ({ node, preset: names[index % names.length]!, agent: new SocialAgent(node.core) }))
-  for (const { node, preset } of members) simulation.give(node.index, { type: 'configure', config: options.configs[preset]! })
+  const members = simulation.nodes.map((node, index): Member => ({
+    node,
+    preset: names[index % names.length]!,
+    agent: new SocialAgent(node.core)
+  }))
+  for (const { node, preset } of members)
+    simulation.give(node.index, { type: 'configure', config: options.configs[preset]! })
   const done = (): boolean => [...opinions.values()].every(({ blocks }) => blocks >= options.heights)
   for (let time = SIM_EPOCH_MS; !done(); time += AGENT_STEP_MS) {
     if (time - SIM_EPOCH_MS > options.timeoutMs)
-      throw new Error(`Timed out after ${options.timeoutMs / MINUTE_MS} virtual minutes. Final blocks per preset: ${[...opinions].map(([name, { blocks }]) => `${name} ${blocks}`).join(', ')}`)
+      throw new Error(
+        `Timed out after ${options.timeoutMs / MINUTE_MS} virtual minutes. Final blocks per preset: ${[...opinions].map(([name, { blocks }]) => `${name} ${blocks}`).join(', ')}`
+      )
     simulation.runUntil(time)
     for (const member of members) stepAgent(simulation, member)
   }
@@ -135,7 +142,11 @@ function stepAgent(simulation: Simulation, { node, agent }: Member): void {
 const permille = (part: number, whole: number): number => (whole === 0 ? 0 : Math.floor((1000 * part) / whole))
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0)
 
-function statsOf(name: string, all: readonly Member[], counts: { approve: number; all: number; transactions: number; blocks: number }): PresetStats {
+function statsOf(
+  name: string,
+  all: readonly Member[],
+  counts: { approve: number; all: number; transactions: number; blocks: number }
+): PresetStats {
   const members = all.filter(({ preset }) => preset === name)
   const metrics = members.map(({ node }) => node.core.production.metrics(0))
   const state = members[0]!.node.core.head().state!
@@ -144,12 +155,17 @@ function statsOf(name: string, all: readonly Member[], counts: { approve: number
   const memes = [...recentMemes(state)].filter(({ creator }) => isOurs(creator))
   const { alliances } = state.view.social
   const records = Array.from({ length: alliances.length }, (_, index) => alliances.getReadonly(index).toValue())
-  const formed = records.filter(({ status }) => status === ALLIANCE_ACTIVE || status === ALLIANCE_EXPIRED || status === ALLIANCE_BROKEN)
+  const formed = records.filter(
+    ({ status }) => status === ALLIANCE_ACTIVE || status === ALLIANCE_EXPIRED || status === ALLIANCE_BROKEN
+  )
   return {
     name,
     made: total(metrics.map(({ blocksMade }) => blocksMade)),
     final: counts.blocks,
-    acceptance: permille(total(metrics.map(({ accepted }) => accepted)), total(metrics.map(({ accepted, lost, failed }) => accepted + lost + failed))),
+    acceptance: permille(
+      total(metrics.map(({ accepted }) => accepted)),
+      total(metrics.map(({ accepted, lost, failed }) => accepted + lost + failed))
+    ),
     liked: permille(counts.approve, counts.all),
     transactionsPerBlock: Math.round(counts.transactions / Math.max(1, counts.blocks)),
     fill: Math.floor(total(metrics.map(({ fillTransactionsMilli }) => fillTransactionsMilli ?? 0)) / members.length),
@@ -159,7 +175,10 @@ function statsOf(name: string, all: readonly Member[], counts: { approve: number
     proposed: records.filter(({ offer }) => isOurs(offer.proposer)).length,
     alliances: formed.filter(({ offer }) => offer.members.some(isOurs)).length,
     gestures: total(members.map(({ agent }) => agent.life().counts.gestures)),
-    influence: Math.floor(total(members.map(({ node }) => influenceOf(state, state.positionOf(node.signer.publicKey)!, state.height))) / members.length)
+    influence: Math.floor(
+      total(members.map(({ node }) => influenceOf(state, state.positionOf(node.signer.publicKey)!, state.height))) /
+        members.length
+    )
   }
 }
 
@@ -167,4 +186,11 @@ function statsOf(name: string, all: readonly Member[], counts: { approve: number
  * The room behind docs/PRESETS.md and its test. Blocks are frequent enough for a preset's own
  * ten-second interval to matter.
  */
-export const PRESET_ROOM = { seed: 5, nodesPerPreset: 2, heights: 20, timeoutMs: 20 * MINUTE_MS, blockIntervalMs: 1000, transfersPerMinute: 600 } as const
+export const PRESET_ROOM = {
+  seed: 5,
+  nodesPerPreset: 2,
+  heights: 20,
+  timeoutMs: 20 * MINUTE_MS,
+  blockIntervalMs: 1000,
+  transfersPerMinute: 600
+} as const

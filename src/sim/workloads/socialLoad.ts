@@ -42,7 +42,20 @@ import type { Intent } from '../../node/full/messages'
 import { composeIntent } from '../../node/transactions/payloads'
 import type { Random } from '../engine/random'
 
-const VOCABULARY = ['cat', 'quorum', 'seven', 'fork', 'tea', 'late', 'again', 'moon', 'vote', 'nobody', 'slot', 'dog'] as const
+const VOCABULARY = [
+  'cat',
+  'quorum',
+  'seven',
+  'fork',
+  'tea',
+  'late',
+  'again',
+  'moon',
+  'vote',
+  'nobody',
+  'slot',
+  'dog'
+] as const
 /** Durations of simulated alliances. Both are short enough for alliances to expire during a run. */
 const SHORT_ALLIANCE_BLOCKS = 6
 const LONG_ALLIANCE_BLOCKS = 40
@@ -76,7 +89,9 @@ export function socialIntent(random: Random, state: WorldState, self: Uint8Array
       return composeIntent(
         TX_SOCIAL,
         SocialPayload,
-        random.chance(300) ? { to: random.pick(others), kind: 3, amount: 500n } : { to: random.pick(others), kind: 1 + random.below(2), amount: 0n }
+        random.chance(300)
+          ? { to: random.pick(others), kind: 3, amount: 500n }
+          : { to: random.pick(others), kind: 1 + random.below(2), amount: 0n }
       )
     case 8:
       return voteOrOpenDispute(random, state, self)
@@ -101,13 +116,17 @@ export function randomMeme(random: Random, state: WorldState, others: readonly U
 
 function reaction(random: Random, state: WorldState, self: Uint8Array): Intent | null {
   const memes = [...recentMemes(state)].slice(0, MAX_CANDIDATES).filter(({ creator }) => !equalBytes(creator, self))
-  return memes.length === 0 ? null : composeIntent(TX_REACT, ReactPayload, { meme: random.pick(memes).id, reaction: 1 + random.below(3) })
+  return memes.length === 0
+    ? null
+    : composeIntent(TX_REACT, ReactPayload, { meme: random.pick(memes).id, reaction: 1 + random.below(3) })
 }
 
 function offer(random: Random, self: Uint8Array, others: readonly Uint8Array[]): Intent {
   const partner = random.pick(others)
   const third = random.pick(others)
-  const members = [self, partner, ...(equalBytes(partner, third) || random.chance(500) ? [] : [third])].sort(compareBytes)
+  const members = [self, partner, ...(equalBytes(partner, third) || random.chance(500) ? [] : [third])].sort(
+    compareBytes
+  )
   const terms = {
     durationBlocks: random.chance(500) ? SHORT_ALLIANCE_BLOCKS : LONG_ALLIANCE_BLOCKS,
     supportVote: random.below(2),
@@ -116,7 +135,12 @@ function offer(random: Random, self: Uint8Array, others: readonly Uint8Array[]):
     rewardShare: random.below(501),
     breakPenalty: random.below(501)
   }
-  return composeIntent(TX_ALLIANCE, AlliancePayload, { purpose: 1 + random.below(4), label: new Uint8Array(32), members, terms })
+  return composeIntent(TX_ALLIANCE, AlliancePayload, {
+    purpose: 1 + random.below(4),
+    label: new Uint8Array(32),
+    members,
+    terms
+  })
 }
 
 /** Returns the alliances and offers that include this agent, newest first. */
@@ -133,10 +157,17 @@ export function ownAlliances(state: WorldState, self: Uint8Array): AllianceRecor
 function signOrBreak(random: Random, state: WorldState, self: Uint8Array): Intent | null {
   const own = ownAlliances(state, self)
   const signed = state.agent(self)?.alliances ?? []
-  const open = own.filter(({ status, id }) => status === ALLIANCE_OFFERED && !signed.some(other => equalBytes(other, id)))
-  if (open.length > 0) return composeIntent(random.chance(900) ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(open).id })
+  const open = own.filter(
+    ({ status, id }) => status === ALLIANCE_OFFERED && !signed.some(other => equalBytes(other, id))
+  )
+  if (open.length > 0)
+    return composeIntent(random.chance(900) ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, {
+      alliance: random.pick(open).id
+    })
   const active = own.filter(({ status }) => status === ALLIANCE_ACTIVE)
-  return active.length > 0 && random.chance(200) ? composeIntent(TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(active).id }) : null
+  return active.length > 0 && random.chance(200)
+    ? composeIntent(TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(active).id })
+    : null
 }
 
 function voteOrOpenDispute(random: Random, state: WorldState, self: Uint8Array): Intent | null {
@@ -144,18 +175,32 @@ function voteOrOpenDispute(random: Random, state: WorldState, self: Uint8Array):
     .getAllReadonly()
     .map((_, index) => conflictAt(state, index))
     .filter(({ outcome, subject }) => outcome === 0 && !equalBytes(subject, self))
-  if (open.length > 0) return composeIntent(TX_CONFLICT_OPINION, ConflictOpinionPayload, { conflict: random.pick(open).id, choice: CHOICE_FIRST + random.below(3) })
-  const exclusive = ownAlliances(state, self).filter(({ status, offer: { terms } }) => status === ALLIANCE_ACTIVE && terms.exclusive === 1)
+  if (open.length > 0)
+    return composeIntent(TX_CONFLICT_OPINION, ConflictOpinionPayload, {
+      conflict: random.pick(open).id,
+      choice: CHOICE_FIRST + random.below(3)
+    })
+  const exclusive = ownAlliances(state, self).filter(
+    ({ status, offer: { terms } }) => status === ALLIANCE_ACTIVE && terms.exclusive === 1
+  )
   if (exclusive.length < 2) return null
   const [first, second] = exclusive
     .slice(0, 2)
     .map(({ id }) => id)
     .sort(compareBytes) as [Uint8Array, Uint8Array]
-  return composeIntent(TX_CONFLICT, ConflictPayload, { kind: CONFLICT_CLASH, evidence: encode(ClashEvidence, { member: self, first, second }) })
+  return composeIntent(TX_CONFLICT, ConflictPayload, {
+    kind: CONFLICT_CLASH,
+    evidence: encode(ClashEvidence, { member: self, first, second })
+  })
 }
 
 function profileOrPoll(random: Random): Intent {
-  if (random.chance(300)) return composeIntent(TX_PROFILE, ProfilePayload, { status: 1, personality: 1 + random.below(9), traitsHash: new Uint8Array(32) })
+  if (random.chance(300))
+    return composeIntent(TX_PROFILE, ProfilePayload, {
+      status: 1,
+      personality: 1 + random.below(9),
+      traitsHash: new Uint8Array(32)
+    })
   const nothing = new Uint8Array(0)
   const action = random.chance(300)
     ? { step: POLL_ASK, question: utf8(`${random.pick(VOCABULARY)}?`), options: [utf8('yes'), utf8('no')], option: 0 }

@@ -43,7 +43,10 @@ describe('thirty agents with mixed personalities', () => {
       const { core } = simulation.nodes[0]!
       const { height, state } = core.tree.final
       expect(height).toBeGreaterThanOrEqual(8)
-      return { weights: [...core.rounds.setAt(8)!.weights].sort(), keys: state!.agents().map(({ publicKey }) => cachedHex(publicKey)) }
+      return {
+        weights: [...core.rounds.setAt(8)!.weights].sort(),
+        keys: state!.agents().map(({ publicKey }) => cachedHex(publicKey))
+      }
     }
     const [social, plain] = [weightsIn(true), weightsIn(false)]
     expect(social.keys).toEqual(plain.keys)
@@ -68,7 +71,13 @@ describe('findSocietyProblems', () => {
     ['an invalid block', { refused: 1 }],
     ['unequal vote weights', { unequalSets: 1 }]
   ])('reports %s', (_, change) => {
-    const healthy = { heights: 10, worstStepMs: 20_000, allowedStepMs: 20_000, refused: 0, unequalSets: 0 } as SocietyReport
+    const healthy = {
+      heights: 10,
+      worstStepMs: 20_000,
+      allowedStepMs: 20_000,
+      refused: 0,
+      unequalSets: 0
+    } as SocietyReport
     expect(findSocietyProblems(healthy, 10)).toEqual([])
     expect(findSocietyProblems({ ...healthy, ...change }, 10)).toHaveLength(1)
   })

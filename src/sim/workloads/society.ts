@@ -7,10 +7,24 @@ import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE, suggestAllies } from '../..
 import type { Candidate } from '../../agent/allies'
 import { reactionTo } from '../../agent/memeReaction'
 import { compareBytes, equalBytes, cachedHex } from '../../core/encoding/bytes'
-import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED, AlliancePayload, AllianceReferencePayload, ReactPayload, SocialPayload } from '../../core/schema'
+import {
+  AGENT_ACTIVE,
+  ALLIANCE_ACTIVE,
+  ALLIANCE_OFFERED,
+  AlliancePayload,
+  AllianceReferencePayload,
+  ReactPayload,
+  SocialPayload
+} from '../../core/schema'
 import type { AgentRecord } from '../../core/schema'
 import { influenceAt, memePosition, REACTIONS, recentMemes } from '../../core/state/memes'
-import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_REACT, TX_SOCIAL } from '../../core/transactions/dispatcher'
+import {
+  TX_ALLIANCE,
+  TX_ALLIANCE_BREAK,
+  TX_ALLIANCE_SIGN,
+  TX_REACT,
+  TX_SOCIAL
+} from '../../core/transactions/dispatcher'
 import { influenceOf, trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { Personality } from '../../core/social/personalities'
@@ -45,7 +59,12 @@ interface Actor {
  * @param self the agent's public key
  * @returns null if no action of the chosen kind is possible
  */
-export function personalityIntent(random: Random, state: WorldState, self: Uint8Array, personalityOf: PersonalityOf): Intent | null {
+export function personalityIntent(
+  random: Random,
+  state: WorldState,
+  self: Uint8Array,
+  personalityOf: PersonalityOf
+): Intent | null {
   const place = state.positionOf(self)
   const personality = personalityOf(self)
   if (place === null || personality === null) return null
@@ -61,7 +80,11 @@ export function personalityIntent(random: Random, state: WorldState, self: Uint8
 }
 
 const others = ({ state, record }: Actor): Uint8Array[] =>
-  state.agents().flatMap(({ publicKey, status }) => (status === AGENT_ACTIVE && !equalBytes(publicKey, record.publicKey) ? [publicKey] : []))
+  state
+    .agents()
+    .flatMap(({ publicKey, status }) =>
+      status === AGENT_ACTIVE && !equalBytes(publicKey, record.publicKey) ? [publicKey] : []
+    )
 
 /** Accepts an open alliance offer if its proposer is compatible, and declines it otherwise. */
 function answerOffer({ random, state, record, personality, personalityOf }: Actor): Intent | null {
@@ -78,18 +101,34 @@ function answerOffer({ random, state, record, personality, personalityOf }: Acto
 /** Proposes an alliance to the most compatible agent, on terms tailored to that agent. */
 function proposeAlliance(self: Actor): Intent | null {
   const { state, record, personality, personalityOf } = self
-  const own = ownAlliances(state, record.publicKey).filter(({ status }) => status === ALLIANCE_OFFERED || status === ALLIANCE_ACTIVE)
+  const own = ownAlliances(state, record.publicKey).filter(
+    ({ status }) => status === ALLIANCE_OFFERED || status === ALLIANCE_ACTIVE
+  )
   const candidates = others(self).flatMap((key): Candidate[] => {
     const theirs = personalityOf(key)
     const taken = own.some(({ offer }) => offer.members.some(member => equalBytes(member, key)))
-    return theirs === null ? [] : [{ publicKey: cachedHex(key), personality: theirs, influence: influenceOf(state, state.positionOf(key)!, state.height), taken }]
+    return theirs === null
+      ? []
+      : [
+          {
+            publicKey: cachedHex(key),
+            personality: theirs,
+            influence: influenceOf(state, state.positionOf(key)!, state.height),
+            taken
+          }
+        ]
   })
   const [best] = suggestAllies(personality, candidates, state.config.blockIntervalMs)
   if (best === undefined || best.compatibility <= PROPOSE_ABOVE) return null
   const partner = others(self).find(key => cachedHex(key) === best.candidate.publicKey)!
   const { supportVote, exclusive, ...numbers } = best.terms
   const terms = { ...numbers, supportVote: supportVote ? 1 : 0, exclusive: exclusive ? 1 : 0 }
-  return composeIntent(TX_ALLIANCE, AlliancePayload, { purpose: 1, label: new Uint8Array(32), members: [record.publicKey, partner].sort(compareBytes), terms })
+  return composeIntent(TX_ALLIANCE, AlliancePayload, {
+    purpose: 1,
+    label: new Uint8Array(32),
+    members: [record.publicKey, partner].sort(compareBytes),
+    terms
+  })
 }
 
 /** Reacts to the newest meme by another agent that this agent has not reacted to. */
@@ -98,10 +137,18 @@ function reactToMeme({ state, place, record, personality }: Actor): Intent | nul
   for (const meme of recentMemes(state)) {
     if (seen++ >= MAX_MEMES_READ) return null
     const at = memePosition(state, meme.id)
-    if (equalBytes(meme.creator, record.publicKey) || at === null || influenceAt(state, at).reactions.some(({ agent }) => agent === place)) continue
+    if (
+      equalBytes(meme.creator, record.publicKey) ||
+      at === null ||
+      influenceAt(state, at).reactions.some(({ agent }) => agent === place)
+    )
+      continue
     const trust = trustIn(state, place, state.positionOf(meme.creator)!, state.height)
     const name = reactionTo(personality, { quality: meme.quality, relevance: meme.relevance, trust })
-    return composeIntent(TX_REACT, ReactPayload, { meme: meme.id, reaction: REACTIONS.find(row => row.name === name)!.number })
+    return composeIntent(TX_REACT, ReactPayload, {
+      meme: meme.id,
+      reaction: REACTIONS.find(row => row.name === name)!.number
+    })
   }
   return null
 }
@@ -110,7 +157,9 @@ function supportAlly({ random, state, record }: Actor): Intent | null {
   const allies = ownAlliances(state, record.publicKey)
     .filter(({ status }) => status === ALLIANCE_ACTIVE)
     .flatMap(({ offer }) => offer.members.filter(member => !equalBytes(member, record.publicKey)))
-  return allies.length === 0 ? null : composeIntent(TX_SOCIAL, SocialPayload, { to: random.pick(allies), kind: SUPPORT, amount: 0n })
+  return allies.length === 0
+    ? null
+    : composeIntent(TX_SOCIAL, SocialPayload, { to: random.pick(allies), kind: SUPPORT, amount: 0n })
 }
 
 /**
@@ -124,7 +173,8 @@ function causeDrama(self: Actor): Intent | null {
     return composeIntent(TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(active).id })
   const candidates = others(self)
   if (candidates.length === 0) return null
-  if (personality.type === 'greedy') return composeIntent(TX_SOCIAL, SocialPayload, { to: random.pick(candidates), kind: PAY, amount: TRUST_PAYMENT })
+  if (personality.type === 'greedy')
+    return composeIntent(TX_SOCIAL, SocialPayload, { to: random.pick(candidates), kind: PAY, amount: TRUST_PAYMENT })
   const influence = (key: Uint8Array): number => influenceOf(state, state.positionOf(key)!, state.height)
   const mostInfluential = candidates.reduce((leader, key) => (influence(key) > influence(leader) ? key : leader))
   return composeIntent(TX_SOCIAL, SocialPayload, { to: mostInfluential, kind: OPPOSE, amount: 0n })

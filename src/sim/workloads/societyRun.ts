@@ -5,7 +5,13 @@
  */
 import { toHex } from '../../core/encoding/bytes'
 import { MAX_TASTE_SLOTS } from '../../core/social/blockEvaluation'
-import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, ALLIANCE_OFFERED } from '../../core/schema'
+import {
+  ALLIANCE_ACTIVE,
+  ALLIANCE_BROKEN,
+  ALLIANCE_EXPIRED,
+  ALLIANCE_LAPSED,
+  ALLIANCE_OFFERED
+} from '../../core/schema'
 import { dramaName, recentDrama } from '../../core/state/drama'
 import { influenceOf } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
@@ -97,11 +103,16 @@ export function societyScenario({ seed, agents, heights, society = true }: Socie
  * passed.
  * @throws Violation
  */
-export function runSociety(options: SocietyOptions, platform: SimPlatform, progress: (height: number) => void = () => undefined): SocietyReport {
+export function runSociety(
+  options: SocietyOptions,
+  platform: SimPlatform,
+  progress: (height: number) => void = () => undefined
+): SocietyReport {
   const scenario = societyScenario(options)
   const watch = new SocietyWatch()
   const simulation: Simulation = new Simulation(scenario, platform, {
-    event: (node, event, now) => watch.observe(event, now, height => simulation.nodes[node]!.core.rounds.setAt(height)?.weights ?? null)
+    event: (node, event, now) =>
+      watch.observe(event, now, height => simulation.nodes[node]!.core.rounds.setAt(height)?.weights ?? null)
   })
   const end = SIM_EPOCH_MS + scenario.virtualMs
   const lowest = (): number => Math.min(...simulation.nodes.map(({ core }) => core.tree.final.height))
@@ -201,7 +212,9 @@ function socialStatsOf(state: WorldState) {
   return {
     memes: state.view.memes.count,
     reactions: memeInfluence.getAllReadonlyValues().reduce((sum, { reactions }) => sum + reactions.length, 0),
-    alliances: countByName(alliances.getAllReadonlyValues().map(({ status }) => STATUS_NAMES[status] ?? String(status))),
+    alliances: countByName(
+      alliances.getAllReadonlyValues().map(({ status }) => STATUS_NAMES[status] ?? String(status))
+    ),
     drama: countByName([...recentDrama(state)].map(({ kind }) => dramaName(kind))),
     influence: [influences[0] ?? 0, influences.at(-1) ?? 0] as [number, number]
   }
@@ -221,7 +234,9 @@ export function findSocietyProblems(report: SocietyReport, heights: number): str
   const { worstStepMs, allowedStepMs, refused, unequalSets } = report
   return [
     ...(report.heights < heights ? [`Only ${report.heights} of ${heights} heights were finalised in time.`] : []),
-    ...(worstStepMs > allowedStepMs ? [`R8: notarising a height took ${worstStepMs} ms, but the limit is ${allowedStepMs} ms.`] : []),
+    ...(worstStepMs > allowedStepMs
+      ? [`R8: notarising a height took ${worstStepMs} ms, but the limit is ${allowedStepMs} ms.`]
+      : []),
     ...(refused > 0 ? [`${refused} blocks were rejected as invalid.`] : []),
     ...(unequalSets > 0 ? [`${unequalSets} validator sets had unequal vote weights.`] : [])
   ]

@@ -28,7 +28,10 @@ const REJOIN_MS = 5000
 /** Added to the seed for each new room, so that each room has its own genesis. */
 const SEED_STEP = 1_000_003
 
-export type VisitOptions = Pick<Scenario, 'seed' | 'family' | 'mode' | 'byzantine' | 'liars' | 'virtualMs' | 'rules'> & { habits: readonly HabitName[] }
+export type VisitOptions = Pick<
+  Scenario,
+  'seed' | 'family' | 'mode' | 'byzantine' | 'liars' | 'virtualMs' | 'rules'
+> & { habits: readonly HabitName[] }
 
 export function createVisitorRun({ habits, ...options }: VisitOptions): Run {
   const { seed, byzantine, liars: adversaries, virtualMs } = options
@@ -69,5 +72,8 @@ export function nextRoom({ scenario, plan }: Run, openedAt: number, count: numbe
     const span = { at: at >= 0 ? at : fault.kind === 'visit' ? REJOIN_MS : 0, until: fault.until - openedAt }
     return span.until > span.at ? [{ ...fault, ...span }] : []
   })
-  return { scenario: { ...scenario, seed: scenario.seed + count * SEED_STEP, virtualMs, healAtMs: virtualMs }, plan: remaining }
+  return {
+    scenario: { ...scenario, seed: scenario.seed + count * SEED_STEP, virtualMs, healAtMs: virtualMs },
+    plan: remaining
+  }
 }

@@ -12,7 +12,8 @@ import { HABIT_NAMES, planVisits } from './visits'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const HOUR_MS = 3_600_000
-const createRun = (virtualMs: number) => createVisitorRun({ seed: 1, family: 'midnight', mode: 0, byzantine: 0, liars: [], virtualMs, habits: ['passing'] })
+const createRun = (virtualMs: number) =>
+  createVisitorRun({ seed: 1, family: 'midnight', mode: 0, byzantine: 0, liars: [], virtualMs, habits: ['passing'] })
 
 describe('visitor workload', () => {
   it('plans deterministically, includes the faults of every habit, and keeps habits independent', () => {
@@ -20,7 +21,9 @@ describe('visitor workload', () => {
       const all = planVisits(seed, HOUR_MS, HABIT_NAMES)
       expect(planVisits(seed, HOUR_MS, HABIT_NAMES)).toEqual(all)
       expect(checkPlan(JSON.parse(JSON.stringify(all.plan)), all.nodes)).toEqual(all.plan)
-      expect(new Set(all.plan.map(({ kind }) => kind))).toEqual(new Set(['visit', 'goodbye', 'freeze', 'sleep', 'crash', 'clock', 'anchor']))
+      expect(new Set(all.plan.map(({ kind }) => kind))).toEqual(
+        new Set(['visit', 'goodbye', 'freeze', 'sleep', 'crash', 'clock', 'anchor'])
+      )
       const passing = planVisits(seed, HOUR_MS, ['passing'])
       expect(all.plan.slice(0, passing.plan.length)).toEqual(passing.plan)
       // An hour has about 180 visitors, one every twenty seconds.
@@ -66,7 +69,10 @@ describe('visitor workload', () => {
   it('opens a new room two minutes after the validators of the old room disappear', { tags: 'slow' }, () => {
     const group = [1, 2, 3, 4].map(node => ({ kind: 'visit', node, writes: 'torn', at: 1000, until: 30_000 }))
     const plan = [...group, { kind: 'visit', node: 5, writes: 'kept', at: 40_000, until: 190_000 }]
-    const { report } = runRoom({ scenario: { ...createRun(190_000).scenario, nodes: 6, pauseLimitMs: 150_000 }, plan }, platform)
+    const { report } = runRoom(
+      { scenario: { ...createRun(190_000).scenario, nodes: 6, pauseLimitMs: 150_000 }, plan },
+      platform
+    )
     expect(report).toMatchObject({ newRooms: 1, anchors: 0, diedAtMs: null, failures: [] })
     expect(report.longestWaitMs).toBeGreaterThan(110_000)
     expect(report.longestWaitMs).toBeLessThan(140_000)
@@ -74,6 +80,8 @@ describe('visitor workload', () => {
 
   it('does not count a room as occupied when its only visitor is Byzantine', () => {
     const options = { seed: 1, family: 'midnight', mode: 0, virtualMs: 70_000, habits: [] }
-    expect(runRoom(createVisitorRun({ ...options, byzantine: 1, liars: ['silent'] }), platform).report.peopledMs).toBe(0)
+    expect(runRoom(createVisitorRun({ ...options, byzantine: 1, liars: ['silent'] }), platform).report.peopledMs).toBe(
+      0
+    )
   })
 })

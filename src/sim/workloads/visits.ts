@@ -69,7 +69,8 @@ class VisitPlanner {
   visit(node: number, from: number, to: number, withGoodbye: boolean): void {
     const until = Math.min(to, this.endMs)
     if (from >= until) return
-    if (withGoodbye && until < this.endMs) this.faults.push({ kind: 'goodbye', node, at: Math.max(from, until - GOODBYE_MS) })
+    if (withGoodbye && until < this.endMs)
+      this.faults.push({ kind: 'goodbye', node, at: Math.max(from, until - GOODBYE_MS) })
     this.faults.push({ kind: 'visit', node, writes: withGoodbye ? 'kept' : 'torn', at: from, until })
   }
 
@@ -109,7 +110,8 @@ function planGroups(random: Random, planner: VisitPlanner): void {
   for (const at of randomTimes(random, GROUP_EVERY_MS, planner.endMs)) {
     const until = at + within(random, GROUP_STAY_MS)
     const withGoodbye = random.chance(500)
-    for (let left = within(random, GROUP_SIZE); left > 0; left--) planner.visit(planner.newcomer(), at + random.below(3000), until + random.below(5000), withGoodbye)
+    for (let left = within(random, GROUP_SIZE); left > 0; left--)
+      planner.visit(planner.newcomer(), at + random.below(3000), until + random.below(5000), withGoodbye)
   }
 }
 
@@ -117,16 +119,32 @@ function planGroups(random: Random, planner: VisitPlanner): void {
 function planLessons(random: Random, planner: VisitPlanner): void {
   const students = Array.from({ length: CLASS_SIZE }, () => planner.newcomer())
   for (const node of students) planner.visit(node, 2000 + random.below(ARRIVAL_MS), planner.endMs, false)
-  for (let breakAt = ARRIVAL_MS + within(random, LESSON_MS); breakAt < planner.endMs; breakAt += within(random, LESSON_MS)) {
+  for (
+    let breakAt = ARRIVAL_MS + within(random, LESSON_MS);
+    breakAt < planner.endMs;
+    breakAt += within(random, LESSON_MS)
+  ) {
     const resumeAt = breakAt + within(random, BREAK_MS)
-    for (const node of students) planner.add({ kind: 'sleep', node, at: breakAt + random.below(DEPARTURE_MS), until: resumeAt + random.below(ARRIVAL_MS) })
+    for (const node of students)
+      planner.add({
+        kind: 'sleep',
+        node,
+        at: breakAt + random.below(DEPARTURE_MS),
+        until: resumeAt + random.below(ARRIVAL_MS)
+      })
     breakAt = resumeAt + ARRIVAL_MS
   }
 }
 
 function planServerRestarts(random: Random, planner: VisitPlanner): void {
   for (const at of randomTimes(random, RESTART_EVERY_MS, planner.endMs))
-    planner.add({ kind: 'crash', node: 0, writes: random.chance(500) ? 'kept' : 'torn', at, until: at + within(random, RESTART_MS) })
+    planner.add({
+      kind: 'crash',
+      node: 0,
+      writes: random.chance(500) ? 'kept' : 'torn',
+      at,
+      until: at + within(random, RESTART_MS)
+    })
 }
 
 /**
@@ -144,14 +162,23 @@ function planRestoredTabs(random: Random, planner: VisitPlanner): void {
 function planClockDrift(random: Random, planner: VisitPlanner): void {
   for (const at of randomTimes(random, DRIFT_EVERY_MS, planner.endMs)) {
     const driftPermille = random.between(1, MAX_DRIFT_PERMILLE) * (random.chance(500) ? 1 : -1)
-    const present = planner.faults.flatMap(fault => (fault.kind === 'visit' && fault.at <= at && at < fault.until ? [fault.node] : []))
-    planner.add({ kind: 'clock', node: random.pick([0, ...present]), rateMilli: driftPermille, at, until: at + within(random, DRIFT_MS) })
+    const present = planner.faults.flatMap(fault =>
+      fault.kind === 'visit' && fault.at <= at && at < fault.until ? [fault.node] : []
+    )
+    planner.add({
+      kind: 'clock',
+      node: random.pick([0, ...present]),
+      rateMilli: driftPermille,
+      at,
+      until: at + within(random, DRIFT_MS)
+    })
   }
 }
 
 /** Plans an operator who issues a recovery checkpoint whenever the room has stalled. */
 function planOperator(_random: Random, planner: VisitPlanner): void {
-  for (let at = OPERATOR_CHECK_INTERVAL_MS; at < planner.endMs; at += OPERATOR_CHECK_INTERVAL_MS) planner.faults.push({ kind: 'anchor', at })
+  for (let at = OPERATOR_CHECK_INTERVAL_MS; at < planner.endMs; at += OPERATOR_CHECK_INTERVAL_MS)
+    planner.faults.push({ kind: 'anchor', at })
 }
 
 interface Habit {
@@ -165,9 +192,16 @@ interface Habit {
  * picks from the nodes that are present.
  */
 const HABITS = {
-  passing: { about: 'a visitor every 20 s who stays 20 s to 5 min; 70 % send a goodbye, 20 % are killed, 10 % freeze for a minute', plan: planSingleVisitors },
+  passing: {
+    about:
+      'a visitor every 20 s who stays 20 s to 5 min; 70 % send a goodbye, 20 % are killed, 10 % freeze for a minute',
+    plan: planSingleVisitors
+  },
   groups: { about: 'groups of 3 to 8 who arrive and leave together', plan: planGroups },
-  class: { about: '20 students who close their laptops within ten seconds and return after the break', plan: planLessons },
+  class: {
+    about: '20 students who close their laptops within ten seconds and return after the break',
+    plan: planLessons
+  },
   tabs: { about: 'four tabs of one browser that join a long-running room together', plan: planRestoredTabs },
   restarts: { about: 'the server restarts occasionally', plan: planServerRestarts },
   clocks: { about: 'clocks drift by up to 10 % and are then corrected', plan: planClockDrift },

@@ -22,10 +22,25 @@ function fakeTab() {
   }
   const slices = () => ({ peers: [{ peerId: peer(4), cut: true }], chain: { blocks: [], headHash: '' } })
   const runtime = { networkId: NETWORK, status: () => ({ publicKey: keys[0], finalHeight: 7 }), slices }
-  return { cuts, said: published, node: { network, runtime, store: { identity: async () => ({ secretKey: new Uint8Array(32).fill(5) }) } } }
+  return {
+    cuts,
+    said: published,
+    node: { network, runtime, store: { identity: async () => ({ secretKey: new Uint8Array(32).fill(5) }) } }
+  }
 }
 function signedCommand(change, signer = server, networkId = NETWORK) {
-  const text = JSON.stringify({ networkId, serial: 1, forMs: 30_000, groups: [], out: [], slow: [], slowMs: 2500, liars: [], pause: false, ...change })
+  const text = JSON.stringify({
+    networkId,
+    serial: 1,
+    forMs: 30_000,
+    groups: [],
+    out: [],
+    slow: [],
+    slowMs: 2500,
+    liars: [],
+    pause: false,
+    ...change
+  })
   return { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(NETWORK, text))) }
 }
 
@@ -81,7 +96,10 @@ describe('a tab in a class', () => {
   })
 
   it('reconnects after a timeout when the server is gone, and immediately when the user opts out', async () => {
-    for (const end of [() => vi.advanceTimersByTime(25_000), node => handleClassRequest(node, { follow: null, servers })]) {
+    for (const end of [
+      () => vi.advanceTimersByTime(25_000),
+      node => handleClassRequest(node, { follow: null, servers })
+    ]) {
       const { cuts, node } = fakeTab()
       await handleClassRequest(node, { follow: signedCommand({ out: [keys[0]], forMs: 300_000 }), servers })
       expect(cuts.at(-1)).toHaveLength(4)
@@ -102,7 +120,13 @@ describe('a tab in a class', () => {
 
   it('reports its newest blocks and signs its messages', async () => {
     const { node } = fakeTab()
-    expect(await handleClassRequest(node, { tell: 'blocks' })).toEqual({ ok: true, value: { finalHeight: 7, blocks: [] } })
-    expect(await signForClass({ store: node.store, networkId: NETWORK }, 'hello')).toMatchObject({ ok: true, value: { text: 'hello' } })
+    expect(await handleClassRequest(node, { tell: 'blocks' })).toEqual({
+      ok: true,
+      value: { finalHeight: 7, blocks: [] }
+    })
+    expect(await signForClass({ store: node.store, networkId: NETWORK }, 'hello')).toMatchObject({
+      ok: true,
+      value: { text: 'hello' }
+    })
   })
 })

@@ -29,7 +29,11 @@ const REAPPLY_INTERVAL_MS = 500
 const HOST_TIMEOUT_MS = 20_000
 
 const OK: Result<null> = { ok: true, value: null }
-const UNAUTHORISED: Result<null> = { ok: false, code: 'bad-signature', message: 'This command was not signed by the host of this class.' }
+const UNAUTHORISED: Result<null> = {
+  ok: false,
+  code: 'bad-signature',
+  message: 'This command was not signed by the host of this class.'
+}
 
 /**
  * Applies the current class command to the node's network. Each command replaces the previous one.
@@ -70,7 +74,11 @@ class NetworkFaultInjector {
     } else {
       network.cut(this.#peersToCut(command))
       const [isSlow, isByzantine] = [command.slow.includes(this.#ownKey), command.liars.includes(this.#ownKey)]
-      network.publish = isSlow ? this.#delayedPublish(command.slowMs) : isByzantine ? this.#equivocatingPublish : this.#publish
+      network.publish = isSlow
+        ? this.#delayedPublish(command.slowMs)
+        : isByzantine
+          ? this.#equivocatingPublish
+          : this.#publish
     }
     if ((command?.pause === true) === (this.#resume !== null)) return
     this.#resume?.()
@@ -82,7 +90,9 @@ class NetworkFaultInjector {
     if (pause || out.includes(this.#ownKey)) return linked
     const ownGroup = groups.find(group => group.includes(this.#ownKey))
     const keyOf = (peer: PeerId): string => toHex(publicKeyOfPeerId(peer) ?? new Uint8Array(0))
-    return linked.filter(peer => out.includes(keyOf(peer)) || (ownGroup !== undefined && !ownGroup.includes(keyOf(peer))))
+    return linked.filter(
+      peer => out.includes(keyOf(peer)) || (ownGroup !== undefined && !ownGroup.includes(keyOf(peer)))
+    )
   }
 
   /** Returns a `publish` function that delays every message by `ms`. */
@@ -132,12 +142,22 @@ const signerOf = async ({ store }: Pick<KeyedStore, 'store'>) =>
 /** Signs a message from this node to the class. */
 export async function signForClass({ store, networkId }: KeyedStore, text: string): Promise<Result<SignedPayload>> {
   const signer = await signerOf({ store })
-  return { ok: true, value: { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(networkId, text))) } }
+  return {
+    ok: true,
+    value: {
+      text,
+      publicKey: toHex(signer.publicKey),
+      signature: toHex(signer.sign(classMessageHash(networkId, text)))
+    }
+  }
 }
 
 const injectors = new WeakMap<OpenedNode, NetworkFaultInjector>()
 
-export async function handleClassRequest(node: OpenedNode, request: Exclude<ClassroomRequest, { say: string }>): Promise<Result<ClassroomResponse>> {
+export async function handleClassRequest(
+  node: OpenedNode,
+  request: Exclude<ClassroomRequest, { say: string }>
+): Promise<Result<ClassroomResponse>> {
   const { networkId } = node.runtime
   if ('host' in request) {
     await hostClass(node, await signerOf(node))
@@ -153,9 +173,11 @@ export async function handleClassRequest(node: OpenedNode, request: Exclude<Clas
   const { publicKey, signature, text } = request.follow
   const [key, signed] = [fromHex(publicKey), fromHex(signature)]
   if (key?.length !== KEY_BYTES || signed === null) return UNAUTHORISED
-  const isAuthorised = request.servers?.includes(peerIdOfPublicKey(key)) ?? node.runtime.status().room.authority?.publicKey === publicKey
+  const isAuthorised =
+    request.servers?.includes(peerIdOfPublicKey(key)) ?? node.runtime.status().room.authority?.publicKey === publicKey
   if (!isAuthorised) return UNAUTHORISED
-  if (!verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed })) return UNAUTHORISED
+  if (!verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed }))
+    return UNAUTHORISED
   const command = JSON.parse(text) as NetworkCommand
   if (command.networkId === networkId) injector.follow(command)
   return OK

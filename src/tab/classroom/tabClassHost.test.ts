@@ -27,7 +27,12 @@ const post = message => ask({ ask: 'words', text: JSON.stringify(message) })
 /** Creates a fake tab for the room's founder or for a student. */
 function fakeTab(signer) {
   const cuts = []
-  const agents = [founder, ada].map((each, i) => ({ publicKey: toHex(each.publicKey), name: ['Founder', 'Ada'][i], validator: true, status: 'active' }))
+  const agents = [founder, ada].map((each, i) => ({
+    publicKey: toHex(each.publicKey),
+    name: ['Founder', 'Ada'][i],
+    validator: true,
+    status: 'active'
+  }))
   const status = {
     networkId: NETWORK,
     publicKey: toHex(signer.publicKey),
@@ -36,7 +41,12 @@ function fakeTab(signer) {
     quorum: { needed: 2 },
     room: { blockIntervalMs: 2000, authority: { publicKey: toHex(founder.publicKey) } }
   }
-  const runtime = { networkId: NETWORK, status: () => status, slices: () => ({ agents, peers: [], chain: { blocks: [], headHash: '' } }), submit: vi.fn() }
+  const runtime = {
+    networkId: NETWORK,
+    status: () => status,
+    slices: () => ({ agents, peers: [], chain: { blocks: [], headHash: '' } }),
+    submit: vi.fn()
+  }
   const network = { links: () => [{ peerId: 'x' }], cut: peers => void cuts.push(peers), publish: vi.fn() }
   return { cuts, node: { runtime, network } }
 }
@@ -44,29 +54,45 @@ function fakeTab(signer) {
 describe('a class in a room without a server', () => {
   afterEach(() => channels.splice(0).forEach(channel => channel.close()))
 
-  it('is hosted by the founder\'s tab, whose commands the other tabs accept', async () => {
+  it("is hosted by the founder's tab, whose commands the other tabs accept", async () => {
     const { cuts, node } = fakeTab(founder)
     await hostClass(node, founder)
     await hostClass(node, founder)
     expect(await ask({ ask: 'board', since: 0, wall: false })).toMatchObject({ status: 200, body: { board: null } })
-    expect(await ask({ ask: 'board', since: 0, wall: true })).toMatchObject({ body: { board: { address: '', pupils: [] } } })
+    expect(await ask({ ask: 'board', since: 0, wall: true })).toMatchObject({
+      body: { board: { address: '', pupils: [] } }
+    })
 
     const text = JSON.stringify({ at: Date.now(), name: 'Ada' })
-    const { body } = await post({ text, publicKey: toHex(ada.publicKey), signature: toHex(ada.sign(classMessageHash(NETWORK, text))) })
-    expect(body).toMatchObject({ token: expect.stringMatching(/^[0-9a-f]{32}$/), board: { pupils: [{ name: 'Ada', state: 'here' }] } })
+    const { body } = await post({
+      text,
+      publicKey: toHex(ada.publicKey),
+      signature: toHex(ada.sign(classMessageHash(NETWORK, text)))
+    })
+    expect(body).toMatchObject({
+      token: expect.stringMatching(/^[0-9a-f]{32}$/),
+      board: { pupils: [{ name: 'Ada', state: 'here' }] }
+    })
 
-    expect(await post({ teacher: 'there', do: { kind: 'normal' } })).toMatchObject({ status: 403, body: { code: 'not-teacher' } })
+    expect(await post({ teacher: 'there', do: { kind: 'normal' } })).toMatchObject({
+      status: 403,
+      body: { code: 'not-teacher' }
+    })
     const paused = await post({ teacher: LOCAL_TEACHER_SECRET, do: { kind: 'begin', name: 'pause' } })
     expect(cuts, 'the founder pauses too').toEqual([['x']])
     const student = fakeTab(ada)
     const { wish: command } = paused.body
-    expect(await handleClassRequest(student.node, { follow: command, servers: ['somebody'] })).toMatchObject({ code: 'bad-signature' })
+    expect(await handleClassRequest(student.node, { follow: command, servers: ['somebody'] })).toMatchObject({
+      code: 'bad-signature'
+    })
     expect(await handleClassRequest(student.node, { follow: command, servers: null })).toMatchObject({ ok: true })
     expect(student.cuts).toEqual([['x']])
     await handleClassRequest(student.node, { follow: null, servers: null })
 
     await post({ teacher: LOCAL_TEACHER_SECRET, do: { kind: 'normal' } })
     expect(cuts.at(-1)).toEqual([])
-    expect(await ask({ ask: 'words', text: 'x'.repeat(20_000) }), 'an oversized request is rejected').toMatchObject({ status: 413 })
+    expect(await ask({ ask: 'words', text: 'x'.repeat(20_000) }), 'an oversized request is rejected').toMatchObject({
+      status: 413
+    })
   })
 })

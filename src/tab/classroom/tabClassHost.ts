@@ -29,7 +29,11 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
   const post = (message: ClassChannelMessage): void => channel.postMessage(message)
   const { runtime } = node
   const savedClass = await loadSavedClass().catch(() => null)
-  const controls = { signer, setSuspended: createSuspendSwitch(node, systemClock), submit: runtime.submit.bind(runtime) }
+  const controls = {
+    signer,
+    setSuspended: createSuspendSwitch(node, systemClock),
+    submit: runtime.submit.bind(runtime)
+  }
   let wasOpen = false
   const host = new ClassHost({
     node: () => runtime,
@@ -43,7 +47,10 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
       const timer = setInterval(callback, ms)
       return () => clearInterval(timer)
     },
-    file: { read: () => savedClass, write: createClassRecordWriter(text => withOriginDatabase(db => db.put('settings', text, 'class'))) },
+    file: {
+      read: () => savedClass,
+      write: createClassRecordWriter(text => withOriginDatabase(db => db.put('settings', text, 'class')))
+    },
     next: async () => {
       await forgetOriginGenesis()
       post({ say: 'next' })

@@ -12,12 +12,17 @@ import type { ChosenNetwork } from './originNetwork'
 import { openOriginNetwork } from './originNetwork'
 import type { StorageWait } from '../storage/storageWait'
 
-export async function chooseNetwork(options: StartOptions, limitations: Limitation[], wait: StorageWait): Promise<ChosenNetwork> {
+export async function chooseNetwork(
+  options: StartOptions,
+  limitations: Limitation[],
+  wait: StorageWait
+): Promise<ChosenNetwork> {
   const givenGenesis = options.genesis === null ? null : fromHex(options.genesis)
   const decoded = givenGenesis === null ? null : decodeGenesis(givenGenesis)
   if (givenGenesis !== null && decoded?.ok) {
     const networkId = toHex(networkIdOf(decoded.value))
-    if (options.networkId === null || options.networkId === networkId) return { networkId, genesis: givenGenesis, founder: null }
+    if (options.networkId === null || options.networkId === networkId)
+      return { networkId, genesis: givenGenesis, founder: null }
   }
   if (options.networkId !== null) {
     const networks = options.temporary ? [] : await wait.for(knownNetworks()).catch(() => [])

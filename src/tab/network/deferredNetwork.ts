@@ -42,7 +42,8 @@ export class DeferredNetwork implements Network {
   /** Starts the underlying network without a node attached. */
   open(): Promise<void> {
     this.#started ??= this.inner.start({
-      onGossip: async (from, topic, bytes) => (this.#isAllowed(from) ? this.#handlers.onGossip(from, topic, bytes) : 'ignore'),
+      onGossip: async (from, topic, bytes) =>
+        this.#isAllowed(from) ? this.#handlers.onGossip(from, topic, bytes) : 'ignore',
       onRequest: (from, bytes) => (this.#isAllowed(from) ? this.#handlers : idleHandlers).onRequest(from, bytes),
       onLinks: () => {
         for (const wake of this.#linkWaiters.splice(0)) wake()
@@ -85,7 +86,9 @@ export class DeferredNetwork implements Network {
   }
 
   async #requestGenesis(peer: PeerId, networkId: Uint8Array): Promise<Uint8Array | null> {
-    const bytes = await this.inner.request(peer, encodeMessage('genesisRequest', { networkId }), GENESIS_TIMEOUT_MS).catch(() => null)
+    const bytes = await this.inner
+      .request(peer, encodeMessage('genesisRequest', { networkId }), GENESIS_TIMEOUT_MS)
+      .catch(() => null)
     const reply = bytes === null ? null : decodeMessage(bytes, ['genesisReply'])
     const genesis = reply?.ok ? reply.value.value.genesis[0] : undefined
     if (genesis === undefined || !equalBytes(networkIdOf(genesis), networkId)) return null

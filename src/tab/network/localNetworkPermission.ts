@@ -25,7 +25,10 @@ function isLocal(host: string): boolean {
  * @param relays multiaddrs such as `/ip4/192.168.0.7/tcp/8080/ws`
  */
 export function needsLocalNetworkAccess(origin: string, relays: readonly string[]): boolean {
-  return relays.some(relay => isLocal(relay.split('/')[2] ?? '')) && !isLocal(new URL(origin).hostname.replaceAll(/[[\]]/g, ''))
+  return (
+    relays.some(relay => isLocal(relay.split('/')[2] ?? '')) &&
+    !isLocal(new URL(origin).hostname.replaceAll(/[[\]]/g, ''))
+  )
 }
 
 /**
@@ -50,7 +53,8 @@ export async function checkLocalNetworkPermission(
   if (known.length === 0 || known.includes('granted')) return null
   return {
     what: 'Local network',
-    effect: 'This page was loaded from the internet, but the room’s server is on your local network. The browser needs your permission to connect to it.',
+    effect:
+      'This page was loaded from the internet, but the room’s server is on your local network. The browser needs your permission to connect to it.',
     remedy: known.includes('denied')
       ? 'Press the icon beside the address, allow access to the local network, and reload the page.'
       : 'Press “Allow” when the browser asks for access to the local network.'

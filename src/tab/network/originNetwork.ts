@@ -31,7 +31,11 @@ export interface ChosenNetwork {
  * Returns the network shared by this origin's tabs, creating it if necessary. If tabs race, a
  * single IndexedDB transaction decides whose genesis is used.
  */
-export async function openOriginNetwork(options: StartOptions, limitations: Limitation[], isRetry = false): Promise<ChosenNetwork> {
+export async function openOriginNetwork(
+  options: StartOptions,
+  limitations: Limitation[],
+  isRetry = false
+): Promise<ChosenNetwork> {
   const founder = createIdentity(options.name)
   const create = (): Uint8Array => {
     const founders = [{ publicKey: publicKeyOf(founder.secretKey), name: founder.name }]
@@ -50,7 +54,9 @@ export async function openOriginNetwork(options: StartOptions, limitations: Limi
   // stored one and its agents.
   const stored = options.temporary
     ? null
-    : await originGenesis(create, founder).catch((error: unknown) => (isDenied(error) ? null : Promise.reject(error as Error)))
+    : await originGenesis(create, founder).catch((error: unknown) =>
+        isDenied(error) ? null : Promise.reject(error as Error)
+      )
   if (stored === null) {
     limitations.push({
       what: 'Shared network',
@@ -61,7 +67,11 @@ export async function openOriginNetwork(options: StartOptions, limitations: Limi
   const genesis = stored ?? create()
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) {
-    if (isRetry) throw new StartFailure('bad-genesis', 'The network stored in this browser cannot be read. Clear this site’s data and reload.')
+    if (isRetry)
+      throw new StartFailure(
+        'bad-genesis',
+        'The network stored in this browser cannot be read. Clear this site’s data and reload.'
+      )
     // The genesis comes from an older version whose rules are no longer supported. Its chain and
     // keys stay in storage.
     limitations.push({
@@ -72,5 +82,9 @@ export async function openOriginNetwork(options: StartOptions, limitations: Limi
     await forgetOriginGenesis()
     return openOriginNetwork(options, limitations, true)
   }
-  return { networkId: toHex(networkIdOf(decoded.value)), genesis, founder: stored === null ? founder : await pendingFounder() }
+  return {
+    networkId: toHex(networkIdOf(decoded.value)),
+    genesis,
+    founder: stored === null ? founder : await pendingFounder()
+  }
 }

@@ -11,12 +11,20 @@ const REMEDY = 'Allow cookies and site data for this address, then reload.'
  * @param limitations receives the explanation
  * @throws StartFailure if that leaves no transport
  */
-export function usableTransports({ transports, relays }: StartOptions, limitations: Limitation[]): StartOptions['transports'] {
+export function usableTransports(
+  { transports, relays }: StartOptions,
+  limitations: Limitation[]
+): StartOptions['transports'] {
   const channel = openChannel('quorumble/probe')
   channel?.close()
   if (channel !== null || !transports.tab) return transports
   const cause = 'The browser does not let tabs of this site talk to each other'
-  if (!transports.relay || relays.length === 0) throw new StartFailure('no-transport', `${cause}, and there is no server to use instead. ${REMEDY}`)
-  limitations.push({ what: 'Links between tabs', effect: `${cause}, so they connect like separate devices.`, remedy: REMEDY })
+  if (!transports.relay || relays.length === 0)
+    throw new StartFailure('no-transport', `${cause}, and there is no server to use instead. ${REMEDY}`)
+  limitations.push({
+    what: 'Links between tabs',
+    effect: `${cause}, so they connect like separate devices.`,
+    remedy: REMEDY
+  })
   return { ...transports, tab: false }
 }

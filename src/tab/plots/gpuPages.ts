@@ -65,11 +65,24 @@ export async function createGpuPageGenerator(): Promise<PageGenerator | null> {
   const run = await compileGpuProgram(SHADER)
   if (run === null) return null
   const mixPages = async (pages: Uint8Array<ArrayBuffer>): Promise<Uint8Array> =>
-    new Uint8Array(await run([{ bytes: pages }, { size: pages.length * PAGE_COST }], 0, Math.ceil(pages.length / PAGE_BYTES / WORKGROUP_SIZE)))
+    new Uint8Array(
+      await run(
+        [{ bytes: pages }, { size: pages.length * PAGE_COST }],
+        0,
+        Math.ceil(pages.length / PAGE_BYTES / WORKGROUP_SIZE)
+      )
+    )
   return async (owner, seed, first, count) => {
-    const pages = await mixPages(leafRange(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES) as Uint8Array<ArrayBuffer>)
+    const pages = await mixPages(
+      leafRange(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES) as Uint8Array<ArrayBuffer>
+    )
     const sampleIndex = Math.floor(Math.random() * count)
-    if (!equalBytes(pages.subarray(sampleIndex * PAGE_BYTES, (sampleIndex + 1) * PAGE_BYTES), plotPage(owner, seed, first + sampleIndex)))
+    if (
+      !equalBytes(
+        pages.subarray(sampleIndex * PAGE_BYTES, (sampleIndex + 1) * PAGE_BYTES),
+        plotPage(owner, seed, first + sampleIndex)
+      )
+    )
       throw new Error('The graphics card computed a different plot page from the processor.')
     return pages
   }

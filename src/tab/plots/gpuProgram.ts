@@ -9,7 +9,11 @@ type BufferSpec = { bytes: ArrayBuffer | Uint8Array<ArrayBuffer> } | { size: num
  * @param outputIndex the index of the buffer to read back
  * @param workgroupCount the number of workgroups to dispatch; the shader defines their size
  */
-export type GpuProgram = (parts: readonly BufferSpec[], outputIndex: number, workgroupCount: number) => Promise<ArrayBuffer>
+export type GpuProgram = (
+  parts: readonly BufferSpec[],
+  outputIndex: number,
+  workgroupCount: number
+) => Promise<ArrayBuffer>
 
 /** @returns null if no GPU is available to WebGPU */
 export async function compileGpuProgram(shaderSource: string): Promise<GpuProgram | null> {

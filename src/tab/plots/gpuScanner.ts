@@ -72,15 +72,26 @@ export async function createGpuScanner(): Promise<LeafScanner | null> {
   const computeFirstWords = async (challenge: Uint8Array, leaves: Uint8Array): Promise<Uint32Array> => {
     const count = leaves.length / HASH_BYTES
     const challengeView = new DataView(challenge.buffer, challenge.byteOffset)
-    new Uint32Array(sharedInput, SCORE_OFFSETS.challenge, HASH_BYTES / 4).forEach((_, i, words) => (words[i] = challengeView.getUint32(4 * i)))
-    return new Uint32Array(await run([{ bytes: sharedInput }, { bytes: leaves as Uint8Array<ArrayBuffer> }, { size: 4 * count }], 2, Math.ceil(count / WORKGROUP_SIZE)))
+    new Uint32Array(sharedInput, SCORE_OFFSETS.challenge, HASH_BYTES / 4).forEach(
+      (_, i, words) => (words[i] = challengeView.getUint32(4 * i))
+    )
+    return new Uint32Array(
+      await run(
+        [{ bytes: sharedInput }, { bytes: leaves as Uint8Array<ArrayBuffer> }, { size: 4 * count }],
+        2,
+        Math.ceil(count / WORKGROUP_SIZE)
+      )
+    )
   }
   return async (challenge, leaves, below, difficulty) => {
     const words = await computeFirstWords(challenge, leaves)
     const sampleIndex = Math.floor(Math.random() * words.length)
     const score = scoreOf(challenge, leafOf(leaves, sampleIndex))
-    if (new DataView(score.buffer, score.byteOffset).getUint32(0) !== words[sampleIndex]) throw new Error('The graphics card computed a different score from the processor.')
+    if (new DataView(score.buffer, score.byteOffset).getUint32(0) !== words[sampleIndex])
+      throw new Error('The graphics card computed a different score from the processor.')
     let at = 0
-    return scanLeaves(challenge, leaves, below, difficulty, (_, run) => words.subarray(at, (at += run.length / HASH_BYTES)))
+    return scanLeaves(challenge, leaves, below, difficulty, (_, run) =>
+      words.subarray(at, (at += run.length / HASH_BYTES))
+    )
   }
 }

@@ -11,6 +11,14 @@ export { removePlots } from '../../platform/browser/plotFolder'
 /** @param onlyIfStored if true, returns null unless this agent already has plots in this browser */
 export async function openPlots(owner: Uint8Array, onlyIfStored: boolean): Promise<OpenedPlots | null> {
   if (onlyIfStored && !(await hasPlots(owner))) return null
-  const worker = new Worker(new URL('../../../workers/plot.worker.ts', import.meta.url), { type: 'module', name: 'quorumble plots' })
-  return { cores: navigator.hardwareConcurrency, maxPlotBytes: PLOT_BYTES.max, thread: wrap<PlotThread>(worker), end: () => worker.terminate() }
+  const worker = new Worker(new URL('../../../workers/plot.worker.ts', import.meta.url), {
+    type: 'module',
+    name: 'quorumble plots'
+  })
+  return {
+    cores: navigator.hardwareConcurrency,
+    maxPlotBytes: PLOT_BYTES.max,
+    thread: wrap<PlotThread>(worker),
+    end: () => worker.terminate()
+  }
 }

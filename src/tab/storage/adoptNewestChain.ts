@@ -13,14 +13,20 @@ import { exportStore, importIntoStore, verifyNodeFile } from './nodeFiles'
  * Opens another agent's store without its watermark file. Nothing is signed here, and that agent's
  * own tab may be running.
  */
-const openForReading = (networkId: string, slot: number): Promise<NodeStore> => openIdbStore(networkId, slot, { openWatermark: null, ownerRecord: NO_OWNER_RECORD })
+const openForReading = (networkId: string, slot: number): Promise<NodeStore> =>
+  openIdbStore(networkId, slot, { openWatermark: null, ownerRecord: NO_OWNER_RECORD })
 
 /**
  * Imports the highest final chain held by this browser's other agents, if it is ahead of `store`.
  * @param founder the identity to use if the store has none
  * @param onProgress receives a message that describes the outcome
  */
-export async function adoptNewestChain(networkId: string, store: NodeStore, founder: Identity | null, onProgress: (message: string) => void): Promise<void> {
+export async function adoptNewestChain(
+  networkId: string,
+  store: NodeStore,
+  founder: Identity | null,
+  onProgress: (message: string) => void
+): Promise<void> {
   const own = (await store.load())?.final ?? { height: 0, hash: '' }
   let newest: { height: number; file: Uint8Array } | null = null
   for (const slot of await otherSlots(networkId)) {
@@ -44,7 +50,11 @@ export async function adoptNewestChain(networkId: string, store: NodeStore, foun
  * Returns the final height of `other` if it is above `minHeight` and that chain extends our own
  * final block, or else null. If `other` has pruned the block at our height, it is assumed to agree.
  */
-async function finalHeightIfAhead(other: NodeStore, own: { height: number; hash: string }, minHeight: number): Promise<number | null> {
+async function finalHeightIfAhead(
+  other: NodeStore,
+  own: { height: number; hash: string },
+  minHeight: number
+): Promise<number | null> {
   const [next] = await other.range(minHeight + 1, 1)
   if (next === undefined) return null
   const atOwnHeight = own.height === 0 ? [] : await other.range(own.height, 1)

@@ -6,9 +6,14 @@ import type { Identity, NodeStore, SealedKey } from '../../node/ports'
 
 const sealRandomness = (): Uint8Array => crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
 
-export const sealIdentity = (identity: Identity, passphrase: string): SealedKey => sealKey(identity, passphrase, sealRandomness())
+export const sealIdentity = (identity: Identity, passphrase: string): SealedKey =>
+  sealKey(identity, passphrase, sealRandomness())
 
-export async function changeKeyProtection(store: NodeStore, current: string | null, next: string | null): Promise<Result<KeyProtection>> {
+export async function changeKeyProtection(
+  store: NodeStore,
+  current: string | null,
+  next: string | null
+): Promise<Result<KeyProtection>> {
   const result = await changePassphrase(store, current, next, sealRandomness())
   if (!result.ok) return { ok: false, code: result.code, message: result.detail }
   return { ok: true, value: result.value === null ? 'open' : 'passphrase' }

@@ -46,7 +46,11 @@ export async function replaceKey(
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
   const { identity } = file.value
   const replaced = await exportKeyFile(store, networkId)
-  await store.replaceIdentity(identity, importWatermark(file.value, networkId, headHeight), passphrase === null ? null : sealIdentity(identity, passphrase))
+  await store.replaceIdentity(
+    identity,
+    importWatermark(file.value, networkId, headHeight),
+    passphrase === null ? null : sealIdentity(identity, passphrase)
+  )
   return { ok: true, value: { agentId: agentIdText(identity), replaced } }
 }
 
@@ -55,11 +59,20 @@ export async function replaceKey(
  * @param isFinalising whether the node is finalising blocks. If the room has stalled, waiting is
  *   pointless.
  */
-export async function exportStore(store: NodeStore, withKey: boolean, passphrase: string | null, isFinalising: () => boolean): Promise<Result<Uint8Array>> {
+export async function exportStore(
+  store: NodeStore,
+  withKey: boolean,
+  passphrase: string | null,
+  isFinalising: () => boolean
+): Promise<Result<Uint8Array>> {
   const passphraseError = withKey && passphrase !== null ? checkPassphrase(passphrase) : null
   if (passphraseError !== null) return { ok: false, code: passphraseError.code, message: passphraseError.detail }
   const random = crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
-  const choice = !withKey ? ({ kind: 'none' } as const) : passphrase === null ? ({ kind: 'plain' } as const) : ({ kind: 'sealed', passphrase, random } as const)
+  const choice = !withKey
+    ? ({ kind: 'none' } as const)
+    : passphrase === null
+      ? ({ kind: 'plain' } as const)
+      : ({ kind: 'sealed', passphrase, random } as const)
   const deadline = Date.now() + SETTLE_TIMEOUT_MS
   for (;;) {
     const file = await exportNode(store, choice, isFinalising() && Date.now() < deadline)
@@ -81,7 +94,10 @@ export async function exportEarlierNetwork(networkId: string): Promise<Result<Ui
 }
 
 export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | null): Promise<Result<NodeContents>> {
-  const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: await createWebCryptoFastVerifier(globalThis.crypto.subtle) })
+  const verifier = createAsyncVerifier({
+    cache: new VerificationCache(),
+    fast: await createWebCryptoFastVerifier(globalThis.crypto.subtle)
+  })
   const file = await readNodeFile(bytes, passphrase, verifier, Date.now())
   return file.ok ? file : { ok: false, code: file.code, message: file.detail }
 }
@@ -93,11 +109,21 @@ export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | nul
  * @param fallbackIdentity the identity to use if neither the store nor the file has a key; null to
  *   generate one
  */
-export async function importIntoStore(store: NodeStore, contents: NodeContents, passphrase: string | null, fallbackIdentity: Identity | null = null): Promise<ImportedNode> {
+export async function importIntoStore(
+  store: NodeStore,
+  contents: NodeContents,
+  passphrase: string | null,
+  fallbackIdentity: Identity | null = null
+): Promise<ImportedNode> {
   const protect = (key: Identity) => (passphrase === null ? null : sealIdentity(key, passphrase))
   const identity = await storeNodeContents(store, contents, () => fallbackIdentity ?? createIdentity(null), protect)
   await rememberNetwork(contents.networkId, contents.genesis, Date.now()).catch(() => undefined)
-  return { networkId: contents.networkId, finalHeight: contents.final.height, agentId: agentIdText(identity), replaced: null }
+  return {
+    networkId: contents.networkId,
+    finalHeight: contents.final.height,
+    agentId: agentIdText(identity),
+    replaced: null
+  }
 }
 
 /** Returns the id of the agent whose key is in the store. */
@@ -112,7 +138,11 @@ export async function importIntoFreeSlot(contents: NodeContents): Promise<Result
   try {
     const locked = await store.sealedKey()
     if (locked !== null)
-      return { ok: false, code: 'locked', message: `${locked.name} is already stored here, and its key is protected by a passphrase. Start that node first, then import the file.` }
+      return {
+        ok: false,
+        code: 'locked',
+        message: `${locked.name} is already stored here, and its key is protected by a passphrase. Start that node first, then import the file.`
+      }
     return { ok: true, value: await importIntoStore(store, contents, null) }
   } finally {
     await store.close()

@@ -112,7 +112,10 @@ it('does not create a second network when the stored one cannot be read', async 
 
 it('uses only the server when BroadcastChannel is unavailable, and fails with the cause if there is no server', () => {
   vi.stubGlobal('BroadcastChannel', undefined)
-  const options = { transports: { tab: true, webrtc: true, relay: true }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] } as StartOptions
+  const options = {
+    transports: { tab: true, webrtc: true, relay: true },
+    relays: ['/ip4/127.0.0.1/tcp/1/ws']
+  } as StartOptions
   expect(usableTransports(options, limitations)).toEqual({ tab: false, webrtc: true, relay: true })
   expect(limitations).toMatchObject([{ what: 'Links between tabs' }])
   expect(() => usableTransports({ ...options, relays: [] }, limitations)).toThrow('there is no server')

@@ -15,7 +15,8 @@ import { opfsWatermarks, opfsOwnerRecord } from '../../platform/browser/external
 import { MemoryStore } from '../../platform/memoryStore'
 import { LockedKeyError } from '../startFailure'
 
-const LOST_ON_RELOAD = 'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
+const LOST_ON_RELOAD =
+  'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
 
 const DENIED: Limitation = {
   what: 'Storage',
@@ -30,11 +31,20 @@ const TEMPORARY: Limitation = {
 }
 
 /** @throws StoreError */
-export async function openSlotStore(networkId: string, request?: SlotRequest): Promise<{ store: NodeStore; slot: HeldSlot }> {
+export async function openSlotStore(
+  networkId: string,
+  request?: SlotRequest
+): Promise<{ store: NodeStore; slot: HeldSlot }> {
   const slot = await takeSlot(networkId, request)
   try {
     const ownerRecord = opfsOwnerRecord(slot.name.replaceAll('/', '-'), agentIdText)
-    return { store: await openIdbStore(networkId, slot.slot, { openWatermark: opfsWatermarks(watermarkFileName), ownerRecord }), slot }
+    return {
+      store: await openIdbStore(networkId, slot.slot, {
+        openWatermark: opfsWatermarks(watermarkFileName),
+        ownerRecord
+      }),
+      slot
+    }
   } catch (error) {
     await slot.release()
     throw error
@@ -72,5 +82,6 @@ export async function unlockKey(store: NodeStore, { passphrase, forget }: StartO
   if (sealed === null) return
   if (forget === sealed.publicKey) return store.erase()
   const opened = await unlockStore(store, passphrase)
-  if (!opened.ok) throw new LockedKeyError(opened.code, opened.detail, { publicKey: sealed.publicKey, name: sealed.name })
+  if (!opened.ok)
+    throw new LockedKeyError(opened.code, opened.detail, { publicKey: sealed.publicKey, name: sealed.name })
 }

@@ -30,7 +30,12 @@
         name={text.acceptance}
         value={metrics.acceptanceMilli === null
           ? text.none
-          : text.acceptanceValue(percent(metrics.acceptanceMilli), metrics.accepted, decided, session.node.status?.quorum.validators ?? 0)}
+          : text.acceptanceValue(
+              percent(metrics.acceptanceMilli),
+              metrics.accepted,
+              decided,
+              session.node.status?.quorum.validators ?? 0
+            )}
       />
       <Field
         name={text.fill}
@@ -46,7 +51,9 @@
       <div class={{ script: true, stopped: script.state === 'stopped' }}>
         <h3>{text.script}: {script.state === 'running' ? text.scriptRunning : text.scriptStopped}</h3>
         <p class="muted small">
-          {text.calls(script.decisions, script.failures)}{#if script.lastHeight !== null}, <a href={blockHref(script.lastHeight)}>#{script.lastHeight}</a>
+          {text.calls(script.decisions, script.failures)}{#if script.lastHeight !== null}, <a
+              href={blockHref(script.lastHeight)}>#{script.lastHeight}</a
+            >
             {text.elapsed(script.wallMs)}{/if}
         </p>
         {#if script.note !== ''}<p class="note">“{script.note}”</p>{/if}
@@ -64,7 +71,9 @@
           />
         {/if}
         {#if script.problem !== null}<p class="problem" role="status">{text.problem}: {script.problem}</p>{/if}
-        {#if script.state === 'running'}<p><button class="button" type="button" onclick={onstop}>{text.stop}</button></p>{/if}
+        {#if script.state === 'running'}<p>
+            <button class="button" type="button" onclick={onstop}>{text.stop}</button>
+          </p>{/if}
       </div>
     {/if}
   {/if}

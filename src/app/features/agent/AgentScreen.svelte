@@ -64,8 +64,15 @@
   const problemCount = $derived(workbench.problems.length + scriptProblems.length)
   const isValid = $derived(workbench.isValid && scriptProblems.length === 0)
   const agentId = $derived(session.live ? (session.node.status?.agentId ?? null) : null)
-  const currentProgram = $derived(lastRunProgram ?? (agentId === null ? null : (session.tab.agent.programs?.get(agentId) ?? null)))
-  const isAlreadyRunning = $derived(currentProgram !== null && session.live && currentProgram.toml === workbench.draft.toml && currentProgram.script === workbench.program.script)
+  const currentProgram = $derived(
+    lastRunProgram ?? (agentId === null ? null : (session.tab.agent.programs?.get(agentId) ?? null))
+  )
+  const isAlreadyRunning = $derived(
+    currentProgram !== null &&
+      session.live &&
+      currentProgram.toml === workbench.draft.toml &&
+      currentProgram.script === workbench.program.script
+  )
   const starting = $derived(session.tab.phase === 'starting')
 
   const fetchText = async (file: string): Promise<string> => {
@@ -160,7 +167,9 @@
   }
 
   async function share() {
-    const link = packAgent(workbench.program).then(packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`)
+    const link = packAgent(workbench.program).then(
+      packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`
+    )
     announcer.announceNow((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
   }
 
@@ -205,7 +214,9 @@
   {:else}
     <PresetCards chosen={preset} onchoose={choosePreset} />
     <PresetTable />
-    {#if hasLoadFailed}<p role="alert">{agentText.presetFailed} <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button></p>{/if}
+    {#if hasLoadFailed}<p role="alert">
+        {agentText.presetFailed} <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button>
+      </p>{/if}
 
     <div class="grid stack far">
       <section class="card stack far" aria-label={text.label}>
@@ -220,7 +231,12 @@
             bind:value={view}
           />
           <div class="tools">
-            <button class="button plain" type="button" disabled={workbench.undoStack.length === 0} onclick={() => workbench.undo()}>{text.undo}</button>
+            <button
+              class="button plain"
+              type="button"
+              disabled={workbench.undoStack.length === 0}
+              onclick={() => workbench.undo()}>{text.undo}</button
+            >
             <label class="button plain"
               >{text.import}<input
                 class="visually-hidden"
@@ -248,12 +264,20 @@
               onchange={toml => workbench.change({ toml }, 'toml')}
             />
           {:else}
-            <ScriptPane {workbench} problems={scriptProblems} {goTo} onexample={loadExample} onsyntax={found => (syntaxProblems = found)} />
+            <ScriptPane
+              {workbench}
+              problems={scriptProblems}
+              {goTo}
+              onexample={loadExample}
+              onsyntax={found => (syntaxProblems = found)}
+            />
           {/if}
         </div>
 
         <div class="problems" aria-live="polite">
-          <p class={{ small: true, muted: problemCount === 0, count: problemCount > 0 }}>{text.problems(problemCount)}</p>
+          <p class={{ small: true, muted: problemCount === 0, count: problemCount > 0 }}>
+            {text.problems(problemCount)}
+          </p>
           <ul>
             {#each workbench.problems as problem, i (i)}
               <li class={problem.severity}>
@@ -265,7 +289,9 @@
             {/each}
             {#each scriptProblems as problem, i (i)}
               <li class="error">
-                <button class="link" type="button" onclick={() => goToLine('script', problem.line)}>{text.script}</button>
+                <button class="link" type="button" onclick={() => goToLine('script', problem.line)}
+                  >{text.script}</button
+                >
                 {problem.message}
               </li>
             {/each}
@@ -273,12 +299,22 @@
         </div>
 
         <footer>
-          <button class="button primary run" type="button" disabled={!isValid || busy || starting || isAlreadyRunning} onclick={run}
+          <button
+            class="button primary run"
+            type="button"
+            disabled={!isValid || busy || starting || isAlreadyRunning}
+            onclick={run}
             >{isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}</button
           >
-          {#if workbench.draft.scripted}<button class="button" type="button" disabled={!isValid || busy || !session.live} onclick={dryRun}>{agentText.dryRun}</button
+          {#if workbench.draft.scripted}<button
+              class="button"
+              type="button"
+              disabled={!isValid || busy || !session.live}
+              onclick={dryRun}>{agentText.dryRun}</button
             >{/if}
-          {#if replaced !== null && session.live}<button class="button" type="button" onclick={undoRun}>{agentText.undoRun}</button>{/if}
+          {#if replaced !== null && session.live}<button class="button" type="button" onclick={undoRun}
+              >{agentText.undoRun}</button
+            >{/if}
           <p class="muted small note">
             {#if busy && session.live && workbench.draft.scripted}{agentText.dryRunning}
             {:else if starting}{t.start.heading}: {t.start.steps[session.tab.step]}.
@@ -287,7 +323,9 @@
             {:else}{workbench.isPersisted ? text.saved : text.notSaved}{/if}
           </p>
         </footer>
-        {#if failure !== '' || session.tab.phase === 'failed'}<p class="failure" role="alert">{failure !== '' ? failure : session.tab.failure?.message}</p>{/if}
+        {#if failure !== '' || session.tab.phase === 'failed'}<p class="failure" role="alert">
+            {failure !== '' ? failure : session.tab.failure?.message}
+          </p>{/if}
         {#if dryRunRows !== null}
           <section class="stack" aria-label={agentText.dryRun}>
             <h2>{agentText.dryRun}</h2>

@@ -10,19 +10,30 @@
   const { session } = useApp()
   const text = agentText.practice
   const stats = $derived(session.live ? practiceStats(session.node) : null)
-  const HREFS: Record<Practice, string> = { network: '#/miner', selection: '#/agent', memes: '#/memes', relations: '#/alliances' }
+  const HREFS: Record<Practice, string> = {
+    network: '#/miner',
+    selection: '#/agent',
+    memes: '#/memes',
+    relations: '#/alliances'
+  }
 
   function statusText(practice: Practice): string {
     if (stats === null) return ''
     switch (practice) {
       case 'network':
-        return stats.network === null ? text.none : text.network(stats.network.peers, stats.network.lag, stats.network.ready)
+        return stats.network === null
+          ? text.none
+          : text.network(stats.network.peers, stats.network.lag, stats.network.ready)
       case 'selection':
-        return stats.selection === null ? text.none : text.selection(stats.selection.blocks, stats.selection.leftOut, stats.selection.fillPermille)
+        return stats.selection === null
+          ? text.none
+          : text.selection(stats.selection.blocks, stats.selection.leftOut, stats.selection.fillPermille)
       case 'memes':
         return stats.memes === null ? text.none : text.memes(stats.memes.made, stats.memes.effect)
       case 'relations':
-        return stats.relations === null ? text.none : text.relations(stats.relations.approvals, stats.relations.rejections, stats.relations.influence)
+        return stats.relations === null
+          ? text.none
+          : text.relations(stats.relations.approvals, stats.relations.rejections, stats.relations.influence)
     }
   }
 </script>
@@ -36,7 +47,9 @@
         <h3>{name}</h3>
         <p class="small">{tip}</p>
         {#if stats !== null}<p class="now small">{statusText(practice)}</p>{/if}
-        {#if practice !== 'selection'}<a class="small" href={HREFS[practice]}>{linkText}</a>{:else}<span class="muted small">{linkText}</span>{/if}
+        {#if practice !== 'selection'}<a class="small" href={HREFS[practice]}>{linkText}</a>{:else}<span
+            class="muted small">{linkText}</span
+          >{/if}
       </li>
     {/each}
   </ul>

@@ -29,7 +29,11 @@
           </td>
           <td class="small why">
             {#if row.problem !== null}<span class="problem">{row.problem}</span>
-              {#if row.line !== null}{@const { line } = row}<button class="link" type="button" onclick={() => ongoto(line)}>{agentText.line(line)}</button>{/if}
+              {#if row.line !== null}{@const { line } = row}<button
+                  class="link"
+                  type="button"
+                  onclick={() => ongoto(line)}>{agentText.line(line)}</button
+                >{/if}
             {:else}{row.decision?.note}{/if}
           </td>
           <td>{percent(row.fuelMilli)}</td>

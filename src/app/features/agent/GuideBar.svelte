@@ -45,11 +45,14 @@
     const { lastIntent: intent } = session.tab
     if (intent === null) return
     if (intent.kind !== 'meme') return untrack(() => guide.trackIntent(intent, null))
-    void session.tab.ask(api => api.inspectMeme(intent.draft)).then(result => guide.trackIntent(intent, result.ok ? result.value.id : null))
+    void session.tab
+      .ask(api => api.inspectMeme(intent.draft))
+      .then(result => guide.trackIntent(intent, result.ok ? result.value.id : null))
   })
   $effect(() => {
     void headHash
-    if (awaitedMemeId !== null) void session.tab.ask(api => api.meme(awaitedMemeId)).then(result => (memeThere = result.ok))
+    if (awaitedMemeId !== null)
+      void session.tab.ask(api => api.meme(awaitedMemeId)).then(result => (memeThere = result.ok))
   })
   $effect(() => (awaitsAlly ? session.tab.social.subscribe() : undefined))
   $effect(() => {
@@ -80,7 +83,9 @@
   <div class="now">
     {#if text !== null && step !== null}
       <div class="words">
-        <p class="muted small">{guideText.label} · {guideText.place(GUIDE_STEPS.indexOf(step) + 1, GUIDE_STEPS.length)}</p>
+        <p class="muted small">
+          {guideText.label} · {guideText.place(GUIDE_STEPS.indexOf(step) + 1, GUIDE_STEPS.length)}
+        </p>
         <h2>{text.name}</h2>
         <p>{hint}</p>
       </div>
@@ -89,7 +94,9 @@
         {#if step === 'ally' && session.live && session.node.agents.length < 2}
           <button class="button" type="button" onclick={() => (overlay.open = 'invite')}>{guideText.invite}</button>
         {/if}
-        {#if step !== 'start'}<button class="button plain" type="button" onclick={() => guide.skip(step)}>{guideText.skip}</button>{/if}
+        {#if step !== 'start'}<button class="button plain" type="button" onclick={() => guide.skip(step)}
+            >{guideText.skip}</button
+          >{/if}
         <button class="button plain" type="button" onclick={leave}>{guideText.leave}</button>
       </div>
     {:else}
@@ -110,9 +117,13 @@
       {#each GUIDE_STEPS as each (each)}
         {@const stepStatus = statusOf(each)}
         <li class={stepStatus} aria-current={each === step ? 'step' : undefined}>
-          <span class="mark" aria-hidden="true">{stepStatus === 'done' ? '✓' : stepStatus === 'skipped' ? '–' : GUIDE_STEPS.indexOf(each) + 1}</span>
+          <span class="mark" aria-hidden="true"
+            >{stepStatus === 'done' ? '✓' : stepStatus === 'skipped' ? '–' : GUIDE_STEPS.indexOf(each) + 1}</span
+          >
           <span>{steps[each].name} <span class="muted small">{guideText.stepState[stepStatus]}</span></span>
-          {#if each === 'votes' && guide.progress.block !== null}<a href={blockHref(guide.progress.block)}>{steps.votes.go}</a>{/if}
+          {#if each === 'votes' && guide.progress.block !== null}<a href={blockHref(guide.progress.block)}
+              >{steps.votes.go}</a
+            >{/if}
         </li>
       {/each}
     </ol>

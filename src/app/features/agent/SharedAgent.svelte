@@ -9,7 +9,11 @@
    * Previews an agent that was shared by link. Nothing runs until the user opens it in the editor
    * and starts it.
    */
-  let { packed, ontake, ondiscard }: { packed: string; ontake: (program: AgentProgram) => void; ondiscard: () => void } = $props()
+  let {
+    packed,
+    ontake,
+    ondiscard
+  }: { packed: string; ontake: (program: AgentProgram) => void; ondiscard: () => void } = $props()
   const text = agentText.shared
   const unpacked = $derived(unpackAgent(packed))
 </script>

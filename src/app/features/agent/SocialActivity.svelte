@@ -23,15 +23,28 @@
   {:else}
     <dl>
       <Field name={text.influence} value={text.influenceValue(social.influence, social.threshold)} />
-      <Field name={text.effect} value={text.effectValue(social.effectiveness.meme, social.effectiveness.social, social.effectiveness.relationship)} />
+      <Field
+        name={text.effect}
+        value={text.effectValue(
+          social.effectiveness.meme,
+          social.effectiveness.social,
+          social.effectiveness.relationship
+        )}
+      />
       <Field name={text.now} value={text.nowValue(social.memeStrategy, social.asksOfAllies, social.gesturePause)} />
-      <Field name={text.counts} value={text.countsValue(social.counts.memes, social.counts.gestures, social.counts.adjustments)} />
+      <Field
+        name={text.counts}
+        value={text.countsValue(social.counts.memes, social.counts.gestures, social.counts.adjustments)}
+      />
     </dl>
     <p class="muted small">{text.effectNote}</p>
     {#if recentActions.length > 0}
       <h3>{text.recent}</h3>
       <ol>
-        {#each recentActions as { height, text: line }, i (`${height}/${line}/${i}`)}<li><a href={blockHref(height)}>#{height}</a> {line}</li>{/each}
+        {#each recentActions as { height, text: line }, i (`${height}/${line}/${i}`)}<li>
+            <a href={blockHref(height)}>#{height}</a>
+            {line}
+          </li>{/each}
       </ol>
     {/if}
     <details>
@@ -40,7 +53,13 @@
         <p class="muted">{text.noPreferences}</p>
       {:else}
         <table>
-          <thead><tr><th scope="col">{text.column.name}</th><th scope="col">{text.column.kind}</th><th scope="col">{text.column.opinions}</th></tr></thead>
+          <thead
+            ><tr
+              ><th scope="col">{text.column.name}</th><th scope="col">{text.column.kind}</th><th scope="col"
+                >{text.column.opinions}</th
+              ></tr
+            ></thead
+          >
           <tbody>
             {#each social.preferences as { publicKey, name, personality, approvals, rejections } (publicKey)}
               <tr><td>{name}</td><td>{personality}</td><td>{text.opinions(approvals, rejections)}</td></tr>

@@ -4,24 +4,38 @@ import { parseRoute } from '../../shell/routes'
 import { packAgent, unpackAgent, MAX_UNPACKED_CHARS } from './agentLink'
 
 const deflate = async (text: string): Promise<string> => {
-  const packed = await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer()
+  const packed = await new Response(
+    new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))
+  ).arrayBuffer()
   return Buffer.from(packed).toString('base64url')
 }
 
 describe('agent links', () => {
   it('round-trips any configuration and script through a URL', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'grapheme' }), fc.option(fc.string({ unit: 'grapheme' })), async (toml, script) => {
-        const route = parseRoute(`#/agent/shared/${await packAgent({ toml, script })}`)
-        expect(route).toMatchObject({ screen: 'agent' })
-        expect(await unpackAgent((route as { shared: string }).shared)).toEqual({ toml, script })
-      }),
+      fc.asyncProperty(
+        fc.string({ unit: 'grapheme' }),
+        fc.option(fc.string({ unit: 'grapheme' })),
+        async (toml, script) => {
+          const route = parseRoute(`#/agent/shared/${await packAgent({ toml, script })}`)
+          expect(route).toMatchObject({ screen: 'agent' })
+          expect(await unpackAgent((route as { shared: string }).shared)).toEqual({ toml, script })
+        }
+      ),
       { numRuns: 50 }
     )
   })
 
   it('returns null for input that is not a packed agent', async () => {
-    for (const text of ['', 'x', '!!!', await deflate('null'), await deflate('[]'), await deflate('{"toml":1}'), await deflate('{"toml":"","script":{}}')])
+    for (const text of [
+      '',
+      'x',
+      '!!!',
+      await deflate('null'),
+      await deflate('[]'),
+      await deflate('{"toml":1}'),
+      await deflate('{"toml":"","script":{}}')
+    ])
       expect(await unpackAgent(text)).toBeNull()
     await fc.assert(
       fc.asyncProperty(fc.base64String(), async text => {

@@ -14,7 +14,9 @@ export const MAX_UNPACKED_CHARS = 64_000
 /** @returns the part of the link that follows `#/agent/shared/` */
 export async function packAgent({ toml, script }: AgentProgram): Promise<string> {
   const plain = new Blob([JSON.stringify(script === null ? { toml } : { toml, script })])
-  const packed = new Uint8Array(await new Response(plain.stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer())
+  const packed = new Uint8Array(
+    await new Response(plain.stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer()
+  )
   return btoa(Array.from(packed, byte => String.fromCharCode(byte)).join(''))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
@@ -27,7 +29,9 @@ export async function packAgent({ toml, script }: AgentProgram): Promise<string>
  */
 export async function unpackAgent(text: string): Promise<AgentProgram | null> {
   try {
-    const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), character => character.charCodeAt(0))
+    const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), character =>
+      character.charCodeAt(0)
+    )
     const json = await readBounded(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')))
     const { toml, script = null } = JSON.parse(json ?? 'null') as Record<string, unknown>
     return typeof toml === 'string' && (script === null || typeof script === 'string') ? { toml, script } : null

@@ -74,7 +74,8 @@ export class Workbench {
     onStorageChange(STORAGE_KEY, () => {
       const draft = readStored(this.#storage)
       if (draft === null) return
-      if (this.#lastChange.kind !== OTHER_TAB_CHANGE) this.undoStack = [...this.undoStack, this.draft].slice(-MAX_UNDO_STEPS)
+      if (this.#lastChange.kind !== OTHER_TAB_CHANGE)
+        this.undoStack = [...this.undoStack, this.draft].slice(-MAX_UNDO_STEPS)
       this.#lastChange = { kind: OTHER_TAB_CHANGE, at: -Infinity }
       this.draft = draft
     })
@@ -86,7 +87,8 @@ export class Workbench {
   /** @param kind changes of the same kind in quick succession form one undo step */
   change(change: Partial<Draft>, kind: string): void {
     const next = { ...this.draft, ...change }
-    if (next.toml === this.draft.toml && next.script === this.draft.script && next.scripted === this.draft.scripted) return
+    if (next.toml === this.draft.toml && next.script === this.draft.script && next.scripted === this.draft.scripted)
+      return
     const at = this.#now()
     const isSameChange = kind === this.#lastChange.kind && at - this.#lastChange.at < COALESCE_WINDOW_MS
     if (!isSameChange) this.undoStack = [...this.undoStack, this.draft].slice(-MAX_UNDO_STEPS)
@@ -155,6 +157,7 @@ export class Workbench {
 
 function readStored(storage: Storage | null): Draft | null {
   const { toml, script, scripted } = (loadJson(storage, STORAGE_KEY) ?? {}) as Record<string, unknown>
-  if (typeof toml !== 'string' || typeof script !== 'string' || toml.length + script.length > MAX_DRAFT_CHARS) return null
+  if (typeof toml !== 'string' || typeof script !== 'string' || toml.length + script.length > MAX_DRAFT_CHARS)
+    return null
   return { toml, script, scripted: scripted === true }
 }

@@ -78,7 +78,13 @@ describe('agent drafts', () => {
   })
 
   it('are not restored from malformed or oversized stored data', () => {
-    for (const text of ['3', '{', '{"toml":1}', '{"toml":"","script":null}', JSON.stringify({ toml: '#'.repeat(200_000), script: '' })]) {
+    for (const text of [
+      '3',
+      '{',
+      '{"toml":1}',
+      '{"toml":"","script":null}',
+      JSON.stringify({ toml: '#'.repeat(200_000), script: '' })
+    ]) {
       items.set('quorumble.agentDraft', text)
       expect(createWorkbench().resumed).toBe(false)
     }

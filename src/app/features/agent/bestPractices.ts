@@ -38,9 +38,19 @@ export function practiceStats({ status, mining, agent }: PracticeInput): Practic
     network:
       status === null
         ? null
-        : { peers: status.peers.length, lag: mining === null || mining.network_height === null ? null : mining.lag_blocks, ready: status.eligible },
-    selection: made.length === 0 || fillPermille === null ? null : { blocks: made.length, leftOut: sum(made.map(({ full }) => full)), fillPermille },
-    memes: social === null || social.counts.memes === 0 ? null : { made: social.counts.memes, effect: social.effectiveness.meme },
+        : {
+            peers: status.peers.length,
+            lag: mining === null || mining.network_height === null ? null : mining.lag_blocks,
+            ready: status.eligible
+          },
+    selection:
+      made.length === 0 || fillPermille === null
+        ? null
+        : { blocks: made.length, leftOut: sum(made.map(({ full }) => full)), fillPermille },
+    memes:
+      social === null || social.counts.memes === 0
+        ? null
+        : { made: social.counts.memes, effect: social.effectiveness.meme },
     relations:
       social === null
         ? null

@@ -31,10 +31,14 @@ const alliance = (members: string[], change = {}) => ({
 describe('the first-agent guide', () => {
   it('completes a step only when the node reports that it happened', () => {
     expect(advance(INITIAL_PROGRESS, NOTHING)).toBe(INITIAL_PROGRESS)
-    expect(advance(INITIAL_PROGRESS, { ...NOTHING, agent: { program: 'default', attempts: [] } }), 'the default program does not count as the user’s agent').toBe(INITIAL_PROGRESS)
-    expect(advance(INITIAL_PROGRESS, { ...NOTHING, isMemeOnChain: true, alliances: [alliance([FERN])] }), 'memes and alliances that the agent makes by itself do not count').toBe(
-      INITIAL_PROGRESS
-    )
+    expect(
+      advance(INITIAL_PROGRESS, { ...NOTHING, agent: { program: 'default', attempts: [] } }),
+      'the default program does not count as the user’s agent'
+    ).toBe(INITIAL_PROGRESS)
+    expect(
+      advance(INITIAL_PROGRESS, { ...NOTHING, isMemeOnChain: true, alliances: [alliance([FERN])] }),
+      'memes and alliances that the agent makes by itself do not count'
+    ).toBe(INITIAL_PROGRESS)
     const started = advance(INITIAL_PROGRESS, running({ outcome: 'lost', hash: 'ee' }, { outcome: 'open', hash: 'ff' }))
     expect(started.passed).toEqual({ start: 'done' })
     expect(currentStep(started)).toBe('block')
@@ -50,13 +54,30 @@ describe('the first-agent guide', () => {
     expect(sent.meme).toBe(MEME)
     expect(advance(sent, NOTHING)).toBe(sent)
     expect(advance(sent, { ...NOTHING, isMemeOnChain: true }).passed.meme).toBe('done')
-    const terms = { durationBlocks: 9, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 0 }
-    const offered = trackIntent(INITIAL_PROGRESS, { kind: 'propose-alliance', members: [FERN], purpose: 'defence', label: '', terms }, null)
-    expect(advance(offered, { ...NOTHING, alliances: [alliance([MEME]), alliance([FERN], { mine: false }), alliance([FERN], { signedByMe: false })] })).toBe(
-      offered
+    const terms = {
+      durationBlocks: 9,
+      supportVote: true,
+      exclusive: false,
+      memeBoost: 0,
+      rewardShare: 0,
+      breakPenalty: 0
+    }
+    const offered = trackIntent(
+      INITIAL_PROGRESS,
+      { kind: 'propose-alliance', members: [FERN], purpose: 'defence', label: '', terms },
+      null
     )
+    expect(
+      advance(offered, {
+        ...NOTHING,
+        alliances: [alliance([MEME]), alliance([FERN], { mine: false }), alliance([FERN], { signedByMe: false })]
+      })
+    ).toBe(offered)
     expect(advance(offered, { ...NOTHING, alliances: [alliance([BLOCK, FERN])] }).passed.ally).toBe('done')
-    expect(advance(offered, { ...NOTHING, alliances: [alliance([FERN], { status: 'lapsed' })] }), 'a declined offer does not count').toBe(offered)
+    expect(
+      advance(offered, { ...NOTHING, alliances: [alliance([FERN], { status: 'lapsed' })] }),
+      'a declined offer does not count'
+    ).toBe(offered)
     const accepted = trackIntent(INITIAL_PROGRESS, { kind: 'accept-alliance', alliance: 'dd'.repeat(32) }, null)
     expect(advance(accepted, { ...NOTHING, alliances: [alliance([FERN])] }).passed.ally).toBe('done')
     expect(trackIntent(INITIAL_PROGRESS, { kind: 'heartbeat' }, null)).toBe(INITIAL_PROGRESS)
@@ -65,7 +86,10 @@ describe('the first-agent guide', () => {
   it('marks a skipped step as done if it happens later', () => {
     const skipped = skip(skip(INITIAL_PROGRESS, 'start'), 'block')
     expect(currentStep(skipped)).toBe('votes')
-    expect(advance(skipped, running({ outcome: 'accepted', hash: BLOCK })).passed).toEqual({ start: 'done', block: 'done' })
+    expect(advance(skipped, running({ outcome: 'accepted', hash: BLOCK })).passed).toEqual({
+      start: 'done',
+      block: 'done'
+    })
     expect(currentStep(GUIDE_STEPS.reduce(skip, INITIAL_PROGRESS))).toBeNull()
   })
 
@@ -78,11 +102,20 @@ describe('the first-agent guide', () => {
     expect(new Guide(storage).progress).toEqual(first.progress)
     first.restart()
     expect(new Guide(storage).progress).toEqual(INITIAL_PROGRESS)
-    for (const junk of ['', '[', '7', 'null', '{"passed":7}', '{"passed":{"start":"yes","meme":1},"block":4,"ally":{"members":[1]}}']) {
+    for (const junk of [
+      '',
+      '[',
+      '7',
+      'null',
+      '{"passed":7}',
+      '{"passed":{"start":"yes","meme":1},"block":4,"ally":{"members":[1]}}'
+    ]) {
       storage.items.set('quorumble.guide', junk)
       expect(new Guide(storage).progress, junk).toEqual(INITIAL_PROGRESS)
     }
-    expect(parseProgress({ passed: { start: 'done', x: 'done' }, block: BLOCK, meme: null, ally: { members: [FERN, 7] } })).toEqual({
+    expect(
+      parseProgress({ passed: { start: 'done', x: 'done' }, block: BLOCK, meme: null, ally: { members: [FERN, 7] } })
+    ).toEqual({
       passed: { start: 'done' },
       block: BLOCK,
       meme: null,

@@ -52,14 +52,23 @@ export function trackIntent(progress: GuideProgress, intent: TransactionIntent, 
  * An open offer counts, and so does an alliance that has run its term. A lapsed offer or a broken
  * alliance does not.
  */
-function isAlly({ ally }: GuideProgress, { id, status, mine, signedByMe, members }: NonNullable<GuideFacts['alliances']>[number]): boolean {
+function isAlly(
+  { ally }: GuideProgress,
+  { id, status, mine, signedByMe, members }: NonNullable<GuideFacts['alliances']>[number]
+): boolean {
   if (ally === null || !mine || !signedByMe || status === 'lapsed' || status === 'broken') return false
   return 'id' in ally ? ally.id === id : ally.members.every(key => members.some(({ publicKey }) => publicKey === key))
 }
 
 /** @returns the same `progress` object if nothing has changed */
-export function advance(progress: GuideProgress, { agent, shownBlock, isMemeOnChain, alliances }: GuideFacts): GuideProgress {
-  const block = progress.block ?? agent?.attempts.findLast(({ outcome, hash }) => outcome === 'accepted' && hash !== null)?.hash ?? null
+export function advance(
+  progress: GuideProgress,
+  { agent, shownBlock, isMemeOnChain, alliances }: GuideFacts
+): GuideProgress {
+  const block =
+    progress.block ??
+    agent?.attempts.findLast(({ outcome, hash }) => outcome === 'accepted' && hash !== null)?.hash ??
+    null
   const isDone: Record<GuideStep, boolean> = {
     start: agent?.program === 'own',
     block: block !== null,
@@ -69,7 +78,11 @@ export function advance(progress: GuideProgress, { agent, shownBlock, isMemeOnCh
   }
   const newlyDone = GUIDE_STEPS.filter(step => isDone[step] && progress.passed[step] !== 'done')
   if (newlyDone.length === 0 && block === progress.block) return progress
-  return { ...progress, block, passed: { ...progress.passed, ...Object.fromEntries(newlyDone.map(step => [step, 'done'])) } }
+  return {
+    ...progress,
+    block,
+    passed: { ...progress.passed, ...Object.fromEntries(newlyDone.map(step => [step, 'done'])) }
+  }
 }
 
 export function skip(progress: GuideProgress, step: GuideStep): GuideProgress {
@@ -92,7 +105,11 @@ export function parseProgress(raw: unknown): GuideProgress {
   const { id, members } = (ally ?? {}) as Record<string, unknown>
   const keys = Array.isArray(members) ? members.filter(member => typeof member === 'string') : null
   return {
-    passed: Object.fromEntries(GUIDE_STEPS.flatMap(step => (stepStates[step] === 'done' || stepStates[step] === 'skipped' ? [[step, stepStates[step]]] : []))),
+    passed: Object.fromEntries(
+      GUIDE_STEPS.flatMap(step =>
+        stepStates[step] === 'done' || stepStates[step] === 'skipped' ? [[step, stepStates[step]]] : []
+      )
+    ),
     block: text(block),
     meme: text(meme),
     ally: typeof id === 'string' ? { id } : keys !== null && keys.length > 0 ? { members: keys } : null

@@ -25,7 +25,8 @@ export class Guide {
    * Keeps the progress in sync with other tabs.
    * @returns a function that stops syncing
    */
-  readonly follow = (): (() => void) => onStorageChange(STORAGE_KEY, () => (this.progress = parseProgress(loadJson(this.#storage, STORAGE_KEY))))
+  readonly follow = (): (() => void) =>
+    onStorageChange(STORAGE_KEY, () => (this.progress = parseProgress(loadJson(this.#storage, STORAGE_KEY))))
 
   /** @returns the steps that this update completed */
   update(facts: GuideFacts): GuideStep[] {
@@ -33,7 +34,9 @@ export class Guide {
     const after = advance(before, facts)
     if (after === before) return []
     this.#save(after)
-    return (Object.keys(after.passed) as GuideStep[]).filter(step => after.passed[step] === 'done' && before.passed[step] !== 'done')
+    return (Object.keys(after.passed) as GuideStep[]).filter(
+      step => after.passed[step] === 'done' && before.passed[step] !== 'done'
+    )
   }
 
   trackIntent(intent: TransactionIntent, meme: Hex | null): void {

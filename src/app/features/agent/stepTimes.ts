@@ -2,6 +2,9 @@
 import type { AttemptView } from '../../../bridge/views'
 
 /** Returns each step of an attempt with the milliseconds elapsed since the attempt started. */
-export function stepTimes({ startedAt, steps }: AttemptView): { name: AttemptView['steps'][number]['name']; ms: number }[] {
+export function stepTimes({
+  startedAt,
+  steps
+}: AttemptView): { name: AttemptView['steps'][number]['name']; ms: number }[] {
   return steps.map(({ name, at }) => ({ name, ms: at - startedAt }))
 }

@@ -32,7 +32,11 @@
   const height = $derived(session.node.status?.height ?? 0)
   const intervalMs = $derived(session.node.status?.room.blockIntervalMs ?? 1000)
   const shown = $derived(alliances.filter(alliance => filter === 'all' || alliance.mine))
-  const groups = $derived(STATUS_ORDER.map(status => [status, shown.filter(alliance => alliance.status === status)] as const).filter(([, list]) => list.length > 0))
+  const groups = $derived(
+    STATUS_ORDER.map(status => [status, shown.filter(alliance => alliance.status === status)] as const).filter(
+      ([, list]) => list.length > 0
+    )
+  )
   const keyOf = (alliance: AllianceView) => `${alliance.id}/${alliance.status}/${alliance.signedByMe}`
   const otherMemberNames = (alliance: AllianceView) =>
     allianceText.listed(
@@ -66,18 +70,32 @@
   </header>
   {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
   {#each groups as [status, list] (status)}
-    <h3 data-status={status}><span aria-hidden="true">{STATUS_ICONS[status]}</span> {text.status[status]} <span class="muted">{list.length}</span></h3>
+    <h3 data-status={status}>
+      <span aria-hidden="true">{STATUS_ICONS[status]}</span>
+      {text.status[status]} <span class="muted">{list.length}</span>
+    </h3>
     <ul class="stack wide">
       {#each list as alliance (alliance.id)}
         <li data-alliance={alliance.id} data-status={status}>
           <p class="flow">
-            {#each alliance.members as member (member.publicKey)}<AgentLabel publicKey={member.publicKey} name={member.name} mine={member.publicKey === me} />{/each}
+            {#each alliance.members as member (member.publicKey)}<AgentLabel
+                publicKey={member.publicKey}
+                name={member.name}
+                mine={member.publicKey === me}
+              />{/each}
           </p>
           <p class="small">
             {allianceText.propose.purposes[alliance.purpose]}{alliance.label === '' ? '' : `: ${alliance.label}`}
             <span class="muted">
-              {#if status === 'offered'}· {text.signedBy(alliance.members.filter(member => member.signed).length, alliance.members.length)}
-              {:else if status === 'active'}· {text.until(alliance.until, Math.max(0, alliance.until - height), intervalMs)}
+              {#if status === 'offered'}· {text.signedBy(
+                  alliance.members.filter(member => member.signed).length,
+                  alliance.members.length
+                )}
+              {:else if status === 'active'}· {text.until(
+                  alliance.until,
+                  Math.max(0, alliance.until - height),
+                  intervalMs
+                )}
               {:else if alliance.until <= height}· {text.ended(alliance.until)}{/if}
               {#if alliance.brokenBy !== null}· {text.brokenBy(session.node.names.get(alliance.brokenBy) ?? '?')}{/if}
             </span>
@@ -86,19 +104,35 @@
           {#if session.node.status?.room.pools === true && alliance.purpose === 'blockProduction' && alliance.terms.rewardShare > 0}
             <p class="small">{text.pool}</p>
           {/if}
-          <p class="small"><code class="muted">{shortHash(alliance.id)}</code><ProofLink subject={`alliance/${alliance.id}`} what={text.proofOf} /></p>
+          <p class="small">
+            <code class="muted">{shortHash(alliance.id)}</code><ProofLink
+              subject={`alliance/${alliance.id}`}
+              what={text.proofOf}
+            />
+          </p>
           {#each disputable.filter(({ kind, first, second }) => kind === 'clash' && (first.id === alliance.id || second.id === alliance.id)) as fact (`${fact.subject.publicKey}${fact.first.id}${fact.second.id}`)}
             <p class="small clash"><span>{conflictText.clashHere(fact.subject.name)}</span> <DisputeButton {fact} /></p>
           {/each}
           {#if alliance.mine && !sent.has(keyOf(alliance))}
             <p class="flow">
               {#if status === 'offered' && !alliance.signedByMe}
-                <button class="button primary" type="button" onclick={() => submitAction('accept', alliance)} title={text.acceptWhy}>{text.accept}</button>
-                <button class="button" type="button" onclick={() => submitAction('decline', alliance)}>{text.decline}</button>
+                <button
+                  class="button primary"
+                  type="button"
+                  onclick={() => submitAction('accept', alliance)}
+                  title={text.acceptWhy}>{text.accept}</button
+                >
+                <button class="button" type="button" onclick={() => submitAction('decline', alliance)}
+                  >{text.decline}</button
+                >
               {:else if status === 'offered'}
-                <button class="button" type="button" onclick={() => submitAction('decline', alliance)}>{text.withdraw}</button>
+                <button class="button" type="button" onclick={() => submitAction('decline', alliance)}
+                  >{text.withdraw}</button
+                >
               {:else if status === 'active'}
-                <button class="button danger" type="button" onclick={() => (allianceToBreak = alliance)}>{text.break}</button>
+                <button class="button danger" type="button" onclick={() => (allianceToBreak = alliance)}
+                  >{text.break}</button
+                >
               {/if}
             </p>
           {/if}

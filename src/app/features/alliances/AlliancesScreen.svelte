@@ -25,10 +25,14 @@
    * Whether an offer is waiting for this agent's signature. If so, the alliance list is shown
    * first.
    */
-  const hasPendingOffer = $derived(social?.alliances.some(({ mine, status, signedByMe }) => mine && status === 'offered' && !signedByMe) ?? false)
+  const hasPendingOffer = $derived(
+    social?.alliances.some(({ mine, status, signedByMe }) => mine && status === 'offered' && !signedByMe) ?? false
+  )
   let proposing = $state.raw<Pick<AllySuggestion, 'publicKey' | 'terms'> | null>(null)
   /** A light node cannot calculate suggestions, so it lists the online agents instead. */
-  const others = $derived(session.full ? [] : session.node.agents.filter(({ mine, online }) => !mine && online).slice(0, MAX_AGENTS_SHOWN))
+  const others = $derived(
+    session.full ? [] : session.node.agents.filter(({ mine, online }) => !mine && online).slice(0, MAX_AGENTS_SHOWN)
+  )
 </script>
 
 <div>
@@ -45,7 +49,9 @@
     <h2 id="ask">{text.suggestions.ask}</h2>
     <p class="flow">
       {#each others as { publicKey, name } (publicKey)}
-        <button class="button" type="button" onclick={() => (proposing = { publicKey, terms: DEFAULT_ALLIANCE_TERMS })}><AgentLabel {publicKey} {name} /></button>
+        <button class="button" type="button" onclick={() => (proposing = { publicKey, terms: DEFAULT_ALLIANCE_TERMS })}
+          ><AgentLabel {publicKey} {name} /></button
+        >
       {:else}<span class="muted">{text.suggestions.noAgents}</span>{/each}
     </p>
     <p class="muted small">{text.suggestions.light}</p>
@@ -58,7 +64,10 @@
         <h2 id="suggestions">{text.suggestions.heading}</h2>
         {#if social.suggestions.length > 0}
           <ul>
-            {#each social.suggestions as suggestion (suggestion.publicKey)}<SuggestionCard {suggestion} onchange={() => (proposing = suggestion)} />{/each}
+            {#each social.suggestions as suggestion (suggestion.publicKey)}<SuggestionCard
+                {suggestion}
+                onchange={() => (proposing = suggestion)}
+              />{/each}
           </ul>
           <p class="muted small">{text.suggestions.why}</p>
         {:else}

@@ -40,16 +40,28 @@
 </script>
 
 <li class="stack wide" data-conflict={conflict.id} data-decided={conflict.decided}>
-  <h4>{text.kind[conflict.kind]}<ProofLink subject={`state/social/conflicts/${conflict.place}`} what={text.proofOf} /></h4>
+  <h4>
+    {text.kind[conflict.kind]}<ProofLink subject={`state/social/conflicts/${conflict.place}`} what={text.proofOf} />
+  </h4>
   <dl>
     <div>
       <dt>{text.about}</dt>
-      <dd><AgentLabel publicKey={conflict.subject.publicKey} name={conflict.subject.name} mine={conflict.subject.publicKey === me} /></dd>
+      <dd>
+        <AgentLabel
+          publicKey={conflict.subject.publicKey}
+          name={conflict.subject.name}
+          mine={conflict.subject.publicKey === me}
+        />
+      </dd>
     </div>
     <div>
       <dt>{text.openedBy}</dt>
       <dd>
-        <AgentLabel publicKey={conflict.openedBy.publicKey} name={conflict.openedBy.name} mine={conflict.openedBy.publicKey === me} />
+        <AgentLabel
+          publicKey={conflict.openedBy.publicKey}
+          name={conflict.openedBy.name}
+          mine={conflict.openedBy.publicKey === me}
+        />
       </dd>
     </div>
     <div>
@@ -70,11 +82,17 @@
     {/each}
     <div>
       <dt>{text.decides}</dt>
-      <dd>{text.strategy[conflict.strategy][0]} <span class="small muted">{text.strategy[conflict.strategy][1]}</span></dd>
+      <dd>
+        {text.strategy[conflict.strategy][0]} <span class="small muted">{text.strategy[conflict.strategy][1]}</span>
+      </dd>
     </div>
     <div>
       <dt>{text.window}</dt>
-      <dd>{conflict.decided ? text.decidedAt(conflict.closesAt) : text.left(conflict.blocksLeft, intervalMs, conflict.closesAt)}</dd>
+      <dd>
+        {conflict.decided
+          ? text.decidedAt(conflict.closesAt)
+          : text.left(conflict.blocksLeft, intervalMs, conflict.closesAt)}
+      </dd>
     </div>
     <div class="standing">
       <dt>{conflict.decided ? text.outcome : text.now}</dt>
@@ -93,7 +111,10 @@
           <td><AgentLabel publicKey={opinion.publicKey} name={opinion.name} mine={opinion.publicKey === me} /></td>
           <td>{text.choices[conflict.kind][opinion.choice]}</td>
           <td
-            >{text.weight(opinion.weight, opinion.uncapped)}{#if opinion.weight !== null && conflict.strategy !== 'majority'}<ProofLink
+            >{text.weight(
+              opinion.weight,
+              opinion.uncapped
+            )}{#if opinion.weight !== null && conflict.strategy !== 'majority'}<ProofLink
                 subject={`agent/${opinion.publicKey}`}
                 what={text.proofOfAgent(opinion.name)}
               />{/if}</td
@@ -112,12 +133,17 @@
         {#each CHOICES as choice (choice)}
           <label class="choice">
             <input type="radio" name={id} value={choice} bind:group={chosen} />
-            <span><strong>{text.choices[conflict.kind][choice]}</strong> <span class="small muted">{text.consequence(conflict, choice)}</span></span>
+            <span
+              ><strong>{text.choices[conflict.kind][choice]}</strong>
+              <span class="small muted">{text.consequence(conflict, choice)}</span></span
+            >
           </label>
         {/each}
       </fieldset>
       {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
-      <p class="actions"><button class="button primary" type="submit" disabled={chosen === null}>{text.submitOpinion}</button></p>
+      <p class="actions">
+        <button class="button primary" type="submit" disabled={chosen === null}>{text.submitOpinion}</button>
+      </p>
       <p class="small muted">{text.opinionNote}</p>
     </form>
   {:else if !conflict.decided}

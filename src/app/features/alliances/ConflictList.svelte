@@ -15,7 +15,11 @@
   const keyOf = (fact: DisputableView) => `${fact.first.id}/${fact.second.id}/${fact.subject.publicKey}`
   const describeFact = (fact: DisputableView) =>
     fact.kind === 'clash'
-      ? text.disputableClash(fact.subject.name, fact.first.label ?? shortHash(fact.first.id), fact.second.label ?? shortHash(fact.second.id))
+      ? text.disputableClash(
+          fact.subject.name,
+          fact.first.label ?? shortHash(fact.first.id),
+          fact.second.label ?? shortHash(fact.second.id)
+        )
       : text.disputableDivergent(fact.subject.name, fact.height)
 </script>
 
@@ -26,7 +30,10 @@
     <h3>{text.disputable} <span class="muted">{disputable.length}</span></h3>
     <p class="small muted">{text.disputableNote}</p>
     <ul class="stack">
-      {#each disputable as fact (keyOf(fact))}<li class="fact flow apart"><span>{describeFact(fact)}</span> <DisputeButton {fact} /></li>{/each}
+      {#each disputable as fact (keyOf(fact))}<li class="fact flow apart">
+          <span>{describeFact(fact)}</span>
+          <DisputeButton {fact} />
+        </li>{/each}
     </ul>
   {/if}
   {#if open.length > 0}
@@ -46,7 +53,11 @@
     <summary>{text.never}</summary>
     <p class="sentence">{text.neverText}</p>
   </details>
-  <p class="actions"><button class="button" type="button" aria-haspopup="dialog" onclick={() => (isEvidenceDialogOpen = true)}>{text.other}</button></p>
+  <p class="actions">
+    <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isEvidenceDialogOpen = true)}
+      >{text.other}</button
+    >
+  </p>
 </section>
 {#if isEvidenceDialogOpen}<EvidenceDialog onclose={() => (isEvidenceDialogOpen = false)} />{/if}
 

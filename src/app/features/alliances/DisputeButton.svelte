@@ -37,8 +37,12 @@
 {#if sent}
   <span class="small muted">{text.brought}</span>
 {:else}
-  <button class="button" type="button" aria-haspopup="dialog" aria-label={text.disputeOf(fact.subject.name)} onclick={() => (isConfirming = true)}
-    >{text.dispute}</button
+  <button
+    class="button"
+    type="button"
+    aria-haspopup="dialog"
+    aria-label={text.disputeOf(fact.subject.name)}
+    onclick={() => (isConfirming = true)}>{text.dispute}</button
   >
 {/if}
 {#if isConfirming}

@@ -20,7 +20,9 @@
   async function send(event: SubmitEvent) {
     event.preventDefault()
     failure = ''
-    const result = await session.tab.submit(kind === 'divergent' ? { kind: 'dispute-divergent', first, second } : { kind: 'dispute-claim', claim })
+    const result = await session.tab.submit(
+      kind === 'divergent' ? { kind: 'dispute-divergent', first, second } : { kind: 'dispute-claim', claim }
+    )
     if (!result.ok) {
       failure = result.message
       return

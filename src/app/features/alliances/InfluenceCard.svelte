@@ -15,7 +15,11 @@
   const MAX_ROWS = 30
   const me = $derived(session.view.me?.publicKey)
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'
-  const rows = $derived(influence.toSorted((a, b) => Number(b.publicKey === me) - Number(a.publicKey === me) || b.influence - a.influence).slice(0, MAX_ROWS))
+  const rows = $derived(
+    influence
+      .toSorted((a, b) => Number(b.publicKey === me) - Number(a.publicKey === me) || b.influence - a.influence)
+      .slice(0, MAX_ROWS)
+  )
 </script>
 
 <section class="card stack" aria-labelledby="influence">

@@ -8,7 +8,8 @@
   import { wholeNumber, type NumberRule } from '../../ui/parseNumber'
 
   /** A dialog for proposing an alliance with custom terms or with several other members. */
-  let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } = $props()
+  let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } =
+    $props()
   const { session, announcer } = useApp()
   const id = $props.id()
   const text = allianceText.propose
@@ -31,10 +32,16 @@
   let members = $state<string[]>([initial.publicKey])
   let purpose = $state<AlliancePurpose>('blockProduction')
   let label = $state('')
-  let durationTenths = $state<number | null>(Math.max(1, Math.round((initial.terms.durationBlocks * intervalMs * 10) / HOUR_MS)))
+  let durationTenths = $state<number | null>(
+    Math.max(1, Math.round((initial.terms.durationBlocks * intervalMs * 10) / HOUR_MS))
+  )
   const { supportVote, exclusive, memeBoost, rewardShare, breakPenalty } = initial.terms
   const terms = $state({ supportVote, exclusive })
-  const numbers = $state<Record<'memeBoost' | 'rewardShare' | 'breakPenalty', number | null>>({ memeBoost, rewardShare, breakPenalty })
+  const numbers = $state<Record<'memeBoost' | 'rewardShare' | 'breakPenalty', number | null>>({
+    memeBoost,
+    rewardShare,
+    breakPenalty
+  })
   let failure = $state('')
   const agents = $derived(session.node.others.slice(0, MAX_AGENTS_LISTED))
   /**
@@ -59,7 +66,10 @@
       label: purpose === 'custom' ? label : '',
       terms: {
         ...$state.snapshot(terms),
-        durationBlocks: Math.min(MAX_DURATION_BLOCKS, Math.max(1, Math.round((durationTenths * HOUR_MS) / (10 * intervalMs)))),
+        durationBlocks: Math.min(
+          MAX_DURATION_BLOCKS,
+          Math.max(1, Math.round((durationTenths * HOUR_MS) / (10 * intervalMs)))
+        ),
         memeBoost,
         rewardShare,
         breakPenalty
@@ -87,7 +97,12 @@
       <legend>{text.with}</legend>
       {#each agents as agent (agent.publicKey)}
         <label class="check"
-          ><input type="checkbox" value={agent.publicKey} bind:group={members} disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)} />
+          ><input
+            type="checkbox"
+            value={agent.publicKey}
+            bind:group={members}
+            disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
+          />
           {agent.name}</label
         >
       {/each}
@@ -101,20 +116,40 @@
       <input id="{id}-label" bind:value={label} maxlength="32" autocomplete="off" required />
     {/if}
     <label for="{id}-hours">{text.hours}</label>
-    <NumberInput id="{id}-hours" rule={tenthsRule(1, maxDurationTenths)} value={durationTenths} onvalue={typed => (durationTenths = typed)} />
+    <NumberInput
+      id="{id}-hours"
+      rule={tenthsRule(1, maxDurationTenths)}
+      value={durationTenths}
+      onvalue={typed => (durationTenths = typed)}
+    />
     <label class="check"><input type="checkbox" bind:checked={terms.supportVote} /> {text.support}</label>
     <label class="check"><input type="checkbox" bind:checked={terms.exclusive} /> {text.exclusive}</label>
     <label for="{id}-boost">{text.memeBoost}</label>
-    <NumberInput id="{id}-boost" rule={tenthsRule(0, MAX_MEME_BOOST_PERMILLE)} value={numbers.memeBoost} onvalue={typed => (numbers.memeBoost = typed)} />
+    <NumberInput
+      id="{id}-boost"
+      rule={tenthsRule(0, MAX_MEME_BOOST_PERMILLE)}
+      value={numbers.memeBoost}
+      onvalue={typed => (numbers.memeBoost = typed)}
+    />
     <label for="{id}-share">{text.rewardShare}</label>
     <NumberInput
       id="{id}-share"
-      rule={tenthsRule(0, session.node.status?.room.pools === true && purpose === 'blockProduction' ? MAX_POOL_SHARE_PERMILLE : MAX_REWARD_SHARE_PERMILLE)}
+      rule={tenthsRule(
+        0,
+        session.node.status?.room.pools === true && purpose === 'blockProduction'
+          ? MAX_POOL_SHARE_PERMILLE
+          : MAX_REWARD_SHARE_PERMILLE
+      )}
       value={numbers.rewardShare}
       onvalue={typed => (numbers.rewardShare = typed)}
     />
     <label for="{id}-penalty">{text.penalty}</label>
-    <NumberInput id="{id}-penalty" rule={wholeNumber(0, MAX_BREAK_PENALTY)} value={numbers.breakPenalty} onvalue={typed => (numbers.breakPenalty = typed)} />
+    <NumberInput
+      id="{id}-penalty"
+      rule={wholeNumber(0, MAX_BREAK_PENALTY)}
+      value={numbers.breakPenalty}
+      onvalue={typed => (numbers.breakPenalty = typed)}
+    />
     {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
     <button class="button primary" type="submit">{text.send}</button>
   </form>

@@ -17,7 +17,13 @@
     failure = ''
     busy = true
     const { publicKey, name, terms } = suggestion
-    const result = await session.tab.submit({ kind: 'propose-alliance', members: [publicKey], purpose: 'blockProduction', label: '', terms })
+    const result = await session.tab.submit({
+      kind: 'propose-alliance',
+      members: [publicKey],
+      purpose: 'blockProduction',
+      label: '',
+      terms
+    })
     busy = false
     if (result.ok) announcer.announceNow(text.propose.sent(name))
     else failure = result.message
@@ -25,7 +31,11 @@
 </script>
 
 <li class="card stack">
-  <p class="head"><AgentLabel publicKey={suggestion.publicKey} name={suggestion.name} /><span class="small muted">{suggestion.personality}</span></p>
+  <p class="head">
+    <AgentLabel publicKey={suggestion.publicKey} name={suggestion.name} /><span class="small muted"
+      >{suggestion.personality}</span
+    >
+  </p>
   <dl>
     {#each [[text.suggestions.compatibility, suggestion.compatibility], [text.suggestions.influence, suggestion.influence]] as const as [name, value] (name)}
       <div>
@@ -40,7 +50,9 @@
   <TermsSummary terms={suggestion.terms} />
   {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
   <div class="actions">
-    <button class="button primary" type="button" onclick={propose} disabled={busy}>{text.suggestions.propose(suggestion.name)}</button>
+    <button class="button primary" type="button" onclick={propose} disabled={busy}
+      >{text.suggestions.propose(suggestion.name)}</button
+    >
     <button class="button plain" type="button" onclick={onchange}>{text.suggestions.change}</button>
   </div>
 </li>

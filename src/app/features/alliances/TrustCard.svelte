@@ -25,10 +25,13 @@
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'
   const weights = $derived.by(() => {
     const sums = new Map<string, number>()
-    for (const { from, to, trust: value } of trust) for (const key of [from, to]) sums.set(key, (sums.get(key) ?? 0) + Math.abs(value))
+    for (const { from, to, trust: value } of trust)
+      for (const key of [from, to]) sums.set(key, (sums.get(key) ?? 0) + Math.abs(value))
     return sums
   })
-  const sortedKeys = $derived([...weights.keys()].sort((a, b) => Number(b === me) - Number(a === me) || weights.get(b)! - weights.get(a)!))
+  const sortedKeys = $derived(
+    [...weights.keys()].sort((a, b) => Number(b === me) - Number(a === me) || weights.get(b)! - weights.get(a)!)
+  )
   const onRing = $derived(sortedKeys.slice(0, MAX_RING_AGENTS))
   const positions = $derived(
     new Map(
@@ -89,7 +92,10 @@
         >
       {/each}
     </div>
-    <p class="small muted">{text.legend} {sortedKeys.length > onRing.length ? text.more(sortedKeys.length - onRing.length) : ''}</p>
+    <p class="small muted">
+      {text.legend}
+      {sortedKeys.length > onRing.length ? text.more(sortedKeys.length - onRing.length) : ''}
+    </p>
   {:else}
     <Table label={text.table} columns={[text.column.from, text.column.to, text.column.trust]}>
       {#each rows as row (`${row.from}${row.to}`)}

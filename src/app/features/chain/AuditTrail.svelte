@@ -63,9 +63,9 @@
             {:else}
               <thead
                 ><tr
-                  ><th scope="col">{text.column.record}</th><th scope="col">{text.column.field}</th><th scope="col">{text.column.before}</th><th scope="col"
-                    >{text.column.after}</th
-                  ></tr
+                  ><th scope="col">{text.column.record}</th><th scope="col">{text.column.field}</th><th scope="col"
+                    >{text.column.before}</th
+                  ><th scope="col">{text.column.after}</th></tr
                 ></thead
               >
               <tbody>
@@ -75,8 +75,10 @@
                       {#if row === 0}
                         <th scope="rowgroup" rowspan={group.changes.length}
                           ><span class="kind">{text.subject[change.subject.kind]}</span>
-                          {#if change.subject.publicKey}<AgentLabel publicKey={change.subject.publicKey} name={change.subject.name} />{:else}{change.subject
-                              .name}{/if}</th
+                          {#if change.subject.publicKey}<AgentLabel
+                              publicKey={change.subject.publicKey}
+                              name={change.subject.name}
+                            />{:else}{change.subject.name}{/if}</th
                         >
                       {/if}
                       <td>{text.fieldName(change.field)}</td>

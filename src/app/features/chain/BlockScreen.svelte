@@ -40,7 +40,9 @@
    * advances.
    */
   const treeBlock = $derived(block ? session.view.blocks.get(block.hash) : undefined)
-  const refreshKey = $derived(`${treeBlock?.status ?? ''}/${treeBlock?.notarisedWeight ?? 0}/${session.view.chain?.headHeight ?? 0}`)
+  const refreshKey = $derived(
+    `${treeBlock?.status ?? ''}/${treeBlock?.notarisedWeight ?? 0}/${session.view.chain?.headHeight ?? 0}`
+  )
   const status = $derived(block ? displayStatus(block, block.candidates) : 'proposed')
   const rules = $derived(block?.rules ?? session.view.rules)
   const older = $derived(block && block.height > 0 ? blockHref(block.parent) : null)
@@ -48,7 +50,11 @@
    * The link to the next block. Final blocks link by height, because a block received during
    * catch-up has no list of children.
    */
-  const newer = $derived(block?.status === 'final' && block.height < (session.view.status?.finalHeight ?? 0) ? block.height + 1 : (block?.children[0] ?? null))
+  const newer = $derived(
+    block?.status === 'final' && block.height < (session.view.status?.finalHeight ?? 0)
+      ? block.height + 1
+      : (block?.children[0] ?? null)
+  )
 
   $effect(() => {
     void refreshKey
@@ -62,7 +68,8 @@
   // The node searches losing blocks for conflicting transactions only while a screen is subscribed.
   $effect(() => (session.full ? session.tab.social.subscribe() : undefined))
   const disputable = $derived(session.full ? (session.node.social?.disputable ?? []) : [])
-  const disputesFor = (tx: string) => disputable.filter(({ kind, first, second }) => kind === 'divergent' && (first.id === tx || second.id === tx))
+  const disputesFor = (tx: string) =>
+    disputable.filter(({ kind, first, second }) => kind === 'divergent' && (first.id === tx || second.id === tx))
 
   function onkeydown(event: KeyboardEvent) {
     if (
@@ -90,18 +97,28 @@
   </nav>
   <!-- The heading is always rendered, so that it can hold the focus while the block loads. -->
   <header class="card block-frame" data-status={status}>
-    <h1 tabindex="-1"><span class="struck">{block ? blockText.heading(block.height) : response ? blockText.notFound : blockText.loading}</span></h1>
+    <h1 tabindex="-1">
+      <span class="struck"
+        >{block ? blockText.heading(block.height) : response ? blockText.notFound : blockText.loading}</span
+      >
+    </h1>
     {#if block}
       <p class="status"><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</p>
       {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p>
           <span class="muted">{blockText.by}</span>
-          <AgentLabel publicKey={block.proposer} name={block.proposerName} mine={session.live && session.view.me?.publicKey === block.proposer} /><ProofLink
-            subject={`agent/${block.proposer}`}
-            what={proofLinkText.agent(block.proposerName)}
-          />
+          <AgentLabel
+            publicKey={block.proposer}
+            name={block.proposerName}
+            mine={session.live && session.view.me?.publicKey === block.proposer}
+          /><ProofLink subject={`agent/${block.proposer}`} what={proofLinkText.agent(block.proposerName)} />
         </p>{/if}
       {#if block.height > 0}<p class="story">
-          {#if status === 'final' || status === 'notarised'}{winnerText(block.candidates, block, rules, session.live)}{/if}
+          {#if status === 'final' || status === 'notarised'}{winnerText(
+              block.candidates,
+              block,
+              rules,
+              session.live
+            )}{/if}
           <WhyButton about={{ about: 'block', hash: block.hash }} />
         </p>{/if}
     {:else if response && !response.ok}
@@ -115,7 +132,9 @@
         <dl>
           <Field name={blockText.field.hash} value={block.hash} copy />
           {#if status === 'final' && block.height < (session.view.status?.finalHeight ?? 0)}
-            <Field name={blockText.field.record}>{blockText.record}<ProofLink subject={`block/${block.height}`} what={blockText.record} /></Field>
+            <Field name={blockText.field.record}
+              >{blockText.record}<ProofLink subject={`block/${block.height}`} what={blockText.record} /></Field
+            >
           {/if}
           <Field name={blockText.field.parent}
             ><a class="hash" href={blockHref(block.parent)}><code>{block.parent}</code></a>
@@ -133,10 +152,17 @@
       <div class="column">
         <section class="card certificates">
           <h2>
-            {blockText.certificate}{#if status === 'final'}<ProofLink subject="state/blocks/validators" what={proofLinkText.validators} />{/if}
+            {blockText.certificate}{#if status === 'final'}<ProofLink
+                subject="state/blocks/validators"
+                what={proofLinkText.validators}
+              />{/if}
           </h2>
-          {#if block.notarisation}<QuorumCertificate title={blockText.notarisation} {...block.notarisation} />{:else}<p class="muted">
-              {block.finalisation && block.checkpointHeight === undefined ? blockText.finalisedSooner : blockText.noNotarisation}
+          {#if block.notarisation}<QuorumCertificate title={blockText.notarisation} {...block.notarisation} />{:else}<p
+              class="muted"
+            >
+              {block.finalisation && block.checkpointHeight === undefined
+                ? blockText.finalisedSooner
+                : blockText.noNotarisation}
             </p>{/if}
           {#if block.checkpointHeight !== undefined}
             <p><strong>{byCheckpointText.title(block.checkpointHeight)}</strong> {byCheckpointText.note}</p>
@@ -160,9 +186,9 @@
         <section class="card">
           <h2>{blockText.children}</h2>
           <ul>
-            {#each block.children as child (child)}<li><a class="hash" href={blockHref(child)}><code>{shortHash(child, 24)}</code></a></li>{:else}<li
-                class="muted"
-              >
+            {#each block.children as child (child)}<li>
+                <a class="hash" href={blockHref(child)}><code>{shortHash(child, 24)}</code></a>
+              </li>{:else}<li class="muted">
                 {blockText.noChildren}
               </li>{/each}
           </ul>
@@ -175,18 +201,25 @@
       {#if block.transactionList.length === 0}
         <p class="muted">{blockText.noTransactions}</p>
       {:else}
-        <Table label={blockText.transactions} columns={[blockText.tx.text, blockText.tx.sender, blockText.tx.nonce, blockText.tx.fee, blockText.tx.id]}>
+        <Table
+          label={blockText.transactions}
+          columns={[blockText.tx.text, blockText.tx.sender, blockText.tx.nonce, blockText.tx.fee, blockText.tx.id]}
+        >
           {#each block.transactionList as tx, index (tx.id)}
             <tr
               ><td
                 >{#if tx.meme !== null}<a href={memeHref(tx.meme)}>{tx.text}</a>{:else}{tx.text}{/if}</td
-              ><td><AgentLabel publicKey={tx.sender} name={tx.senderName} /></td><td>{tx.nonce}</td><td>{formatAmount(tx.fee)}</td><td class="id"
+              ><td><AgentLabel publicKey={tx.sender} name={tx.senderName} /></td><td>{tx.nonce}</td><td
+                >{formatAmount(tx.fee)}</td
+              ><td class="id"
                 ><code>{shortHash(tx.id)}</code>
                 <CopyButton text={tx.id} what={blockText.tx.id} />{#if block.status === 'final'}<ProofLink
                     subject={`transaction/${block.hash}/${index}`}
                     what={proofLinkText.transaction}
                   />{/if}
-                {#each disputesFor(tx.id) as fact (`${fact.first.id}${fact.second.id}`)}<DisputeButton {fact} />{/each}</td
+                {#each disputesFor(tx.id) as fact (`${fact.first.id}${fact.second.id}`)}<DisputeButton
+                    {fact}
+                  />{/each}</td
               ></tr
             >
           {/each}
@@ -198,10 +231,14 @@
         <h2 id="opinions">{blockText.opinions}</h2>
         <ul class="stack">
           {#each block.opinions as { judge: evaluator, name, verdict, reasons } (evaluator)}
-            {@const reasonTexts = reasons.flatMap(({ name: reason, points }) => blockText.reasons[reason]?.[points < 0 ? 1 : 0] ?? [])}
+            {@const reasonTexts = reasons.flatMap(
+              ({ name: reason, points }) => blockText.reasons[reason]?.[points < 0 ? 1 : 0] ?? []
+            )}
             <li>
               <AgentLabel publicKey={evaluator} {name} />
-              <strong>{verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{reasonTexts.length > 0 ? `: ${reasonTexts.join(', ')}` : ''}
+              <strong>{verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{reasonTexts.length > 0
+                ? `: ${reasonTexts.join(', ')}`
+                : ''}
             </li>
           {/each}
         </ul>

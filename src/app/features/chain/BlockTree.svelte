@@ -18,7 +18,13 @@
    * Draws the block tree with each child above its parent, newest first. Lane 0 holds the head's
    * chain, and forks are to its right.
    */
-  let { rows, lanes, lines, me }: { rows: readonly TreeRow[]; lanes: number; lines: ReadonlyMap<number, ProposerRanking>; me: string | null } = $props()
+  let {
+    rows,
+    lanes,
+    lines,
+    me
+  }: { rows: readonly TreeRow[]; lanes: number; lines: ReadonlyMap<number, ProposerRanking>; me: string | null } =
+    $props()
 
   const ROW_PX = 64
 
@@ -38,7 +44,10 @@
       <div class="lanes" style:width="{lanes * LANE_PX}px">
         <svg width={lanes * LANE_PX} height={ROW_PX} aria-hidden="true">
           {#each row.cells as cell (cell.block.hash)}
-            {#if cell.parentLane !== null}<path class={{ main: cell.main, stale: cell.block.status === 'stale' }} d={edgePath(cell)} />{/if}
+            {#if cell.parentLane !== null}<path
+                class={{ main: cell.main, stale: cell.block.status === 'stale' }}
+                d={edgePath(cell)}
+              />{/if}
           {/each}
         </svg>
         {#each row.cells as cell (cell.block.hash)}
@@ -52,7 +61,11 @@
             aria-label="{t.block(row.height)}, {cell.block.proposerName}, {statusText(cell.block, status)}"
             title="{cell.block.proposerName}, {statusText(cell.block, status)}"
           >
-            <Avatar publicKey={cell.block.proposer} size="18px" /><span class="sign" data-status={status} aria-hidden="true">{STATUS_ICON[status]}</span>
+            <Avatar publicKey={cell.block.proposer} size="18px" /><span
+              class="sign"
+              data-status={status}
+              aria-hidden="true">{STATUS_ICON[status]}</span
+            >
           </a>
         {/each}
       </div>
@@ -60,12 +73,18 @@
         {#if main}
           <strong translate="no">{main.block.proposerName}</strong>
           <span class="muted"
-            >{statusText(main.block, main.block.status)}{#if row.hidden > 0}, <span aria-hidden="true">{chainText.hidden(row.hidden)}</span><span
-                class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span
-              >{/if}</span
+            >{statusText(main.block, main.block.status)}{#if row.hidden > 0}, <span aria-hidden="true"
+                >{chainText.hidden(row.hidden)}</span
+              ><span class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span>{/if}</span
           >
-          <span class="more muted">{hasVoteCounts(main.block) ? blockText.weight(main.block.notarisedWeight, main.block.totalWeight) : ''}</span>
-          <span class="more muted">{main.block.transactions === null ? '' : chainText.transactions(main.block.transactions)}</span>
+          <span class="more muted"
+            >{hasVoteCounts(main.block)
+              ? blockText.weight(main.block.notarisedWeight, main.block.totalWeight)
+              : ''}</span
+          >
+          <span class="more muted"
+            >{main.block.transactions === null ? '' : chainText.transactions(main.block.transactions)}</span
+          >
           <span class="more muted time">{clockTime(main.block.timestamp)}</span>
         {/if}
       </p>

@@ -55,7 +55,10 @@
   const ownBlocks = $derived(session.live && view.me ? blocksWonBy(view.chain?.blocks ?? [], view.me.publicKey) : [])
   const found = $derived(isMine ? ownBlocks : asked === '' ? null : matchingBlocks(view.chain?.blocks ?? [], asked))
   const listed = $derived(
-    found ?? [...(view.chain?.blocks ?? [])].filter(b => rows.some(row => row.height === b.height)).sort((a, b) => b.height - a.height || a.rank - b.rank)
+    found ??
+      [...(view.chain?.blocks ?? [])]
+        .filter(b => rows.some(row => row.height === b.height))
+        .sort((a, b) => b.height - a.height || a.rank - b.rank)
   )
 
   async function find(event: SubmitEvent) {
@@ -88,7 +91,9 @@
       <label class="visually-hidden" for="find">{chainText.searchLabel}</label>
       <input id="find" type="search" bind:value={typed} placeholder={chainText.search} autocomplete="off" />
       <button class="button" type="submit">{chainText.go}</button>
-      {#if ownBlocks.length > 0 && !isMine}<button class="button" type="button" onclick={() => (isMine = true)}>{chainText.mine}</button>{/if}
+      {#if ownBlocks.length > 0 && !isMine}<button class="button" type="button" onclick={() => (isMine = true)}
+          >{chainText.mine}</button
+        >{/if}
     </form>
   </header>
   {#if unmatchedQuery !== ''}<p role="alert">{chainText.nothing(unmatchedQuery)}</p>{/if}
@@ -112,15 +117,28 @@
     </div>
     {#if tree && shape === 'tree' && !found}
       <p class="muted small">{chainText.legend}</p>
-      <BlockTree {rows} lanes={tree.lanes} lines={view.rankings} me={session.live ? (view.me?.publicKey ?? null) : null} />
+      <BlockTree
+        {rows}
+        lanes={tree.lanes}
+        lines={view.rankings}
+        me={session.live ? (view.me?.publicKey ?? null) : null}
+      />
     {:else}
       <Table label={chainText.table} columns={Object.values(chainText.column)}>
         {#each listed as block (block.hash)}
           {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
           <tr>
             <td><a class="row-link" href={blockHref(block.hash)}>#{block.height}</a></td>
-            <td class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</td>
-            <td><AgentLabel publicKey={block.proposer} name={block.proposerName} mine={session.live && view.me?.publicKey === block.proposer} /></td>
+            <td class="status" data-status={status}
+              ><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</td
+            >
+            <td
+              ><AgentLabel
+                publicKey={block.proposer}
+                name={block.proposerName}
+                mine={session.live && view.me?.publicKey === block.proposer}
+              /></td
+            >
             <td>{block.rank + 1}</td>
             <td>{hasVoteCounts(block) ? `${block.notarisedWeight} / ${block.totalWeight}` : ''}</td>
             <td>{block.transactions ?? chainText.notSent}</td>
@@ -134,7 +152,9 @@
     {#if !found && pages > 1}
       <div class="tools">
         {#if page > 0}<button class="button" type="button" onclick={() => (page = 0)}>{chainText.newer}</button>{/if}
-        {#if page < pages - 1}<button class="button" type="button" onclick={() => page++}>{chainText.older(HEIGHTS_PER_PAGE)}</button>{/if}
+        {#if page < pages - 1}<button class="button" type="button" onclick={() => page++}
+            >{chainText.older(HEIGHTS_PER_PAGE)}</button
+          >{/if}
       </div>
     {/if}
     {#if !found && page >= pages - 1 && (view.chain?.from ?? 0) > 1}<p class="muted small">{chainText.below}</p>{/if}

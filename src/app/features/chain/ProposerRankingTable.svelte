@@ -7,7 +7,12 @@
   import HorizontalScroll from '../../ui/HorizontalScroll.svelte'
 
   /** Lists the candidate proposers for one height, best rank first, with the outcome for each. */
-  let { candidates, rules, winner, decided }: { candidates: readonly Candidate[]; rules: FamilyRules; winner: string | null; decided: boolean } = $props()
+  let {
+    candidates,
+    rules,
+    winner,
+    decided
+  }: { candidates: readonly Candidate[]; rules: FamilyRules; winner: string | null; decided: boolean } = $props()
 
   /** A longer ranking is truncated, because only the top ranks decide the winner. */
   const MAX_ROWS = 100
@@ -28,9 +33,11 @@
   <table>
     <thead>
       <tr>
-        <th scope="col">{t.now.column.place}</th><th scope="col">{t.now.column.node}</th>{#if showsTickets}<th scope="col">{text.ticket}</th>{/if}<th scope="col"
-          >{t.now.column.votes}</th
-        ><th scope="col"><span class="visually-hidden">{t.now.column.state}</span></th>
+        <th scope="col">{t.now.column.place}</th><th scope="col">{t.now.column.node}</th>{#if showsTickets}<th
+            scope="col">{text.ticket}</th
+          >{/if}<th scope="col">{t.now.column.votes}</th><th scope="col"
+          ><span class="visually-hidden">{t.now.column.state}</span></th
+        >
       </tr>
     </thead>
     <tbody>

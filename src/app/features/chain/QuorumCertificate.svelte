@@ -16,7 +16,13 @@
     weight,
     totalWeight,
     note = null
-  }: { title: string; signatures: readonly SignatureView[]; weight: number; totalWeight: number; note?: string | null } = $props()
+  }: {
+    title: string
+    signatures: readonly SignatureView[]
+    weight: number
+    totalWeight: number
+    note?: string | null
+  } = $props()
 
   /**
    * The most signatures listed, which is plenty for a class of thirty. The weight shown still
@@ -27,23 +33,34 @@
    * When the first vote arrived, in ms by this node's clock. Null if no vote arrived as a separate
    * message.
    */
-  const firstReceivedAt = $derived(signatures.reduce<number | null>((earliest, { heardAt: receivedAt }) => (receivedAt === null ? earliest : Math.min(receivedAt, earliest ?? receivedAt)), null))
+  const firstReceivedAt = $derived(
+    signatures.reduce<number | null>(
+      (earliest, { heardAt: receivedAt }) =>
+        receivedAt === null ? earliest : Math.min(receivedAt, earliest ?? receivedAt),
+      null
+    )
+  )
   const share = $derived(totalWeight > 0 ? Math.min(1, weight / totalWeight) : 0)
 </script>
 
 <section class="stack">
   <h3>{title}: {blockText.weight(weight, totalWeight)}</h3>
   <div class="quorum"><Bar {share} tone="good" /></div>
-  <p class="muted small">{3 * weight > 2 * totalWeight ? blockText.enough(weight, totalWeight) : blockText.notEnough(weight, totalWeight)}</p>
+  <p class="muted small">
+    {3 * weight > 2 * totalWeight ? blockText.enough(weight, totalWeight) : blockText.notEnough(weight, totalWeight)}
+  </p>
   {#if note}<p class="small">{note}</p>{/if}
   <details>
     <summary>{blockText.signatures(signatures.length)}</summary>
     <ul>
       {#each signatures.slice(0, MAX_SIGNATURES_SHOWN) as signature (signature.voter)}
         <li>
-          <AgentLabel publicKey={signature.voter} name={signature.name} /> <code class="muted">{shortHash(signature.signature, 16)}</code>
+          <AgentLabel publicKey={signature.voter} name={signature.name} />
+          <code class="muted">{shortHash(signature.signature, 16)}</code>
           <CopyButton text={signature.signature} what={`${blockText.field.signature}, ${signature.name}`} />
-          {#if signature.heardAt !== null && firstReceivedAt !== null}<span class="muted small">{blockText.arrival(signature.heardAt - firstReceivedAt)}</span>{/if}
+          {#if signature.heardAt !== null && firstReceivedAt !== null}<span class="muted small"
+              >{blockText.arrival(signature.heardAt - firstReceivedAt)}</span
+            >{/if}
         </li>
       {/each}
     </ul>

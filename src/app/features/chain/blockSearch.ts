@@ -10,7 +10,12 @@ const MAX_SEARCH_RESULTS = 100
  */
 export function matchingBlocks(blocks: readonly BlockView[], query: string): BlockView[] {
   return blocks
-    .filter(b => String(b.height) === query || (query.length >= 4 && b.hash.startsWith(query)) || b.proposerName.toLowerCase().includes(query))
+    .filter(
+      b =>
+        String(b.height) === query ||
+        (query.length >= 4 && b.hash.startsWith(query)) ||
+        b.proposerName.toLowerCase().includes(query)
+    )
     .sort((a, b) => b.height - a.height || a.rank - b.rank)
     .slice(0, MAX_SEARCH_RESULTS)
 }

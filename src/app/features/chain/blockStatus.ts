@@ -6,10 +6,20 @@ import type { BlockStatus, BlockView, Candidate } from '../../../bridge/views'
 
 export type DisplayStatus = BlockStatus | 'fault'
 
-export const STATUS_ICON: Record<DisplayStatus, string> = { tentative: '◌', proposed: '◌', notarised: '○', final: '✓', stale: '✕', fault: '!' }
+export const STATUS_ICON: Record<DisplayStatus, string> = {
+  tentative: '◌',
+  proposed: '◌',
+  notarised: '○',
+  final: '✓',
+  stale: '✕',
+  fault: '!'
+}
 
 /** @param ranking the proposer ranking at the block's height, if known */
-export function displayStatus(block: Pick<BlockView, 'status' | 'proposer'>, ranking: readonly Candidate[] | undefined): DisplayStatus {
+export function displayStatus(
+  block: Pick<BlockView, 'status' | 'proposer'>,
+  ranking: readonly Candidate[] | undefined
+): DisplayStatus {
   const hasEquivocated = ranking?.some(c => c.proposer === block.proposer && c.disqualified) ?? false
   return hasEquivocated && block.status !== 'final' ? 'fault' : block.status
 }
@@ -18,4 +28,5 @@ export function displayStatus(block: Pick<BlockView, 'status' | 'proposer'>, ran
  * False for a block that was finalised through a descendant during sync. The node never saw the
  * votes for that block, so showing zero votes would be wrong.
  */
-export const hasVoteCounts = (block: Pick<BlockView, 'status' | 'notarisedWeight'>): boolean => block.status !== 'final' || block.notarisedWeight > 0
+export const hasVoteCounts = (block: Pick<BlockView, 'status' | 'notarisedWeight'>): boolean =>
+  block.status !== 'final' || block.notarisedWeight > 0

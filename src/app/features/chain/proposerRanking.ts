@@ -14,4 +14,5 @@ export interface ProposerRanking {
  * False if the ranking comes only from claims (proofs of space). Such a ranking lists only the
  * claims that have arrived.
  */
-export const isKnownInAdvance = (candidates: readonly Candidate[]): boolean => candidates.some(candidate => candidate.ticket !== '')
+export const isKnownInAdvance = (candidates: readonly Candidate[]): boolean =>
+  candidates.some(candidate => candidate.ticket !== '')

@@ -43,7 +43,12 @@ export function layoutTree(chain: ChainView, maxLanes = MAX_TREE_LANES): Tree {
     .map((height): TreeRow => {
       const all = heights.get(height)!.map((block): TreeCell => {
         const parent = byHash.has(block.parent) ? (lanes.get(block.parent) ?? null) : null
-        return { block, lane: lanes.get(block.hash)!, main: main.has(block.hash), parentLane: parent !== null && parent < maxLanes ? parent : null }
+        return {
+          block,
+          lane: lanes.get(block.hash)!,
+          main: main.has(block.hash),
+          parentLane: parent !== null && parent < maxLanes ? parent : null
+        }
       })
       const cells = all.filter(cell => cell.lane < maxLanes).sort((a, b) => a.lane - b.lane)
       return { height, cells, hidden: all.length - cells.length }
@@ -53,7 +58,8 @@ export function layoutTree(chain: ChainView, maxLanes = MAX_TREE_LANES): Tree {
 
 function pathTo(byHash: ReadonlyMap<Hex, BlockView>, head: Hex): Set<Hex> {
   const path = new Set<Hex>()
-  for (let block = byHash.get(head); block && !path.has(block.hash); block = byHash.get(block.parent)) path.add(block.hash)
+  for (let block = byHash.get(head); block && !path.has(block.hash); block = byHash.get(block.parent))
+    path.add(block.hash)
   return path
 }
 
@@ -79,7 +85,9 @@ function assignLanes(blocks: readonly BlockView[], main: ReadonlySet<Hex>): Map<
  * each one forks off.
  */
 function branches(blocks: readonly BlockView[], main: ReadonlySet<Hex>): BlockView[][] {
-  const off = blocks.filter(b => !main.has(b.hash)).sort((a, b) => a.height - b.height || a.rank - b.rank || (a.hash < b.hash ? -1 : 1))
+  const off = blocks
+    .filter(b => !main.has(b.hash))
+    .sort((a, b) => a.height - b.height || a.rank - b.rank || (a.hash < b.hash ? -1 : 1))
   const tipOf = new Map<Hex, BlockView[]>()
   const found: BlockView[][] = []
   for (const block of off) {

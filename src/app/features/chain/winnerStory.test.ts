@@ -28,23 +28,33 @@ describe('explaining why a block won (R1)', () => {
   it('addresses the user as "you" only in a live network', () => {
     const me = { ...moth, mine: true }
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
-    expect(winnerText([], { ...proposedBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe('A checkpoint made Moth’s block final.')
+    expect(winnerText([], { ...proposedBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe(
+      'A checkpoint made Moth’s block final.'
+    )
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })
 
   it('mentions the user’s rank only in modes where rank matters', () => {
     const me = { ...ash, mine: true }
-    expect(winnerText([moth, fern, me], proposedBy(moth), MIDNIGHT, true)).toBe('Moth drew the smallest ticket and won; you were third.')
-    expect(winnerText([moth, fern, me], proposedBy(moth), rulesFor('midnight', 'firstToQuorum'), true)).toBe('Moth’s block was the first to reach enough voters.')
+    expect(winnerText([moth, fern, me], proposedBy(moth), MIDNIGHT, true)).toBe(
+      'Moth drew the smallest ticket and won; you were third.'
+    )
+    expect(winnerText([moth, fern, me], proposedBy(moth), rulesFor('midnight', 'firstToQuorum'), true)).toBe(
+      'Moth’s block was the first to reach enough voters.'
+    )
   })
 
   it('reports the position in the ranking rather than the raw rank, which can have gaps', () => {
     const me = { ...candidate(9, 'Wren', ''), mine: true }
-    expect(winnerText([candidate(2, 'Moth', ''), me], proposedBy(moth), rulesFor('spacetime'), true)).toBe('Moth’s proof came closest to the challenge; you were second.')
+    expect(winnerText([candidate(2, 'Moth', ''), me], proposedBy(moth), rulesFor('spacetime'), true)).toBe(
+      'Moth’s proof came closest to the challenge; you were second.'
+    )
   })
 
   it('names the skipped proposers when a lower-ranked proposer wins', () => {
-    expect(winnerText([moth, fern, ash], proposedBy(ash), MIDNIGHT, false)).toBe('Ash won from behind: Moth and Fern, earlier in line, sent no block in time.')
+    expect(winnerText([moth, fern, ash], proposedBy(ash), MIDNIGHT, false)).toBe(
+      'Ash won from behind: Moth and Fern, earlier in line, sent no block in time.'
+    )
   })
 
   it('names two skipped proposers and counts the others', () => {
@@ -86,7 +96,9 @@ describe('explaining why a block won (R1)', () => {
   })
 
   it('mentions tickets in the spacetime family while no space is registered', () => {
-    expect(winnerText([moth, fern], proposedBy(moth), rulesFor('spacetime', 'proofOfSpace'), false)).toBe('Moth drew the smallest ticket and won.')
+    expect(winnerText([moth, fern], proposedBy(moth), rulesFor('spacetime', 'proofOfSpace'), false)).toBe(
+      'Moth drew the smallest ticket and won.'
+    )
   })
 })
 

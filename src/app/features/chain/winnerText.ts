@@ -29,6 +29,9 @@ export function winnerText(candidates: readonly Candidate[], block: Winner, rule
     return fallback(name, mine, t.listed(named, story.skipped.length - named.length))
   }
   const text = first(name, mine)
-  const ownRank = live && places ? story.ranking.findIndex(c => c.mine && c.proposer !== story.winner.proposer && c.hash !== null) : -1
+  const ownRank =
+    live && places
+      ? story.ranking.findIndex(c => c.mine && c.proposer !== story.winner.proposer && c.hash !== null)
+      : -1
   return ownRank < 0 ? text : t.story.andYou(text, ownRank)
 }

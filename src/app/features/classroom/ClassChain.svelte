@@ -8,19 +8,29 @@
    * Shows a chain from left to right. Each block carries its proposer's avatar and gets a double
    * border once it is final. `firstLabel` adds a labelled final block at the start.
    */
-  let { board, blocks, firstLabel = null }: { board: ClassBoard; blocks: readonly ClassBlock[]; firstLabel?: string | null } = $props()
-  const findProposer = (proposer: string) => [board.server, ...board.pupils].find(({ publicKey }) => publicKey === proposer)
+  let {
+    board,
+    blocks,
+    firstLabel = null
+  }: { board: ClassBoard; blocks: readonly ClassBlock[]; firstLabel?: string | null } = $props()
+  const findProposer = (proposer: string) =>
+    [board.server, ...board.pupils].find(({ publicKey }) => publicKey === proposer)
 </script>
 
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ol aria-label={c.chain} tabindex="0">
-  {#if firstLabel !== null}<li class="final all"><strong>{firstLabel}</strong><span class="state">✓ {c.final}</span></li>{/if}
+  {#if firstLabel !== null}<li class="final all">
+      <strong>{firstLabel}</strong><span class="state">✓ {c.final}</span>
+    </li>{/if}
   {#each blocks as block (block.hash)}
     {@const proposer = findProposer(block.maker)}
     <li class={{ final: block.final }}>
-      {#if proposer}<Avatar known={avatarAt(proposer.place)} size="2.2em" eyes="open" />{:else}<span class="number">{c.block(block.height)}</span>{/if}
-      {#if proposer}<span class="maker" translate="no">{board.namesHidden ? c.block(block.height) : proposer.name}</span>{/if}
+      {#if proposer}<Avatar known={avatarAt(proposer.place)} size="2.2em" eyes="open" />{:else}<span class="number"
+          >{c.block(block.height)}</span
+        >{/if}
+      {#if proposer}<span class="maker" translate="no">{board.namesHidden ? c.block(block.height) : proposer.name}</span
+        >{/if}
       <span class="visually-hidden">{block.final ? c.final : c.notFinal}</span>
     </li>
   {/each}

@@ -41,27 +41,43 @@
     if (view === 'past' || (view === 'wall' && rewoundTo !== null)) void classHistory.fetch()
   })
   const lastFrameAt = $derived(classHistory.frames.at(-1)?.at ?? now)
-  const shownBoard = $derived(view === 'past' ? classHistory.boardAt(at ?? lastFrameAt) : rewoundTo === null ? (client?.board ?? null) : (classHistory.boardAt(rewoundTo) ?? client!.board))
+  const shownBoard = $derived(
+    view === 'past'
+      ? classHistory.boardAt(at ?? lastFrameAt)
+      : rewoundTo === null
+        ? (client?.board ?? null)
+        : (classHistory.boardAt(rewoundTo) ?? client!.board)
+  )
   const agoMs = $derived(view === 'past' ? lastFrameAt - (at ?? lastFrameAt) : rewoundTo === null ? 0 : now - rewoundTo)
-  const remainingMs = $derived(shownBoard?.experiment && agoMs < 1500 ? Math.max(0, shownBoard.experiment.until - now) : null)
+  const remainingMs = $derived(
+    shownBoard?.experiment && agoMs < 1500 ? Math.max(0, shownBoard.experiment.until - now) : null
+  )
 </script>
 
 <svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.letters}` : ''} · Quorumble</title></svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
 {:else if shownBoard}
-  <ProjectorView board={shownBoard} {remainingMs} notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null} />
+  <ProjectorView
+    board={shownBoard}
+    {remainingMs}
+    notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
+  />
 {:else}
   <main class="message">
     <h1 tabindex="-1">{view === 'past' ? c.student.watching : c.title}</h1>
-    <p role="status">{view === 'past' ? c.noPast : client?.error === 'teacher' ? c.notTeacher : client?.error ? c.noServer : c.loading}</p>
+    <p role="status">
+      {view === 'past' ? c.noPast : client?.error === 'teacher' ? c.notTeacher : client?.error ? c.noServer : c.loading}
+    </p>
     <div class="actions">
       <a class="button" href="#/">Quorumble</a>
       {#if view === 'wall' && client?.error}<ClassCodeForm />{/if}
     </div>
   </main>
 {/if}
-{#if view === 'past'}<div class="wind card"><RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} /></div>{/if}
+{#if view === 'past'}<div class="wind card">
+    <RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} />
+  </div>{/if}
 
 <style>
   .message {

@@ -4,7 +4,8 @@
   import { correctAnswer } from './boardText'
 
   /** Shows the class's predictions next to the observed outcome of the experiment. */
-  let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } = $props()
+  let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } =
+    $props()
   const counts = $derived(question?.counts ?? null)
   const maxCount = $derived(Math.max(1, ...(counts ?? [])))
   const correctIndex = $derived(outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : null)
@@ -23,7 +24,9 @@
       {#each question.options as option, i (i)}
         <div class={{ right: i === correctIndex }}>
           <p>
-            {String.fromCharCode(65 + i)} <strong>{option}</strong>{#if i === correctIndex}<span class="good">&nbsp;✓ {c.right}</span>{/if}
+            {String.fromCharCode(65 + i)} <strong>{option}</strong>{#if i === correctIndex}<span class="good"
+                >&nbsp;✓ {c.right}</span
+              >{/if}
           </p>
           <div class="bar"><span style:width="{(78 * counts[i]!) / maxCount}%"></span>{counts[i]}</div>
         </div>
@@ -49,7 +52,9 @@
             </div>
             <p class="small">{outcome.afterMs === null ? c.finalSoon : `✓ ${c.finalAfter(outcome.afterMs)}`}</p>
           </div>
-          <div class="line" style:left="{(100 * outcome.needed) / voters}%"><span>{c.votesNeeded(outcome.needed)}</span></div>
+          <div class="line" style:left="{(100 * outcome.needed) / voters}%">
+            <span>{c.votesNeeded(outcome.needed)}</span>
+          </div>
         </div>
         {#each outcome.halves as half, i (i)}
           {#if (half.dropped ?? 0) > 0}<p class="fact">{c.dropped(c.halves[i]!, half.dropped!)}</p>{/if}

@@ -14,7 +14,9 @@
 <section class="card" aria-label={c.title}>
   <div>
     <h2>{c.host.title(board.letters)}</h2>
-    <p class="small muted" role="status">{board.experiment === null ? c.host.more : `${headline(board).heading} ${c.host.notInExperiment}`}</p>
+    <p class="small muted" role="status">
+      {board.experiment === null ? c.host.more : `${headline(board).heading} ${c.host.notInExperiment}`}
+    </p>
   </div>
   <p class="actions">
     <a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{c.host.teach}</a>

@@ -60,7 +60,8 @@
 {#if board}
   <form class="card door" onsubmit={join}>
     <label for="class-name"
-      ><span class="small muted below">{c.student.in(board.letters, board.pupils.length + 1)}</span> <strong>{c.student.name}</strong></label
+      ><span class="small muted below">{c.student.in(board.letters, board.pupils.length + 1)}</span>
+      <strong>{c.student.name}</strong></label
     >
     <div class="actions">
       <input
@@ -69,7 +70,10 @@
         required
         autocomplete="given-name"
         bind:value={name}
-        {@attach input => input.setCustomValidity(new TextEncoder().encode(name.trim()).length > MAX_NAME_BYTES ? c.student.tooLong(MAX_NAME_BYTES) : '')}
+        {@attach input =>
+          input.setCustomValidity(
+            new TextEncoder().encode(name.trim()).length > MAX_NAME_BYTES ? c.student.tooLong(MAX_NAME_BYTES) : ''
+          )}
       />
       <button class="button primary" type="submit">{c.student.join(name.trim())}</button>
     </div>

@@ -17,7 +17,9 @@
   const isLocal = isLoopbackAddress(location.hostname)
   /** A room without a server has no address, because only tabs of this browser can join it. */
   const isBrowserOnly = $derived(board.address === '')
-  const address = $derived(isLocal ? board.address : `${location.host}${location.pathname.replace(/\/(index\.html)?$/, '')}`)
+  const address = $derived(
+    isLocal ? board.address : `${location.host}${location.pathname.replace(/\/(index\.html)?$/, '')}`
+  )
 </script>
 
 <section class={size} aria-label={c.howToJoin} translate="no">
@@ -25,7 +27,9 @@
     {#if !isBrowserOnly}<p class="address">{address}</p>{/if}
     <p class="letters">{board.letters}</p>
   </div>
-  {#if !isBrowserOnly}<div class="qr"><QrCode text="{isLocal ? 'http:' : location.protocol}//{address}/" label={c.qr} plain /></div>{/if}
+  {#if !isBrowserOnly}<div class="qr">
+      <QrCode text="{isLocal ? 'http:' : location.protocol}//{address}/" label={c.qr} plain />
+    </div>{/if}
 </section>
 
 <style>

@@ -16,7 +16,10 @@
   const DRAG_THRESHOLD_PX = 8
 
   const present = $derived(board.pupils.filter(({ state }) => state === 'here'))
-  const sides = $derived([present.filter(({ publicKey }) => left.includes(publicKey)), present.filter(({ publicKey }) => !left.includes(publicKey))] as const)
+  const sides = $derived([
+    present.filter(({ publicKey }) => left.includes(publicKey)),
+    present.filter(({ publicKey }) => !left.includes(publicKey))
+  ] as const)
 
   function shuffle() {
     const draws = crypto.getRandomValues(new Uint32Array(present.length))
@@ -30,7 +33,12 @@
   })
 
   let area = $state<HTMLElement>()
-  let drag = $state.raw<{ key: Hex; from: readonly [number, number]; by: readonly [number, number]; over: number } | null>(null)
+  let drag = $state.raw<{
+    key: Hex
+    from: readonly [number, number]
+    by: readonly [number, number]
+    over: number
+  } | null>(null)
   /** Whether the pointer was dragged, in which case the click that follows is ignored. */
   let dragged = false
 
@@ -86,7 +94,8 @@
               onpointerup={endDrag}
               onpointercancel={() => (drag = null)}
               onclick={event => press(event, student.publicKey, 1 - i)}
-              ><Avatar known={avatarAt(student.place)} size="28px" eyes={eyesOf(student)} /> <span translate="no">{student.name}</span></button
+              ><Avatar known={avatarAt(student.place)} size="28px" eyes={eyesOf(student)} />
+              <span translate="no">{student.name}</span></button
             >
           </li>
         {/each}

@@ -14,7 +14,11 @@
    * positions. `remainingMs` is the time left in the running experiment, and `notice` explains why
    * the board is not live.
    */
-  let { board, remainingMs = null, notice = null }: { board: ClassBoard; remainingMs?: number | null; notice?: string | null } = $props()
+  let {
+    board,
+    remainingMs = null,
+    notice = null
+  }: { board: ClassBoard; remainingMs?: number | null; notice?: string | null } = $props()
   const title = $derived(headline(board))
   const present = $derived(board.pupils.filter(({ state }) => state !== 'gone'))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
@@ -35,10 +39,16 @@
           {title.more}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
         </p>{/if}
     </div>
-    {#if !isEmpty}<JoinInstructions {board} size={isIdle && present.length <= MAX_STUDENTS_FOR_LARGE_QR ? 'roomy' : 'small'} />{/if}
+    {#if !isEmpty}<JoinInstructions
+        {board}
+        size={isIdle && present.length <= MAX_STUDENTS_FOR_LARGE_QR ? 'roomy' : 'small'}
+      />{/if}
   </header>
   <main>
-    {#if board.paused}<p class="paused" role="status"><strong>{pauseText.heading}</strong> {pauseDetail(board.paused.missing, board.namesHidden)}</p>{/if}
+    {#if board.paused}<p class="paused" role="status">
+        <strong>{pauseText.heading}</strong>
+        {pauseDetail(board.paused.missing, board.namesHidden)}
+      </p>{/if}
     {#if board.experiment?.halves}
       <PartitionView {board} halves={board.experiment.halves} />
     {:else if board.outcome || board.question?.counts}
@@ -46,17 +56,24 @@
     {:else if isEmpty}
       <div class="empty">
         <JoinInstructions {board} size="big" />
-        <p class={{ notice: isLoopbackAddress(board.address) }}>{isLoopbackAddress(board.address) ? c.onlyHere : c.sameLetters}</p>
+        <p class={{ notice: isLoopbackAddress(board.address) }}>
+          {isLoopbackAddress(board.address) ? c.onlyHere : c.sameLetters}
+        </p>
       </div>
     {:else}
       {#if isQuestionOpen && board.question}
         <ol class="options">
-          {#each board.question.options as option, i (i)}<li><span>{String.fromCharCode(65 + i)}</span> {option}</li>{/each}
+          {#each board.question.options as option, i (i)}<li>
+              <span>{String.fromCharCode(65 + i)}</span>
+              {option}
+            </li>{/each}
           <li class="answered">{c.answered(board.question.answers, present.length)}</li>
         </ol>
       {/if}
       <StudentGrid {board} students={board.pupils} />
-      {#if !isQuestionOpen && board.blocks.length > 0}<div class="chain"><ClassChain {board} blocks={board.blocks} /></div>{/if}
+      {#if !isQuestionOpen && board.blocks.length > 0}<div class="chain">
+          <ClassChain {board} blocks={board.blocks} />
+        </div>{/if}
     {/if}
   </main>
 </div>

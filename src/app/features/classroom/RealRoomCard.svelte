@@ -13,6 +13,8 @@
   <h2>{c.real.title}</h2>
   <p>{c.real.lead}</p>
   {#if session.tab.ownNetwork}
-    <p class="actions"><a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{c.host.teach}</a></p>
+    <p class="actions">
+      <a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{c.host.teach}</a>
+    </p>
   {:else}<p class="muted">{c.real.server}</p>{/if}
 </section>

@@ -13,7 +13,13 @@
     onseek,
     now,
     openable = false
-  }: { classHistory: ClassHistory; at: number | null; onseek: (at: number | null) => void; now: number; openable?: boolean } = $props()
+  }: {
+    classHistory: ClassHistory
+    at: number | null
+    onseek: (at: number | null) => void
+    now: number
+    openable?: boolean
+  } = $props()
   const first = $derived(classHistory.frames[0]?.at ?? now)
   const last = $derived(classHistory.frames.at(-1)?.at ?? now)
   const STEP_MS = 1000
@@ -41,17 +47,31 @@
         max={end}
         step={STEP_MS}
         value={at ?? end}
-        oninput={event => onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
+        oninput={event =>
+          onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
       />
       <div class="turns" aria-hidden="true">
-        {#each classHistory.markers as marker (marker)}<span style:left="{(100 * (marker - first)) / Math.max(1, last - first)}%"></span>{/each}
+        {#each classHistory.markers as marker (marker)}<span
+            style:left="{(100 * (marker - first)) / Math.max(1, last - first)}%"
+          ></span>{/each}
       </div>
       <p class="small muted"><span>{c.ago(last - first)}</span><span>{c.ago(last - (at ?? last))}</span></p>
     </div>
   {/if}
   <div class="actions">
-    {#if classHistory.frames.length > 0}<button class="button" type="button" onclick={() => saveFile('quorumble-class.json', classHistory.text)}>{c.saveClass}</button>{/if}
-    {#if openable}<label class="button">{c.openFile}<input class="visually-hidden" type="file" accept=".json,application/json" onchange={openFile} /></label>{/if}
+    {#if classHistory.frames.length > 0}<button
+        class="button"
+        type="button"
+        onclick={() => saveFile('quorumble-class.json', classHistory.text)}>{c.saveClass}</button
+      >{/if}
+    {#if openable}<label class="button"
+        >{c.openFile}<input
+          class="visually-hidden"
+          type="file"
+          accept=".json,application/json"
+          onchange={openFile}
+        /></label
+      >{/if}
   </div>
   {#if isInvalidFile}<p class="error" role="alert">{c.notAClass}</p>{/if}
 </div>

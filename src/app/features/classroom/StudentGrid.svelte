@@ -8,9 +8,16 @@
   /**
    * A grid of students with their avatars and names. Empty placeholders fill it up to `minSlots`.
    */
-  let { board, students, minSlots = 0, showsStates = true }: { board: ClassBoard; students: readonly ClassStudent[]; minSlots?: number; showsStates?: boolean } = $props()
+  let {
+    board,
+    students,
+    minSlots = 0,
+    showsStates = true
+  }: { board: ClassBoard; students: readonly ClassStudent[]; minSlots?: number; showsStates?: boolean } = $props()
   /** More students get more, and therefore smaller, columns. Thirty must fit below a question. */
-  const columns = $derived(Math.max(4, Math.ceil(Math.sqrt((minSlots > 0 ? 3.2 : 3.3) * Math.max(students.length, minSlots)))))
+  const columns = $derived(
+    Math.max(4, Math.ceil(Math.sqrt((minSlots > 0 ? 3.2 : 3.3) * Math.max(students.length, minSlots))))
+  )
 </script>
 
 <ul class={{ half: minSlots > 0 }} aria-label={c.participants} style:--across={columns}>
@@ -18,7 +25,9 @@
     <li class={student.state}>
       <Avatar known={avatarAt(student.place)} size="var(--face)" eyes={eyesOf(student)} />
       {#if !board.namesHidden}<span class="name" translate="no">{student.name}</span>{/if}
-      {#if showsStates}<span class={['state', stateText(student, board).startsWith('✓') && 'done']}>{stateText(student, board)}</span>{/if}
+      {#if showsStates}<span class={['state', stateText(student, board).startsWith('✓') && 'done']}
+          >{stateText(student, board)}</span
+        >{/if}
     </li>
   {/each}
   {#each { length: Math.max(0, minSlots - students.length) }, i (i)}<li class="empty" aria-hidden="true"></li>{/each}

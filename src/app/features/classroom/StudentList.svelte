@@ -15,13 +15,23 @@
     chosen = $bindable(),
     selectionPrompt,
     sendCommand
-  }: { board: ClassBoard; chosen: Hex[]; selectionPrompt: string | null; sendCommand: (command: TeacherCommand) => Promise<boolean> } = $props()
+  }: {
+    board: ClassBoard
+    chosen: Hex[]
+    selectionPrompt: string | null
+    sendCommand: (command: TeacherCommand) => Promise<boolean>
+  } = $props()
   let open = $state<Hex | null>(null)
   let name = $state('')
   const SORT_ORDER = { asleep: 0, gone: 2, here: 1 } as const
   const hasYetToAnswer = (answered: boolean) => board.question !== null && board.question.counts === null && !answered
   const students = $derived(
-    [...board.pupils].sort((a, b) => SORT_ORDER[a.state] - SORT_ORDER[b.state] || Number(hasYetToAnswer(b.answered)) - Number(hasYetToAnswer(a.answered)) || a.place - b.place)
+    [...board.pupils].sort(
+      (a, b) =>
+        SORT_ORDER[a.state] - SORT_ORDER[b.state] ||
+        Number(hasYetToAnswer(b.answered)) - Number(hasYetToAnswer(a.answered)) ||
+        a.place - b.place
+    )
   )
 
   function toggleEditor(key: Hex, currentName: string) {
@@ -42,7 +52,12 @@
     {#each students as student (student.publicKey)}
       <li class={{ open: open === student.publicKey }}>
         <div class="row">
-          {#if selectionPrompt}<input type="checkbox" aria-label={student.name} value={student.publicKey} bind:group={chosen} />{/if}
+          {#if selectionPrompt}<input
+              type="checkbox"
+              aria-label={student.name}
+              value={student.publicKey}
+              bind:group={chosen}
+            />{/if}
           <Avatar known={avatarAt(student.place)} size="30px" eyes={eyesOf(student)} />
           <strong translate="no">{student.name}</strong>
           <span class="small muted">{stateText(student, board)}</span>
@@ -51,14 +66,19 @@
             type="button"
             aria-expanded={open === student.publicKey}
             aria-label={c.more(student.name)}
-            onclick={() => toggleEditor(student.publicKey, student.name)}>{open === student.publicKey ? '✕' : '⋯'}</button
+            onclick={() => toggleEditor(student.publicKey, student.name)}
+            >{open === student.publicKey ? '✕' : '⋯'}</button
           >
         </div>
         {#if open === student.publicKey}
           <form class="actions" onsubmit={event => rename(event, student.publicKey)}>
             <input aria-label={c.newName(student.name)} maxlength="32" required autocomplete="off" bind:value={name} />
             <button class="button" type="submit">{c.rename}</button>
-            <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'remove', who: student.publicKey, back: false })}>{c.remove}</button>
+            <button
+              class="button danger"
+              type="button"
+              onclick={() => sendCommand({ kind: 'remove', who: student.publicKey, back: false })}>{c.remove}</button
+            >
           </form>
         {/if}
       </li>
@@ -67,7 +87,9 @@
       <li class="row">
         <span class="muted" translate="no">{name}</span>
         <span class="small muted">{c.removed}</span>
-        <button class="button" type="button" onclick={() => sendCommand({ kind: 'remove', who: publicKey, back: true })}>{c.bringBack}</button>
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'remove', who: publicKey, back: true })}
+          >{c.bringBack}</button
+        >
       </li>
     {/each}
   </ul>

@@ -34,7 +34,9 @@
   const half = $derived(running?.halves && me?.part ? (me.part === 'left' ? 0 : 1) : null)
   const remainingMs = $derived(running === null ? 0 : Math.max(0, running.until - clock.seconds - client.aheadMs))
   const question = $derived(board?.question ?? null)
-  const isQuestionOpen = $derived(question !== null && question.counts === null && running === null && board?.outcome === null)
+  const isQuestionOpen = $derived(
+    question !== null && question.counts === null && running === null && board?.outcome === null
+  )
   $effect(() => {
     hidesBanner = running !== null || (board !== null && me === null && !client.isHost)
     classModeration.hidden = board?.hidden ?? []
@@ -74,29 +76,57 @@
   /** Overridden as soon as the student answers, because the board can take a second to update. */
   let chosen = $derived(question === null ? null : predictions.optionOf(question.id))
   const dropped = $derived.by(() => {
-    const own = board?.outcome?.halves?.flatMap(({ blocks }) => blocks.filter(({ maker: proposer }) => proposer === me?.publicKey)) ?? []
+    const own =
+      board?.outcome?.halves?.flatMap(({ blocks }) =>
+        blocks.filter(({ maker: proposer }) => proposer === me?.publicKey)
+      ) ?? []
     return own.filter(({ hash }) => session.node.blocks.get(hash)?.status === 'stale').length
   })
 </script>
 
 {#if board && me}
   <section
-    class={['card', 'class', !running && !question && !board.outcome && !needsName && !board.isOver && session.node.status?.reasonCode !== 'penalised' && 'slim']}
+    class={[
+      'card',
+      'class',
+      !running &&
+        !question &&
+        !board.outcome &&
+        !needsName &&
+        !board.isOver &&
+        session.node.status?.reasonCode !== 'penalised' &&
+        'slim'
+    ]}
     aria-label={c.title}
   >
     <header>
       <span class="small muted">{s.in(board.letters, board.pupils.length)}</span>
-      <span class="me"><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span>
+      <span class="me"
+        ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span
+      >
     </header>
     {#if client.isLost}<p class="caution" role="status">{connectionLostText(board)}</p>{/if}
-    {#if running && board.paused}<p class="caution" role="status">{pauseText.heading} {pauseDetail(board.paused.missing)}</p>{/if}
+    {#if running && board.paused}<p class="caution" role="status">
+        {pauseText.heading}
+        {pauseDetail(board.paused.missing)}
+      </p>{/if}
     {#if board.isOver}
-      {#await import('./StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary {board} score={predictions.score} />{/await}
+      {#await import('./StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary
+          {board}
+          score={predictions.score}
+        />{/await}
     {:else if needsName}
       <form onsubmit={saveName}>
         <label for="class-name"><strong>{s.name}</strong></label>
         <div class="actions">
-          <input id="class-name" maxlength="32" required autocomplete="given-name" placeholder={me.name} bind:value={name} />
+          <input
+            id="class-name"
+            maxlength="32"
+            required
+            autocomplete="given-name"
+            placeholder={me.name}
+            bind:value={name}
+          />
           <button class="button primary" type="submit">{s.keep}</button>
         </div>
         {#if client.rejection}<p class="error" role="alert">{client.rejection}</p>{/if}
@@ -127,9 +157,13 @@
       </div>
       <p class="flow">
         {#if running.name === 'lie' && me.part !== 'liar' && !board.pupils.some(({ part }) => part === 'liar')}
-          <button class="button primary" type="button" onclick={() => client.send({ follows: true })}>{s.volunteer}</button>
+          <button class="button primary" type="button" onclick={() => client.send({ follows: true })}
+            >{s.volunteer}</button
+          >
         {:else if running.name !== 'lie' || me.part === 'liar'}
-          <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>{client.follows ? s.stepOut : s.stepIn}</button>
+          <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}
+            >{client.follows ? s.stepOut : s.stepIn}</button
+          >
         {/if}
         <span class="small muted">{c.left(remainingMs)}</span>
       </p>
@@ -138,7 +172,11 @@
       <ul class="options">
         {#each question.options as option, i (i)}
           <li>
-            <button class={['button', chosen === i && 'primary']} type="button" aria-pressed={chosen === i} onclick={() => answer(i)}
+            <button
+              class={['button', chosen === i && 'primary']}
+              type="button"
+              aria-pressed={chosen === i}
+              onclick={() => answer(i)}
               ><span aria-hidden="true">{String.fromCharCode(65 + i)}</span>
               {option}{#if chosen === i}<em>✓ {s.yours}</em>{/if}</button
             >
@@ -152,7 +190,10 @@
       {#if dropped > 0}<p>{s.yourBlock(dropped)}</p>{/if}
     {:else if !needsName && !board.isOver}
       <p class="small muted">
-        {s.teacherCan} <button class="link" type="button" onclick={() => ((editing = true), (name = me?.name ?? ''))}>{s.changeName}</button>
+        {s.teacherCan}
+        <button class="link" type="button" onclick={() => ((editing = true), (name = me?.name ?? ''))}
+          >{s.changeName}</button
+        >
       </p>
     {/if}
   </section>

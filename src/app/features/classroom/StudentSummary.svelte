@@ -39,14 +39,22 @@
   </ul>
   {#if memes.length > 0}
     <ul class="memes">
-      {#each memes.filter(({ content, id }) => content && !board.hidden.includes(id)).slice(0, MAX_MEMES_SHOWN) as { id, content, caption } (id)}
+      {#each memes
+        .filter(({ content, id }) => content && !board.hidden.includes(id))
+        .slice(0, MAX_MEMES_SHOWN) as { id, content, caption } (id)}
         <li><MemeImage {id} content={content!} {caption} /></li>
       {/each}
     </ul>
   {/if}
-  <p class="small muted">{c.code(board.letters)}, {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}</p>
+  <p class="small muted">
+    {c.code(board.letters)}, {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}
+  </p>
   <p class="actions">
-    <button class="button" type="button" onclick={() => print()}>{s.print}</button><a class="button" href="#/class/past" target="_blank">{s.watching}</a>
+    <button class="button" type="button" onclick={() => print()}>{s.print}</button><a
+      class="button"
+      href="#/class/past"
+      target="_blank">{s.watching}</a
+    >
   </p>
 </div>
 

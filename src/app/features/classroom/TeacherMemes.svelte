@@ -7,7 +7,8 @@
    * Lists the room's latest memes so that the teacher can hide them from the class. Hidden memes
    * remain on the chain.
    */
-  let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } = $props()
+  let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
+    $props()
   let memes = $state.raw<readonly MemeView[]>([])
   let isOpen = $state(false)
   const MAX_MEMES_SHOWN = 12
@@ -20,8 +21,13 @@
   })
 
   async function fetchMemes(): Promise<void> {
-    const response = await fetch(new URL('api/memes', document.baseURI), { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch(() => null)
-    if (response?.ok === true) memes = ((await response.json()) as { items: MemeView[] }).items.filter(({ automatic }) => !automatic).slice(0, MAX_MEMES_SHOWN)
+    const response = await fetch(new URL('api/memes', document.baseURI), {
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS)
+    }).catch(() => null)
+    if (response?.ok === true)
+      memes = ((await response.json()) as { items: MemeView[] }).items
+        .filter(({ automatic }) => !automatic)
+        .slice(0, MAX_MEMES_SHOWN)
   }
 </script>
 
@@ -33,7 +39,12 @@
       {@const isHidden = board.hidden.includes(meme.id)}
       <li class="flow apart">
         <span>{c.by(meme.creatorName, meme.caption)}</span>
-        <button class="button" type="button" onclick={() => sendCommand({ kind: 'hide', meme: meme.id, back: isHidden })}>{isHidden ? c.show : c.hide}</button>
+        <button
+          class="button"
+          type="button"
+          onclick={() => sendCommand({ kind: 'hide', meme: meme.id, back: isHidden })}
+          >{isHidden ? c.show : c.hide}</button
+        >
       </li>
     {/each}
   </ul>

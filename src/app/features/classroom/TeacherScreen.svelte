@@ -47,7 +47,9 @@
    */
   const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
   const presentCount = $derived(board.pupils.filter(({ state }) => state === 'here').length)
-  const unanswered = $derived(board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name))
+  const unanswered = $derived(
+    board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name)
+  )
 
   async function sendCommand(command: TeacherCommand): Promise<boolean> {
     const failure = await client.send(command)
@@ -81,7 +83,10 @@
   }
   async function changeRules(event: SubmitEvent) {
     event.preventDefault()
-    const change = { ...(family !== '' && family !== board.family && { family }), ...(pace > 0 && { blockIntervalMs: pace }) }
+    const change = {
+      ...(family !== '' && family !== board.family && { family }),
+      ...(pace > 0 && { blockIntervalMs: pace })
+    }
     rulesStatus = (await sendCommand({ kind: 'rules', ...change })) ? c.changed : ''
   }
 </script>
@@ -91,12 +96,16 @@
     <div>
       <h1 tabindex="-1" translate="no">{c.code(board.letters)}</h1>
       <p class="muted">{c.here(presentCount)} <span translate="no">{board.address}</span></p>
-      {#if board.address === ''}<p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>{/if}
+      {#if board.address === ''}<p class="small muted">
+          {c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a>
+        </p>{/if}
       {#if isLoopbackAddress(board.address)}<p class="small caution">{c.onlyHere}</p>{/if}
     </div>
     <div class="actions">
       <a class="button" href="#/class" target="_blank">{c.projector}</a>
-      <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}>{isOpening ? c.opening : c.next}</button>
+      <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}
+        >{isOpening ? c.opening : c.next}</button
+      >
     </div>
   </header>
   {#if isConfirmingNewRoom}
@@ -109,10 +118,17 @@
     </section>
   {/if}
   <main>
-    {#if board.paused}<PausedRoom missing={board.paused.missing} onrestart={() => sendCommand({ kind: 'restart' })} onnewroom={() => (isConfirmingNewRoom = true)} />{/if}
+    {#if board.paused}<PausedRoom
+        missing={board.paused.missing}
+        onrestart={() => sendCommand({ kind: 'restart' })}
+        onnewroom={() => (isConfirmingNewRoom = true)}
+      />{/if}
     <section class="card lesson" aria-label={c.lesson}>
       <ol class="steps">
-        {#each c.steps as name, i (name)}<li class={{ now: step === i + 1 }} aria-current={step === i + 1 ? 'step' : undefined}>
+        {#each c.steps as name, i (name)}<li
+            class={{ now: step === i + 1 }}
+            aria-current={step === i + 1 ? 'step' : undefined}
+          >
             <span class="mark">{i + 1}</span>
             {name}
           </li>{/each}
@@ -128,19 +144,42 @@
           {:else if board.question}
             <h2>{board.question.text}</h2>
             <p class="muted">
-              {c.answered(board.question.answers, presentCount)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered.join(', ')} {c.states.thinking}{/if}
+              {c.answered(board.question.answers, presentCount)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered.join(
+                  ', '
+                )}
+                {c.states.thinking}{/if}
             </p>
           {:else}
             <h2>{c.pick}</h2>
             <p class="muted">{c.pickMore}</p>
           {/if}
         </div>
-        {#if running}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'normal' })}>{c.backToNormal}</button>
-        {:else if step === 3 && board.question && !board.question.counts}<button class="button primary big" type="button" onclick={revealAnswers}>{c.compare}</button>
-        {:else if step === 3}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button>
-        {:else if about}<button class="button primary big" type="button" onclick={() => begin(about)}>{c.experiments[about].name}</button>
-        {:else if board.question && !board.question.counts}<button class="button primary big" type="button" onclick={revealAnswers}>{c.compare}</button>
-        {:else if board.question}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button>{/if}
+        {#if running}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'normal' })}
+            >{c.backToNormal}</button
+          >
+        {:else if step === 3 && board.question && !board.question.counts}<button
+            class="button primary big"
+            type="button"
+            onclick={revealAnswers}>{c.compare}</button
+          >
+        {:else if step === 3}<button
+            class="button primary big"
+            type="button"
+            onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button
+          >
+        {:else if about}<button class="button primary big" type="button" onclick={() => begin(about)}
+            >{c.experiments[about].name}</button
+          >
+        {:else if board.question && !board.question.counts}<button
+            class="button primary big"
+            type="button"
+            onclick={revealAnswers}>{c.compare}</button
+          >
+        {:else if board.question}<button
+            class="button primary big"
+            type="button"
+            onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button
+          >{/if}
       </div>
       {#if rejection}<p class="error" role="alert">{rejection}</p>{/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
@@ -151,7 +190,14 @@
       <ul class="tiles">
         {#each c.order as name (name)}
           {@const { name: title, about: what, options } = c.experiments[name]}
-          <li class={['card', picked === name && 'picked', picked === name && name === 'split' && 'wide', running?.name === name && 'running']}>
+          <li
+            class={[
+              'card',
+              picked === name && 'picked',
+              picked === name && name === 'split' && 'wide',
+              running?.name === name && 'running'
+            ]}
+          >
             <button
               class="tile"
               type="button"
@@ -164,7 +210,9 @@
             {#if picked === name && running === null}
               {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
               <div class="actions">
-                {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}>{c.askIt}</button>{/if}
+                {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}
+                    >{c.askIt}</button
+                  >{/if}
                 <button class="button primary" type="button" onclick={() => begin(name)}>{c.doIt}</button>
               </div>
             {/if}
@@ -193,41 +241,60 @@
           >{c.family}
           <select bind:value={family}
             ><option value="">{FAMILIES[board.family]?.question ?? board.family}</option
-            >{#each Object.entries(FAMILIES).filter(([name]) => name !== board.family) as [name, familyInfo] (name)}<option value={name}>{familyInfo.question}</option
+            >{#each Object.entries(FAMILIES).filter(([name]) => name !== board.family) as [name, familyInfo] (name)}<option
+                value={name}>{familyInfo.question}</option
               >{/each}</select
           ></label
         >
         <label
           >{c.pace}
           <select bind:value={pace}
-            ><option value={0}>{board.blockIntervalMs / 1000} s</option>{#each BLOCK_INTERVALS_MS.filter(ms => ms !== board.blockIntervalMs) as ms (ms)}<option value={ms}
+            ><option value={0}>{board.blockIntervalMs / 1000} s</option
+            >{#each BLOCK_INTERVALS_MS.filter(ms => ms !== board.blockIntervalMs) as ms (ms)}<option value={ms}
                 >{ms / 1000} s</option
               >{/each}</select
           ></label
         >
-        <p class="flow"><button class="button primary" type="submit">{c.change}</button> <span role="status">{rulesStatus}</span></p>
+        <p class="flow">
+          <button class="button primary" type="submit">{c.change}</button> <span role="status">{rulesStatus}</span>
+        </p>
       </form>
     </details>
     <TeacherMemes {board} {sendCommand} />
     <section class="card">
       <h2>{c.orderTitle}</h2>
       <label class="check"
-        ><input type="checkbox" checked={board.studioLocked} onchange={event => sendCommand({ kind: 'order', studioLocked: event.currentTarget.checked })} />
+        ><input
+          type="checkbox"
+          checked={board.studioLocked}
+          onchange={event => sendCommand({ kind: 'order', studioLocked: event.currentTarget.checked })}
+        />
         {c.lockStudio}</label
       >
       <label class="check"
-        ><input type="checkbox" checked={board.namesHidden} onchange={event => sendCommand({ kind: 'order', namesHidden: event.currentTarget.checked })} />
+        ><input
+          type="checkbox"
+          checked={board.namesHidden}
+          onchange={event => sendCommand({ kind: 'order', namesHidden: event.currentTarget.checked })}
+        />
         {c.hideNames}</label
       >
       <p class="flow">
-        <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}>{board.isOver ? c.goOn : c.endClass}</button>
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}
+          >{board.isOver ? c.goOn : c.endClass}</button
+        >
         <span class="small muted">{c.endMore}</span>
       </p>
       <p class="small muted">{c.can}</p>
     </section>
   </main>
   <aside class="card">
-    <StudentList {board} bind:chosen selectionPrompt={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null} {sendCommand} />
+    <StudentList
+      {board}
+      bind:chosen
+      selectionPrompt={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null}
+      {sendCommand}
+    />
   </aside>
 </div>
 

@@ -44,10 +44,16 @@ export function correctAnswer(outcome: Outcome): number | null {
 export function resultText(outcome: Outcome): { heading: string; more: string } {
   const { name, halves, needed, voters } = outcome
   const { results } = c
-  if (name === 'split' && halves !== null) return { heading: results.split([halves[0].finals, halves[1].finals]), more: results.splitMore(needed, voters) }
+  if (name === 'split' && halves !== null)
+    return { heading: results.split([halves[0].finals, halves[1].finals]), more: results.splitMore(needed, voters) }
   if (name === 'pause') return { heading: results.pause, more: '' }
-  if (name === 'lie') return { heading: outcome.convicted > 0 ? results.equivocation : results.noEquivocation, more: c.convicted(outcome.convicted) }
-  if (name === 'slow') return { heading: [results.slowAll, results.slowNone, results.slowTurn][correctAnswer(outcome)!]!, more: '' }
+  if (name === 'lie')
+    return {
+      heading: outcome.convicted > 0 ? results.equivocation : results.noEquivocation,
+      more: c.convicted(outcome.convicted)
+    }
+  if (name === 'slow')
+    return { heading: [results.slowAll, results.slowNone, results.slowTurn][correctAnswer(outcome)!]!, more: '' }
   return {
     heading: [results.same, results.longer, results.none][finalityImpact(outcome)]!,
     more: outcome.hadCheckpoint === true ? results.checkpoint : results.splitMore(needed, voters)
@@ -61,7 +67,9 @@ export function headline(board: ClassBoard): { heading: string; more: string } {
   if (experiment !== null) {
     const { now, nowMore } = c.experiments[experiment.name]
     const adversary = experiment.name === 'lie' ? students.find(({ part }) => part === 'liar') : undefined
-    return adversary === undefined ? { heading: now, more: nowMore } : { heading: `${adversary.name}: ${c.states.liar}.`, more: c.experiments.lie.about }
+    return adversary === undefined
+      ? { heading: now, more: nowMore }
+      : { heading: `${adversary.name}: ${c.states.liar}.`, more: c.experiments.lie.about }
   }
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
@@ -85,8 +93,10 @@ export function stateText(student: ClassStudent, { question, experiment, outcome
   const { states } = c
   if (student.part === 'out' || student.part === 'slow' || student.part === 'liar') return states[student.part]
   if (student.state !== 'here') return states[student.state]
-  if (question !== null && question.counts === null && experiment === null && outcome === null) return student.answered ? `✓ ${states.answered}` : states.thinking
+  if (question !== null && question.counts === null && experiment === null && outcome === null)
+    return student.answered ? `✓ ${states.answered}` : states.thinking
   return student.votes ? states.votes : states.here
 }
 
-export const eyesOf = ({ part, state }: ClassStudent): 'open' | 'closed' | 'crossed' => (part === 'out' ? 'crossed' : state === 'here' ? 'open' : 'closed')
+export const eyesOf = ({ part, state }: ClassStudent): 'open' | 'closed' | 'crossed' =>
+  part === 'out' ? 'crossed' : state === 'here' ? 'open' : 'closed'

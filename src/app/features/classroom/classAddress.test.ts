@@ -42,6 +42,8 @@ it.each([
 
 it('reports six-letter codes that encode no address as unknown', () => {
   const consonants = Array.from('BCDFGHJKLMNPQRSTVWXYZ')
-  const unknownCodes = consonants.flatMap(x => consonants.map(y => `${x}${y}BBBB`)).filter(each => resolveClassAddress(each) === 'unknown')
+  const unknownCodes = consonants
+    .flatMap(x => consonants.map(y => `${x}${y}BBBB`))
+    .filter(each => resolveClassAddress(each) === 'unknown')
   expect(unknownCodes.length).toBeGreaterThan(30)
 })

@@ -56,8 +56,14 @@ export class ClassClient {
     const since = this.board?.serial ?? 0
     const requestText = JSON.stringify({ teacher: secret, since, ...(command !== null && { do: command }) })
     try {
-      const call = secret === null ? ({ ask: 'board', since, wall: true } as const) : ({ ask: 'words', text: requestText } as const)
-      const { body, status } = await askClass(call, command?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS)
+      const call =
+        secret === null
+          ? ({ ask: 'board', since, wall: true } as const)
+          : ({ ask: 'words', text: requestText } as const)
+      const { body, status } = await askClass(
+        call,
+        command?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS
+      )
       if (status === 403) this.error = 'teacher'
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
       const { board, now } = body as ClassUpdate

@@ -17,12 +17,16 @@ export class ClassHistory {
   frames = $state.raw<readonly ClassFrame[]>([])
 
   async fetch(): Promise<void> {
-    const reply = await askClass({ ask: 'past', after: this.frames.at(-1)?.at ?? 0 }, REQUEST_TIMEOUT_MS).catch(() => null)
+    const reply = await askClass({ ask: 'past', after: this.frames.at(-1)?.at ?? 0 }, REQUEST_TIMEOUT_MS).catch(
+      () => null
+    )
     if (reply?.status !== 200) return
     const all = [...this.frames, ...(reply.body as ClassFrame[])]
     const last = all.at(-1)
     // Drop expired frames, and those of an earlier room so that a new class starts with no history.
-    this.frames = all.filter(({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - RETENTION_MS)
+    this.frames = all.filter(
+      ({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - RETENTION_MS
+    )
   }
 
   /**

@@ -2,7 +2,8 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
 
 const BOARD = { ask: 'board', since: 3, wall: true }
-const json = (body, status = 200) => new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })
+const json = (body, status = 200) =>
+  new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })
 const htmlPage = status => new Response('<p>Sorry</p>', { status, headers: { 'content-type': 'text/html' } })
 let requestedUrls, respond, askClass
 
@@ -23,7 +24,10 @@ describe('class transport', () => {
     respond = () => json({ board: null })
     expect(await askClass(BOARD, 100)).toEqual({ status: 200, body: { board: null } })
     await askClass({ ask: 'past', after: 7 }, 100)
-    expect(requestedUrls).toEqual(['https://school.example/q/api/class?wall&since=3', 'https://school.example/q/api/class/past?after=7'])
+    expect(requestedUrls).toEqual([
+      'https://school.example/q/api/class?wall&since=3',
+      'https://school.example/q/api/class/past?after=7'
+    ])
     respond = () => htmlPage(502)
     await expect(askClass(BOARD, 100)).rejects.toThrow()
     respond = () => json({ code: 'no-class' }, 409)
@@ -34,7 +38,8 @@ describe('class transport', () => {
     respond = () => htmlPage(200)
     await expect(askClass(BOARD, 50), 'no tab hosts a class').rejects.toThrow('no tab replied')
     const tab = new BroadcastChannel(CLASS_CHANNEL)
-    tab.onmessage = ({ data }) => data.say === 'ask' && tab.postMessage({ say: 'answer', id: data.id, reply: { status: 200, body: data.call } })
+    tab.onmessage = ({ data }) =>
+      data.say === 'ask' && tab.postMessage({ say: 'answer', id: data.id, reply: { status: 200, body: data.call } })
     for (let i = 0; i < 2; i++) expect(await askClass(BOARD, 2000)).toEqual({ status: 200, body: BOARD })
     expect(requestedUrls).toHaveLength(2)
     tab.close()

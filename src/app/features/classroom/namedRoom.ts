@@ -10,7 +10,8 @@ const STORAGE_KEY = 'quorumble.class'
 let inMemory: string | null = null
 
 /** Returns the room's network id, or null if no name has been entered. */
-export const getNamedRoom = (): string | null => inMemory ?? browserStorage('sessionStorage')?.getItem(STORAGE_KEY) ?? null
+export const getNamedRoom = (): string | null =>
+  inMemory ?? browserStorage('sessionStorage')?.getItem(STORAGE_KEY) ?? null
 
 export function rememberNamedRoom(networkId: string): void {
   inMemory = networkId

@@ -5,7 +5,14 @@
  *
  * Without a server, the tab that founded the room hosts the class and is not a student.
  */
-import type { ClassBoard, ClassCall, ClassUpdate, ClassReply, StudentMessage, SignedPayload } from '../../../bridge/classroom'
+import type {
+  ClassBoard,
+  ClassCall,
+  ClassUpdate,
+  ClassReply,
+  StudentMessage,
+  SignedPayload
+} from '../../../bridge/classroom'
 import type { Status } from '../../../bridge/views'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'
@@ -111,7 +118,8 @@ export class StudentClient {
   async #poll(): Promise<void> {
     while (!this.#isStopped) {
       await this.#sync()
-      const pauseMs = this.board !== null ? REPORT_INTERVAL_MS : this.#isStarting ? STARTUP_RETRY_MS : DISCOVERY_INTERVAL_MS
+      const pauseMs =
+        this.board !== null ? REPORT_INTERVAL_MS : this.#isStarting ? STARTUP_RETRY_MS : DISCOVERY_INTERVAL_MS
       await new Promise(resolve => setTimeout(resolve, pauseMs))
     }
   }
@@ -188,7 +196,9 @@ export class StudentClient {
     this.#isStarting = false
     if (target?.networkId !== networkId) return this.#reset()
     if (target.token !== null) return (this.#token = target.token)
-    const signed = await this.tab.ask(api => api.classroom({ say: JSON.stringify({ at: Date.now() + target.aheadMs, name }) }))
+    const signed = await this.tab.ask(api =>
+      api.classroom({ say: JSON.stringify({ at: Date.now() + target.aheadMs, name }) })
+    )
     this.#isStarting = !signed.ok
     if (!signed.ok || signed.value === null || 'blocks' in signed.value) return null
     const reply = await request(toClassCall(signed.value))
@@ -216,7 +226,9 @@ export class StudentClient {
     const follow = this.follows ? command : null
     if (follow === null && !this.#hasActiveCommand) return
     this.#hasActiveCommand = follow !== null
-    const servers = this.tab.ownNetwork ? null : (this.tab.server?.relays ?? []).map(relay => relay.split('/p2p/')[1] ?? '')
+    const servers = this.tab.ownNetwork
+      ? null
+      : (this.tab.server?.relays ?? []).map(relay => relay.split('/p2p/')[1] ?? '')
     await this.tab.ask(api => api.classroom({ follow, servers }))
   }
 }

@@ -16,9 +16,13 @@
     if (difference === null) return [text.nothing]
     const { height, before, now } = difference
     if (height === null) return []
-    const finalityChange = now.finalAt === null ? text.never(height) : before.finalAt === null ? text.nowFinal(height) : null
-    const byTime = finalityChange ?? (now.finalAt === before.finalAt ? text.sameTime(height) : text.later(height, now.finalAt! - before.finalAt!))
-    const winner = before.proposer === null || now.proposer === null ? [] : [text.winner(name(before.proposer), name(now.proposer))]
+    const finalityChange =
+      now.finalAt === null ? text.never(height) : before.finalAt === null ? text.nowFinal(height) : null
+    const byTime =
+      finalityChange ??
+      (now.finalAt === before.finalAt ? text.sameTime(height) : text.later(height, now.finalAt! - before.finalAt!))
+    const winner =
+      before.proposer === null || now.proposer === null ? [] : [text.winner(name(before.proposer), name(now.proposer))]
     return [byTime, text.messages(before.messages, now.messages), ...winner]
   })
 </script>
@@ -26,7 +30,12 @@
 <section aria-label={text.heading}>
   <p role="status"><b>{lines[0] ?? ''}</b> {lines.slice(1).join(' ')}</p>
   {#if difference !== null}
-    <button class="button" type="button" onclick={() => lab.goTo(difference.firstAt)} title={text.firstAt(difference.firstAt)}>{text.go}</button>
+    <button
+      class="button"
+      type="button"
+      onclick={() => lab.goTo(difference.firstAt)}
+      title={text.firstAt(difference.firstAt)}>{text.go}</button
+    >
     <button class="button" type="button" onclick={oncompare}>{text.both}</button>
   {/if}
 </section>

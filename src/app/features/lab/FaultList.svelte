@@ -36,7 +36,9 @@
    */
   let pendingTimes: { at?: number | null; until?: number | null; ms?: number | null } = {}
   function applyTimes(i: number) {
-    const times = Object.fromEntries(Object.entries(pendingTimes).filter(([name, time]) => time !== null || name === 'until'))
+    const times = Object.fromEntries(
+      Object.entries(pendingTimes).filter(([name, time]) => time !== null || name === 'until')
+    )
     pendingTimes = {}
     void lab.setFaults(lab.script.acts.map((act, other) => (other === i ? ({ ...act, ...times } as LabAction) : act)))
   }
@@ -58,9 +60,18 @@
         {#if at !== null}<small>{labText.time(at)}</small>{/if}
         {text}
       </button>
-      <button type="button" onclick={() => lab.setFaults(lab.script.acts.filter((_, other) => other !== i))} aria-label={labText.removeAct(text)}>✕</button>
+      <button
+        type="button"
+        onclick={() => lab.setFaults(lab.script.acts.filter((_, other) => other !== i))}
+        aria-label={labText.removeAct(text)}>✕</button
+      >
       {#if editedIndex === i && (!('message' in act) || act.do === 'late')}
-        <form class="times" onsubmit={event => event.preventDefault()} onchange={() => applyTimes(i)} aria-label={labText.edit.change(text)}>
+        <form
+          class="times"
+          onsubmit={event => event.preventDefault()}
+          onchange={() => applyTimes(i)}
+          aria-label={labText.edit.change(text)}
+        >
           {#if 'ms' in act}
             <label
               >{labText.edit.late}
@@ -78,7 +89,13 @@
           {#if 'until' in act}
             <label
               >{labText.edit.until}
-              <NumberInput rule={SECONDS} optional value={act.until} placeholder={labText.edit.open} onvalue={until => (pendingTimes.until = until)} />
+              <NumberInput
+                rule={SECONDS}
+                optional
+                value={act.until}
+                placeholder={labText.edit.open}
+                onvalue={until => (pendingTimes.until = until)}
+              />
               {labText.edit.unit}</label
             >
           {/if}

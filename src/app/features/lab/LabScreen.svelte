@@ -38,9 +38,17 @@
     {:else if page.show === 'lessons' || page.show === 'lesson'}
       {#key shownRoute.path}<Lessons {session} number={page.show === 'lesson' ? page.number : null} />{/key}
     {:else if page.show === 'rules' || page.show === 'rule'}
-      {#key shownRoute.path}<FlawedRuleWorkspace {session} id={page.show === 'rule' ? page.id : null} seed={page.show === 'rule' ? page.seed : null} />{/key}
+      {#key shownRoute.path}<FlawedRuleWorkspace
+          {session}
+          id={page.show === 'rule' ? page.id : null}
+          seed={page.show === 'rule' ? page.seed : null}
+        />{/key}
     {:else}
-      {#key `${shownRoute.path}?${shownRoute.query}`}<Workspace {session} query={shownRoute.query} level={page.show === 'level' ? LEVELS[page.number - 1]! : null} />{/key}
+      {#key `${shownRoute.path}?${shownRoute.query}`}<Workspace
+          {session}
+          query={shownRoute.query}
+          level={page.show === 'level' ? LEVELS[page.number - 1]! : null}
+        />{/key}
     {/if}
   </AvatarProvider>
 {/if}

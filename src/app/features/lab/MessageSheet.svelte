@@ -40,7 +40,10 @@
 
 <section class="sheet" aria-label={labText.message.title(names[message.from]!, message.kind)}>
   <header>
-    <h2><Avatar publicKey={String(message.from)} size="30px" /> {labText.message.title(names[message.from]!, message.kind)}</h2>
+    <h2>
+      <Avatar publicKey={String(message.from)} size="30px" />
+      {labText.message.title(names[message.from]!, message.kind)}
+    </h2>
     <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
   </header>
   <p class="muted">{description} {arrivalText}</p>
@@ -54,7 +57,9 @@
       </li>
     {/each}
   </ul>
-  <button class="button plain" type="button" onclick={() => lab.chooseNext()}>{labText.message.next} <kbd>M</kbd></button>
+  <button class="button plain" type="button" onclick={() => lab.chooseNext()}
+    >{labText.message.next} <kbd>M</kbd></button
+  >
 </section>
 
 <style>

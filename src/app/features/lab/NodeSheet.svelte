@@ -26,7 +26,9 @@
     if (nodeState.isDown) return text.out
     if (moment.timeline === null) return text.idle
     if (nodeState.isFinal) return text.final(moment.timeline.height)
-    return nodeState.isNotarised ? text.waitsFinal(quorum - nodeState.finalVotes.length) : text.waits(quorum - nodeState.votes.length)
+    return nodeState.isNotarised
+      ? text.waitsFinal(quorum - nodeState.finalVotes.length)
+      : text.waits(quorum - nodeState.votes.length)
   })
 
   interface VoteRow {
@@ -44,11 +46,20 @@
     const kind = nodeState.isNotarised ? FINAL_VOTE : VOTE
     const received = nodeState.isNotarised ? nodeState.finalVotes : nodeState.votes
     return names.map((_, from): VoteRow => {
-      if (received.includes(from)) return { from, text: from === node ? labText.node.own : labText.node.arrived, tone: 'in', index: null }
-      const index = moment.inFlight.find(i => m.from[i] === from && m.to[i] === node && m.kind[i] === kind && m.block[i] === moment.leadingBlock) ?? null
+      if (received.includes(from))
+        return { from, text: from === node ? labText.node.own : labText.node.arrived, tone: 'in', index: null }
+      const index =
+        moment.inFlight.find(
+          i => m.from[i] === from && m.to[i] === node && m.kind[i] === kind && m.block[i] === moment.leadingBlock
+        ) ?? null
       if (index === null) return { from, text: labText.node.none, tone: 'none', index }
       const isLost = m.fate[index] !== FATES.indexOf('arrived')
-      return { from, text: isLost ? labText.node.lost : labText.node.in(m.arriveAt[index]! - lab.at), tone: 'flying', index }
+      return {
+        from,
+        text: isLost ? labText.node.lost : labText.node.in(m.arriveAt[index]! - lab.at),
+        tone: 'flying',
+        index
+      }
     })
   })
 
@@ -60,7 +71,10 @@
 
 <section class="sheet" aria-label={labText.node.title(names[node]!)}>
   <header>
-    <h2><Avatar publicKey={String(node)} size="30px" eyes={nodeState.isDown ? 'crossed' : 'open'} /> {labText.node.title(names[node]!)}</h2>
+    <h2>
+      <Avatar publicKey={String(node)} size="30px" eyes={nodeState.isDown ? 'crossed' : 'open'} />
+      {labText.node.title(names[node]!)}
+    </h2>
     <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
   </header>
   <p class="muted">{statusText}</p>
@@ -71,30 +85,47 @@
           <Avatar publicKey={String(from)} />
           {names[from]}
           {#if index !== null}
-            <button type="button" class={tone} onclick={() => (lab.chosen = { message: messageNameOf(trace, index) })}>{text}</button>
+            <button type="button" class={tone} onclick={() => (lab.chosen = { message: messageNameOf(trace, index) })}
+              >{text}</button
+            >
           {:else}<span class={tone}>{text}</span>{/if}
         </li>
       {/each}
     </ul>
   {/if}
-  {#if moment.timeline !== null && !nodeState.isDown && nodeState.blocks.length < moment.timeline.blocks.length}<p class="muted small">
+  {#if moment.timeline !== null && !nodeState.isDown && nodeState.blocks.length < moment.timeline.blocks.length}<p
+      class="muted small"
+    >
       {labText.node.knows(nodeState.blocks.length, moment.timeline.blocks.length)}
     </p>{/if}
   {#if (trace.convicted.get(node) ?? Infinity) <= lab.at}<p class="bad">{labText.node.convicted}</p>{/if}
   <div class="deeds">
-    {#if outage !== null}<button class="button wide" type="button" onclick={() => stopFault(outage)}>{labText.node.back} <kbd>O</kbd></button>
+    {#if outage !== null}<button class="button wide" type="button" onclick={() => stopFault(outage)}
+        >{labText.node.back} <kbd>O</kbd></button
+      >
     {:else}
       <button class="button" type="button" onclick={() => addFault(faults.o)}>{labText.node.off} <kbd>O</kbd></button>
-      {#if slowdown}<button class="button" type="button" onclick={() => stopFault(slowdown)}>{labText.node.fast} <kbd>S</kbd></button>
-      {:else}<button class="button" type="button" onclick={() => addFault(faults.s)}>{labText.node.slow} <kbd>S</kbd></button>{/if}
-      <button class="button" type="button" onclick={() => addFault(faults.f)}>{labText.node.forget} <kbd>F</kbd></button>
+      {#if slowdown}<button class="button" type="button" onclick={() => stopFault(slowdown)}
+          >{labText.node.fast} <kbd>S</kbd></button
+        >
+      {:else}<button class="button" type="button" onclick={() => addFault(faults.s)}
+          >{labText.node.slow} <kbd>S</kbd></button
+        >{/if}
+      <button class="button" type="button" onclick={() => addFault(faults.f)}>{labText.node.forget} <kbd>F</kbd></button
+      >
       <button class="button" type="button" onclick={() => lab.setFaults(togglePartitionSide(lab.script, node, lab.at))}
         >{moment.partition === null ? labText.node.alone : labText.node.across} <kbd>T</kbd></button
       >
       <p class="muted small">{labText.node.byzantine}</p>
-      <button class="button third" type="button" onclick={() => addFault(faults.x)}>{labText.node.two} <kbd>X</kbd></button>
-      <button class="button third" type="button" onclick={() => addFault(faults.v)}>{labText.node.quiet} <kbd>V</kbd></button>
-      <button class="button third" type="button" onclick={() => addFault(faults.h)}>{labText.node.height} <kbd>H</kbd></button>
+      <button class="button third" type="button" onclick={() => addFault(faults.x)}
+        >{labText.node.two} <kbd>X</kbd></button
+      >
+      <button class="button third" type="button" onclick={() => addFault(faults.v)}
+        >{labText.node.quiet} <kbd>V</kbd></button
+      >
+      <button class="button third" type="button" onclick={() => addFault(faults.h)}
+        >{labText.node.height} <kbd>H</kbd></button
+      >
     {/if}
   </div>
 </section>

@@ -47,7 +47,11 @@
     <article>
       <div>
         <h2>
-          {#if onopen === null}{name}{:else}<button type="button" onclick={() => onopen(script)} title={labText.rows.open(name)}>{name} ›</button>{/if}
+          {#if onopen === null}{name}{:else}<button
+              type="button"
+              onclick={() => onopen(script)}
+              title={labText.rows.open(name)}>{name} ›</button
+            >{/if}
         </h2>
         <p class="muted small">{note}</p>
       </div>
@@ -55,14 +59,25 @@
         {#if trace !== null}
           {#each blocksOf(trace) as { height, proposedAt, finalAt, proposer } (height)}
             {@const waited = (finalAt ?? trace.until) - proposedAt > WAIT_THRESHOLD_MS}
-            {#if waited}<span class="waits" style:left="{x(proposedAt)}px" style:width="{x((finalAt ?? trace.until) - proposedAt)}px" title={labText.rows.waits}
+            {#if waited}<span
+                class="waits"
+                style:left="{x(proposedAt)}px"
+                style:width="{x((finalAt ?? trace.until) - proposedAt)}px"
+                title={labText.rows.waits}
               ></span>{/if}
             <span class={['block', finalAt === null && 'open']} style:left="{x(finalAt ?? proposedAt)}px">
               {#if proposer !== null}<Avatar publicKey={String(proposer)} size="17px" />{/if}{height}
             </span>
           {/each}
           <i style:left="{x(at)}px"></i>
-          <input type="range" min="0" max={until} value={at} aria-label="{labText.slider}: {name}" oninput={event => onseek(Number(event.currentTarget.value))} />
+          <input
+            type="range"
+            min="0"
+            max={until}
+            value={at}
+            aria-label="{labText.slider}: {name}"
+            oninput={event => onseek(Number(event.currentTarget.value))}
+          />
         {/if}
       </div>
       <dl>

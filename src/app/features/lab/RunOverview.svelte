@@ -48,7 +48,12 @@
       const isForked = finals.some(({ block }) => block !== finals[0]!.block)
       // The square root keeps the differences between fast blocks visible.
       const size = Math.max(MIN_BAR_PX, HEIGHT_PX * Math.min(1, Math.sqrt(took / (FULL_BAR_INTERVALS * intervalMs))))
-      return { height, proposedAt, size, kind: isForked ? 'forked' : finalAt === null ? 'open' : took > intervalMs ? 'slow' : '' }
+      return {
+        height,
+        proposedAt,
+        size,
+        kind: isForked ? 'forked' : finalAt === null ? 'open' : took > intervalMs ? 'slow' : ''
+      }
     })
   })
   const outages = $derived(acts.flatMap(act => (act.do === 'off' ? [{ at: act.at, to: act.until ?? until }] : [])))
@@ -57,7 +62,11 @@
 <div>
   <div class="track" style:height="{HEIGHT_PX}px">
     {#each outages as { at, to }, i (i)}<span class="gone" style:left={x(at)} style:width={x(to - at)}></span>{/each}
-    {#each bars as { height, proposedAt, size, kind } (height)}<span class={['bar', kind]} style:left={x(proposedAt)} style:height="{size}px"></span>{/each}
+    {#each bars as { height, proposedAt, size, kind } (height)}<span
+        class={['bar', kind]}
+        style:left={x(proposedAt)}
+        style:height="{size}px"
+      ></span>{/each}
     <i style:left={x(at)}></i>
     <input
       type="range"

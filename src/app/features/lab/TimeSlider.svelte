@@ -11,7 +11,11 @@
    * A miniature space-time diagram of the blocks and messages around the current time. A native
    * range input covers it and handles touch and keyboard input.
    */
-  let { playback, valueText, hidesFuture = false }: { playback: Playback; valueText: string; hidesFuture?: boolean } = $props()
+  let {
+    playback,
+    valueText,
+    hidesFuture = false
+  }: { playback: Playback; valueText: string; hidesFuture?: boolean } = $props()
 
   const { session } = useApp()
 
@@ -41,7 +45,10 @@
   const length = $derived.by(() => {
     void playback.version
     const proposalTimes = trace.timelines.map(({ proposedAt }) => proposedAt)
-    const block = proposalTimes.length > 1 ? (scale.position(proposalTimes.at(-1)!) - scale.position(proposalTimes[0]!)) / (proposalTimes.length - 1) : scale.length
+    const block =
+      proposalTimes.length > 1
+        ? (scale.position(proposalTimes.at(-1)!) - scale.position(proposalTimes[0]!)) / (proposalTimes.length - 1)
+        : scale.length
     return Math.max(MIN_BLOCKS_SHOWN, Math.min(MAX_BLOCKS_SHOWN, Math.floor(width / BLOCK_PX))) * block
   })
   const position = $derived(scale.position(playback.at))
@@ -55,7 +62,8 @@
   $effect(() => {
     const minStart = position - (1 - MARGIN_AFTER) * length
     const maxStart = position - MARGIN_BEFORE * length
-    if (windowStart < minStart || windowStart > maxStart) windowStart = Math.max(0, Math.min(Math.max(windowStart, minStart), maxStart))
+    if (windowStart < minStart || windowStart > maxStart)
+      windowStart = Math.max(0, Math.min(Math.max(windowStart, minStart), maxStart))
   })
 
   const shown = $derived.by(() => {
@@ -66,7 +74,12 @@
       .map(timeline => {
         const won = timeline.final.values().next().value ?? null
         const finalAt = timeline.final.size === 0 ? null : Math.min(...[...timeline.final.values()].map(({ at }) => at))
-        return { height: timeline.height, proposedAt: timeline.proposedAt, finalAt, proposer: won === null ? null : trace.blocks[won.block]!.maker }
+        return {
+          height: timeline.height,
+          proposedAt: timeline.proposedAt,
+          finalAt,
+          proposer: won === null ? null : trace.blocks[won.block]!.maker
+        }
       })
   })
 
@@ -95,7 +108,10 @@
       context.strokeStyle = palette.line
       for (let node = 0; node < trace.nodes; node++) stroke(0, lane(node), 2 * width, lane(node))
       const { messages: m } = trace
-      const [first, last] = [trace.sentBy(scale.time(origin) - trace.maxLatencyMs), trace.sentBy(scale.time(origin + 2 * length))]
+      const [first, last] = [
+        trace.sentBy(scale.time(origin) - trace.maxLatencyMs),
+        trace.sentBy(scale.time(origin + 2 * length))
+      ]
       context.lineWidth = 0.8
       context.globalAlpha = 0.55
       for (let i = first; i < last; i++) {
@@ -104,7 +120,12 @@
         context.strokeStyle = isLost ? palette.bad : palette.edge
         const share = isLost ? 0.5 : 1
         const [from, to] = [lane(m.from[i]!), lane(m.to[i]!)]
-        stroke(x(m.sentAt[i]!, origin), from, x(m.sentAt[i]! + (m.arriveAt[i]! - m.sentAt[i]!) * share, origin), from + (to - from) * share)
+        stroke(
+          x(m.sentAt[i]!, origin),
+          from,
+          x(m.sentAt[i]! + (m.arriveAt[i]! - m.sentAt[i]!) * share, origin),
+          from + (to - from) * share
+        )
       }
       context.globalAlpha = 1
       for (const { blocks } of trace.heights.values())
@@ -135,7 +156,12 @@
     {/each}
   </div>
   <div class="hairs">
-    <canvas aria-hidden="true" style:translate="{Math.round(((origin - windowStart) / length) * width)}px" {@attach trackTheme} {@attach draw}></canvas>
+    <canvas
+      aria-hidden="true"
+      style:translate="{Math.round(((origin - windowStart) / length) * width)}px"
+      {@attach trackTheme}
+      {@attach draw}
+    ></canvas>
   </div>
   <i style:left="{x(playback.at)}px"></i>
   {#if hidesFuture}<div class="veil" style:left="{x(playback.at) + 2}px"></div>{/if}

@@ -109,15 +109,30 @@
 
   // ---------------------------------------------------------------------------------------- levels
 
-  const question = $derived(goal === null || goal.answer === null || guess !== null ? undefined : levelText.asks[goal.name])
+  const question = $derived(
+    goal === null || goal.answer === null || guess !== null ? undefined : levelText.asks[goal.name]
+  )
   const moves = $derived(goal === null || lab.script === null ? 0 : countMoves(goal.script.acts, lab.script.acts))
   const verdict = $derived.by((): Verdict | null => {
     if (goal === null || baseline === null || lab.version === 0) return null
     const node = lab.chosen !== null && 'node' in lab.chosen ? lab.chosen.node : null
-    return goal.check({ trace: lab.trace!, script: lab.shownScript!, baseline, at: lab.at, node, families: goal.comparesRules ? comparedRuns : null })
+    return goal.check({
+      trace: lab.trace!,
+      script: lab.shownScript!,
+      baseline,
+      at: lab.at,
+      node,
+      families: goal.comparesRules ? comparedRuns : null
+    })
   })
   $effect(() => {
-    if (goal !== null && verdict?.isSolved === true && question === undefined && (goal.maxMoves === null || moves <= goal.maxMoves)) solved?.add(goal.name, moves)
+    if (
+      goal !== null &&
+      verdict?.isSolved === true &&
+      question === undefined &&
+      (goal.maxMoves === null || moves <= goal.maxMoves)
+    )
+      solved?.add(goal.name, moves)
   })
   // Levels that compare rules run the same script under every other family.
   $effect(() => {
@@ -126,24 +141,33 @@
     untrack(() => void compare(rulesOfEveryFamily(lab.script, families)))
   })
 
-  const narration = $derived(lab.trace === null || lab.moment === null ? null : narrateMoment(lab.trace, lab.script, lab.moment))
+  const narration = $derived(
+    lab.trace === null || lab.moment === null ? null : narrateMoment(lab.trace, lab.script, lab.moment)
+  )
   const partition = $derived(lab.trace === null ? null : partitionAt(lab.script, lab.at))
-  const rules = $derived<FamilyRules>(lab.trace?.room.rules ?? { family: DEFAULT_SCRIPT.family, mode: DEFAULT_SCRIPT.mode! })
+  const rules = $derived<FamilyRules>(
+    lab.trace?.room.rules ?? { family: DEFAULT_SCRIPT.family, mode: DEFAULT_SCRIPT.mode! }
+  )
   const families = $derived(lab.trace?.room.families ?? [])
 
   const link = () => {
     const query = formatLabLink({ script: lab.script, at: lab.at, ...(lab.cast === null ? {} : { cast: lab.cast }) })
-    return query === null ? null : `${location.origin}${location.pathname}#/lab${goal === null ? '' : `/level/${goal.number}`}?${query}`
+    return query === null
+      ? null
+      : `${location.origin}${location.pathname}#/lab${goal === null ? '' : `/level/${goal.number}`}?${query}`
   }
 
   $effect(() => startPlaybackLoop(lab))
 
-  const addPartition = (left: number[]) => lab.setFaults([...lab.script.acts, { do: 'split', left, at: lab.at, until: null }])
-  const partitionInHalf = () => addPartition(Array.from({ length: Math.floor(lab.trace!.nodes / 2) }, (_, node) => node))
+  const addPartition = (left: number[]) =>
+    lab.setFaults([...lab.script.acts, { do: 'split', left, at: lab.at, until: null }])
+  const partitionInHalf = () =>
+    addPartition(Array.from({ length: Math.floor(lab.trace!.nodes / 2) }, (_, node) => node))
   const reconnect = () => lab.setFaults(endFault(lab.script.acts, partition!, lab.at))
 
   /** Changes the number of nodes and drops the faults that refer to removed nodes. */
-  const resize = (nodes: number) => lab.open({ ...lab.script, nodes, acts: faultsForNodeCount(lab.script.acts, nodes) }, lab.at)
+  const resize = (nodes: number) =>
+    lab.open({ ...lab.script, nodes, acts: faultsForNodeCount(lab.script.acts, nodes) }, lab.at)
 
   /** Numbers the comparisons, so that results from a superseded one are ignored. */
   let latestComparison = 0
@@ -159,7 +183,10 @@
     view = 'rules'
     comparisonKind = which
     lab.isPlaying = false
-    const choices = which === 'modes' ? modes.map(mode => ({ family: rules.family, mode, ...disableCustomRules(lab.script) })) : rulesOfEveryFamily(lab.script, families)
+    const choices =
+      which === 'modes'
+        ? modes.map(mode => ({ family: rules.family, mode, ...disableCustomRules(lab.script) }))
+        : rulesOfEveryFamily(lab.script, families)
     await compare(choices)
   }
   const rows = $derived.by(() => {
@@ -172,7 +199,11 @@
     return comparedRuns.map(row => {
       const rowRules = { family: row.script.family, mode: row.script.mode ?? '' }
       if (row.script.own?.isRule === true) return { ...row, name: labText.own.yours, note: labText.own.yoursNote }
-      return { ...row, name: comparisonKind === 'modes' ? modeName(rowRules) : familyName(rowRules.family), note: familyText(rowRules).rule }
+      return {
+        ...row,
+        name: comparisonKind === 'modes' ? modeName(rowRules) : familyName(rowRules.family),
+        note: familyText(rowRules).rule
+      }
     })
   })
 
@@ -202,7 +233,9 @@
       <h1 tabindex="-1" aria-live={lab.isPlaying ? 'off' : 'polite'}>
         {view === 'run' ? (narration?.headline ?? labText.loading) : labText.rows[view === 'both' ? 'both' : 'heading']}
       </h1>
-      <p class="muted">{view === 'run' ? (narration?.note ?? '') : labText.rows[view === 'both' ? 'bothLead' : 'lead']}</p>
+      <p class="muted">
+        {view === 'run' ? (narration?.note ?? '') : labText.rows[view === 'both' ? 'bothLead' : 'lead']}
+      </p>
     </div>
     <div class="actions">
       {#if view === 'run'}
@@ -222,11 +255,17 @@
 </header>
 
 {#if isBadLink}<p class="card" role="status">{labText.notARun}</p>{/if}
-{#if lab.failure !== null}<p class="card" role="alert">{lab.trace === null ? labText.failed(lab.failure) : labText.instead(lab.failure)}</p>{/if}
+{#if lab.failure !== null}<p class="card" role="alert">
+    {lab.trace === null ? labText.failed(lab.failure) : labText.instead(lab.failure)}
+  </p>{/if}
 
 {#if (showsOptions || goal?.chapter === 'design') && view === 'run'}
   <section class="card stack wide" aria-label={labText.rules('')}>
-    <FamilyChoice {families} {rules} onchoose={({ family, mode }) => void lab.open({ ...lab.script, family, mode }, lab.at)} />
+    <FamilyChoice
+      {families}
+      {rules}
+      onchoose={({ family, mode }) => void lab.open({ ...lab.script, family, mode }, lab.at)}
+    />
     <div class="flow">
       <label class="flow"
         >{labText.nodes}
@@ -239,14 +278,21 @@
           onchange={event => void resize(Number(event.currentTarget.value))}
         /></label
       >
-      <button class="button" type="button" onclick={() => void lab.open({ ...lab.script, seed: crypto.getRandomValues(new Uint32Array(1))[0]! }, lab.at)}
+      <button
+        class="button"
+        type="button"
+        onclick={() => void lab.open({ ...lab.script, seed: crypto.getRandomValues(new Uint32Array(1))[0]! }, lab.at)}
         >{labText.newSeed}</button
       >
-      {#if goal === null}<button class="button" type="button" onclick={() => (isEditorOpen = true)}>{labText.own.write}</button>{/if}
+      {#if goal === null}<button class="button" type="button" onclick={() => (isEditorOpen = true)}
+          >{labText.own.write}</button
+        >{/if}
       <a class="button" href="#/experiment">{labText.practice}</a>
     </div>
     {#if goal === null && lab.trace}<FaultSearchPanel {lab} {search} isOpen />{/if}
-    {#if lab.trace}<p class="muted small">{labText.digest}: <b>{(void lab.version, lab.trace.fingerprint)}</b>. {labText.digestNote}</p>{/if}
+    {#if lab.trace}<p class="muted small">
+        {labText.digest}: <b>{(void lab.version, lab.trace.fingerprint)}</b>. {labText.digestNote}
+      </p>{/if}
   </section>
 {/if}
 
@@ -278,13 +324,26 @@
   />
 {:else if lab.trace !== null && lab.moment !== null && narration !== null}
   <div class="lab-table">
-    <RunDiagram playback={lab} {narration} hidesFuture={question !== undefined} onpartition={left => void addPartition(left)} />
+    <RunDiagram
+      playback={lab}
+      {narration}
+      hidesFuture={question !== undefined}
+      onpartition={left => void addPartition(left)}
+    />
     {#if question !== undefined}<PredictionPrompt {question} onanswer={answer => (guess = answer)} />
     {:else if lab.chosen !== null}
-      {#if 'node' in lab.chosen}<NodeSheet {lab} node={lab.chosen.node} />{:else}<MessageSheet {lab} message={lab.chosen.message} />{/if}
+      {#if 'node' in lab.chosen}<NodeSheet {lab} node={lab.chosen.node} />{:else}<MessageSheet
+          {lab}
+          message={lab.chosen.message}
+        />{/if}
     {:else if isEditorOpen}
       {#await import('./customRules/CustomRulesPanel.svelte') then { default: CustomRulesPanel }}
-        <CustomRulesPanel {lab} bind:rulesSource onclose={() => (isEditorOpen = false)} oncompare={() => void compareRules()} />
+        <CustomRulesPanel
+          {lab}
+          bind:rulesSource
+          onclose={() => (isEditorOpen = false)}
+          oncompare={() => void compareRules()}
+        />
       {:catch}
         <div class="sheet stack">
           <p role="alert">{labText.own.missing}</p>

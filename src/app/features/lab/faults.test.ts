@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest'
 import type { LabAction, LabScript } from '../../../bridge/lab'
 import { applyFaultKey, togglePartitionSide } from './faults'
 
-const room = (acts: readonly LabAction[] = []): LabScript => ({ family: 'midnight', mode: null, seed: 1, nodes: 4, acts })
+const room = (acts: readonly LabAction[] = []): LabScript => ({
+  family: 'midnight',
+  mode: null,
+  seed: 1,
+  nodes: 4,
+  acts
+})
 const split = (left: number[], at: number, until: number | null = null): LabAction => ({ do: 'split', left, at, until })
 
 describe('partitioning with the keyboard', () => {
@@ -15,7 +21,10 @@ describe('partitioning with the keyboard', () => {
   })
 
   it('preserves the earlier part of a partition and its planned end time', () => {
-    expect(togglePartitionSide(room([split([0, 1], 1000, 9000)]), 1, 3000)).toEqual([split([0, 1], 1000, 3000), split([0], 3000, 9000)])
+    expect(togglePartitionSide(room([split([0, 1], 1000, 9000)]), 1, 3000)).toEqual([
+      split([0, 1], 1000, 3000),
+      split([0], 3000, 9000)
+    ])
   })
 
   it('ends the partition when all nodes are on the same side', () => {

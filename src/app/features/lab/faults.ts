@@ -14,7 +14,12 @@ export const DELAY_MS = 300
 const DATA_LOSS_DOWNTIME_MS = 1000
 
 export function messageFaults(message: LabMessageId): Record<'d' | 'l' | '2' | 'c', LabAction> {
-  return { d: { do: 'lose', message }, l: { do: 'late', message, ms: DELAY_MS }, 2: { do: 'twice', message }, c: { do: 'change', message } }
+  return {
+    d: { do: 'lose', message },
+    l: { do: 'late', message, ms: DELAY_MS },
+    2: { do: 'twice', message },
+    c: { do: 'change', message }
+  }
 }
 
 export function nodeFaults(node: number, at: number): Record<'o' | 's' | 'f' | 'x' | 'v' | 'h', LabAction> {
@@ -38,7 +43,8 @@ export function endFault(acts: readonly LabAction[], act: LabAction, at: number)
 
 /** Returns the fault that slows the node down at time `at`, or null. */
 export const slowdownAt = ({ acts }: LabScript, node: number, at: number): LabAction | null =>
-  acts.find(act => act.do === 'slow' && act.node === node && act.at <= at && (act.until === null || act.until > at)) ?? null
+  acts.find(act => act.do === 'slow' && act.node === node && act.at <= at && (act.until === null || act.until > at)) ??
+  null
 
 /**
  * Returns the faults with the node isolated from time `at`. If the network is already partitioned,
@@ -49,16 +55,24 @@ export function togglePartitionSide(script: LabScript, node: number, at: number)
   const otherActs = partition === null ? script.acts : endFault(script.acts, partition, at)
   const before = partition?.left ?? []
   const left = before.includes(node) ? before.filter(other => other !== node) : [...before, node].sort((a, b) => a - b)
-  return left.length % script.nodes === 0 ? otherActs : [...otherActs, { do: 'split', left, at, until: partition?.until ?? null }]
+  return left.length % script.nodes === 0
+    ? otherActs
+    : [...otherActs, { do: 'split', left, at, until: partition?.until ?? null }]
 }
 
 /**
  * Returns the faults after the shortcut `key` is applied to the selected node or message, or null
  * if the key has no effect on it.
  */
-export function applyFaultKey(script: LabScript, chosen: { node: number } | { message: LabMessageId }, at: number, key: string): readonly LabAction[] | null {
+export function applyFaultKey(
+  script: LabScript,
+  chosen: { node: number } | { message: LabMessageId },
+  at: number,
+  key: string
+): readonly LabAction[] | null {
   const { acts } = script
-  const add = (faults: Record<string, LabAction>): readonly LabAction[] | null => (Object.hasOwn(faults, key) ? [...acts, faults[key]!] : null)
+  const add = (faults: Record<string, LabAction>): readonly LabAction[] | null =>
+    Object.hasOwn(faults, key) ? [...acts, faults[key]!] : null
   if ('message' in chosen) return add(messageFaults(chosen.message))
   const outage = outageAt(script, chosen.node, at)
   if (outage !== null) return key === 'o' ? endFault(acts, outage, at) : null

@@ -4,9 +4,11 @@ import type { Lab } from './labState.svelte'
 import type { Playback, StepBy } from './playback.svelte'
 
 /** Uses the composed path because the code editor keeps its text in a shadow DOM. */
-const targetIsInside = (event: KeyboardEvent, selector: string): boolean => (event.composedPath()[0] as HTMLElement).closest(selector) !== null
+const targetIsInside = (event: KeyboardEvent, selector: string): boolean =>
+  (event.composedPath()[0] as HTMLElement).closest(selector) !== null
 
-export const isTyping = (event: KeyboardEvent): boolean => targetIsInside(event, 'input:not([type=range]), select, textarea, dialog, [contenteditable="true"]')
+export const isTyping = (event: KeyboardEvent): boolean =>
+  targetIsInside(event, 'input:not([type=range]), select, textarea, dialog, [contenteditable="true"]')
 
 /**
  * Whether the diagram should handle a key, rather than a text field, a focused button or the
@@ -48,7 +50,12 @@ function handlePlaybackKey(playback: Playback, key: string, stepBy: StepBy): boo
 }
 
 /** The keydown handler for read-only views, which have no fault shortcuts. */
-export function handlePlaybackKeydown(event: KeyboardEvent, hasShortcuts: boolean, playback: Playback, stepBy: StepBy): void {
+export function handlePlaybackKeydown(
+  event: KeyboardEvent,
+  hasShortcuts: boolean,
+  playback: Playback,
+  stepBy: StepBy
+): void {
   if (isDiagramKey(event, hasShortcuts) && handlePlaybackKey(playback, event.key, stepBy)) event.preventDefault()
 }
 

@@ -11,7 +11,12 @@ import { TimeScale } from './timeScale'
 import { Trace } from './trace'
 import { MODEL_VRF } from '../../../sim/engine/modelVrf'
 
-const runs = new LabRunManager(async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }))
+const runs = new LabRunManager(async () => ({
+  fastVerify: null,
+  trustOwn: true,
+  vrf: MODEL_VRF,
+  cache: new VerificationCache()
+}))
 const SCRIPT: LabScript = { family: 'midnight', mode: null, seed: 7, nodes: 5, acts: [] }
 
 async function traceOf(acts: LabAction[] = [], pieces = [12_000]): Promise<{ trace: Trace; script: LabScript }> {
@@ -35,7 +40,8 @@ describe('Trace', () => {
     const [whole, many] = [(await traceOf()).trace, (await traceOf([], [1000, 4100, 4120, 9000, 12_000])).trace]
     expect([many.length, many.fingerprint, many.blocks]).toEqual([whole.length, whole.fingerprint, whole.blocks])
     expect(many.timelines).toEqual(whole.timelines)
-    for (const time of [0, 4110, 6100, 11_999]) expect([many.sentBy(time), many.scale.position(time)]).toEqual([whole.sentBy(time), whole.scale.position(time)])
+    for (const time of [0, 4110, 6100, 11_999])
+      expect([many.sentBy(time), many.scale.position(time)]).toEqual([whole.sentBy(time), whole.scale.position(time)])
   })
 
   it('steps forwards and backwards through the same sequence of events', async () => {
@@ -59,7 +65,8 @@ describe('TimeScale', () => {
     scale.extendTo(6000)
     expect(scale.position(2300) - scale.position(2000)).toBe(300)
     expect(scale.position(4000) - scale.position(2300)).toBeCloseTo(85)
-    for (const time of [0, 900, 2000, 2222, 2300, 3100, 4000, 4199, 5000]) expect(scale.time(scale.position(time))).toBeCloseTo(time)
+    for (const time of [0, 900, 2000, 2222, 2300, 3100, 4000, 4199, 5000])
+      expect(scale.time(scale.position(time))).toBeCloseTo(time)
   })
 })
 
@@ -89,15 +96,20 @@ describe('the state of a run at one moment', () => {
 
   it('is narrated with the current phase or the reason why there is no quorum', async () => {
     const partitioned = await traceOf([{ do: 'split', left: [0, 1], at: 5000, until: null }])
-    const headlineAt = ({ trace, script }: Awaited<ReturnType<typeof traceOf>>, time: number) => narrateMoment(trace, script, momentAt(trace, script, time)).headline
+    const headlineAt = ({ trace, script }: Awaited<ReturnType<typeof traceOf>>, time: number) =>
+      narrateMoment(trace, script, momentAt(trace, script, time)).headline
     expect(headlineAt(partitioned, 6100)).toBe('The room is torn, and neither half can decide.')
     const one = await traceOf([{ do: 'split', left: [0], at: 5000, until: null }])
     expect(headlineAt(one, 6010)).toBe('The room is torn. One half can still decide.')
-    expect(headlineAt(await traceOf([crash(0, 5000), crash(1, 5000)]), 6100)).toBe('Nobody can decide without Moth and Fern.')
+    expect(headlineAt(await traceOf([crash(0, 5000), crash(1, 5000)]), 6100)).toBe(
+      'Nobody can decide without Moth and Fern.'
+    )
     const faultFree = await traceOf()
     expect(headlineAt(faultFree, 100)).toBe('Everybody waits for the clock.')
     expect(headlineAt(faultFree, proposalTime(faultFree.trace, 2) + 1)).toContain('five blocks are on their way')
-    expect(headlineAt(faultFree, proposalTime(faultFree.trace, 3) - 10)).toMatch(/block is final, and everybody knows it\.$/)
+    expect(headlineAt(faultFree, proposalTime(faultFree.trace, 3) - 10)).toMatch(
+      /block is final, and everybody knows it\.$/
+    )
   })
 })
 

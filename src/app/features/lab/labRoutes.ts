@@ -9,7 +9,10 @@ import { LEVELS } from './levels/levels'
 const LISTS = ['levels', 'lessons', 'rules', 'room'] as const
 type List = (typeof LISTS)[number]
 
-export type LabPage = { show: 'run' | List } | { show: 'level' | 'lesson'; number: number } | { show: 'rule'; id: string; seed: number | null }
+export type LabPage =
+  | { show: 'run' | List }
+  | { show: 'level' | 'lesson'; number: number }
+  | { show: 'rule'; id: string; seed: number | null }
 
 const COUNT: Record<string, number> = { level: LEVELS.length, lesson: LESSONS.length }
 
@@ -23,8 +26,11 @@ export function parseLabPath(path: string): LabPage {
   const [show = '', id = '', ...more] = path.split('/')
   if (show === 'rule' && Object.hasOwn(labText.written.names, id)) {
     const [seed, ...extra] = more
-    if (extra.length === 0 && (seed === undefined || /^\d{1,9}$/.test(seed))) return { show, id, seed: seed === undefined ? null : Number(seed) }
+    if (extra.length === 0 && (seed === undefined || /^\d{1,9}$/.test(seed)))
+      return { show, id, seed: seed === undefined ? null : Number(seed) }
   }
   const number = /^\d{1,2}$/.test(id) && more.length === 0 ? Number(id) : 0
-  return (show === 'level' || show === 'lesson') && number >= 1 && number <= COUNT[show]! ? { show, number } : { show: 'run' }
+  return (show === 'level' || show === 'lesson') && number >= 1 && number <= COUNT[show]!
+    ? { show, number }
+    : { show: 'run' }
 }

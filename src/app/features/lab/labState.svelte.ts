@@ -74,7 +74,10 @@ export class Lab extends Playback {
     const generation = ++this.#generation
     try {
       const opened = await this.connection.api.openLab(
-        scriptWithCastNames({ script: $state.snapshot<LabScript>(script), ...(this.cast === null ? {} : { cast: this.cast }) })
+        scriptWithCastNames({
+          script: $state.snapshot<LabScript>(script),
+          ...(this.cast === null ? {} : { cast: this.cast })
+        })
       )
       if (generation !== this.#generation) return null
       if (!opened.ok) {
@@ -85,8 +88,14 @@ export class Lab extends Playback {
       // Nodes that have no name in the cast get the lab's default name.
       const names = room.names.map((name, node) => this.cast?.names[node] || name)
       const trace = new Trace({ ...room, names }, digestHorizonMs(script))
-      const until = Math.max(this.trace?.until ?? 0, (at ?? this.at) + scaleToPace(this.preloadMs, script), trace.fingerprintAt)
-      while (trace.until < until) if (!(await this.#fetchPiece(trace, id, generation, until))) return generation === this.#generation ? false : null
+      const until = Math.max(
+        this.trace?.until ?? 0,
+        (at ?? this.at) + scaleToPace(this.preloadMs, script),
+        trace.fingerprintAt
+      )
+      while (trace.until < until)
+        if (!(await this.#fetchPiece(trace, id, generation, until)))
+          return generation === this.#generation ? false : null
       this.#runId = id
       this.failure = null
       this.script = script
@@ -108,7 +117,10 @@ export class Lab extends Playback {
    */
   async #fetchPiece(trace: Trace, id: number, generation: number, until: number): Promise<boolean> {
     const next = Math.min(until, trace.until + PIECE_MS)
-    const piece = await this.connection.api.playLab(id, trace.until < trace.fingerprintAt ? Math.min(next, trace.fingerprintAt) : next)
+    const piece = await this.connection.api.playLab(
+      id,
+      trace.until < trace.fingerprintAt ? Math.min(next, trace.fingerprintAt) : next
+    )
     if (generation !== this.#generation) return false
     if (!piece.ok) {
       this.failure = piece.message
@@ -124,7 +136,8 @@ export class Lab extends Playback {
   override goTo(time: number): void {
     super.goTo(time)
     const { trace } = this
-    if (trace === null || this.#isExtending || this.at + scaleToPace(LOOKAHEAD_MS, this.script) / 2 <= trace.until) return
+    if (trace === null || this.#isExtending || this.at + scaleToPace(LOOKAHEAD_MS, this.script) / 2 <= trace.until)
+      return
     this.#isExtending = true
     void this.#extend(trace).finally(() => (this.#isExtending = false))
   }
@@ -133,7 +146,8 @@ export class Lab extends Playback {
     const generation = this.#generation
     if (trace.broken !== null) return
     try {
-      if (await this.#fetchPiece(trace, this.#runId, generation, this.at + scaleToPace(LOOKAHEAD_MS, this.script))) this.version++
+      if (await this.#fetchPiece(trace, this.#runId, generation, this.at + scaleToPace(LOOKAHEAD_MS, this.script)))
+        this.version++
     } catch (error) {
       if (generation === this.#generation) this.failure = messageOf(error)
     }

@@ -43,11 +43,19 @@ export interface Moment {
   partition: readonly number[] | null
 }
 
-const isActiveAt = ({ at, until }: { at: number; until: number | null }, time: number): boolean => at <= time && (until === null || time < until)
+const isActiveAt = ({ at, until }: { at: number; until: number | null }, time: number): boolean =>
+  at <= time && (until === null || time < until)
 
 /** Returns the fault that keeps the node down at this time, or null. */
-export const outageAt = ({ acts }: LabScript, node: number, time: number): Extract<LabAction, { do: 'off' | 'forget' }> | null =>
-  acts.find((act): act is Extract<LabAction, { do: 'off' | 'forget' }> => (act.do === 'off' || act.do === 'forget') && act.node === node && isActiveAt(act, time)) ?? null
+export const outageAt = (
+  { acts }: LabScript,
+  node: number,
+  time: number
+): Extract<LabAction, { do: 'off' | 'forget' }> | null =>
+  acts.find(
+    (act): act is Extract<LabAction, { do: 'off' | 'forget' }> =>
+      (act.do === 'off' || act.do === 'forget') && act.node === node && isActiveAt(act, time)
+  ) ?? null
 
 export const partitionAt = ({ acts }: LabScript, time: number): Extract<LabAction, { do: 'split' }> | null =>
   acts.find((act): act is Extract<LabAction, { do: 'split' }> => act.do === 'split' && isActiveAt(act, time)) ?? null
@@ -83,7 +91,8 @@ class VoteTally {
   of(block: number | null, observer: number): number[] {
     const table = block === null ? undefined : this.#known.get(block)
     const voters: number[] = []
-    for (let voter = 0; table !== undefined && voter < this.nodes; voter++) if (table[observer * this.nodes + voter] === 1) voters.push(voter)
+    for (let voter = 0; table !== undefined && voter < this.nodes; voter++)
+      if (table[observer * this.nodes + voter] === 1) voters.push(voter)
     return voters
   }
 
@@ -98,10 +107,16 @@ class VoteTally {
   }
 }
 
-const reachedBy = (milestones: HeightTimeline['final'], node: number, time: number): boolean => (milestones.get(node)?.at ?? Infinity) <= time
+const reachedBy = (milestones: HeightTimeline['final'], node: number, time: number): boolean =>
+  (milestones.get(node)?.at ?? Infinity) <= time
 
 /** @param timeline the height to describe */
-export function momentAt(trace: Trace, script: LabScript, time: number, timeline = currentTimeline(trace, time)): Moment {
+export function momentAt(
+  trace: Trace,
+  script: LabScript,
+  time: number,
+  timeline = currentTimeline(trace, time)
+): Moment {
   const { messages: m, nodes } = trace
   const end = trace.sentBy(time)
   const [votes, finalVotes] = [new VoteTally(nodes), new VoteTally(nodes)]
@@ -130,19 +145,33 @@ export function momentAt(trace: Trace, script: LabScript, time: number, timeline
       blocks: (timeline?.blocks ?? []).filter(block => holders.get(block)![node] === 1)
     }
   })
-  return { at: time, timeline, leadingBlock, nodeStates, inFlight: inFlightAt(trace, time), partition: partitionAt(script, time)?.left ?? null }
+  return {
+    at: time,
+    timeline,
+    leadingBlock,
+    nodeStates,
+    inFlight: inFlightAt(trace, time),
+    partition: partitionAt(script, time)?.left ?? null
+  }
 }
 
 export function inFlightAt(trace: Trace, time: number): number[] {
   const { messages: m } = trace
   const inFlight: number[] = []
   const end = trace.sentBy(time)
-  for (let i = trace.sentBy(time - trace.maxLatencyMs - 1); i < end; i++) if (m.arriveAt[i]! > time && m.kind[i]! <= FINAL_VOTE) inFlight.push(i)
+  for (let i = trace.sentBy(time - trace.maxLatencyMs - 1); i < end; i++)
+    if (m.arriveAt[i]! > time && m.kind[i]! <= FINAL_VOTE) inFlight.push(i)
   return inFlight
 }
 
 export function messageNameOf({ messages: m }: Trace, index: number): LabMessageId {
-  return { kind: LAB_MESSAGE_KINDS[m.kind[index]!]!, height: m.height[index]!, from: m.from[index]!, to: m.to[index]!, nth: m.nth[index]! }
+  return {
+    kind: LAB_MESSAGE_KINDS[m.kind[index]!]!,
+    height: m.height[index]!,
+    from: m.from[index]!,
+    to: m.to[index]!,
+    nth: m.nth[index]!
+  }
 }
 
 /** Returns null if the run has no such message. */
@@ -150,6 +179,7 @@ export function findMessageIndex(trace: Trace, { kind, height, from, to, nth }: 
   const { messages: m, length } = trace
   const number = LAB_MESSAGE_KINDS.indexOf(kind)
   for (let i = trace.heights.get(height)?.firstMessage ?? length; i < length; i++)
-    if (m.kind[i] === number && m.height[i] === height && m.from[i] === from && m.to[i] === to && m.nth[i] === nth) return i
+    if (m.kind[i] === number && m.height[i] === height && m.from[i] === from && m.to[i] === to && m.nth[i] === nth)
+      return i
   return null
 }

@@ -33,7 +33,9 @@ export class Playback {
 
   /** The index of the selected message in this run, or null. */
   get chosenMessage(): number | null {
-    return this.chosen !== null && 'message' in this.chosen && this.version > 0 ? findMessageIndex(this.trace!, this.chosen.message) : null
+    return this.chosen !== null && 'message' in this.chosen && this.version > 0
+      ? findMessageIndex(this.trace!, this.chosen.message)
+      : null
   }
 
   /** Selects the next message in flight. */
@@ -62,7 +64,8 @@ export class Playback {
     this.isPlaying = false
     if (by === 'block') return this.#stepBlock(trace, forward)
     let time = trace.step(this.at, forward)
-    if (by === 'message') while (time > 0 && time < trace.until && !trace.isSending(time)) time = trace.step(time, forward)
+    if (by === 'message')
+      while (time > 0 && time < trace.until && !trace.isSending(time)) time = trace.step(time, forward)
     this.goTo(time)
   }
 

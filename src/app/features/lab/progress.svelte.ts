@@ -17,7 +17,9 @@ export class Progress {
     names: readonly string[]
   ) {
     const stored = loadFields(this.#storage, key)
-    this.#scores = new Map(names.flatMap(name => (Number.isInteger(stored[name]) ? [[name, stored[name] as number]] : [])))
+    this.#scores = new Map(
+      names.flatMap(name => (Number.isInteger(stored[name]) ? [[name, stored[name] as number]] : []))
+    )
   }
 
   get size(): number {

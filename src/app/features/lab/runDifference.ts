@@ -39,8 +39,13 @@ export function outcomeOf(trace: Trace, timeline: HeightTimeline | undefined): H
   const reached = [...timeline.final.values()].sort((a, b) => a.at - b.at)[0]
   const { height, kind } = trace.messages
   let messages = 0
-  for (let i = timeline.firstMessage; i < trace.length && height[i]! <= timeline.height + 2; i++) if (height[i] === timeline.height && kind[i]! <= 2) messages++
-  return { finalAt: reached?.at ?? null, proposer: reached === undefined ? null : trace.blocks[reached.block]!.maker, messages }
+  for (let i = timeline.firstMessage; i < trace.length && height[i]! <= timeline.height + 2; i++)
+    if (height[i] === timeline.height && kind[i]! <= 2) messages++
+  return {
+    finalAt: reached?.at ?? null,
+    proposer: reached === undefined ? null : trace.blocks[reached.block]!.maker,
+    messages
+  }
 }
 
 /** Returns null if the runs are identical over the period that both traces cover. */
@@ -61,7 +66,12 @@ function divergenceTime(before: Trace, now: Trace): number | null {
   const [a, b] = [before.messages, now.messages]
   const length = Math.min(before.length, now.length)
   for (let i = 0; i < length; i++) {
-    const isSame = a.kind[i] === b.kind[i] && a.height[i] === b.height[i] && a.from[i] === b.from[i] && a.to[i] === b.to[i] && a.sentAt[i] === b.sentAt[i]
+    const isSame =
+      a.kind[i] === b.kind[i] &&
+      a.height[i] === b.height[i] &&
+      a.from[i] === b.from[i] &&
+      a.to[i] === b.to[i] &&
+      a.sentAt[i] === b.sentAt[i]
     if (!isSame) return Math.min(a.sentAt[i]!, b.sentAt[i]!)
     if (a.fate[i] !== b.fate[i] || a.arriveAt[i] !== b.arriveAt[i]) return Math.min(a.arriveAt[i]!, b.arriveAt[i]!)
   }

@@ -14,7 +14,9 @@ export interface RunStats {
 
 /** Returns null if no block is final yet. */
 export function statsOf(trace: Trace): RunStats | null {
-  const final = trace.timelines.map(timeline => ({ ...outcomeOf(trace, timeline), dueAt: dueAt(trace, timeline) })).filter(({ finalAt }) => finalAt !== null)
+  const final = trace.timelines
+    .map(timeline => ({ ...outcomeOf(trace, timeline), dueAt: dueAt(trace, timeline) }))
+    .filter(({ finalAt }) => finalAt !== null)
   if (final.length === 0) return null
   return {
     blocks: final.length,

@@ -39,7 +39,8 @@ export async function simulateUntil(api: SimApi, script: LabScript, until: numbe
  * Disables the custom script's ranking and vote delays, so that the built-in rules apply. Its
  * Byzantine behaviour stays active.
  */
-export const disableCustomRules = ({ own }: LabScript): Pick<Rules, 'own'> => (own === undefined ? {} : { own: { ...own, isRule: false } })
+export const disableCustomRules = ({ own }: LabScript): Pick<Rules, 'own'> =>
+  own === undefined ? {} : { own: { ...own, isRule: false } }
 
 /**
  * Lists the user's custom rules, if any, followed by the rules of every family. The script's own
@@ -47,15 +48,27 @@ export const disableCustomRules = ({ own }: LabScript): Pick<Rules, 'own'> => (o
  */
 export const rulesOfEveryFamily = (script: LabScript, families: RoomRules['families']): Rules[] => [
   ...(script.own?.isRule ? [{ family: script.family, mode: script.mode, own: script.own }] : []),
-  ...families.map(({ name }) => ({ family: name, mode: name === script.family ? script.mode : null, ...disableCustomRules(script) }))
+  ...families.map(({ name }) => ({
+    family: name,
+    mode: name === script.family ? script.mode : null,
+    ...disableCustomRules(script)
+  }))
 ]
 
 /** @param onUpdate receives all rows at the start and again whenever a run finishes */
-export async function simulateWithRules({ connection, script, cast }: Lab, choices: readonly Rules[], onUpdate: (rows: readonly ComparedRun[]) => void): Promise<void> {
+export async function simulateWithRules(
+  { connection, script, cast }: Lab,
+  choices: readonly Rules[],
+  onUpdate: (rows: readonly ComparedRun[]) => void
+): Promise<void> {
   const rows: ComparedRun[] = choices.map(rules => ({ script: { ...script, ...rules }, trace: null }))
   onUpdate(rows)
   for (const [i, row] of rows.entries()) {
-    const trace = await simulateUntil(connection.api, scriptWithCastNames({ script: row.script, ...(cast === null ? {} : { cast }) }), RUN_LENGTH_MS)
+    const trace = await simulateUntil(
+      connection.api,
+      scriptWithCastNames({ script: row.script, ...(cast === null ? {} : { cast }) }),
+      RUN_LENGTH_MS
+    )
     if (typeof trace === 'string') continue
     rows[i] = { ...row, trace }
     onUpdate([...rows])

@@ -74,7 +74,9 @@ export class TimeScale {
     if (i < 0) return Math.max(0, position / this.#idleScale)
     const beyond = position - this.#positions[i]!
     const length = (this.#to[i]! - this.#from[i]!) * this.busyScale
-    return beyond <= length ? this.#from[i]! + beyond / this.busyScale : this.#to[i]! + (beyond - length) / this.#idleScale
+    return beyond <= length
+      ? this.#from[i]! + beyond / this.busyScale
+      : this.#to[i]! + (beyond - length) / this.#idleScale
   }
 
   /** The length of the scale up to the end of the trace. */

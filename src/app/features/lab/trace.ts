@@ -87,7 +87,11 @@ export class Trace {
       this.blocks.push(block)
     }
     this.#append(messages)
-    for (let i = 0; i < events.at.length; i++) this.#addEvent(TRACE_EVENT_KINDS[events.mark[i]!]!, events.node[i]!, events.height[i]!, { at: events.at[i]!, block: events.block[i]! })
+    for (let i = 0; i < events.at.length; i++)
+      this.#addEvent(TRACE_EVENT_KINDS[events.mark[i]!]!, events.node[i]!, events.height[i]!, {
+        at: events.at[i]!,
+        block: events.block[i]!
+      })
     this.until = until
     if (until === this.fingerprintAt) this.fingerprint = digest
     this.broken = broken
@@ -98,7 +102,17 @@ export class Trace {
   #timelineFor(height: number, at: number): HeightTimeline {
     let timeline = this.heights.get(height)
     if (timeline === undefined)
-      this.heights.set(height, (timeline = { height, proposedAt: at, firstMessage: Infinity, blocks: [], notarised: new Map(), final: new Map() }))
+      this.heights.set(
+        height,
+        (timeline = {
+          height,
+          proposedAt: at,
+          firstMessage: Infinity,
+          blocks: [],
+          notarised: new Map(),
+          final: new Map()
+        })
+      )
     return timeline
   }
 
@@ -106,13 +120,18 @@ export class Trace {
     const added = more.kind.length
     if (this.length + added > this.messages.kind.length) {
       const wider = emptyColumns(Math.max(2 * this.messages.kind.length, this.length + added))
-      for (const [name, column] of Object.entries(this.messages)) wider[name as keyof MessageColumns].set(column as Uint8Array)
+      for (const [name, column] of Object.entries(this.messages))
+        wider[name as keyof MessageColumns].set(column as Uint8Array)
       this.messages = wider
     }
-    for (const [name, column] of Object.entries(more)) this.messages[name as keyof MessageColumns].set(column as Uint8Array, this.length)
+    for (const [name, column] of Object.entries(more))
+      this.messages[name as keyof MessageColumns].set(column as Uint8Array, this.length)
     for (let i = 0; i < added; i++) {
       const [sentAt, arriveAt] = [more.sentAt[i]!, more.arriveAt[i]!]
-      this.#timelineFor(more.height[i]!, sentAt).firstMessage = Math.min(this.heights.get(more.height[i]!)!.firstMessage, this.length + i)
+      this.#timelineFor(more.height[i]!, sentAt).firstMessage = Math.min(
+        this.heights.get(more.height[i]!)!.firstMessage,
+        this.length + i
+      )
       this.maxLatencyMs = Math.max(this.maxLatencyMs, arriveAt - sentAt)
       this.scale.addBusyPeriod(sentAt, arriveAt)
     }
@@ -152,13 +171,16 @@ export class Trace {
     const take = (at: number): void => {
       if (forward ? at > time && at < best : at < time && at > best) best = at
     }
-    const [first, last] = forward ? [this.sentBy(time - this.maxLatencyMs - 1), this.length] : [this.sentBy(time - 2 * this.maxLatencyMs - 1), this.sentBy(time)]
+    const [first, last] = forward
+      ? [this.sentBy(time - this.maxLatencyMs - 1), this.length]
+      : [this.sentBy(time - 2 * this.maxLatencyMs - 1), this.sentBy(time)]
     for (let i = first; i < last; i++) {
       take(sentAt[i]!)
       take(arriveAt[i]!)
       if (forward && sentAt[i]! > best) break
     }
-    if (!forward && best === 0 && first > 0) return Math.max(sentAt[first - 1]!, arriveAt[first - 1]! < time ? arriveAt[first - 1]! : 0)
+    if (!forward && best === 0 && first > 0)
+      return Math.max(sentAt[first - 1]!, arriveAt[first - 1]! < time ? arriveAt[first - 1]! : 0)
     return best
   }
 

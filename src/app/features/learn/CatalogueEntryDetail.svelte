@@ -17,7 +17,8 @@
     text.bytes(entry.min, entry.max),
     ...(entry.cap === null || entry.cap >= entry.max ? [] : [text.cap(entry.cap)])
   ])
-  const sizeText = (min: number, max: number) => (min === max ? String(min) : `${min.toLocaleString('en-US')} … ${max.toLocaleString('en-US')}`)
+  const sizeText = (min: number, max: number) =>
+    min === max ? String(min) : `${min.toLocaleString('en-US')} … ${max.toLocaleString('en-US')}`
 </script>
 
 <section class="card stack wide">
@@ -46,7 +47,9 @@
         <tr>
           <th scope="row" style:padding-inline-start="calc(var(--gap-3) + {depth} * 1.1rem)"><code>{name}</code></th>
           <td
-            >{#if linkedEntry !== null && linkedEntry !== entry.name}<a href={messageHref(linkedEntry)}><code>{type}</code></a>{:else}<code>{type}</code>{/if}</td
+            >{#if linkedEntry !== null && linkedEntry !== entry.name}<a href={messageHref(linkedEntry)}
+                ><code>{type}</code></a
+              >{:else}<code>{type}</code>{/if}</td
           >
           <td>{sizeText(min, max)}</td>
         </tr>

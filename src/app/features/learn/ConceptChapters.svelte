@@ -19,7 +19,11 @@
 <div class="stack lead">
   <p>{learnText.intro}</p>
   <p class="muted small" data-testid="numbers-of">
-    {room === null ? learnText.of.none : session.live ? learnText.of.live(room.name, family) : learnText.of.simulation(family)}
+    {room === null
+      ? learnText.of.none
+      : session.live
+        ? learnText.of.live(room.name, family)
+        : learnText.of.simulation(family)}
   </p>
 </div>
 <nav class="chapters" aria-label={learnText.concepts}>
@@ -27,7 +31,9 @@
     {#each CHAPTERS as { id, heading } (id)}
       <!-- The app uses hash routing, so a fragment link would navigate to another screen. -->
       <li>
-        <button class="link" type="button" onclick={() => document.getElementById(`learn-${id}`)?.scrollIntoView()}>{heading}</button>
+        <button class="link" type="button" onclick={() => document.getElementById(`learn-${id}`)?.scrollIntoView()}
+          >{heading}</button
+        >
       </li>
     {/each}
   </ol>

@@ -31,8 +31,10 @@
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="stack wide" onpointerover={onPointerOver} onpointerleave={() => (hoveredSpan = null)}>
   <code class="block" aria-hidden="true"
-    >{#each spans as { bytes, size, path }, i (i)}{#if size > 0}<span class={{ odd: i % 2 === 1, on: hoveredSpan === i }} data-span={i} title={path}
-          >{bytes.join(' ')}{size > bytes.length ? ' …' : ''}</span
+    >{#each spans as { bytes, size, path }, i (i)}{#if size > 0}<span
+          class={{ odd: i % 2 === 1, on: hoveredSpan === i }}
+          data-span={i}
+          title={path}>{bytes.join(' ')}{size > bytes.length ? ' …' : ''}</span
         >
       {/if}{/each}{#if example.left > 0}…{/if}</code
   >
@@ -40,8 +42,9 @@
     <table>
       <thead>
         <tr
-          ><th scope="col">{text.span.at}</th><th scope="col">{text.span.field}</th><th scope="col">{text.span.value}</th><th scope="col">{text.span.bytes}</th
-          ></tr
+          ><th scope="col">{text.span.at}</th><th scope="col">{text.span.field}</th><th scope="col"
+            >{text.span.value}</th
+          ><th scope="col">{text.span.bytes}</th></tr
         >
       </thead>
       <tbody>
@@ -51,7 +54,9 @@
             <th scope="row"><code>{path}</code></th>
             <td class="says">{valueText(reading)}</td>
             <td class="bytes"
-              ><code>{bytes.join('')}</code>{#if size > bytes.length}<span class="muted small">{text.longer(size - bytes.length)}</span>{/if}</td
+              ><code>{bytes.join('')}</code>{#if size > bytes.length}<span class="muted small"
+                  >{text.longer(size - bytes.length)}</span
+                >{/if}</td
             >
           </tr>
         {/each}

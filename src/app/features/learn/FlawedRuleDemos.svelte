@@ -37,8 +37,12 @@
     {#each FAILURES as [id, what] (id)}
       <li>
         <span>{what}</span>
-        <button class="button" type="button" disabled={running !== null} aria-label="{text.run}: {what}" onclick={() => simulate(id)}
-          >{running === id ? text.running : text.run}</button
+        <button
+          class="button"
+          type="button"
+          disabled={running !== null}
+          aria-label="{text.run}: {what}"
+          onclick={() => simulate(id)}>{running === id ? text.running : text.run}</button
         >
       </li>
     {/each}

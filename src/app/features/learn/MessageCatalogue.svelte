@@ -15,7 +15,9 @@
   const found = $derived.by(() => {
     const needle = query.trim().toLowerCase()
     const matches = (word: string) => word.toLowerCase().includes(needle)
-    return entries.filter(({ name, rules, fields }) => matches(name) || rules.some(matches) || fields.some(field => matches(field.name)))
+    return entries.filter(
+      ({ name, rules, fields }) => matches(name) || rules.some(matches) || fields.some(field => matches(field.name))
+    )
   })
 </script>
 
@@ -42,7 +44,9 @@
           {#each members as { name, number, min, max, what } (name)}
             <li>
               <a href={messageHref(name)}><code>{name}</code></a>
-              <span class="muted small">{[...(number === null ? [] : [text.number(number)]), text.bytes(min, max)].join(' · ')}</span>
+              <span class="muted small"
+                >{[...(number === null ? [] : [text.number(number)]), text.bytes(min, max)].join(' · ')}</span
+              >
               <span class="what">{what}</span>
             </li>
           {/each}

@@ -64,6 +64,16 @@ type PositionedSpan = CatalogueSpan & Pick<DecodedSpan, 'at' | 'bytes'>
 
 export function decodeSpans(spans: readonly CatalogueSpan[]): DecodedSpan[] {
   let end = 0
-  const positioned = spans.map(span => ({ ...span, at: (end += span.size) - span.size, bytes: span.hex.match(/../g) ?? [] }))
-  return positioned.map(span => ({ path: span.path, at: span.at, size: span.size, bytes: span.bytes, reading: decodeSpan(span, positioned) }))
+  const positioned = spans.map(span => ({
+    ...span,
+    at: (end += span.size) - span.size,
+    bytes: span.hex.match(/../g) ?? []
+  }))
+  return positioned.map(span => ({
+    path: span.path,
+    at: span.at,
+    size: span.size,
+    bytes: span.bytes,
+    reading: decodeSpan(span, positioned)
+  }))
 }

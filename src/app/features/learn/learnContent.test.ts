@@ -25,15 +25,23 @@ describe('the concept chapters', () => {
     const view = { status, round, agents }
     expect(chapterStats('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
     expect(chapterStats('agents', view)).toEqual({ 'Known here': '7 agents' })
-    const slow = { ...status, room: { ...status.room, blockIntervalMs: 10_000 }, quorum: { validators: 10, weight: 10, present: 9, needed: 7 } }
+    const slow = {
+      ...status,
+      room: { ...status.room, blockIntervalMs: 10_000 },
+      quorum: { validators: 10, weight: 10, present: 9, needed: 7 }
+    }
     expect(chapterStats('flow', { ...view, status: slow, round: null })).toEqual({
       'A block every': '10 s',
       'Patience with one producer': 'told while a round is played',
       'A quorum is': '7 of 10 votes',
       'Heard from just now': '9 votes'
     })
-    expect(chapterStats('security', { ...view, status: slow })['Liars that do no harm here']).toBe('fewer than a third: 3 of 10 votes')
-    expect(chapterStats('economics', view)['The next block pays']).toBe('1 unit to one agent, and 100\u00A0% of its fees to its maker')
+    expect(chapterStats('security', { ...view, status: slow })['Liars that do no harm here']).toBe(
+      'fewer than a third: 3 of 10 votes'
+    )
+    expect(chapterStats('economics', view)['The next block pays']).toBe(
+      '1 unit to one agent, and 100\u00A0% of its fees to its maker'
+    )
     const open = { ...status, room: { ...status.room, terms: { ...status.room.terms, minCommittee: 1 } } }
     expect([view, { ...view, status: open }].map(each => chapterStats('roles', each)['All vote from'])).toEqual([
       '4 members on; below that the senior one votes alone',
@@ -48,11 +56,20 @@ describe('the concept chapters', () => {
     })
     const light = { ...status, room: { ...status.room, payout: null } }
     expect(chapterStats('economics', { ...view, status: light })['The next block pays']).toBe('told by a full node')
-    expect(chapterStats('roles', { ...view, status: rich })['A newcomer votes']).toBe('at most 24 blocks after it was registered')
+    expect(chapterStats('roles', { ...view, status: rich })['A newcomer votes']).toBe(
+      'at most 24 blocks after it was registered'
+    )
   })
 
   it('take a room’s terms from its genesis', () => {
-    const genesis = createGenesis({ name: 'x', time: 0, salt: new Uint8Array(32), founders: [], registrationGrant: 7n, epochLength: 6 })
+    const genesis = createGenesis({
+      name: 'x',
+      time: 0,
+      salt: new Uint8Array(32),
+      founders: [],
+      registrationGrant: 7n,
+      epochLength: 6
+    })
     expect(roomTerms(genesis)).toEqual({
       registrationGrant: '7',
       missedSlotPenalty: String(genesis.missedSlotPenalty),
@@ -76,7 +93,8 @@ describe('the concept chapters', () => {
   it('have no numbers without a room', () => expect(roomNumbers({ status: null, round: null, agents: [] })).toBeNull())
 
   it('link only to existing screens and to flawed rules that the simulator has', () => {
-    for (const [, href] of CHAPTERS.flatMap(({ links }) => links)) expect(parseRoute(href).screen, href).not.toBe('unknown')
+    for (const [, href] of CHAPTERS.flatMap(({ links }) => links))
+      expect(parseRoute(href).screen, href).not.toBe('unknown')
     const known = FLAWED_RULES.map(({ id }) => id)
     for (const [id] of FAILURES) expect(known).toContain(id)
   })
@@ -98,7 +116,10 @@ describe('the message catalogue', () => {
     ])
     const { spans: announce } = catalogue.entries.find(({ name }) => name === 'announce')!.example!
     const shown = decodeSpans(announce)
-    const startOf = (path: string) => shown.find((other, i) => other.path.startsWith(`${path}/`) || (other.path === path && announce[i]!.type !== 'offset'))!.at
+    const startOf = (path: string) =>
+      shown.find(
+        (other, i) => other.path.startsWith(`${path}/`) || (other.path === path && announce[i]!.type !== 'offset')
+      )!.at
     const offsets = shown.flatMap(({ path, reading }) => (reading.kind === 'offset' ? [[path, reading.at]] : []))
     expect(offsets.length).toBeGreaterThan(5)
     expect(offsets).toEqual(offsets.map(([path]) => [path, startOf(path as string)]))

@@ -29,7 +29,11 @@ export interface RoomNumbers {
 export const tolerated = (weight: number): number => Math.max(0, Math.ceil(weight / 3) - 1)
 
 /** @returns null until a simulation or a node has reported its status */
-export function roomNumbers(view: { status: Status | null; round: RoundView | null; agents: readonly unknown[] }): RoomNumbers | null {
+export function roomNumbers(view: {
+  status: Status | null
+  round: RoundView | null
+  agents: readonly unknown[]
+}): RoomNumbers | null {
   const { status } = view
   if (status === null) return null
   const { room, quorum } = status

@@ -16,7 +16,17 @@
    * One action on the Live screen. `labels` holds its title and a short description. `action` is a
    * link target or a click handler.
    */
-  let { icon, labels, action, primary = false }: { icon: keyof typeof ICONS; labels: readonly string[]; action: string | (() => unknown); primary?: boolean } = $props()
+  let {
+    icon,
+    labels,
+    action,
+    primary = false
+  }: {
+    icon: keyof typeof ICONS
+    labels: readonly string[]
+    action: string | (() => unknown)
+    primary?: boolean
+  } = $props()
 </script>
 
 {#snippet content()}

@@ -43,7 +43,11 @@
     newestHeight = height
     const intervalMs = view.status?.room.blockIntervalMs ?? 0
     if (isNext && intervalMs > RAPID_INTERVAL_MS)
-      glide(list, remaining => ({ transform: `translateX(${Math.round(remaining * CARD_PITCH) / 16}rem)` }), Math.min(SLIDE_MS, SLIDE_INTERVAL_FRACTION * intervalMs))
+      glide(
+        list,
+        remaining => ({ transform: `translateX(${Math.round(remaining * CARD_PITCH) / 16}rem)` }),
+        Math.min(SLIDE_MS, SLIDE_INTERVAL_FRACTION * intervalMs)
+      )
   }
   const isMine = (proposer: string) => outlineMine && view.me?.publicKey === proposer
   /**
@@ -51,7 +55,8 @@
    */
   let BlockPicture = $state<Component<{ height: number }>>()
   $effect(() => {
-    if (outlineMine && !BlockPicture && decided.length > 0) void LAZY_COMPONENTS.blockPicture().then(loaded => (BlockPicture = loaded.default))
+    if (outlineMine && !BlockPicture && decided.length > 0)
+      void LAZY_COMPONENTS.blockPicture().then(loaded => (BlockPicture = loaded.default))
   })
 </script>
 
@@ -62,23 +67,36 @@
     {#each decided as block, i (block.height)}
       {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
       <li class={{ gap: decided[i + 1] && decided[i + 1]!.height !== block.height - 1 }}>
-        <a class="block block-frame" href={blockHref(block.hash)} data-status={status} data-mine={isMine(block.proposer)}>
+        <a
+          class="block block-frame"
+          href={blockHref(block.hash)}
+          data-status={status}
+          data-mine={isMine(block.proposer)}
+        >
           <span class="picture">
             <Avatar publicKey={block.proposer} size="34px" eyes="open" />
             {#if outlineMine && BlockPicture}<BlockPicture height={block.height} />{/if}
           </span>
           <span class="maker struck"
             ><Avatar publicKey={block.proposer} size="20px" />
-            <span class="name" translate={isMine(block.proposer) ? 'yes' : 'no'}>{isMine(block.proposer) ? t.you : block.proposerName}</span></span
+            <span class="name" translate={isMine(block.proposer) ? 'yes' : 'no'}
+              >{isMine(block.proposer) ? t.you : block.proposerName}</span
+            ></span
           >
           <span class="foot">
-            <span class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {t.blockStatus[status]}</span>
+            <span class="status" data-status={status}
+              ><span aria-hidden="true">{STATUS_ICON[status]}</span> {t.blockStatus[status]}</span
+            >
             <span class="height">#{block.height}</span>
           </span>
         </a>
       </li>
     {:else}
-      <li class="empty muted">{view.round ? familyText(view.round.rules).emptyIn(countdown(view.round.startAt - view.now())) : t.now.emptyStrip}</li>
+      <li class="empty muted">
+        {view.round
+          ? familyText(view.round.rules).emptyIn(countdown(view.round.startAt - view.now()))
+          : t.now.emptyStrip}
+      </li>
     {/each}
   </ol>
 </section>

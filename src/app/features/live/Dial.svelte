@@ -10,7 +10,8 @@
   /** The hand is drawn as four arcs, so that each step repaints only a quarter of the face. */
   const QUARTERS = [0, 0.25, 0.5, 0.75]
 
-  const pointAt = (fraction: number, distance: number) => `${Math.sin(fraction * 2 * Math.PI) * distance} ${-Math.cos(fraction * 2 * Math.PI) * distance}`
+  const pointAt = (fraction: number, distance: number) =>
+    `${Math.sin(fraction * 2 * Math.PI) * distance} ${-Math.cos(fraction * 2 * Math.PI) * distance}`
   const inner = $derived(radius * (radius < MIN_RADIUS_FOR_TICKS ? 0.56 : 0.64))
   const rail = $derived(inner + 5)
   const minutes = $derived(tickPath(i => i % TICKS_PER_HOUR !== 0, inner - 7))
@@ -31,7 +32,12 @@
     <path class="hours" d={hours} />
   {/if}
   {#each QUARTERS as from (from)}
-    <path class="hand" d={share > from ? `M${pointAt(from, rail)}A${rail} ${rail} 0 0 1 ${pointAt(Math.min(share, from + 0.25), rail)}` : ''} />
+    <path
+      class="hand"
+      d={share > from
+        ? `M${pointAt(from, rail)}A${rail} ${rail} 0 0 1 ${pointAt(Math.min(share, from + 0.25), rail)}`
+        : ''}
+    />
   {/each}
 </svg>
 

@@ -44,9 +44,9 @@
         {@const linked = linkParts(event)}
         <li class={event.kind}>
           <span class="sign" aria-hidden="true">{EVENT_ICON[event.kind]}</span>
-          {#if linked}<span class="text">{linked.before}<a href={blockHref(event.hash!)}>{linked.label}</a>{linked.after}</span>{:else}<span class="text"
-              >{event.text}</span
-            >{/if}
+          {#if linked}<span class="text"
+              >{linked.before}<a href={blockHref(event.hash!)}>{linked.label}</a>{linked.after}</span
+            >{:else}<span class="text">{event.text}</span>{/if}
           {#if wallClock}<time class="muted small">{clockTime(event.at)}</time>{/if}
         </li>
       {:else}

@@ -37,7 +37,10 @@
       </li>
       <li class={{ done: steps.outcome !== null }}>
         <span class="mark" aria-hidden="true">{steps.outcome === null ? '2' : '✓'}</span>
-        <span>{steps.outcome?.text ?? (steps.proposing ? stepsText.proposed(steps.proposing) : familyText(view.rules).willPropose)}</span>
+        <span
+          >{steps.outcome?.text ??
+            (steps.proposing ? stepsText.proposed(steps.proposing) : familyText(view.rules).willPropose)}</span
+        >
       </li>
       <li class={{ done: steps.voting }}>
         <span class="mark" aria-hidden="true">{steps.voting ? '✓' : '3'}</span>

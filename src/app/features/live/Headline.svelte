@@ -12,8 +12,13 @@
 
   const view = $derived(session.node)
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
-  const hasSent = $derived(head !== null && (view.rankings.get(head.height)?.candidates.some(({ mine, hash }) => mine && hash !== null) ?? false))
+  const hasSent = $derived(
+    head !== null &&
+      (view.rankings.get(head.height)?.candidates.some(({ mine, hash }) => mine && hash !== null) ?? false)
+  )
   const hasMeme = $derived(head !== null && blockMemes.byHeight.get(head.height)?.mine === true)
 </script>
 
-{#if view.status}<NoBreakText text={headlineText({ status: view.status, head, nodes, peers: view.peers, hasSent, hasMeme })} />{/if}
+{#if view.status}<NoBreakText
+    text={headlineText({ status: view.status, head, nodes, peers: view.peers, hasSent, hasMeme })}
+  />{/if}

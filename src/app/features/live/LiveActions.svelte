@@ -23,8 +23,12 @@
   const hasFinalBlock = $derived(session.live && (node.status?.finalHeight ?? 0) > 0)
   const isCut = $derived(isCutOff(node.peers))
   const practiceNodeCount = $derived(session.tab.extras?.list.length ?? 0)
-  const offersPracticeNodes = $derived(session.full && (isQuietRoom(nodes) || practiceNodeCount > 0) && practiceNodeCount < MAX_EXTRA_NODES && !isCut)
-  const offer = $derived(node.social?.alliances.find(({ status, mine, signedByMe }) => status === 'offered' && mine && !signedByMe) ?? null)
+  const offersPracticeNodes = $derived(
+    session.full && (isQuietRoom(nodes) || practiceNodeCount > 0) && practiceNodeCount < MAX_EXTRA_NODES && !isCut
+  )
+  const offer = $derived(
+    node.social?.alliances.find(({ status, mine, signedByMe }) => status === 'offered' && mine && !signedByMe) ?? null
+  )
   const offerer = $derived(offer?.members.find(({ publicKey }) => publicKey === offer.proposer)?.name ?? '')
   const version = $derived(node.social?.memes.version)
 
@@ -32,7 +36,9 @@
   $effect(() => {
     if (version === undefined) return
     const hidden = new HiddenMemes(browserStorage())
-    void session.tab.ask(api => api.memes(null)).then(page => page.ok && blockMemes.update(page.value.memes.filter(meme => !hidden.has(meme))))
+    void session.tab
+      .ask(api => api.memes(null))
+      .then(page => page.ok && blockMemes.update(page.value.memes.filter(meme => !hidden.has(meme))))
   })
 
   async function toggleCut() {
@@ -51,13 +57,27 @@
 
 <section aria-label={text.actions}>
   {#if offersPracticeNodes}
-    <ActionButton icon="add" labels={practiceNodeCount === 0 ? text.practice : text.practiceMore(practiceNodeCount)} primary={practiceNodeCount === 0} action={addPracticeNode} />
+    <ActionButton
+      icon="add"
+      labels={practiceNodeCount === 0 ? text.practice : text.practiceMore(practiceNodeCount)}
+      primary={practiceNodeCount === 0}
+      action={addPracticeNode}
+    />
   {/if}
-  <ActionButton icon="meme" labels={isQuietRoom(nodes) ? text.memeForNext : text.meme} primary={!offersPracticeNodes || practiceNodeCount > 0} action="#/memes" />
+  <ActionButton
+    icon="meme"
+    labels={isQuietRoom(nodes) ? text.memeForNext : text.meme}
+    primary={!offersPracticeNodes || practiceNodeCount > 0}
+    action="#/memes"
+  />
   {#if offer}<ActionButton icon="ally" labels={text.answer(offerer)} action="#/alliances" />
   {:else if !isQuietRoom(nodes)}<ActionButton icon="ally" labels={text.ally} action="#/alliances" />{/if}
   <ActionButton icon="invite" labels={text.invite} action={() => (overlay.open = 'invite')} />
-  {#if node.peers.length > 0}<ActionButton icon="power" labels={isCut ? text.heal : text.cutMe} action={toggleCut} />{/if}
+  {#if node.peers.length > 0}<ActionButton
+      icon="power"
+      labels={isCut ? text.heal : text.cutMe}
+      action={toggleCut}
+    />{/if}
 </section>
 
 <style>

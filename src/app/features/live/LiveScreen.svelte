@@ -20,34 +20,55 @@
   const { session } = useApp()
 
   const view = $derived(session.view)
-  const nodes = $derived(session.live ? liveNodes(view.agents, view.peers, view.status) : simulatedNodes(session.sim.nodes, view.agents))
+  const nodes = $derived(
+    session.live ? liveNodes(view.agents, view.peers, view.status) : simulatedNodes(session.sim.nodes, view.agents)
+  )
 </script>
 
-<RoomOverview {nodes} below={session.live} onjoin={session.tab.phase === 'simulation' ? () => void session.tab.join() : null}>
+<RoomOverview
+  {nodes}
+  below={session.live}
+  onjoin={session.tab.phase === 'simulation' ? () => void session.tab.join() : null}
+>
   {#snippet heading()}
     {#if session.live && view.status}
       <h1 class="live" tabindex="-1">
         <Headline {nodes} />
       </h1>
       <RecentEventList {nodes} />
-      {#if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p class="muted">{t.start.noServer}</p>{/if}
+      {#if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p
+          class="muted"
+        >
+          {t.start.noServer}
+        </p>{/if}
     {:else}
-      <h1 tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes, familyText(session.simulation.rules).question)}</h1>
+      <h1 tabindex="-1">
+        {t.now.heading(
+          session.sim.nodes.length || DEFAULT_SIMULATION.nodes,
+          familyText(session.simulation.rules).question
+        )}
+      </h1>
       <p class="muted">{t.now.joinNote}</p>
     {/if}
   {/snippet}
   {#snippet actions()}
-    {#if session.live}{#await LAZY_COMPONENTS.actions() then { default: LiveActions }}<LiveActions {nodes} />{/await}{:else}<JoinPanel />{/if}
+    {#if session.live}{#await LAZY_COMPONENTS.actions() then { default: LiveActions }}<LiveActions
+          {nodes}
+        />{/await}{:else}<JoinPanel />{/if}
   {/snippet}
 </RoomOverview>
-{#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
+{#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">
+    {t.now.simFailed(session.simulation.failure)}
+  </p>{/if}
 {#if session.live}
   <Poll />
   <FirstSteps {view} />
 {:else}
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>
-    {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}>{t.now.guide}</a>{/if}
+    {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}
+        >{t.now.guide}</a
+      >{/if}
     {#await LAZY_COMPONENTS.letters() then { default: ClassCodeEntry }}<ClassCodeEntry />{/await}
   </div>
 {/if}

@@ -58,13 +58,19 @@
   </dl>
   {#if node.index !== null}
     <div class="flow">
-      <button class="button" type="button" onclick={toggleOnline}>{node.online ? practiceText.takeOffline : practiceText.takeOnline}</button>
-      {#if node.mine}<p class="muted">{practiceText.watchingFrom}</p>{:else if node.online}<button class="button" type="button" onclick={focus}
-          >{practiceText.watchFrom}</button
+      <button class="button" type="button" onclick={toggleOnline}
+        >{node.online ? practiceText.takeOffline : practiceText.takeOnline}</button
+      >
+      {#if node.mine}<p class="muted">{practiceText.watchingFrom}</p>{:else if node.online}<button
+          class="button"
+          type="button"
+          onclick={focus}>{practiceText.watchFrom}</button
         >{/if}
     </div>
   {:else if node.peerId !== null}
-    <div class="flow"><button class="button" type="button" onclick={toggleCut}>{node.cut ? t.now.healOne : t.now.cutOne}</button></div>
+    <div class="flow">
+      <button class="button" type="button" onclick={toggleCut}>{node.cut ? t.now.healOne : t.now.cutOne}</button>
+    </div>
   {/if}
 </Dialog>
 

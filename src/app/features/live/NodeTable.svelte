@@ -9,7 +9,13 @@
   const { session } = useApp()
 
   const stateOf = (node: RingNode) =>
-    node.cut ? t.now.state.cut : !node.online ? t.now.state.offline : node.validator ? t.now.state.online : t.now.state.observer
+    node.cut
+      ? t.now.state.cut
+      : !node.online
+        ? t.now.state.offline
+        : node.validator
+          ? t.now.state.online
+          : t.now.state.observer
   const linkOf = (node: RingNode) => (node.transport ? t.transport[node.transport][0] : '')
   const height = (value: number | null) => (value === null ? '' : `#${value}`)
 </script>
@@ -20,9 +26,9 @@
   <table>
     <thead>
       <tr>
-        <th scope="col">{t.now.column.node}</th><th scope="col">{t.now.column.state}</th><th scope="col">{t.now.column.head}</th><th scope="col"
-          >{t.now.column.final}</th
-        >
+        <th scope="col">{t.now.column.node}</th><th scope="col">{t.now.column.state}</th><th scope="col"
+          >{t.now.column.head}</th
+        ><th scope="col">{t.now.column.final}</th>
         {#if session.live}<th scope="col">{t.now.column.link}</th>{/if}
       </tr>
     </thead>
@@ -30,7 +36,11 @@
       {#each nodes.slice(0, MAX_RING_TABLE_ROWS) as node (node.publicKey)}
         <tr>
           <td
-            ><button class="button plain" type="button" onclick={() => onpick(node)} aria-label={t.now.openNode(node.name)}
+            ><button
+              class="button plain"
+              type="button"
+              onclick={() => onpick(node)}
+              aria-label={t.now.openNode(node.name)}
               ><AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine && session.live} /></button
             ></td
           >
@@ -41,7 +51,9 @@
     </tbody>
   </table>
 </div>
-{#if nodes.length > MAX_RING_TABLE_ROWS}<p class="muted small">{t.now.nodesCapped(MAX_RING_TABLE_ROWS, nodes.length)}</p>{/if}
+{#if nodes.length > MAX_RING_TABLE_ROWS}<p class="muted small">
+    {t.now.nodesCapped(MAX_RING_TABLE_ROWS, nodes.length)}
+  </p>{/if}
 
 <style>
   .table {

@@ -5,7 +5,14 @@
    * Draws a jagged line through a partitioned ring, from where the chain enters to the boundary
    * between the two halves.
    */
-  let { positions, radius, size, firstHalfCount, fromLeft }: { positions: readonly RingPosition[]; radius: number; size: number; firstHalfCount: number; fromLeft: boolean } = $props()
+  let {
+    positions,
+    radius,
+    size,
+    firstHalfCount,
+    fromLeft
+  }: { positions: readonly RingPosition[]; radius: number; size: number; firstHalfCount: number; fromLeft: boolean } =
+    $props()
 
   /**
    * The number of teeth in each of the two segments, and their depth. The line should resemble torn

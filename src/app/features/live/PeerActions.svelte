@@ -18,15 +18,25 @@
   const social = $derived(session.node.social)
   const alliance = $derived(
     social?.alliances.find(
-      ({ status, members, mine }) => mine && (status === 'offered' || status === 'active') && members.some(({ publicKey }) => publicKey === node.publicKey)
+      ({ status, members, mine }) =>
+        mine &&
+        (status === 'offered' || status === 'active') &&
+        members.some(({ publicKey }) => publicKey === node.publicKey)
     ) ?? null
   )
   let failure = $state('')
   $effect(() => session.tab.social.subscribe())
 
   async function proposeAlliance() {
-    const terms = social?.suggestions.find(({ publicKey }) => publicKey === node.publicKey)?.terms ?? DEFAULT_ALLIANCE_TERMS
-    const result = await session.tab.submit({ kind: 'propose-alliance', members: [node.publicKey], purpose: 'blockProduction', label: '', terms })
+    const terms =
+      social?.suggestions.find(({ publicKey }) => publicKey === node.publicKey)?.terms ?? DEFAULT_ALLIANCE_TERMS
+    const result = await session.tab.submit({
+      kind: 'propose-alliance',
+      members: [node.publicKey],
+      purpose: 'blockProduction',
+      label: '',
+      terms
+    })
     failure = result.ok ? '' : result.message
     if (result.ok) announcer.announceNow(allianceText.propose.sent(node.name))
   }

@@ -41,7 +41,9 @@
 {#if social !== null}
   <section class="card stack" aria-labelledby="{id}-title">
     {#if poll}
-      <h2 id="{id}-title"><span class="small muted">{text.asks(poll.askedBy)}</span> <span class="below">{poll.question}</span></h2>
+      <h2 id="{id}-title">
+        <span class="small muted">{text.asks(poll.askedBy)}</span> <span class="below">{poll.question}</span>
+      </h2>
       <ul class="stack">
         {#each poll.options as option, i (i)}
           <li>
@@ -79,7 +81,9 @@
           {/each}
           <p class="actions">
             <button class="button primary" type="submit">{text.send}</button>
-            {#if options.length < MAX_OPTIONS}<button class="button" type="button" onclick={() => options.push('')}>{text.more}</button>{/if}
+            {#if options.length < MAX_OPTIONS}<button class="button" type="button" onclick={() => options.push('')}
+                >{text.more}</button
+              >{/if}
           </p>
         </form>
       </details>

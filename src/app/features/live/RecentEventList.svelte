@@ -23,7 +23,9 @@
 
 {#if view.status}<p class="muted">{text.lead(view.status.name, countReachableNodes(nodes, view.peers))}</p>{/if}
 <ul aria-label={text.lately}>
-  {#each events as { seq, at, text: description } (seq)}<li><span class="muted small">{text.ago(now - at)}</span> <span class="what">{description}</span></li>{/each}
+  {#each events as { seq, at, text: description } (seq)}<li>
+      <span class="muted small">{text.ago(now - at)}</span> <span class="what">{description}</span>
+    </li>{/each}
 </ul>
 
 <style>

@@ -88,14 +88,23 @@
 
   const isCrowd = $derived(nodes.length > RING_CROWD_THRESHOLD)
   const radius = $derived(Math.max(0, size / 2 - (isCrowd ? 30 : 46)))
-  const capacity = $derived(Math.max(5, Math.min(MAX_RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onjoin ? 1 : 0))))
+  const capacity = $derived(
+    Math.max(5, Math.min(MAX_RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onjoin ? 1 : 0)))
+  )
   const onRing = $derived(nodes.slice(0, capacity))
   /**
    * A phone has more space at the sides than above, so stretching keeps the names clear of the
    * clock. The message animation needs a circle.
    */
-  const stretch = $derived(isBesideChain || showsMessages ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius)))
-  const positions = $derived(ringPositions(onRing.length + (onjoin ? 1 : 0), isBesideChain ? 'left' : 'top').map(({ x, y }) => ({ x: x * stretch, y })))
+  const stretch = $derived(
+    isBesideChain || showsMessages ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius))
+  )
+  const positions = $derived(
+    ringPositions(onRing.length + (onjoin ? 1 : 0), isBesideChain ? 'left' : 'top').map(({ x, y }) => ({
+      x: x * stretch,
+      y
+    }))
+  )
   const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
   const avatarSize = $derived(isCrowd ? '30px' : nodes.length > MAX_LARGE_AVATARS ? '38px' : 'clamp(40px, 9cqi, 56px)')
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
@@ -106,9 +115,20 @@
   const text = $derived(familyText(round?.rules ?? view.rules))
   const isStatic = () => reduced.matches || (round?.blockIntervalMs ?? 0) <= RAPID_INTERVAL_MS
   const skipsAnimation = () => reduced.matches || (round?.blockIntervalMs ?? 0) < MIN_ANIMATED_INTERVAL_MS
-  const proposals = $derived([...(round?.candidates ?? [])].filter(c => c.hash !== null).sort((a, b) => a.rank - b.rank))
+  const proposals = $derived(
+    [...(round?.candidates ?? [])].filter(c => c.hash !== null).sort((a, b) => a.rank - b.rank)
+  )
   const leadingVotes = $derived(Math.max(0, ...(round?.candidates.map(c => c.votes) ?? [])))
-  const celebratingWinner = $derived(!isCrowd && head !== null && head.height > 0 && head.status !== 'tentative' && share < CELEBRATION_FRACTION && !isStatic() ? head.proposer : null)
+  const celebratingWinner = $derived(
+    !isCrowd &&
+      head !== null &&
+      head.height > 0 &&
+      head.status !== 'tentative' &&
+      share < CELEBRATION_FRACTION &&
+      !isStatic()
+      ? head.proposer
+      : null
+  )
 
   /**
    * The latest speech bubble of each agent. Reading `share` re-evaluates this several times per
@@ -121,13 +141,19 @@
     if ((!round && lastBlockDueAt === 0) || dialIntervalMs === 0 || !seen.isVisible) return
     let cancel = (): void => undefined
     const read = (at: number): void => {
-      const reading = round ? readDial(round.startAt - at, dialIntervalMs) : readFollowerDial(lastBlockDueAt, dialIntervalMs, at)
+      const reading = round
+        ? readDial(round.startAt - at, dialIntervalMs)
+        : readFollowerDial(lastBlockDueAt, dialIntervalMs, at)
       remainingMs = reading.remainingMs
       share = reading.share
       if (reading.nextMs === Infinity) return
       const next = at + reading.nextMs
       const startsRound = round && next >= round.startAt
-      cancel = scheduleChange((next - view.now()) / view.speed, () => read(Math.max(next, view.now())), startsRound ? ROUND_START_GRACE_MS : undefined)
+      cancel = scheduleChange(
+        (next - view.now()) / view.speed,
+        () => read(Math.max(next, view.now())),
+        startsRound ? ROUND_START_GRACE_MS : undefined
+      )
     }
     // Update the time in the same paint as the new round, or as soon as the ring becomes visible.
     batchChange(() => read(view.now()))
@@ -153,7 +179,8 @@
    * A node that has dropped out is drawn asleep. A node that was deliberately cut off or switched
    * off has crossed eyes.
    */
-  const eyesOf = (node: RingNode) => (node.cut || (!node.online && node.index !== null) ? 'crossed' : node.online ? 'open' : 'closed')
+  const eyesOf = (node: RingNode) =>
+    node.cut || (!node.online && node.index !== null) ? 'crossed' : node.online ? 'open' : 'closed'
   /**
    * Avatars look at the centre or, just after a block has won, at the point where the chain enters.
    */
@@ -167,17 +194,28 @@
   const animateProposal = (block: HTMLElement) =>
     untrack(() => {
       const from = positionByKey.get(block.dataset.maker!)
-      if (from && !skipsAnimation()) glide(block, fraction => ({ transform: `translate(${fraction * from.x * radius}px, ${fraction * from.y * radius}px)` }), PROPOSAL_ANIMATION_MS)
+      if (from && !skipsAnimation())
+        glide(
+          block,
+          fraction => ({ transform: `translate(${fraction * from.x * radius}px, ${fraction * from.y * radius}px)` }),
+          PROPOSAL_ANIMATION_MS
+        )
     })
   let isSettled = false
   /**
    * Drops a node into its position if it joined after the first render or is this tab's own node.
    */
   const animateJoin = (element: Element) => {
-    if (isSettled || element.classList.contains('mine')) glide(element, fraction => ({ transform: `translateY(${-1.5 * fraction}rem)`, opacity: 1 - fraction }), JOIN_ANIMATION_MS)
+    if (isSettled || element.classList.contains('mine'))
+      glide(
+        element,
+        fraction => ({ transform: `translateY(${-1.5 * fraction}rem)`, opacity: 1 - fraction }),
+        JOIN_ANIMATION_MS
+      )
   }
   $effect(() => void (isSettled = nodes.length > 0))
-  const stateOf = (node: RingNode) => `${t.now.nodeState(node.online, node.headHeight)}${node.mine && session.live ? `, ${t.you}` : ''}`
+  const stateOf = (node: RingNode) =>
+    `${t.now.nodeState(node.online, node.headHeight)}${node.mine && session.live ? `, ${t.you}` : ''}`
 </script>
 
 <section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
@@ -188,7 +226,14 @@
         <PartitionLine {positions} {radius} {size} {firstHalfCount} fromLeft={isBesideChain} />
       {/if}
       {#if showsMessages}
-        <RingCanvas {view} positions={positionByKey} {radius} isVisible={seen.isVisible} {isStatic} ondropped={count => (dropped += count)} />
+        <RingCanvas
+          {view}
+          positions={positionByKey}
+          {radius}
+          isVisible={seen.isVisible}
+          {isStatic}
+          ondropped={count => (dropped += count)}
+        />
       {:else}
         <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
       {/if}
@@ -201,8 +246,10 @@
           {#if round}
             <p class="label">{t.now.forBlock(round.height)}</p>
             <p class="makers" aria-hidden="true">
-              {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}<span class={{ behind: votes < leadingVotes }} data-maker={proposer} {@attach animateProposal}
-                  ><Avatar publicKey={proposer} size="16px" /></span
+              {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}<span
+                  class={{ behind: votes < leadingVotes }}
+                  data-maker={proposer}
+                  {@attach animateProposal}><Avatar publicKey={proposer} size="16px" /></span
                 >{/each}
             </p>
             <p class="label votes">{t.now.votes(leadingVotes, round.neededWeight)}</p>
@@ -216,7 +263,8 @@
             style:left="{size / 2 + positions[i]!.x * radius}px"
             style:top="{size / 2 + positions[i]!.y * radius}px"
           >
-            {#if said.get(node.publicKey) ?? celebratingWinner === node.publicKey}<span class="says" aria-hidden="true">{said.get(node.publicKey) ?? t.now.mineWon}</span
+            {#if said.get(node.publicKey) ?? celebratingWinner === node.publicKey}<span class="says" aria-hidden="true"
+                >{said.get(node.publicKey) ?? t.now.mineWon}</span
               >{/if}
             <button
               type="button"
@@ -233,7 +281,11 @@
         {/each}
         {#if onjoin && nodes.length > 0}
           {@const position = positions.at(-1)!}
-          <li class="seat" style:left="{size / 2 + position.x * radius}px" style:top="{size / 2 + position.y * radius}px">
+          <li
+            class="seat"
+            style:left="{size / 2 + position.x * radius}px"
+            style:top="{size / 2 + position.y * radius}px"
+          >
             <button type="button" onclick={onjoin} aria-label={t.now.takeFreeSlot}></button>
             <span class="name" aria-hidden="true">{t.now.freeSlot}</span>
           </li>

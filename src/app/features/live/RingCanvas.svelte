@@ -17,7 +17,14 @@
     isVisible,
     isStatic,
     ondropped
-  }: { view: NodeState; positions: ReadonlyMap<Hex, RingPosition>; radius: number; isVisible: boolean; isStatic: () => boolean; ondropped: (count: number) => void } = $props()
+  }: {
+    view: NodeState
+    positions: ReadonlyMap<Hex, RingPosition>
+    radius: number
+    isVisible: boolean
+    isStatic: () => boolean
+    ondropped: (count: number) => void
+  } = $props()
 
   /**
    * Bounds on how long a message is shown. A direct connection takes only a few milliseconds, which
@@ -38,11 +45,25 @@
     for (const message of messages) {
       const from = positions.get(message.from)
       const targets = message.to === '*' ? [...positions.keys()].filter(key => key !== message.from) : [message.to]
-      const ms = Math.min(MAX_FLIGHT_MS, Math.max(isStatic() ? 2 * STATIC_REFRESH_MS : MIN_FLIGHT_MS, (message.arriveAt - message.sentAt) / view.speed))
+      const ms = Math.min(
+        MAX_FLIGHT_MS,
+        Math.max(isStatic() ? 2 * STATIC_REFRESH_MS : MIN_FLIGHT_MS, (message.arriveAt - message.sentAt) / view.speed)
+      )
       for (const target of targets) {
         const to = positions.get(target)
         if (!from || !to) continue
-        if (!animator.add({ from, to, kind: message.kind, lost: message.lost, startedAt: now, ms, hue: view.avatarOf(message.from)[tone] })) droppedCount++
+        if (
+          !animator.add({
+            from,
+            to,
+            kind: message.kind,
+            lost: message.lost,
+            startedAt: now,
+            ms,
+            hue: view.avatarOf(message.from)[tone]
+          })
+        )
+          droppedCount++
       }
     }
     if (droppedCount > 0) ondropped(droppedCount)

@@ -50,7 +50,9 @@
     <div class="said"><WinnerCard {view} /></div>
     {#if below}<div class="act">{@render actions()}</div>{/if}
   </div>
-  <div class="clock"><Ring {view} {nodes} onpick={node => (picked = node.publicKey)} {onjoin} {showsMessages} {firstHalfCount} /></div>
+  <div class="clock">
+    <Ring {view} {nodes} onpick={node => (picked = node.publicKey)} {onjoin} {showsMessages} {firstHalfCount} />
+  </div>
 </div>
 <details class="card" bind:open={isTableOpen}>
   <summary>{t.now.table(nodes.length)}</summary>
@@ -60,7 +62,10 @@
 </details>
 
 {#if pickedNode}
-  {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}<NodeDialog node={pickedNode} onclose={() => (picked = null)} />{/await}
+  {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}<NodeDialog
+      node={pickedNode}
+      onclose={() => (picked = null)}
+    />{/await}
 {/if}
 
 <style>

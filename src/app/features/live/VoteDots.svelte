@@ -8,7 +8,12 @@
    * Animates each vote as a dot that moves to the centre of the ring, where the count is shown as
    * text.
    */
-  let { view, positions, radius, isStatic }: { view: NodeState; positions: ReadonlyMap<Hex, RingPosition>; radius: number; isStatic: () => boolean } = $props()
+  let {
+    view,
+    positions,
+    radius,
+    isStatic
+  }: { view: NodeState; positions: ReadonlyMap<Hex, RingPosition>; radius: number; isStatic: () => boolean } = $props()
 
   /** Slow enough to follow by eye, and fast enough to arrive before the block is final. */
   const FLIGHT_MS = 260
@@ -24,7 +29,14 @@
       const [from, dot] = [positions.get(voter), container.children[i]]
       // A voter that joined in this same update has no dot yet.
       if (from && dot && voters.has(voter))
-        glide(dot, fraction => ({ transform: `translate(${fraction * from.x * radius}px, ${fraction * from.y * radius}px)`, opacity: fraction }), FLIGHT_MS)
+        glide(
+          dot,
+          fraction => ({
+            transform: `translate(${fraction * from.x * radius}px, ${fraction * from.y * radius}px)`,
+            opacity: fraction
+          }),
+          FLIGHT_MS
+        )
     }
   }
   const watch = (container: HTMLElement) =>

@@ -19,7 +19,9 @@ class BlockMemes {
     const lowest = memes.at(-1)?.height ?? 0
     const older = [...this.byHeight].filter(([height]) => height < lowest)
     const userMade = memes.filter(({ automatic }) => !automatic).toReversed()
-    this.byHeight = new Map([...older, ...userMade.map(meme => [meme.height, meme] as const)].slice(-MAX_CACHED_HEIGHTS))
+    this.byHeight = new Map(
+      [...older, ...userMade.map(meme => [meme.height, meme] as const)].slice(-MAX_CACHED_HEIGHTS)
+    )
   }
 }
 

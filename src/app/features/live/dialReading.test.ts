@@ -49,6 +49,8 @@ describe('the dial of a node that does not take part in rounds', () => {
       shown.push(remainingMs)
       now += nextMs
     }
-    expect(shown).toEqual([4000, 3500, 3000, 2500, 2000, 1500, 1000, 500, 0, 3500, 3000, 2500, 2000, 1500, 1000, 500, 0])
+    expect(shown).toEqual([
+      4000, 3500, 3000, 2500, 2000, 1500, 1000, 500, 0, 3500, 3000, 2500, 2000, 1500, 1000, 500, 0
+    ])
   })
 })

@@ -21,7 +21,8 @@ const PREFERRED_STEPS = 8
 export const RAPID_INTERVAL_MS = 1500
 
 /** Returns the milliseconds between two steps of the hand. */
-const tickOf = (intervalMs: number): number => TICK_OPTIONS_MS.find(tick => intervalMs >= PREFERRED_STEPS * tick) ?? TICK_OPTIONS_MS.at(-1)!
+const tickOf = (intervalMs: number): number =>
+  TICK_OPTIONS_MS.find(tick => intervalMs >= PREFERRED_STEPS * tick) ?? TICK_OPTIONS_MS.at(-1)!
 
 export interface DialReading {
   /** Time until midnight, rounded up to whole ticks, or 0 once midnight has passed. */
@@ -33,7 +34,8 @@ export interface DialReading {
 }
 
 /** Estimates when the next block is due, for a node that does not take part in rounds. */
-export const nextBlockDueAt = (lastBlockAt: number, intervalMs: number, now: number): number => lastBlockAt + intervalMs * Math.max(1, Math.ceil((now - lastBlockAt) / intervalMs))
+export const nextBlockDueAt = (lastBlockAt: number, intervalMs: number, now: number): number =>
+  lastBlockAt + intervalMs * Math.max(1, Math.ceil((now - lastBlockAt) / intervalMs))
 
 /**
  * Returns the dial's reading `remainingMs` before midnight. With rapid blocks the hand stays at

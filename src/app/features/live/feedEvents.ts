@@ -61,18 +61,25 @@ const RECENT_EVENT_MS = 10_000
  * @returns the latest recent message of each agent, by public key
  */
 export const speechBubbles = (events: readonly EventView[], now: number): Map<string, string> =>
-  new Map(events.flatMap(({ at, agents, says: speech }) => (speech !== undefined && now - at < RECENT_EVENT_MS ? [[agents[0]!, speech] as const] : [])))
+  new Map(
+    events.flatMap(({ at, agents, says: speech }) =>
+      speech !== undefined && now - at < RECENT_EVENT_MS ? [[agents[0]!, speech] as const] : []
+    )
+  )
 
 /**
  * Whether an event is recent and important enough for a toast and a screen reader announcement.
  * @param now Unix time in milliseconds
  */
-export const shouldAnnounce = (event: EventView, now: number) => now - event.at < RECENT_EVENT_MS && (event.kind === 'won' || FILTER_BY_KIND[event.kind] === 'faults')
+export const shouldAnnounce = (event: EventView, now: number) =>
+  now - event.at < RECENT_EVENT_MS && (event.kind === 'won' || FILTER_BY_KIND[event.kind] === 'faults')
 
 /** Splits an event's text around its block number, so that the number can be rendered as a link. */
 export function linkParts(event: EventView): { before: string; label: string; after: string } | null {
   if (event.hash === null || event.height === null) return null
   const label = `#${event.height}`
   const at = event.text.search(new RegExp(`${label}(?!\\d)`))
-  return at < 0 ? { before: `${event.text} `, label, after: '' } : { before: event.text.slice(0, at), label, after: event.text.slice(at + label.length) }
+  return at < 0
+    ? { before: `${event.text} `, label, after: '' }
+    : { before: event.text.slice(0, at), label, after: event.text.slice(at + label.length) }
 }

@@ -8,10 +8,19 @@ const { agents, peers, status, chain } = network.slices()
 const head = chain.blocks.at(-1)!
 const own = agents.find(({ mine }) => mine)!
 const headline = (change: Partial<HeadlineFacts> = {}) =>
-  headlineText({ status, head, nodes: liveNodes(agents, peers, status), peers, hasSent: false, hasMeme: false, ...change })
+  headlineText({
+    status,
+    head,
+    nodes: liveNodes(agents, peers, status),
+    peers,
+    hasSent: false,
+    hasMeme: false,
+    ...change
+  })
 
 describe('Live screen headline', () => {
-  it('reports the node’s vote for the winning block', () => expect(headline({ head: { ...head, voted: true } })).toBe('You voted for Moth-42’s block, and it won.'))
+  it('reports the node’s vote for the winning block', () =>
+    expect(headline({ head: { ...head, voted: true } })).toBe('You voted for Moth-42’s block, and it won.'))
   it('does not report a vote that the node did not cast', () => {
     expect(headline()).toBe('Moth-42’s block won.')
     expect(headline({ hasSent: true })).toBe('You sent a block, and Moth-42’s won.')
@@ -23,15 +32,19 @@ describe('Live screen headline', () => {
   })
   it('does not report a tentative block as a winner', () => {
     expect(headline({ head: { ...head, status: 'tentative', voted: true } })).toBe('Moth-42’s block waits for votes.')
-    expect(headline({ head: { ...head, status: 'tentative', proposer: own.publicKey } })).toBe('Your block waits for votes.')
+    expect(headline({ head: { ...head, status: 'tentative', proposer: own.publicKey } })).toBe(
+      'Your block waits for votes.'
+    )
   })
-  it('reports that a light node verified the block', () => expect(headline({ status: { ...status, role: 'light' } })).toBe('You checked Moth-42’s block: it is final.'))
+  it('reports that a light node verified the block', () =>
+    expect(headline({ status: { ...status, role: 'light' } })).toBe('You checked Moth-42’s block: it is final.'))
   it('lists who is present when only the server is online, leaving out sleeping nodes', () => {
     const few = agents.map(agent => ({ ...agent, online: agent === agents[0] }))
     expect(headline({ nodes: liveNodes(few, peers, status) })).toBe('You and Moth-42 are here.')
     expect(headline({ nodes: [], peers: [] })).toBe('Only you are here now.')
   })
-  it('reports that the user has cut the node off', () => expect(headline({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe('You are on your own now.'))
+  it('reports that the user has cut the node off', () =>
+    expect(headline({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe('You are on your own now.'))
 })
 
 it('counts only online nodes as reachable, and none if there is no connection', () => {

@@ -22,19 +22,23 @@ export interface HeadlineFacts {
 const MAX_OTHERS_IN_QUIET_ROOM = 1
 
 /** Returns the other nodes that are online and not cut off. */
-const otherOnlineNodes = (nodes: readonly RingNode[]): RingNode[] => nodes.filter(({ mine, online, cut }) => !mine && online && !cut)
+const otherOnlineNodes = (nodes: readonly RingNode[]): RingNode[] =>
+  nodes.filter(({ mine, online, cut }) => !mine && online && !cut)
 
 /**
  * Counts the nodes that this node's messages reach. A sleeping node does not count, even if its
  * connection is still open.
  */
-export const countReachableNodes = (nodes: readonly RingNode[], peers: readonly PeerView[]): number => (peers.some(({ cut }) => !cut) ? otherOnlineNodes(nodes).length : 0)
+export const countReachableNodes = (nodes: readonly RingNode[], peers: readonly PeerView[]): number =>
+  peers.some(({ cut }) => !cut) ? otherOnlineNodes(nodes).length : 0
 
-export const isQuietRoom = (nodes: readonly RingNode[]): boolean => otherOnlineNodes(nodes).length <= MAX_OTHERS_IN_QUIET_ROOM
+export const isQuietRoom = (nodes: readonly RingNode[]): boolean =>
+  otherOnlineNodes(nodes).length <= MAX_OTHERS_IN_QUIET_ROOM
 
 export function headlineText({ status, head, nodes, peers, hasSent, hasMeme }: HeadlineFacts): string {
   if (isCutOff(peers)) return liveText.cut
-  if (head === null || head.height === 0 || isQuietRoom(nodes)) return liveText.few(otherOnlineNodes(nodes).map(({ name }) => name))
+  if (head === null || head.height === 0 || isQuietRoom(nodes))
+    return liveText.few(otherOnlineNodes(nodes).map(({ name }) => name))
   const { proposerName: name } = head
   const isMine = head.proposer === status.publicKey
   if (head.status === 'tentative') return isMine ? liveText.waits : liveText.waitsFor(name)

@@ -23,7 +23,9 @@ function runAfter(ms: number, run: () => void): () => void {
  * needs no repaint.
  */
 const staticFrameKey = (messages: readonly InFlightMessage[]) =>
-  [...new Set(messages.map(({ from, to, kind, lost, hue }) => [from.x, from.y, to.x, to.y, kind, lost, hue].join()))].sort().join(';')
+  [...new Set(messages.map(({ from, to, kind, lost, hue }) => [from.x, from.y, to.x, to.y, kind, lost, hue].join()))]
+    .sort()
+    .join(';')
 
 export class MessageAnimator {
   #inFlight: InFlightMessage[] = []

@@ -5,8 +5,10 @@ import { firstSteps, voteOutlook } from './newcomerProgress'
 const SELF = 'ab'.repeat(32)
 const me = { publicKey: SELF, status: 'active' } as AgentView
 const baseSlot: ValidatorSlotView = { registeredAt: 12, votesFrom: null, members: 2, membersNeeded: 4 }
-const status = (height: number, overrides: Partial<ValidatorSlotView> = {}, validator = false) => ({ height, validator, seat: { ...baseSlot, ...overrides } }) as Status
-const chain = (...blocks: { proposer: string; height: number; status: string }[]) => ({ blocks }) as unknown as ChainView
+const status = (height: number, overrides: Partial<ValidatorSlotView> = {}, validator = false) =>
+  ({ height, validator, seat: { ...baseSlot, ...overrides } }) as Status
+const chain = (...blocks: { proposer: string; height: number; status: string }[]) =>
+  ({ blocks }) as unknown as ChainView
 const event = (kind: EventView['kind']) => ({ kind, text: kind }) as EventView
 
 describe('firstSteps', () => {
@@ -19,33 +21,50 @@ describe('firstSteps', () => {
     }))
 
   it('reports the height of the node’s block while it is undecided', () =>
-    expect(firstSteps(status(12), me, chain({ proposer: SELF, height: 13, status: 'proposed' }), [])?.proposing).toBe(13))
+    expect(firstSteps(status(12), me, chain({ proposer: SELF, height: 13, status: 'proposed' }), [])?.proposing).toBe(
+      13
+    ))
 
   it('does not report a decided block or another node’s block as pending', () =>
     expect(
-      firstSteps(status(13), me, chain({ proposer: SELF, height: 13, status: 'stale' }, { proposer: 'cd'.repeat(32), height: 14, status: 'proposed' }), [])
-        ?.proposing
+      firstSteps(
+        status(13),
+        me,
+        chain(
+          { proposer: SELF, height: 13, status: 'stale' },
+          { proposer: 'cd'.repeat(32), height: 14, status: 'proposed' }
+        ),
+        []
+      )?.proposing
     ).toBeNull())
 
   it('reports the outcome of the node’s latest block', () =>
-    expect(firstSteps(status(14), me, chain(), [event('won'), event('lost'), event('peer')])?.outcome?.kind).toBe('lost'))
+    expect(firstSteps(status(14), me, chain(), [event('won'), event('lost'), event('peer')])?.outcome?.kind).toBe(
+      'lost'
+    ))
 
-  it('reports the height at which voting starts (R9)', () => expect(firstSteps(status(14, { votesFrom: 25 }), me, chain(), [])).toMatchObject({ votesFrom: 25, voting: false }))
+  it('reports the height at which voting starts (R9)', () =>
+    expect(firstSteps(status(14, { votesFrom: 25 }), me, chain(), [])).toMatchObject({ votesFrom: 25, voting: false }))
 
   it('returns null some heights after voting has started', () => {
     expect(firstSteps(status(49, { votesFrom: 25 }, true), me, chain(), [])?.voting).toBe(true)
     expect(firstSteps(status(50, { votesFrom: 25 }, true), me, chain(), [])).toBeNull()
   })
 
-  it('returns null for an agent that has left', () => expect(firstSteps(status(14), { ...me, status: 'left' }, chain(), [])).toBeNull())
+  it('returns null for an agent that has left', () =>
+    expect(firstSteps(status(14), { ...me, status: 'left' }, chain(), [])).toBeNull())
 })
 
 describe('voteOutlook (R9)', () => {
-  const room = (membership: Status['room']['membership'], overrides: Partial<ValidatorSlotView> = {}, validator = false) =>
-    ({ validator, seat: { ...baseSlot, ...overrides }, room: { membership } }) as Status
+  const room = (
+    membership: Status['room']['membership'],
+    overrides: Partial<ValidatorSlotView> = {},
+    validator = false
+  ) => ({ validator, seat: { ...baseSlot, ...overrides }, room: { membership } }) as Status
   const withDeposit = (deposit: string) => ({ ...me, deposit })
 
-  it('reports a validator as voting under any membership rule', () => expect(voteOutlook(room('stake', {}, true), withDeposit('0')).kind).toBe('voting'))
+  it('reports a validator as voting under any membership rule', () =>
+    expect(voteOutlook(room('stake', {}, true), withDeposit('0')).kind).toBe('voting'))
 
   it('asks for a deposit or space where required, before reporting a start height', () => {
     const decided = { votesFrom: 25 }

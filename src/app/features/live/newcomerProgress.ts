@@ -16,13 +16,24 @@ const NEWCOMER_HEIGHTS = 24
  * @returns null if there is nothing to show, because the agent is not active or is no longer a
  *   newcomer
  */
-export function firstSteps(status: Status, me: AgentView | null, chain: ChainView | null, events: readonly EventView[]): FirstSteps | null {
+export function firstSteps(
+  status: Status,
+  me: AgentView | null,
+  chain: ChainView | null,
+  events: readonly EventView[]
+): FirstSteps | null {
   const { seat: validatorSlot, validator, height } = status
   if (me !== null && me.status !== 'active') return null
-  if (validatorSlot.registeredAt !== null && height > Math.max(validatorSlot.registeredAt, validatorSlot.votesFrom ?? 0) + NEWCOMER_HEIGHTS) return null
+  if (
+    validatorSlot.registeredAt !== null &&
+    height > Math.max(validatorSlot.registeredAt, validatorSlot.votesFrom ?? 0) + NEWCOMER_HEIGHTS
+  )
+    return null
   const outcome = events.findLast(event => event.kind === 'won' || event.kind === 'lost') ?? null
   const pendingBlock = chain?.blocks.findLast(
-    block => block.proposer === me?.publicKey && (block.status === 'proposed' || block.status === 'notarised' || block.status === 'tentative')
+    block =>
+      block.proposer === me?.publicKey &&
+      (block.status === 'proposed' || block.status === 'notarised' || block.status === 'tentative')
   )
   return { ...validatorSlot, proposing: pendingBlock?.height ?? null, outcome, voting: validator }
 }
@@ -43,5 +54,7 @@ export function voteOutlook(status: Pick<Status, 'validator' | 'seat' | 'room'>,
   if (room.membership === 'space') return { kind: 'needs-space' }
   if (room.membership === 'stake' && (me?.deposit ?? '0') === '0') return { kind: 'needs-deposit' }
   if (validatorSlot.votesFrom !== null) return { kind: 'from', height: validatorSlot.votesFrom }
-  return validatorSlot.members < validatorSlot.membersNeeded ? { kind: 'too-few', members: validatorSlot.members, needed: validatorSlot.membersNeeded } : { kind: 'later' }
+  return validatorSlot.members < validatorSlot.membersNeeded
+    ? { kind: 'too-few', members: validatorSlot.members, needed: validatorSlot.membersNeeded }
+    : { kind: 'later' }
 }

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { recentEvents } from './recentEvents'
 
 const me = { publicKey: 'me', name: 'Moth-42' }
-const events = overrides => overrides.map((event, i) => ({ seq: i, at: i, height: i, hash: `h${i}`, agents: ['fern'], text: '', ...event }))
+const events = overrides =>
+  overrides.map((event, i) => ({ seq: i, at: i, height: i, hash: `h${i}`, agents: ['fern'], text: '', ...event }))
 const texts = overrides => recentEvents(events(overrides), me, { hash: 'head' }).map(({ text }) => text)
 
 describe('recent events near the headline', () => {

@@ -18,13 +18,18 @@ const MAX_RECENT_EVENTS = 3
  * @param events the node's events, oldest first
  * @param head the block that the headline describes, whose events are skipped
  */
-export function recentEvents(events: readonly EventView[], me: { publicKey: Hex; name: string }, head: Pick<BlockView, 'hash'> | null): RecentEvent[] {
+export function recentEvents(
+  events: readonly EventView[],
+  me: { publicKey: Hex; name: string },
+  head: Pick<BlockView, 'hash'> | null
+): RecentEvent[] {
   const listedAgents = new Set<Hex>()
   const recent: RecentEvent[] = []
   for (const event of events.toReversed()) {
     if (recent.length === MAX_RECENT_EVENTS) break
     const agent = event.agents[0]
-    const text = agent === undefined || listedAgents.has(agent) || event.hash === head?.hash ? null : textOf(event, agent, me)
+    const text =
+      agent === undefined || listedAgents.has(agent) || event.hash === head?.hash ? null : textOf(event, agent, me)
     if (text === null) continue
     listedAgents.add(agent!)
     recent.push({ seq: event.seq, at: event.at, text })
@@ -32,7 +37,11 @@ export function recentEvents(events: readonly EventView[], me: { publicKey: Hex;
   return recent
 }
 
-function textOf({ kind, text, height, aside }: EventView, agent: Hex, me: { publicKey: Hex; name: string }): string | null {
+function textOf(
+  { kind, text, height, aside }: EventView,
+  agent: Hex,
+  me: { publicKey: Hex; name: string }
+): string | null {
   if (agent === me.publicKey) return kind === 'won' ? liveText.wonBefore(height!) : null
   if (kind === 'joined' || kind === 'left') return text
   if (kind !== 'social' || aside === true) return null

@@ -69,10 +69,17 @@ export function liveNodes(agents: readonly AgentView[], peers: readonly PeerView
   const isCrowded = agents.length > RING_CROWD_THRESHOLD
   const order = (node: RingNode) => (node.mine ? 0 : node.online || !isCrowded ? 1 : 2)
   // An agent that has just joined appears on the chain only a block or two later.
-  const all = !status || agents.some(({ mine }) => mine) ? agents : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
+  const all =
+    !status || agents.some(({ mine }) => mine)
+      ? agents
+      : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
   return all
     .filter(
-      agent => agent.mine || agent.online || (agent.status !== 'left' && (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= HIDE_OFFLINE_AFTER_HEIGHTS))
+      agent =>
+        agent.mine ||
+        agent.online ||
+        (agent.status !== 'left' &&
+          (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= HIDE_OFFLINE_AFTER_HEIGHTS))
     )
     .map((agent): RingNode => {
       const peer = peerByKey.get(agent.publicKey)

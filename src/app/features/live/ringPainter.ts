@@ -38,7 +38,13 @@ export interface RingFrame {
 export const DOT_MARGIN_PX = 6
 
 /** Radius of a message's dot. Rare or large messages get bigger dots. */
-const DOT_RADIUS_PX: Record<MessagePulse['kind'], number> = { announce: 5, vote: 3, finalise: 3.5, tx: 2.5, certificate: 4 }
+const DOT_RADIUS_PX: Record<MessagePulse['kind'], number> = {
+  announce: 5,
+  vote: 3,
+  finalise: 3.5,
+  tx: 2.5,
+  certificate: 4
+}
 
 export function paintRing(canvas: HTMLCanvasElement, frame: RingFrame): void {
   const context = canvas.getContext('2d')
@@ -54,8 +60,18 @@ export function paintRing(canvas: HTMLCanvasElement, frame: RingFrame): void {
   for (const message of frame.inFlight) paintMessage(context, frame, message, lostColour)
 }
 
-function paintMessage(context: CanvasRenderingContext2D, { radius, now, isStatic }: RingFrame, message: InFlightMessage, lostColour: string): void {
-  const [x0, y0, x1, y1] = [message.from.x * radius, message.from.y * radius, message.to.x * radius, message.to.y * radius]
+function paintMessage(
+  context: CanvasRenderingContext2D,
+  { radius, now, isStatic }: RingFrame,
+  message: InFlightMessage,
+  lostColour: string
+): void {
+  const [x0, y0, x1, y1] = [
+    message.from.x * radius,
+    message.from.y * radius,
+    message.to.x * radius,
+    message.to.y * radius
+  ]
   const progress = isStatic ? 1 : Math.min(1, (now - message.startedAt) / message.ms)
   // A lost message stops halfway and is drawn as a cross.
   const reach = message.lost ? Math.min(progress, 0.5) : progress

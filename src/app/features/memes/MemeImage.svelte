@@ -4,7 +4,12 @@
   import { thumbnailOf, type PictureUse } from './thumbnails'
 
   /** Renders a meme as an image, with a text description for screen readers. */
-  let { id, content, caption = '', use = 'card' }: { id: string; content: MemeContentView; caption?: string; use?: PictureUse } = $props()
+  let {
+    id,
+    content,
+    caption = '',
+    use = 'card'
+  }: { id: string; content: MemeContentView; caption?: string; use?: PictureUse } = $props()
 
   function show(canvas: HTMLCanvasElement) {
     let isMounted = true

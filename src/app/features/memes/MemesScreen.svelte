@@ -27,7 +27,8 @@
     <p class="muted">{memeText.lead}</p>
   </div>
   <nav aria-label={memeText.tabs.label}>
-    {#each tabs as tab (tab.href)}<a href={tab.href} aria-current={tab.current ? 'page' : undefined}>{tab.text}</a>{/each}
+    {#each tabs as tab (tab.href)}<a href={tab.href} aria-current={tab.current ? 'page' : undefined}>{tab.text}</a
+      >{/each}
   </nav>
 </header>
 {#if route.view === 'studio'}

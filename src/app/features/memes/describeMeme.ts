@@ -18,7 +18,11 @@ export function describeMeme(content: MemeContentView): string {
   const { template, ground, layers } = content.picture
   const art = templateOf(template)
   const scene =
-    template === 0 ? describe.plainGround(PALETTE[ground]?.[0] ?? '') : art === null ? describe.unknownTemplate : describe.scene(art.name, art.scene)
+    template === 0
+      ? describe.plainGround(PALETTE[ground]?.[0] ?? '')
+      : art === null
+        ? describe.unknownTemplate
+        : describe.scene(art.name, art.scene)
   const strokes = layers.filter(({ kind }) => kind === 'stroke').length
   const layerNames = layers.filter(({ kind }) => kind !== 'stroke').map(layerName)
   return [scene, ...layerNames, ...(strokes > 0 ? [describe.strokes(strokes)] : [])].join('. ') + '.'

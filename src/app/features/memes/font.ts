@@ -9,7 +9,8 @@ import type { MemeContentView } from '../../../bridge/memes'
  * properties.
  */
 export const SANS = "'Roboto Variable', Roboto, Arial, 'Liberation Sans', sans-serif"
-export const MONO = "ui-monospace, 'SF Mono', 'Cascadia Mono', Menlo, Consolas, 'Liberation Mono', 'DejaVu Sans Mono', monospace"
+export const MONO =
+  "ui-monospace, 'SF Mono', 'Cascadia Mono', Menlo, Consolas, 'Liberation Mono', 'DejaVu Sans Mono', monospace"
 
 /** Returns all the text in a meme as one string. */
 export function textOf(content: MemeContentView): string {

@@ -88,9 +88,13 @@ function wrapText(context: Context, text: string, width: number): string[] {
  * Returns the width that a text centred at `x` can use without leaving the canvas, but at least 200
  * units.
  */
-const availableWidthAt = (x: number): number => Math.max(200, 2 * Math.min(Math.max(0, x), CANVAS_UNITS - Math.min(CANVAS_UNITS, x)) - 2 * MARGIN)
+const availableWidthAt = (x: number): number =>
+  Math.max(200, 2 * Math.min(Math.max(0, x), CANVAS_UNITS - Math.min(CANVAS_UNITS, x)) - 2 * MARGIN)
 
-function textLayout(context: Context, layer: TextLayer): { lines: string[]; width: number; height: number; available: number } {
+function textLayout(
+  context: Context,
+  layer: TextLayer
+): { lines: string[]; width: number; height: number; available: number } {
   context.font = fonts[layer.style](layer.size)
   const available = availableWidthAt(layer.x)
   const lines = wrapText(context, layer.text, available)
@@ -201,10 +205,16 @@ function paintPlain(context: Context, format: 'text' | 'ascii', text: string): v
     context.font = format === 'ascii' ? `600 ${size}px ${MONO}` : `700 ${size}px ${SANS}`
     const lines = format === 'ascii' ? text.split('\n') : wrapText(context, text, available)
     const width = Math.max(...lines.map(line => context.measureText(line).width))
-    if (size > 14 && (width > available || lines.length * size * LINE_HEIGHT > available || lines.length === MAX_TEXT_LINES)) continue
+    if (
+      size > 14 &&
+      (width > available || lines.length * size * LINE_HEIGHT > available || lines.length === MAX_TEXT_LINES)
+    )
+      continue
     context.textAlign = format === 'ascii' ? 'left' : 'center'
     const left = format === 'ascii' ? (CANVAS_UNITS - width) / 2 : CANVAS_UNITS / 2
-    lines.forEach((line, i) => context.fillText(line, left, CANVAS_UNITS / 2 + (i - (lines.length - 1) / 2) * size * LINE_HEIGHT))
+    lines.forEach((line, i) =>
+      context.fillText(line, left, CANVAS_UNITS / 2 + (i - (lines.length - 1) / 2) * size * LINE_HEIGHT)
+    )
     return
   }
 }
@@ -214,7 +224,12 @@ function paintPlain(context: Context, format: 'text' | 'ascii', text: string): v
  * @param side The side length of the canvas, in pixels.
  * @param backdrop A picture from the user's device that replaces the template.
  */
-export function paintMeme(context: Context, content: MemeContentView, side: number, backdrop: CanvasImageSource | null = null): void {
+export function paintMeme(
+  context: Context,
+  content: MemeContentView,
+  side: number,
+  backdrop: CanvasImageSource | null = null
+): void {
   context.save()
   context.setTransform(side / CANVAS_UNITS, 0, 0, side / CANVAS_UNITS, 0, 0)
   context.beginPath()
@@ -251,7 +266,12 @@ export function extentOf(context: Context, layer: MemeLayer): { x: number; y: nu
   const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)]
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)]
   const half = layer.size / 2
-  return { x: layer.x + (left + right) / 2, y: layer.y + (top + bottom) / 2, w: (right - left) / 2 + half, h: (bottom - top) / 2 + half }
+  return {
+    x: layer.x + (left + right) / 2,
+    y: layer.y + (top + bottom) / 2,
+    w: (right - left) / 2 + half,
+    h: (bottom - top) / 2 + half
+  }
 }
 
 /** Returns the index of the topmost layer at the given point, or -1 if there is none. */

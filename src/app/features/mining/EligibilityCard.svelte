@@ -15,13 +15,16 @@
 
 <section class="card" aria-label={m.checks.heading}>
   <h2>{m.checks.heading}</h2>
-  <p role="status" class={mining.eligible ? 'yes' : 'no'}>{mining.eligible ? m.checks.yes : `${m.checks.no} ${session.node.status?.reason ?? ''}`}</p>
+  <p role="status" class={mining.eligible ? 'yes' : 'no'}>
+    {mining.eligible ? m.checks.yes : `${m.checks.no} ${session.node.status?.reason ?? ''}`}
+  </p>
   <ul class="stack">
     {#each checks as { name, met } (name)}
       <li class:done={met}>
         <span class="mark" aria-hidden="true">{met ? '✓' : '✕'}</span>
         <span class="what"
-          ><strong>{m.checks.names[name]}</strong> <span class="visually-hidden">{met ? m.checks.met : m.checks.notMet}</span>
+          ><strong>{m.checks.names[name]}</strong>
+          <span class="visually-hidden">{met ? m.checks.met : m.checks.notMet}</span>
           <span class="muted">{m.checks.values[name](mining)}</span>
           {#if !met}<span class="below">{m.checks.todo[name]}</span>{/if}</span
         >

@@ -31,15 +31,24 @@
     {#if mining.current_winner !== null}
       <Field name={m.backups}
         >{#if mining.backups.length === 0}<span class="muted">{m.noBackups}</span>{:else}<ol>
-            {#each mining.backups as key (key)}<li><AgentLabel publicKey={key} name={nameOf(key)} mine={key === mining.my_node_id} /></li>{/each}
+            {#each mining.backups as key (key)}<li>
+                <AgentLabel publicKey={key} name={nameOf(key)} mine={key === mining.my_node_id} />
+              </li>{/each}
           </ol>{/if}</Field
       >
       <Field name={m.mine} value={m.myPlace(mining.my_slot)} />
     {/if}
     <Field name={m.countdown}
       ><span class="told"
-        ><span class="time">{remainingMs === null ? m.noTurn : remainingMs > 0 ? m.turnIn(remainingMs, mining.my_slot === 0) : m.turnNow(mining.my_slot === 0)}</span>
-        {#if remainingMs !== null && !mining.eligible}<span class="below muted small">{mining.failing_checks.length > 0 ? m.mayNot : m.lastResort}</span
+        ><span class="time"
+          >{remainingMs === null
+            ? m.noTurn
+            : remainingMs > 0
+              ? m.turnIn(remainingMs, mining.my_slot === 0)
+              : m.turnNow(mining.my_slot === 0)}</span
+        >
+        {#if remainingMs !== null && !mining.eligible}<span class="below muted small"
+            >{mining.failing_checks.length > 0 ? m.mayNot : m.lastResort}</span
           >{/if}</span
       ></Field
     >

@@ -30,7 +30,9 @@
           <td><a href={blockHref(height)}>#{height}</a></td>
           <td>{m.backup(claim.slot_idx)}</td>
           <td
-            >{m.claims.outcomes[claim.status]}{#if claim.reason !== null}<span class="muted small">{` (${claim.reason})`}</span>{/if}</td
+            >{m.claims.outcomes[claim.status]}{#if claim.reason !== null}<span class="muted small"
+                >{` (${claim.reason})`}</span
+              >{/if}</td
           >
         </tr>
       {/each}

@@ -55,18 +55,30 @@
           <li>
             <p><strong>{s.name(plot)}</strong> <span class="muted state">{s.state(plot, next)}</span></p>
             {#if plot.state === 'making' || plot.state === 'waiting'}<Bar share={plot.made / plot.parts} />{/if}
-            {#if plot.answerMs !== null && plot.computeMs !== null}<p class="muted small">{s.worth(plot.answerMs, plot.computeMs)}</p>{/if}
+            {#if plot.answerMs !== null && plot.computeMs !== null}<p class="muted small">
+                {s.worth(plot.answerMs, plot.computeMs)}
+              </p>{/if}
             {#if plot.record !== null}<p class="muted small">{plot.record}</p>{/if}
             {#if plot.mended > 0}<p class="muted small">{s.repaired(plot.mended)}</p>{/if}
             <div class="actions">
-              {#if plot.state === 'making'}<button class="button" type="button" onclick={() => sendCommand({ kind: 'pause' })}>{s.pause}</button>{/if}
-              {#if plot.state === 'waiting'}<button class="button" type="button" onclick={() => sendCommand({ kind: 'resume', plot: plot.name })}>{s.resume}</button
+              {#if plot.state === 'making'}<button
+                  class="button"
+                  type="button"
+                  onclick={() => sendCommand({ kind: 'pause' })}>{s.pause}</button
+                >{/if}
+              {#if plot.state === 'waiting'}<button
+                  class="button"
+                  type="button"
+                  onclick={() => sendCommand({ kind: 'resume', plot: plot.name })}>{s.resume}</button
                 >{/if}
               {#if plotToRemove === plot.name}
                 <button class="button danger" type="button" onclick={() => remove(plot.name)}>{s.removeSure}</button>
                 <button class="button" type="button" onclick={() => (plotToRemove = null)}>{s.keep}</button>
               {:else}
-                {#if plot.state === 'whole'}<button class="button" type="button" onclick={() => sendCommand({ kind: 'check', plot: plot.name })}>{s.check}</button
+                {#if plot.state === 'whole'}<button
+                    class="button"
+                    type="button"
+                    onclick={() => sendCommand({ kind: 'check', plot: plot.name })}>{s.check}</button
                   >{/if}
                 <button class="button" type="button" onclick={() => (plotToRemove = plot.name)}>{s.remove}</button>
               {/if}
@@ -74,7 +86,10 @@
           </li>
         {/each}
       </ul>
-      {#if view.challenges > 0}<p class="muted small">{s.counts(view)} {view.best.length > 0 ? s.best(view.best) : ''}</p>{/if}
+      {#if view.challenges > 0}<p class="muted small">
+          {s.counts(view)}
+          {view.best.length > 0 ? s.best(view.best) : ''}
+        </p>{/if}
       {#if view.cardTimes !== null}<p class="muted small">{s.card(view.cardTimes)}</p>{/if}
     {/if}
     <div class="choices">

@@ -23,7 +23,9 @@
   const shares = $derived(winShares(wins, view.agents))
   const maxBlocks = $derived(Math.max(1, ...shares.map(({ blocks }) => blocks)))
   const odds = $derived(oddsOf(mining, wins, view.status?.room.blockIntervalMs ?? 0))
-  const ranks = $derived(mining.winning_slots.map((count, rank) => ({ rank, count })).filter(({ rank, count }) => rank === 0 || count > 0))
+  const ranks = $derived(
+    mining.winning_slots.map((count, rank) => ({ rank, count })).filter(({ rank, count }) => rank === 0 || count > 0)
+  )
   const maxWinsPerRank = $derived(Math.max(1, ...mining.winning_slots))
 </script>
 
@@ -35,8 +37,13 @@
     <ol class="strip" aria-label={m.history.strip(wins.length)}>
       {#each wins as win (win.hash)}
         <li>
-          <a href={blockHref(win.height)} class:mine={win.proposer === mining.my_node_id} title={m.history.win(win.height, win.proposerName, win.rank)}
-            ><Avatar publicKey={win.proposer} /><span class="visually-hidden">{m.history.win(win.height, win.proposerName, win.rank)}</span></a
+          <a
+            href={blockHref(win.height)}
+            class:mine={win.proposer === mining.my_node_id}
+            title={m.history.win(win.height, win.proposerName, win.rank)}
+            ><Avatar publicKey={win.proposer} /><span class="visually-hidden"
+              >{m.history.win(win.height, win.proposerName, win.rank)}</span
+            ></a
           >
         </li>
       {/each}
@@ -60,24 +67,34 @@
             <tr>
               <th scope="row"><AgentLabel publicKey={share.publicKey} name={share.name} mine={share.mine} /></th>
               <td
-                ><span class="bar" style:--part={share.blocks / maxBlocks}></span> <span class="count">{share.blocks}</span>
+                ><span class="bar" style:--part={share.blocks / maxBlocks}></span>
+                <span class="count">{share.blocks}</span>
                 <span class="muted small">{percent(share.percent * 10)}</span></td
               >
               <td class="wide number">{share.blocksFinal}</td>
-              <td class="number">{formatAmount(share.balance)}<ProofLink subject={`agent/${share.publicKey}`} what={proofLinkText.balanceOf(share.name)} /></td>
+              <td class="number"
+                >{formatAmount(share.balance)}<ProofLink
+                  subject={`agent/${share.publicKey}`}
+                  what={proofLinkText.balanceOf(share.name)}
+                /></td
+              >
             </tr>
           {/each}
         </tbody>
       </table>
     </HorizontalScroll>
-    {#if mining.eligible_pool_size > 0}<p class="muted small">{m.history.fair} {percent(1000 / mining.eligible_pool_size)}.</p>{/if}
+    {#if mining.eligible_pool_size > 0}<p class="muted small">
+        {m.history.fair}
+        {percent(1000 / mining.eligible_pool_size)}.
+      </p>{/if}
     <h3>{m.history.ranks}</h3>
     <ul class="ranks">
       {#each ranks as { rank, count } (rank)}
         <li>
-          <span>{m.history.rank(rank, rank === mining.winning_slots.length - 1)}</span><span class="bar" style:--part={count / maxWinsPerRank}></span><span
-            class="count">{count}</span
-          >
+          <span>{m.history.rank(rank, rank === mining.winning_slots.length - 1)}</span><span
+            class="bar"
+            style:--part={count / maxWinsPerRank}
+          ></span><span class="count">{count}</span>
         </li>
       {/each}
     </ul>

@@ -21,7 +21,8 @@ const block = (height: number, proposer: string, change: Partial<BlockView> = {}
 })
 
 /** Builds a chain of heights 1 to n with these proposers. */
-const chainOf = (proposers: readonly string[]): BlockView[] => proposers.map((proposer, i) => block(i + 1, proposer, { hash: `h${i + 1}`, parent: `h${i}` }))
+const chainOf = (proposers: readonly string[]): BlockView[] =>
+  proposers.map((proposer, i) => block(i + 1, proposer, { hash: `h${i + 1}`, parent: `h${i}` }))
 
 const agent = (publicKey: string, change: Partial<AgentView> = {}): AgentView => ({
   publicKey,
@@ -68,7 +69,11 @@ const mining = (change: Partial<MiningStatus> = {}): MiningStatus => ({
 describe('winnersOf', () => {
   it('returns the head’s chain oldest first, without proposed or stale blocks', () => {
     const chain = chainOf(['a', 'b', 'a'])
-    const blocks = [...chain, block(2, 'c', { status: 'stale', parent: 'h1' }), block(4, 'b', { hash: 'h4', parent: 'h3', status: 'proposed' })]
+    const blocks = [
+      ...chain,
+      block(2, 'c', { status: 'stale', parent: 'h1' }),
+      block(4, 'b', { hash: 'h4', parent: 'h3', status: 'proposed' })
+    ]
     expect(winnersOf({ headHash: 'h4', blocks }).map(({ height, proposer }) => [height, proposer])).toEqual([
       [1, 'a'],
       [2, 'b'],
@@ -100,13 +105,23 @@ describe('winShares', () => {
 })
 
 describe('oddsOf', () => {
-  const wins = (proposers: readonly string[]) => winnersOf({ headHash: `h${proposers.length}`, blocks: chainOf(proposers) })
+  const wins = (proposers: readonly string[]) =>
+    winnersOf({ headHash: `h${proposers.length}`, blocks: chainOf(proposers) })
 
   it('returns the pool size, the average wait and the probability of the current wait', () => {
-    expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({ pool: 4, everyBlocks: 4, everyMs: 8000, blocksSinceWin: 3, waitProbabilityPercent: 42 })
+    expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({
+      pool: 4,
+      everyBlocks: 4,
+      everyMs: 8000,
+      blocksSinceWin: 3,
+      waitProbabilityPercent: 42
+    })
     expect(oddsOf(mining(), wins(['a', 'a']), 2000)).toMatchObject({ blocksSinceWin: 2, waitProbabilityPercent: 56 })
     expect(oddsOf(mining(), wins(['a', 'b']), 2000)).toMatchObject({ blocksSinceWin: 0, waitProbabilityPercent: 100 })
-    expect(oddsOf(mining({ eligible_pool_size: 1 }), wins(['b']), 2000)).toMatchObject({ everyBlocks: 1, blocksSinceWin: 0 })
+    expect(oddsOf(mining({ eligible_pool_size: 1 }), wins(['b']), 2000)).toMatchObject({
+      everyBlocks: 1,
+      blocksSinceWin: 0
+    })
   })
 
   it('returns null for a node outside the pool', () => {
@@ -148,11 +163,14 @@ describe('diagnoseDelivery', () => {
 
   it('reports nothing while most turns succeed, and the likeliest causes when most fail', () => {
     const lost = mining({ recent_claims: [claim('lost'), claim('failed'), claim('accepted')] })
-    expect(diagnoseDelivery(mining({ recent_claims: [claim('accepted'), claim('accepted'), claim('lost')] }), [], [])).toEqual([])
+    expect(
+      diagnoseDelivery(mining({ recent_claims: [claim('accepted'), claim('accepted'), claim('lost')] }), [], [])
+    ).toEqual([])
     expect(diagnoseDelivery(mining(), [], [])).toEqual([])
     expect(diagnoseDelivery({ ...lost, ready_peers: 0 }, [], [{ state: 'failed' }])).toEqual(['no-peers', 'no-relay'])
     expect(diagnoseDelivery(lost, [{ transport: 'relay' }], [{ state: 'connected' }])).toEqual(['no-direct-link'])
     expect(diagnoseDelivery(lost, [{ transport: 'webrtc' }], [])).toEqual(['lost-turns'])
-    for (const cause of ['no-peers', 'no-direct-link', 'no-relay', 'lost-turns'] as const) expect(miningText.claims.undelivered[cause]).toMatch(/\.$/)
+    for (const cause of ['no-peers', 'no-direct-link', 'no-relay', 'lost-turns'] as const)
+      expect(miningText.claims.undelivered[cause]).toMatch(/\.$/)
   })
 })

@@ -41,7 +41,15 @@ export function winShares(wins: readonly Win[], agents: readonly AgentView[]): W
     .filter(({ publicKey, status }) => won.has(publicKey) || status === 'active')
     .map(({ publicKey, name, mine, blocksFinal, balance }) => {
       const blocks = won.get(publicKey) ?? 0
-      return { publicKey, name, mine, blocks, percent: wins.length === 0 ? 0 : Math.round((100 * blocks) / wins.length), blocksFinal, balance }
+      return {
+        publicKey,
+        name,
+        mine,
+        blocks,
+        percent: wins.length === 0 ? 0 : Math.round((100 * blocks) / wins.length),
+        blocksFinal,
+        balance
+      }
     })
     .sort((a, b) => b.blocks - a.blocks || (a.name < b.name ? -1 : 1))
 }
@@ -59,7 +67,11 @@ export interface Odds {
 }
 
 /** @returns null while this node is not in the pool and therefore cannot win */
-export function oddsOf({ in_pool, eligible_pool_size, my_node_id }: MiningStatus, wins: readonly Win[], blockIntervalMs: number): Odds | null {
+export function oddsOf(
+  { in_pool, eligible_pool_size, my_node_id }: MiningStatus,
+  wins: readonly Win[],
+  blockIntervalMs: number
+): Odds | null {
   if (!in_pool || eligible_pool_size === 0) return null
   const last = wins.findLastIndex(({ proposer }) => proposer === my_node_id)
   const blocksSinceWin = wins.length - 1 - last

@@ -58,7 +58,11 @@
   }
 </script>
 
-<form class="stack" onsubmit={event => (event.preventDefault(), send(actions.find(each => !each.disabled)?.kind))} novalidate>
+<form
+  class="stack"
+  onsubmit={event => (event.preventDefault(), send(actions.find(each => !each.disabled)?.kind))}
+  novalidate
+>
   {@render children?.(`${id}-error`)}
   <label for="{id}-amount">{nodeText.transferAmount}</label>
   <div class="row actions">

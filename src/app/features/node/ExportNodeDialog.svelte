@@ -42,11 +42,23 @@
     {#if withKey}
       <p class="caution">{s.withKeyWarning}</p>
       <label for="node-passphrase">{s.passphrase}</label>
-      <input id="node-passphrase" type="password" autocomplete="new-password" bind:value={passphrase} aria-describedby="node-passphrase-note" />
+      <input
+        id="node-passphrase"
+        type="password"
+        autocomplete="new-password"
+        bind:value={passphrase}
+        aria-describedby="node-passphrase-note"
+      />
       <p id="node-passphrase-note" class="muted small">{s.passphraseNote}</p>
       {#if passphrase !== ''}
         <label for="node-passphrase-again">{s.passphraseAgain}</label>
-        <input id="node-passphrase-again" type="password" autocomplete="new-password" bind:value={repeatedPassphrase} required />
+        <input
+          id="node-passphrase-again"
+          type="password"
+          autocomplete="new-password"
+          bind:value={repeatedPassphrase}
+          required
+        />
       {/if}
     {/if}
     <p class="error" role="alert">{error}</p>

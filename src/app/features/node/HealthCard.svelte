@@ -25,11 +25,17 @@
       <Field name={nodeText.health.gap} value={nodeText.health.gapValue(info.worstGapMs, clock.worstGapMs)} />
       <Field name={nodeText.health.dataPath} value={nodeText.health.dataPaths[info.dataPath]} />
       <Field name={nodeText.health.connections} value={String(info.peerConnectionsMade)} />
-      <Field name={nodeText.health.verdicts} value={nodeText.health.verdictsValue(info.verdicts.accept, info.verdicts.ignore, info.verdicts.reject)} />
+      <Field
+        name={nodeText.health.verdicts}
+        value={nodeText.health.verdictsValue(info.verdicts.accept, info.verdicts.ignore, info.verdicts.reject)}
+      />
       <Field name={nodeText.health.sent} value={sent} />
       <Field name={nodeText.health.signatures} value={nodeText.health.signaturesValue(info.signatures)} />
       {#if info.light}<Field name={nodeText.health.light} value={nodeText.health.lightValue(info.light)} />{/if}
-      {#if reasons.length > 0}<Field name={nodeText.health.reasons} value={reasons.map(([code, n]) => `${code} ${n}`).join(', ')} />{/if}
+      {#if reasons.length > 0}<Field
+          name={nodeText.health.reasons}
+          value={reasons.map(([code, n]) => `${code} ${n}`).join(', ')}
+        />{/if}
       <Field name={nodeText.health.network} value={status.networkId} copy />
       <Field name={nodeText.health.version} value={status.version} />
     </dl>

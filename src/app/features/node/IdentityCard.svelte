@@ -36,13 +36,17 @@
       <Field name={nodeText.name}><AgentLabel publicKey={status.publicKey} name={status.name} /></Field>
       <Field name={nodeText.agentId} value={status.agentId} copy />
       <Field name={t.publicKey} value={status.publicKey} copy />
-      {#if me}<Field name={nodeText.balance}>{formatAmount(me.balance)}<ProofLink subject={`agent/${me.publicKey}`} what={proofLinkText.balance} /></Field>{/if}
+      {#if me}<Field name={nodeText.balance}
+          >{formatAmount(me.balance)}<ProofLink subject={`agent/${me.publicKey}`} what={proofLinkText.balance} /></Field
+        >{/if}
       <Field name={nodeText.peerId} value={status.peerId} copy />
       {#if protection !== null}<Field name={keyLockText.field} value={keyLockText.state[protection]} />{/if}
     </dl>
     <div class="actions">
       <button class="button" type="button" onclick={exportKey}>{nodeText.exportKey}</button>
-      <button class="button" type="button" onclick={() => (isImportDialogOpen = true)} aria-haspopup="dialog">{nodeText.importKey}</button>
+      <button class="button" type="button" onclick={() => (isImportDialogOpen = true)} aria-haspopup="dialog"
+        >{nodeText.importKey}</button
+      >
       {#if protection === 'open' || protection === 'passphrase'}
         <button class="button" type="button" onclick={() => (isPassphraseDialogOpen = true)} aria-haspopup="dialog"
           >{protection === 'open' ? keyLockText.protect : keyLockText.change}</button

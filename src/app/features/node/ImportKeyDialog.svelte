@@ -31,7 +31,8 @@
     // imported.
     text = ''
     const content = file.size > MAX_KEY_TEXT_LENGTH ? null : decodeTextFile(await file.arrayBuffer())
-    error = file.size > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : content === null ? notUnicodeMessage(file.name) : ''
+    error =
+      file.size > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : content === null ? notUnicodeMessage(file.name) : ''
     text = content ?? ''
   }
   async function replaceKey(event: SubmitEvent) {
@@ -61,7 +62,15 @@
     <form class="stack" onsubmit={replaceKey}>
       <p>{nodeText.importNote}</p>
       <label for="key-text">{nodeText.importText}</label>
-      <textarea id="key-text" class="mono" rows="5" bind:value={text} required spellcheck="false" autocomplete="off" aria-describedby="key-error"></textarea>
+      <textarea
+        id="key-text"
+        class="mono"
+        rows="5"
+        bind:value={text}
+        required
+        spellcheck="false"
+        autocomplete="off"
+        aria-describedby="key-error"></textarea>
       <label for="key-file">{nodeText.importFile}</label>
       <input id="key-file" type="file" accept=".json,application/json,text/plain" onchange={readFile} />
       <p id="key-error" class="error" role="alert">{error}</p>

@@ -47,7 +47,10 @@
         {#if status && status.finalHeight > 0}<ProofLink subject="head" what={proofLinkText.head} />{/if}
       </p>
       {#if me}<p>
-          {roleText.balance}: <strong>{formatAmount(me.balance)}</strong><ProofLink subject={`agent/${me.publicKey}`} what={proofLinkText.balance} />
+          {roleText.balance}: <strong>{formatAmount(me.balance)}</strong><ProofLink
+            subject={`agent/${me.publicKey}`}
+            what={proofLinkText.balance}
+          />
         </p>{/if}
       {#if status?.reasonCode === 'fork'}
         <p role="alert"><strong>{forkText.alarm}</strong></p>

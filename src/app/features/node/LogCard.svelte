@@ -59,7 +59,10 @@
   <div class="lines" role="group" aria-label={nodeText.sections.log} tabindex="0">
     <ol class="mono" translate="no">
       {#each shown as line, i (`${line.at}/${i}`)}
-        <li class={line.level}><span class="muted">{clockTime(line.at)}</span> <strong>{line.level}</strong> {line.scope}: {line.text}</li>
+        <li class={line.level}>
+          <span class="muted">{clockTime(line.at)}</span> <strong>{line.level}</strong>
+          {line.scope}: {line.text}
+        </li>
       {:else}
         <li class="muted">{nodeText.logEmpty}</li>
       {/each}

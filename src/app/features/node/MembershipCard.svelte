@@ -12,7 +12,9 @@
   const { session } = useApp()
   const status = $derived(session.node.status)
   const me = $derived(session.node.me)
-  const votingStatus = $derived(!status || status.validator ? nodeText.validator : voteText(status, me, session.node.agents))
+  const votingStatus = $derived(
+    !status || status.validator ? nodeText.validator : voteText(status, me, session.node.agents)
+  )
   const requiresOptIn = $derived(status?.room.producersAsk === true)
   const AVAILABILITIES = ['active', 'inactive', 'maintenance'] as const
   type Availability = (typeof AVAILABILITIES)[number]
@@ -27,11 +29,21 @@
 
 <section class="card" aria-label={nodeText.sections.membership}>
   <h2>{nodeText.sections.membership}</h2>
-  <p>{!me ? nodeText.membership.unknown : me.status === 'active' && requiresOptIn && !me.producer ? nodeText.membership.resting : nodeText.membership[me.status]}</p>
+  <p>
+    {!me
+      ? nodeText.membership.unknown
+      : me.status === 'active' && requiresOptIn && !me.producer
+        ? nodeText.membership.resting
+        : nodeText.membership[me.status]}
+  </p>
   {#if me?.status === 'active'}<p class="muted">{votingStatus}</p>{/if}
   {#if me?.status === 'active' && requiresOptIn}
     <label class="check"
-      ><input type="checkbox" checked={me.producer} onchange={event => submit(nodeText.produce, { kind: 'produce', on: event.currentTarget.checked })} />
+      ><input
+        type="checkbox"
+        checked={me.producer}
+        onchange={event => submit(nodeText.produce, { kind: 'produce', on: event.currentTarget.checked })}
+      />
       {nodeText.produce}</label
     >
     <p class="muted small">{nodeText.produceNote}</p>
@@ -39,17 +51,31 @@
   {#if availability !== undefined}
     <label class="check"
       >{nodeText.availability}
-      <select value={availability} onchange={event => submit(nodeText.availability, { kind: 'profile', status: event.currentTarget.value as Availability })}>
+      <select
+        value={availability}
+        onchange={event =>
+          submit(nodeText.availability, { kind: 'profile', status: event.currentTarget.value as Availability })}
+      >
         {#each AVAILABILITIES as each (each)}<option value={each}>{nodeText.availabilityChoice[each]}</option>{/each}
       </select></label
     >
     <p class="muted small">{nodeText.availabilityNote}</p>
   {/if}
   {#if me?.status === 'active'}
-    <p><button class="button" type="button" onclick={() => submit(nodeText.leave, { kind: 'leave' })}>{nodeText.leave}</button></p>
+    <p>
+      <button class="button" type="button" onclick={() => submit(nodeText.leave, { kind: 'leave' })}
+        >{nodeText.leave}</button
+      >
+    </p>
     <p class="muted small">{nodeText.leaveNote}</p>
   {:else if availability === undefined && me?.status !== 'penalised' && status && (me || status.room.membership !== 'invited')}
-    <p><button class="button" type="button" onclick={() => submit(nodeText.rejoin, { kind: 'register', name: status.name })}>{nodeText.rejoin}</button></p>
+    <p>
+      <button
+        class="button"
+        type="button"
+        onclick={() => submit(nodeText.rejoin, { kind: 'register', name: status.name })}>{nodeText.rejoin}</button
+      >
+    </p>
   {/if}
   <p role="status">{statusMessage}</p>
 </section>

@@ -30,7 +30,8 @@
 {#if session.live}
   <div class="cards spaced" style:--second="1.15fr">
     <div class="column">
-      <IdentityCard /><RoleCard /><MembershipCard /><TransferCard />{#if usesDeposits}<DepositCard />{/if}<TestnetCard />
+      <IdentityCard /><RoleCard /><MembershipCard /><TransferCard />{#if usesDeposits}<DepositCard />{/if}<TestnetCard
+      />
     </div>
     <div class="column"><RoomCard /><PeersCard /><TransportsCard /><StorageCard /></div>
     <div class="column wide"><MissingFeaturesCard /><HealthCard /><LogCard /><StopOrEraseCard /></div>
@@ -39,7 +40,11 @@
   <p>{nodeText.notYet}</p>
   <div class="start"><JoinPanel /></div>
   <div class="cards spaced"><div class="column wide"><RoleCard /><TransportsCard /><TestnetCard /></div></div>
-  <p><button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog">{storageText.importNode}</button></p>
+  <p>
+    <button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog"
+      >{storageText.importNode}</button
+    >
+  </p>
   {#if importing}<ImportNodeDialog onclose={() => (importing = false)} />{/if}
 {/if}
 

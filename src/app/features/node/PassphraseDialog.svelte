@@ -37,10 +37,24 @@
     <p class="caution">{k.lost}</p>
     {#if isLocked}
       <label for="key-current">{k.current}</label>
-      <input id="key-current" type="password" autocomplete="current-password" bind:value={current} required aria-describedby="key-lock-error" />
+      <input
+        id="key-current"
+        type="password"
+        autocomplete="current-password"
+        bind:value={current}
+        required
+        aria-describedby="key-lock-error"
+      />
     {/if}
     <label for="key-next">{k.next}</label>
-    <input id="key-next" type="password" autocomplete="new-password" bind:value={next} required aria-describedby="key-next-note key-lock-error" />
+    <input
+      id="key-next"
+      type="password"
+      autocomplete="new-password"
+      bind:value={next}
+      required
+      aria-describedby="key-next-note key-lock-error"
+    />
     <p id="key-next-note" class="muted small">{k.note}</p>
     <label for="key-again">{k.again}</label>
     <input id="key-again" type="password" autocomplete="new-password" bind:value={repeated} required />
@@ -48,7 +62,12 @@
     <p id="key-lock-error" class="error" role="alert">{error}</p>
     <div class="actions">
       <button class="button primary" type="submit" disabled={working}>{working ? k.saving : k.save}</button>
-      {#if isLocked}<button class="button danger" type="button" disabled={working || current === ''} onclick={() => change(null)}>{k.open}</button>{/if}
+      {#if isLocked}<button
+          class="button danger"
+          type="button"
+          disabled={working || current === ''}
+          onclick={() => change(null)}>{k.open}</button
+        >{/if}
       <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
     </div>
   </form>

@@ -24,9 +24,12 @@
   const peers = $derived(session.node.peers)
   const cut = $derived(peers.filter(p => p.cut).map(p => p.peerId))
   const count = (transports: PeerView['transport'][]) => peers.filter(p => transports.includes(p.transport)).length
-  const usedTransports = $derived((['webrtc', 'tab', 'websocket', 'relayed'] as const).filter(transport => count([transport]) > 0))
+  const usedTransports = $derived(
+    (['webrtc', 'tab', 'websocket', 'relayed'] as const).filter(transport => count([transport]) > 0)
+  )
 
-  const toggle = (peer: PeerView) => session.tab.cut(peer.cut ? cut.filter(id => id !== peer.peerId) : [...cut, peer.peerId])
+  const toggle = (peer: PeerView) =>
+    session.tab.cut(peer.cut ? cut.filter(id => id !== peer.peerId) : [...cut, peer.peerId])
 </script>
 
 <section class="card" aria-label={nodeText.sections.peers}>
@@ -41,18 +44,22 @@
       <table>
         <thead
           ><tr
-            ><th scope="col">{nodeText.peer.name}</th><th scope="col">{nodeText.peer.transport}</th><th scope="col">{nodeText.peer.final}</th><th
-              scope="col"
-              class="wide">{nodeText.peer.since}</th
-            ><th scope="col"><span class="visually-hidden">{nodeText.peer.action}</span></th></tr
+            ><th scope="col">{nodeText.peer.name}</th><th scope="col">{nodeText.peer.transport}</th><th scope="col"
+              >{nodeText.peer.final}</th
+            ><th scope="col" class="wide">{nodeText.peer.since}</th><th scope="col"
+              ><span class="visually-hidden">{nodeText.peer.action}</span></th
+            ></tr
           ></thead
         >
         <tbody>
           {#each peers.slice(0, MAX_PEERS_SHOWN) as peer (peer.peerId)}
             <tr class={{ cut: peer.cut }}>
               <td
-                >{#if peer.publicKey !== null}<AgentLabel publicKey={peer.publicKey} name={peer.name ?? shortHash(peer.publicKey)} />{:else}{peer.name ??
-                    nodeText.unknownPeer}{/if}<br /><code class="muted small" title={peer.peerId}>…{peer.peerId.slice(-8)}</code
+                >{#if peer.publicKey !== null}<AgentLabel
+                    publicKey={peer.publicKey}
+                    name={peer.name ?? shortHash(peer.publicKey)}
+                  />{:else}{peer.name ?? nodeText.unknownPeer}{/if}<br /><code class="muted small" title={peer.peerId}
+                  >…{peer.peerId.slice(-8)}</code
                 >{#if peer.publicKey !== null && peer.name !== null}<ProofLink
                     subject={`agent/${peer.publicKey}`}
                     what={proofLinkText.agent(peer.name)}
@@ -82,9 +89,14 @@
         </div>{/each}
     </dl>
     <div class="actions">
-      {#if cut.length < peers.length}<button class="button" type="button" onclick={() => session.tab.cut(peers.map(p => p.peerId))}>{nodeText.cutAll}</button
+      {#if cut.length < peers.length}<button
+          class="button"
+          type="button"
+          onclick={() => session.tab.cut(peers.map(p => p.peerId))}>{nodeText.cutAll}</button
         >{/if}
-      {#if cut.length > 0}<button class="button primary" type="button" onclick={() => session.tab.cut([])}>{nodeText.heal}</button>{/if}
+      {#if cut.length > 0}<button class="button primary" type="button" onclick={() => session.tab.cut([])}
+          >{nodeText.heal}</button
+        >{/if}
     </div>
   {/if}
 </section>

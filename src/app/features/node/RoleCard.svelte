@@ -13,7 +13,10 @@
   <p>{light ? roleText.lightText : roleText.fullText}</p>
   {#if session.live && session.tab.key.protection !== null}<p>{keyLockText.role[session.tab.key.protection]}</p>{/if}
   <p>
-    <button class={['button', light && 'primary']} type="button" onclick={() => session.tab.changeRole(light ? 'full' : 'light')}
+    <button
+      class={['button', light && 'primary']}
+      type="button"
+      onclick={() => session.tab.changeRole(light ? 'full' : 'light')}
       >{light ? roleText.become : roleText.becomeLight}</button
     >
   </p>

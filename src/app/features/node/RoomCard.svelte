@@ -19,7 +19,13 @@
   const status = $derived(session.node.status)
   const room = $derived(status?.room ?? null)
   const authority = $derived(room?.authority ?? null)
-  const authorityPowers = $derived(authority === null ? roomText.card.noAuthorityNote : room?.membership === 'invited' ? roomText.card.mayInvite : roomText.card.may)
+  const authorityPowers = $derived(
+    authority === null
+      ? roomText.card.noAuthorityNote
+      : room?.membership === 'invited'
+        ? roomText.card.mayInvite
+        : roomText.card.may
+  )
   const stalled = $derived(status !== null && (status.paused !== null || isQuorumLost(status)))
 </script>
 
@@ -27,30 +33,45 @@
   <h2>{roomText.card.heading}</h2>
   {#if status && room}
     {@const [mode, behaviour, tolerance] =
-      room.leakAfter === null ? roomText.card.recoveries[room.recovery] : roomText.card.leak(room.leakAfter, room.blockIntervalMs)}
+      room.leakAfter === null
+        ? roomText.card.recoveries[room.recovery]
+        : roomText.card.leak(room.leakAfter, room.blockIntervalMs)}
     {#if room.scheduled}
       <p class="scheduled" role="status">
-        {roomText.card.scheduled(familyName(room.scheduled.family), room.scheduled.fromHeight, blocksUntil(room.scheduled.fromHeight, status))}
+        {roomText.card.scheduled(
+          familyName(room.scheduled.family),
+          room.scheduled.fromHeight,
+          blocksUntil(room.scheduled.fromHeight, status)
+        )}
       </p>
     {/if}
     <dl>
       {#if room.name !== ''}<Field name={roomText.card.name} value={room.name} />{/if}
       <Field name={roomText.card.family}
-        ><span class="told">{rulesName(status, room.families)} <span class="below muted small">{familyText(status).rule}</span></span></Field
+        ><span class="told"
+          >{rulesName(status, room.families)} <span class="below muted small">{familyText(status).rule}</span></span
+        ></Field
       >
       <Field name={roomText.card.pace} value={roomText.card.paceValue(room.blockIntervalMs)} />
       <Field name={roomText.card.membership}
         ><span class="told"
-          >{roomText.card.memberships[room.membership][0]} <span class="below muted small">{roomText.card.memberships[room.membership][1]}</span></span
+          >{roomText.card.memberships[room.membership][0]}
+          <span class="below muted small">{roomText.card.memberships[room.membership][1]}</span></span
         ></Field
       >
       <Field name={roomText.card.authority}
         ><span class="told"
-          >{#if authority}<AgentLabel publicKey={authority.publicKey} name={authority.name} mine={authority.mine} />{:else}{roomText.card.noAuthority}{/if}
+          >{#if authority}<AgentLabel
+              publicKey={authority.publicKey}
+              name={authority.name}
+              mine={authority.mine}
+            />{:else}{roomText.card.noAuthority}{/if}
           <span class="below muted small">{authorityPowers}</span></span
         ></Field
       >
-      <Field name={roomText.card.recovery}><span class="told">{mode} <span class="below muted small">{behaviour}</span></span></Field>
+      <Field name={roomText.card.recovery}
+        ><span class="told">{mode} <span class="below muted small">{behaviour}</span></span></Field
+      >
       <Field name={roomText.card.tolerance}
         ><span class="told"
           >{tolerance}
@@ -59,23 +80,35 @@
       >
       {#if authority}
         <Field name={roomText.card.forced}
-          ><span class="told">{roomText.card.forcedTolerance} <span class="below muted small">{roomText.card.trusted}</span></span></Field
+          ><span class="told"
+            >{roomText.card.forcedTolerance} <span class="below muted small">{roomText.card.trusted}</span></span
+          ></Field
         >
       {/if}
     </dl>
     {#if room.membership === 'invited' && !session.node.me}
       <p>
-        {stepsText.uninvited(authority?.name ?? roomText.card.noAuthority)} <code>{shortHash(status.publicKey, 16)}</code>
+        {stepsText.uninvited(authority?.name ?? roomText.card.noAuthority)}
+        <code>{shortHash(status.publicKey, 16)}</code>
         <CopyButton text={status.publicKey} what={t.publicKey} />
       </p>
     {/if}
     {#if authority?.mine}
       <div class="actions">
-        {#if stalled}<button class="button" type="button" onclick={() => (overlay.open = 'reanchor')} aria-haspopup="dialog">{pauseText.restart.open}</button
+        {#if stalled}<button
+            class="button"
+            type="button"
+            onclick={() => (overlay.open = 'reanchor')}
+            aria-haspopup="dialog">{pauseText.restart.open}</button
           >{/if}
-        <button class="button" type="button" onclick={() => (overlay.open = 'family')} aria-haspopup="dialog">{roomText.card.change}</button>
-        {#if room.membership === 'invited'}<button class="button" type="button" onclick={() => (overlay.open = 'admit')} aria-haspopup="dialog"
-            >{roomText.card.admit}</button
+        <button class="button" type="button" onclick={() => (overlay.open = 'family')} aria-haspopup="dialog"
+          >{roomText.card.change}</button
+        >
+        {#if room.membership === 'invited'}<button
+            class="button"
+            type="button"
+            onclick={() => (overlay.open = 'admit')}
+            aria-haspopup="dialog">{roomText.card.admit}</button
           >{/if}
       </div>
     {/if}

@@ -60,12 +60,23 @@
     <p>{s.kinds[storage.kind]} <span class="muted">{s.blocks(storage.blocks, storage.lowestBlock)}</span></p>
     {#if storage.usedBytes !== null && storage.budgetBytes !== null}
       {@const share = storage.usedBytes / storage.budgetBytes}
-      <Bar {share} tone={share > 1 ? 'warn' : 'accent'} role="img" aria-label={s.bar(storage.usedBytes, storage.budgetBytes)} />
+      <Bar
+        {share}
+        tone={share > 1 ? 'warn' : 'accent'}
+        role="img"
+        aria-label={s.bar(storage.usedBytes, storage.budgetBytes)}
+      />
     {/if}
     <dl>
-      <Field name={s.used} value={storage.usedBytes === null ? s.unknown : s.usedValue(storage.usedBytes, storage.quotaBytes)} />
+      <Field
+        name={s.used}
+        value={storage.usedBytes === null ? s.unknown : s.usedValue(storage.usedBytes, storage.quotaBytes)}
+      />
       <Field name={s.budget} value={storage.budgetBytes === null ? s.noBudget : s.budgetValue(storage.budgetBytes)} />
-      {#if storage.kind === 'indexeddb'}<Field name={s.persistent} value={persisted ? s.persisted : s.notPersisted} />{/if}
+      {#if storage.kind === 'indexeddb'}<Field
+          name={s.persistent}
+          value={persisted ? s.persisted : s.notPersisted}
+        />{/if}
       <Field name={s.cache} value={s.cacheValue(storage.cache.states, storage.cache.hits, storage.cache.misses)} />
     </dl>
     <h3>{s.snapshots}</h3>
@@ -86,10 +97,20 @@
       <p class="muted small">{s.snapshotsNote}</p>
     {/if}
     <div class="actions">
-      {#if storage.kind === 'indexeddb' && !persisted && canRequestPersistence}<button class="button" type="button" onclick={requestPersistence}>{s.persist}</button>{/if}
-      <button class="button" type="button" onclick={prune} disabled={pruning || storage.snapshots.length === 0}>{pruning ? s.pruning : s.prune}</button>
-      <button class="button" type="button" onclick={() => (dialog = 'export')} aria-haspopup="dialog">{s.exportNode}</button>
-      <button class="button" type="button" onclick={() => (dialog = 'import')} aria-haspopup="dialog">{s.importNode}</button>
+      {#if storage.kind === 'indexeddb' && !persisted && canRequestPersistence}<button
+          class="button"
+          type="button"
+          onclick={requestPersistence}>{s.persist}</button
+        >{/if}
+      <button class="button" type="button" onclick={prune} disabled={pruning || storage.snapshots.length === 0}
+        >{pruning ? s.pruning : s.prune}</button
+      >
+      <button class="button" type="button" onclick={() => (dialog = 'export')} aria-haspopup="dialog"
+        >{s.exportNode}</button
+      >
+      <button class="button" type="button" onclick={() => (dialog = 'import')} aria-haspopup="dialog"
+        >{s.importNode}</button
+      >
     </div>
   {/if}
 </section>

@@ -76,8 +76,11 @@
           {#if node.phase === 'failed'}
             <button class="button" type="button" onclick={() => restartNode(node)}>{testnetText.again}</button>
           {/if}
-          <button class="button" type="button" aria-label="{testnetText.stop} {status?.name ?? ''}" onclick={() => extras.remove(node)}
-            >{testnetText.stop}</button
+          <button
+            class="button"
+            type="button"
+            aria-label="{testnetText.stop} {status?.name ?? ''}"
+            onclick={() => extras.remove(node)}>{testnetText.stop}</button
           >
         </li>
       {/each}
@@ -85,11 +88,15 @@
   {/if}
   <div class="actions">
     {#if session.live}
-      <button class="button" type="button" disabled={nodes.length >= MAX_EXTRA_NODES} onclick={add}>+ {testnetText.add}</button>
+      <button class="button" type="button" disabled={nodes.length >= MAX_EXTRA_NODES} onclick={add}
+        >+ {testnetText.add}</button
+      >
     {/if}
     <a class="button" {href} target="_blank" rel="noopener">{testnetText.open} ↗</a>
   </div>
-  {#if session.live}<p class="muted small">{nodes.length >= MAX_EXTRA_NODES ? testnetText.full : testnetText.addNote}</p>{/if}
+  {#if session.live}<p class="muted small">
+      {nodes.length >= MAX_EXTRA_NODES ? testnetText.full : testnetText.addNote}
+    </p>{/if}
 </section>
 
 <style>

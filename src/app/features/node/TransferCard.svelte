@@ -33,13 +33,22 @@
         <label for="transfer-to">{nodeText.transferTo}</label>
         <select id="transfer-to" bind:value={chosen}>
           <option value="" disabled>{nodeText.transferPick}</option>
-          {#each agents as agent (agent.publicKey)}<option value={agent.publicKey}>{agent.name} ({shortHash(agent.agentId)})</option>{/each}
+          {#each agents as agent (agent.publicKey)}<option value={agent.publicKey}
+              >{agent.name} ({shortHash(agent.agentId)})</option
+            >{/each}
           <option value={OTHER}>{nodeText.transferOther}</option>
         </select>
       {/if}
       {#if chosen === OTHER || agents.length === 0}
         <label for="transfer-id">{agents.length === 0 ? nodeText.transferTo : nodeText.transferOther}</label>
-        <input id="transfer-id" class="mono" bind:value={typed} autocomplete="off" spellcheck="false" aria-describedby={errorId} />
+        <input
+          id="transfer-id"
+          class="mono"
+          bind:value={typed}
+          autocomplete="off"
+          spellcheck="false"
+          aria-describedby={errorId}
+        />
       {/if}
     {/snippet}
   </AmountForm>

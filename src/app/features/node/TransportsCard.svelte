@@ -27,7 +27,8 @@
   <div>
     {#each KINDS as kind (kind)}
       <label class="check"
-        ><input type="checkbox" checked={chosen[kind]} onchange={event => toggle(kind, event.currentTarget.checked)} /> {nodeText.transportSwitch[kind]}</label
+        ><input type="checkbox" checked={chosen[kind]} onchange={event => toggle(kind, event.currentTarget.checked)} />
+        {nodeText.transportSwitch[kind]}</label
       >
     {/each}
   </div>
@@ -41,9 +42,8 @@
     <ul>
       {#each info.relays as relay (relay.address)}
         <li>
-          <span class={['state', relay.state]}>{nodeText.relayState[relay.state]}</span> <code>{relay.address}</code>{#if relay.error !== null}<span
-              class="muted small">{relay.error}</span
-            >{/if}
+          <span class={['state', relay.state]}>{nodeText.relayState[relay.state]}</span>
+          <code>{relay.address}</code>{#if relay.error !== null}<span class="muted small">{relay.error}</span>{/if}
         </li>
       {:else}
         <li class="muted">{nodeText.noRelays}</li>
@@ -52,7 +52,9 @@
     <details>
       <summary>{nodeText.addresses} ({info.addresses.length})</summary>
       <ul>
-        {#each info.addresses as address (address)}<li><code>{address}</code></li>{:else}<li class="muted">{nodeText.noAddresses}</li>{/each}
+        {#each info.addresses as address (address)}<li><code>{address}</code></li>{:else}<li class="muted">
+            {nodeText.noAddresses}
+          </li>{/each}
       </ul>
     </details>
   {/if}

@@ -28,18 +28,33 @@
 
 <section class="chips" aria-label={t.now.chips}>
   {#if session.sim.nodes.length > 0}
-    <button class="button" type="button" onclick={crashNode} disabled={offlineNodes.length >= session.sim.nodes.length - 1}>{t.now.knock}</button>
+    <button
+      class="button"
+      type="button"
+      onclick={crashNode}
+      disabled={offlineNodes.length >= session.sim.nodes.length - 1}>{t.now.knock}</button
+    >
     {#each offlineNodes as node (node.publicKey)}
-      <button class="button" type="button" onclick={() => session.simulation.fault({ kind: 'online', node: node.index })}>{t.now.bringBack(node.name)}</button>
+      <button
+        class="button"
+        type="button"
+        onclick={() => session.simulation.fault({ kind: 'online', node: node.index })}
+        >{t.now.bringBack(node.name)}</button
+      >
     {/each}
     {#if session.sim.split}
       <button class="button" type="button" onclick={heal}>{t.now.healOne}</button>
     {:else}
-      <button class="button" type="button" onclick={() => session.simulation.fault({ kind: 'split', left: Array.from({ length: halfSize }, (_, i) => i) })}
+      <button
+        class="button"
+        type="button"
+        onclick={() => session.simulation.fault({ kind: 'split', left: Array.from({ length: halfSize }, (_, i) => i) })}
         >{t.now.split}</button
       >
     {/if}
-    <button class="button" type="button" onclick={() => session.simulation.play(!session.sim.playing)}>{session.sim.playing ? t.now.pause : t.now.play}</button>
+    <button class="button" type="button" onclick={() => session.simulation.play(!session.sim.playing)}
+      >{session.sim.playing ? t.now.pause : t.now.play}</button
+    >
   {/if}
 </section>
 

@@ -47,12 +47,20 @@
 {#if simulation.failure !== null}<p class="card" role="alert">{t.experiment.failed(simulation.failure)}</p>{/if}
 <section class="card stack wide" aria-label={t.experiment.rules}>
   <h2>{t.experiment.rules}</h2>
-  <FamilyChoice families={session.sim.status?.room.families ?? []} rules={simulation.rules} onchoose={rules => void simulation.changeRules(rules)} />
+  <FamilyChoice
+    families={session.sim.status?.room.families ?? []}
+    rules={simulation.rules}
+    onchoose={rules => void simulation.changeRules(rules)}
+  />
   <p>{t.now.lead(family.rule)}</p>
-  <p class="muted small seed">{t.now.simSeed} <code>{seed}</code> <CopyButton text={seedLink} what={t.now.copySeed} /></p>
+  <p class="muted small seed">
+    {t.now.simSeed} <code>{seed}</code>
+    <CopyButton text={seedLink} what={t.now.copySeed} />
+  </p>
 </section>
 <EventFeed view={session.sim} wallClock={false} />
-{#if session.live}{#await import('../classroom/RealRoomCard.svelte') then { default: RealRoom }}<RealRoom />{/await}{/if}
+{#if session.live}{#await import('../classroom/RealRoomCard.svelte') then { default: RealRoom }}<RealRoom
+    />{/await}{/if}
 
 <style>
   .seed {

@@ -2,7 +2,12 @@
   import { proofText } from '../../i18n/proof'
 
   /** Shows bytes as hex in groups of four. If the bytes are alterable, clicking one flips it. */
-  let { hex, label, alterable, onflip }: { hex: string; label: string; alterable: boolean; onflip: (byte: number) => void } = $props()
+  let {
+    hex,
+    label,
+    alterable,
+    onflip
+  }: { hex: string; label: string; alterable: boolean; onflip: (byte: number) => void } = $props()
 
   /** The most bytes shown, which avoids long scrolling on a phone. */
   const MAX_BYTES_SHOWN = 96
@@ -24,7 +29,8 @@
     -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
     <code class={['bytes', alterable && 'alterable']} onclick={onByteClick}
-      >{#each bytes.slice(0, MAX_BYTES_SHOWN) as byte, i (i)}<span data-byte={i}>{byte}</span>{/each}{#if bytes.length > MAX_BYTES_SHOWN}<span>…</span>{/if}</code
+      >{#each bytes.slice(0, MAX_BYTES_SHOWN) as byte, i (i)}<span data-byte={i}>{byte}</span
+        >{/each}{#if bytes.length > MAX_BYTES_SHOWN}<span>…</span>{/if}</code
     >
   {:else}
     <code>{hex === '' ? '–' : hex}</code>

@@ -47,7 +47,9 @@
     if (report?.proved?.kind === 'transaction') return proofText.what.transaction
     if (report?.proved?.kind !== 'state') return proofText.what.head
     const block = blockHeight(report)
-    return block === null ? (agentSentence(report, formatAmount) ?? proofText.what.state(report.proved.path)) : proofText.what.block(block)
+    return block === null
+      ? (agentSentence(report, formatAmount) ?? proofText.what.state(report.proved.path))
+      : proofText.what.block(block)
   })
 
   /**
@@ -108,12 +110,15 @@
   async function flip(pointer: string, byte: number) {
     if (file === null || !isAlterable(file, pointer)) return
     await check([...versions, flipByte(file, pointer, byte)], true)
-    announcer.announceNow(report?.ok === false ? proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length) : proofText.holds)
+    announcer.announceNow(
+      report?.ok === false ? proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length) : proofText.holds
+    )
   }
 
   /** Flips the middle byte of one of the current step's inputs. */
   function tamper() {
-    const alterableInputs = report?.steps[current]?.inputs.filter(({ pointer }) => file !== null && isAlterable(file, pointer)) ?? []
+    const alterableInputs =
+      report?.steps[current]?.inputs.filter(({ pointer }) => file !== null && isAlterable(file, pointer)) ?? []
     // Prefer the sibling hash of a pair, because no other step reads it.
     const input = alterableInputs.find(({ label }) => label === 'sibling') ?? alterableInputs[0]
     if (input) void flip(input.pointer, Math.floor(input.value.length / 4))
@@ -142,11 +147,20 @@
 
   function goToStep(step: number) {
     current = Math.max(0, Math.min((report?.steps.length ?? 1) - 1, step))
-    requestAnimationFrame(() => document.querySelector(`[data-step="${current}"]`)?.scrollIntoView({ block: 'nearest' }))
+    requestAnimationFrame(() =>
+      document.querySelector(`[data-step="${current}"]`)?.scrollIntoView({ block: 'nearest' })
+    )
   }
 
   function onkeydown(event: KeyboardEvent) {
-    if (report === null || event.ctrlKey || event.metaKey || event.altKey || (event.target as HTMLElement).closest('input, textarea, select, dialog')) return
+    if (
+      report === null ||
+      event.ctrlKey ||
+      event.metaKey ||
+      event.altKey ||
+      (event.target as HTMLElement).closest('input, textarea, select, dialog')
+    )
+      return
     if (!session.settings.shortcuts) return
     if (event.key === '.') goToStep(current + 1)
     else if (event.key === ',') goToStep(current - 1)
@@ -182,7 +196,11 @@
     <div class="card problem stack" role="alert">
       <h2>{proofText.failed}</h2>
       <p>{problem}</p>
-      {#if route.subject !== null && session.live}<button class="button" type="button" onclick={() => requestProof(route.subject!)}>{proofText.again}</button>{/if}
+      {#if route.subject !== null && session.live}<button
+          class="button"
+          type="button"
+          onclick={() => requestProof(route.subject!)}>{proofText.again}</button
+        >{/if}
     </div>
   {/if}
   <form
@@ -193,11 +211,20 @@
     }}
   >
     <label for="proof-text">{proofText.paste}</label>
-    <textarea id="proof-text" rows="6" spellcheck="false" bind:value={pasted} placeholder={proofText.pasteHint}></textarea>
+    <textarea id="proof-text" rows="6" spellcheck="false" bind:value={pasted} placeholder={proofText.pasteHint}
+    ></textarea>
     <div class="buttons flow">
-      <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy !== ''}>{proofText.check}</button>
+      <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy !== ''}
+        >{proofText.check}</button
+      >
       <button class="button" type="button" onclick={() => picker?.click()}>{proofText.open}</button>
-      <input bind:this={picker} type="file" accept=".json,application/json,text/plain" hidden onchange={event => openFile(pickedFiles(event.currentTarget))} />
+      <input
+        bind:this={picker}
+        type="file"
+        accept=".json,application/json,text/plain"
+        hidden
+        onchange={event => openFile(pickedFiles(event.currentTarget))}
+      />
       {#if session.live}<a class="button" href={proofHref('head')}>{proofText.head}</a>{/if}
     </div>
     {#if !session.live}<p class="muted small">{proofText.noNode}</p>{/if}
@@ -242,7 +269,9 @@
     </div>
     <div class="buttons flow">
       <CopyButton text={file} what={proofText.file} label={proofText.copy} />
-      <button class="button" type="button" onclick={() => saveFile(`proof-${report?.height ?? 0}.json`, file)}>{proofText.save}</button>
+      <button class="button" type="button" onclick={() => saveFile(`proof-${report?.height ?? 0}.json`, file)}
+        >{proofText.save}</button
+      >
       <button class="button plain" type="button" onclick={reset}>{proofText.another}</button>
     </div>
   </section>
@@ -263,13 +292,27 @@
     <header class="bar">
       <h2>{proofText.ladder}</h2>
       <div class="buttons flow">
-        <button class="button icon" type="button" aria-label={proofText.back} onclick={() => goToStep(current - 1)} disabled={current === 0}>‹</button>
-        <span class="position">{proofText.position(current + 1, report.steps.length)}</span>
-        <button class="button icon" type="button" aria-label={proofText.next} onclick={() => goToStep(current + 1)} disabled={current === report.steps.length - 1}
-          >›</button
+        <button
+          class="button icon"
+          type="button"
+          aria-label={proofText.back}
+          onclick={() => goToStep(current - 1)}
+          disabled={current === 0}>‹</button
         >
-        <button class="button danger" type="button" onclick={tamper} title={proofText.tamperHint} disabled={busy !== ''}>{proofText.tamper}</button>
-        <button class="button" type="button" onclick={undo} disabled={alterationCount === 0 || busy !== ''}>{proofText.undo}</button>
+        <span class="position">{proofText.position(current + 1, report.steps.length)}</span>
+        <button
+          class="button icon"
+          type="button"
+          aria-label={proofText.next}
+          onclick={() => goToStep(current + 1)}
+          disabled={current === report.steps.length - 1}>›</button
+        >
+        <button class="button danger" type="button" onclick={tamper} title={proofText.tamperHint} disabled={busy !== ''}
+          >{proofText.tamper}</button
+        >
+        <button class="button" type="button" onclick={undo} disabled={alterationCount === 0 || busy !== ''}
+          >{proofText.undo}</button
+        >
       </div>
     </header>
     <ProofStepList {report} {file} {current} onstep={goToStep} onflip={flip} />

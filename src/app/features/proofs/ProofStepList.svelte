@@ -15,19 +15,30 @@
     current,
     onstep,
     onflip
-  }: { report: ProofReport; file: string; current: number; onstep: (step: number) => void; onflip: (pointer: string, byte: number) => void } = $props()
+  }: {
+    report: ProofReport
+    file: string
+    current: number
+    onstep: (step: number) => void
+    onflip: (pointer: string, byte: number) => void
+  } = $props()
 
   const groups = $derived(groupSteps(report.steps))
   const openGroup = $derived(groups.findIndex(({ from, count }) => current >= from && current < from + count))
   /** Maps each section of the proof to its block's height and hash. */
   const blocks = $derived(
-    new Map(report.steps.flatMap(step => (step.kind === 'block' ? [[step.section, `${step.detail} ${shortHash(step.output ?? '', 8)}`] as const] : [])))
+    new Map(
+      report.steps.flatMap(step =>
+        step.kind === 'block' ? [[step.section, `${step.detail} ${shortHash(step.output ?? '', 8)}`] as const] : []
+      )
+    )
   )
   /**
    * Numbers the hashes h1, h2, … by their distance from the leaf. This relies on a group's pair
    * steps being consecutive.
    */
-  const hashNumber = (number: number) => number - report.steps.slice(0, number).findLastIndex(({ kind }) => kind === 'value')
+  const hashNumber = (number: number) =>
+    number - report.steps.slice(0, number).findLastIndex(({ kind }) => kind === 'value')
 </script>
 
 <ol class="ladder">
@@ -37,10 +48,13 @@
       <button type="button" class="head" aria-expanded={i === openGroup} onclick={() => onstep(group.from)}>
         <span class="mark" aria-hidden="true">{group.ok ? '✓' : '✗'}</span>
         <span class="title"
-          >{title}{#if group.kind === 'block' && blocks.get(group.section)}&nbsp;<code>{blocks.get(group.section)}</code>{/if}</span
+          >{title}{#if group.kind === 'block' && blocks.get(group.section)}&nbsp;<code>{blocks.get(group.section)}</code
+            >{/if}</span
         >
         <span class="count muted"
-          >{proofText.steps(group.count)}<span class="visually-hidden">, {group.ok ? proofText.holdsShort : proofText.failsShort}</span></span
+          >{proofText.steps(group.count)}<span class="visually-hidden"
+            >, {group.ok ? proofText.holdsShort : proofText.failsShort}</span
+          ></span
         >
       </button>
       {#if i === openGroup}
@@ -49,22 +63,36 @@
           {#each report.steps.slice(group.from, group.from + group.count) as step, k (k)}
             {@const number = group.from + k}
             <li class={[step.ok ? 'ok' : 'bad', number === current && 'here']} data-step={number}>
-              <button type="button" aria-current={number === current ? 'step' : undefined} onclick={() => onstep(number)}>
+              <button
+                type="button"
+                aria-current={number === current ? 'step' : undefined}
+                onclick={() => onstep(number)}
+              >
                 <span class="dot" aria-hidden="true">{step.ok ? '' : '!'}</span>
                 <span
-                  >{#if step.kind === 'pair'}{@const sibling = step.inputs[0]?.label === 'sibling'}<code class="rung">h{hashNumber(number)}</code> = {proofText.pair(
+                  >{#if step.kind === 'pair'}{@const sibling = step.inputs[0]?.label === 'sibling'}<code class="rung"
+                      >h{hashNumber(number)}</code
+                    >
+                    = {proofText.pair(
                       hashNumber(number) === 1 ? 'leaf' : `h${hashNumber(number) - 1}`,
                       sibling
-                    )}{:else}{proofText.step[step.kind]}{/if}<span class="visually-hidden">, {step.ok ? proofText.holdsShort : proofText.failsShort}</span
+                    )}{:else}{proofText.step[step.kind]}{/if}<span class="visually-hidden"
+                    >, {step.ok ? proofText.holdsShort : proofText.failsShort}</span
                   ></span
                 >
                 {#if step.kind === 'pair'}
                   <span class="turn" aria-hidden="true"
-                    ><i class={step.inputs[0]?.label === 'sibling' ? 'sibling' : ''}></i><i class={step.inputs[1]?.label === 'sibling' ? 'sibling' : ''}
+                    ><i class={step.inputs[0]?.label === 'sibling' ? 'sibling' : ''}></i><i
+                      class={step.inputs[1]?.label === 'sibling' ? 'sibling' : ''}
                     ></i></span
                   >
                 {/if}
-                <code class="muted">{shortHash(step.kind === 'signature' ? (step.inputs[0]?.value ?? '') : (step.output ?? ''), 10)}</code>
+                <code class="muted"
+                  >{shortHash(
+                    step.kind === 'signature' ? (step.inputs[0]?.value ?? '') : (step.output ?? ''),
+                    10
+                  )}</code
+                >
               </button>
               {#if number === current}<StepDetail {step} {file} {onflip} />{/if}
             </li>

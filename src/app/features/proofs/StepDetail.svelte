@@ -6,7 +6,8 @@
   import HexBytes from './HexBytes.svelte'
 
   /** Shows one proof step's inputs and output, and whether the output matches the proof file. */
-  let { step, file, onflip }: { step: ProofStep; file: string; onflip: (pointer: string, byte: number) => void } = $props()
+  let { step, file, onflip }: { step: ProofStep; file: string; onflip: (pointer: string, byte: number) => void } =
+    $props()
 
   /**
    * A pair step has three inputs: the two child hashes, and the parent hash stated in the proof
@@ -14,7 +15,9 @@
    */
   const stated = $derived(step.kind === 'pair' ? step.inputs[2] : undefined)
   const inputs = $derived(step.kind === 'pair' ? step.inputs.slice(0, 2) : step.inputs)
-  const detail = $derived(step.kind === 'link' && step.ok ? (proofText.links[step.detail.split(' ')[0]!] ?? step.detail) : step.detail)
+  const detail = $derived(
+    step.kind === 'link' && step.ok ? (proofText.links[step.detail.split(' ')[0]!] ?? step.detail) : step.detail
+  )
 </script>
 
 <div class={['detail', !step.ok && 'bad']}>
@@ -32,10 +35,20 @@
     </p>{/if}
   <div class="inputs">
     {#each inputs as input (input.pointer)}
-      <HexBytes hex={input.value} label={input.label} alterable={isAlterable(file, input.pointer)} onflip={byte => onflip(input.pointer, byte)} />
+      <HexBytes
+        hex={input.value}
+        label={input.label}
+        alterable={isAlterable(file, input.pointer)}
+        onflip={byte => onflip(input.pointer, byte)}
+      />
     {/each}
     {#if stated}
-      <HexBytes hex={stated.value} label={stated.label} alterable={isAlterable(file, stated.pointer)} onflip={byte => onflip(stated.pointer, byte)} />
+      <HexBytes
+        hex={stated.value}
+        label={stated.label}
+        alterable={isAlterable(file, stated.pointer)}
+        onflip={byte => onflip(stated.pointer, byte)}
+      />
     {/if}
     {#if step.output !== null && !step.inputs.some(({ value }) => value === step.output)}
       <HexBytes hex={step.output} label={proofText.gives} alterable={false} onflip={() => undefined} />

@@ -94,7 +94,8 @@ const DECODER = new TextDecoder('utf-8', { fatal: true })
  * other values are shown unchanged.
  */
 function fieldText(name: string, value: unknown, amount: (thousandths: string) => string): string {
-  if (typeof value === 'string' && ['balance', 'deposit', 'fee', 'treasury'].includes(name) && /^\d+$/.test(value)) return amount(value)
+  if (typeof value === 'string' && ['balance', 'deposit', 'fee', 'treasury'].includes(name) && /^\d+$/.test(value))
+    return amount(value)
   if (typeof value === 'string' && name === 'name' && isHex(value)) return decodeName(value) ?? value
   if (typeof value === 'string' && value.length > 16 && /^0+$/.test(value)) return '–'
   if (Array.isArray(value)) return value.length === 0 ? '–' : JSON.stringify(value)
@@ -103,7 +104,10 @@ function fieldText(name: string, value: unknown, amount: (thousandths: string) =
 
 function decodeName(hex: string): string | null {
   try {
-    return DECODER.decode(Uint8Array.from(hex.match(/../g) ?? [], byte => Number.parseInt(byte, 16))).replace(/\0+$/, '')
+    return DECODER.decode(Uint8Array.from(hex.match(/../g) ?? [], byte => Number.parseInt(byte, 16))).replace(
+      /\0+$/,
+      ''
+    )
   } catch {
     return null
   }
@@ -124,7 +128,9 @@ export function agentSentence(report: ProofReport, amount: (thousandths: string)
  * Returns the height if the proof is of a recent or historical block record, and null otherwise.
  */
 export function blockHeight({ proved }: ProofReport): number | null {
-  return proved !== null && /^blocks\/(?:recent|history\/\d+)\/\d+$/.test(proved.path) ? (proved.value as { height: number }).height : null
+  return proved !== null && /^blocks\/(?:recent|history\/\d+)\/\d+$/.test(proved.path)
+    ? (proved.value as { height: number }).height
+    : null
 }
 
 /** The hash of a proved transaction's block, or the height of a proved block record. */
@@ -132,7 +138,11 @@ export const provedBlock = (report: ProofReport): string | number | null =>
   report.proved?.kind === 'transaction' ? report.proved.path.split('/')[0]! : blockHeight(report)
 
 /** Returns the table rows for the proved value, at most `maxRows` of them. */
-export function provedRows(report: ProofReport, amount: (thousandths: string) => string, maxRows = 24): { name: string; text: string }[] {
+export function provedRows(
+  report: ProofReport,
+  amount: (thousandths: string) => string,
+  maxRows = 24
+): { name: string; text: string }[] {
   const { proved } = report
   if (proved === null) return []
   const { value, path } = proved

@@ -30,7 +30,13 @@
   async function send(event: SubmitEvent) {
     event.preventDefault()
     const trimmedName = name.trim()
-    error = !/^[0-9a-f]{64}$/.test(key) ? roomText.admit.badKey : members.has(key) ? roomText.admit.known : trimmedName === '' ? roomText.admit.badName : ''
+    error = !/^[0-9a-f]{64}$/.test(key)
+      ? roomText.admit.badKey
+      : members.has(key)
+        ? roomText.admit.known
+        : trimmedName === ''
+          ? roomText.admit.badName
+          : ''
     if (error !== '') return
     const result = await session.tab.submit({ kind: 'invite', publicKey: key, name: trimmedName })
     if (!result.ok) error = result.message
@@ -64,10 +70,23 @@
       {/if}
       {#if pickedKey === OTHER || guests.length === 0}
         <label for="guest-key">{roomText.admit.key}</label>
-        <input id="guest-key" class="mono" bind:value={typedKey} autocomplete="off" spellcheck="false" aria-describedby="guest-error" />
+        <input
+          id="guest-key"
+          class="mono"
+          bind:value={typedKey}
+          autocomplete="off"
+          spellcheck="false"
+          aria-describedby="guest-error"
+        />
       {/if}
       <label for="guest-name">{roomText.admit.name}</label>
-      <input id="guest-name" bind:value={name} maxlength={MAX_NAME_LENGTH} autocomplete="off" aria-describedby="guest-error" />
+      <input
+        id="guest-name"
+        bind:value={name}
+        maxlength={MAX_NAME_LENGTH}
+        autocomplete="off"
+        aria-describedby="guest-error"
+      />
       <p id="guest-error" class="error" role="alert">{error}</p>
       <div class="actions">
         <button class="button primary" type="submit">{roomText.admit.do}</button>

@@ -36,12 +36,18 @@
   const parameters = $derived(room?.families.find(({ name }) => name === rules.family)?.parameters ?? {})
   const changedParameters = $derived(
     Object.fromEntries(
-      Object.entries(changes).flatMap(([name, value]) => (name in parameters && value !== null && value !== parameters[name] ? [[name, value]] : []))
+      Object.entries(changes).flatMap(([name, value]) =>
+        name in parameters && value !== null && value !== parameters[name] ? [[name, value]] : []
+      )
     )
   )
   // The `daily` parameter ties blocks to the time of day. Only one family has it.
   const isDaily = $derived((changedParameters['daily'] ?? parameters['daily']) === 1)
-  const slowdown = $derived(status && room && paceMs !== null ? estimateSlowdown(room, status.height, clock.seconds, { family: rules.family, paceMs, isDaily }) : null)
+  const slowdown = $derived(
+    status && room && paceMs !== null
+      ? estimateSlowdown(room, status.height, clock.seconds, { family: rules.family, paceMs, isDaily })
+      : null
+  )
   let error = $state('')
   let sent = $state.raw<SentChange | null>(null)
   let fromHeight = $state<number | null>(null)
@@ -54,11 +60,18 @@
   async function send(event: SubmitEvent) {
     event.preventDefault()
     if (!status || !room || paceMs === null) return
-    const unchanged = sameRules(rules, status) && paceMs === room.blockIntervalMs && Object.keys(changedParameters).length === 0
+    const unchanged =
+      sameRules(rules, status) && paceMs === room.blockIntervalMs && Object.keys(changedParameters).length === 0
     error = unchanged ? roomText.family.same : ''
     if (error !== '') return
     const { family, mode } = rules
-    const result = await session.tab.submit({ kind: 'configure', family, mode, blockIntervalMs: paceMs, parameters: { ...parameters, ...changedParameters } })
+    const result = await session.tab.submit({
+      kind: 'configure',
+      family,
+      mode,
+      blockIntervalMs: paceMs,
+      parameters: { ...parameters, ...changedParameters }
+    })
     if (!result.ok) error = result.message
     else [sent, fromHeight] = [{ rules, atHeight: status.height }, null]
   }
@@ -75,23 +88,33 @@
           <span class="mark" aria-hidden="true">{inBlock ? '✓' : '2'}</span>
           <span
             >{roomText.family.steps.block}
-            {#if progress.kind === 'waiting'}<span class="muted small below">{roomText.family.waiting(progress.blocks)}</span>{/if}
+            {#if progress.kind === 'waiting'}<span class="muted small below"
+                >{roomText.family.waiting(progress.blocks)}</span
+              >{/if}
             {#if progress.kind === 'late'}<span class="error small below">{roomText.family.late}</span>{/if}
-            {#if !inBlock && status?.reasonCode === 'no-quorum'}<span class="muted small below">{roomText.family.noQuorum}</span>{/if}
+            {#if !inBlock && status?.reasonCode === 'no-quorum'}<span class="muted small below"
+                >{roomText.family.noQuorum}</span
+              >{/if}
           </span>
         </li>
         <li class={{ done: progress.kind === 'in-force' }}>
           <span class="mark" aria-hidden="true">{progress.kind === 'in-force' ? '✓' : '3'}</span>
           <span
             >{roomText.family.steps.force}
-            {#if progress.kind === 'scheduled'}<span class="muted small below">{roomText.family.from(progress.fromHeight, progress.blocks)}</span>{/if}
-            {#if progress.kind === 'in-force'}<span class="muted small below">{roomText.family.from(progress.fromHeight, 0)}</span>{/if}
+            {#if progress.kind === 'scheduled'}<span class="muted small below"
+                >{roomText.family.from(progress.fromHeight, progress.blocks)}</span
+              >{/if}
+            {#if progress.kind === 'in-force'}<span class="muted small below"
+                >{roomText.family.from(progress.fromHeight, 0)}</span
+              >{/if}
           </span>
         </li>
       </ol>
     </div>
     <div class="actions">
-      {#if progress.kind === 'late'}<button class="button primary" type="button" onclick={() => (sent = null)}>{roomText.family.again}</button>{/if}
+      {#if progress.kind === 'late'}<button class="button primary" type="button" onclick={() => (sent = null)}
+          >{roomText.family.again}</button
+        >{/if}
       <button class="button" type="button" onclick={onclose}>{t.close}</button>
     </div>
   {:else if room?.scheduled}
@@ -107,7 +130,12 @@
       </div>
       {#if slowdown && paceMs !== null}
         {@const text = roomText.family.slower[slowdown.isPrompt ? 'prompt' : 'late']}
-        <p>{slowdown.firstAt === null ? text.any(paceMs) : text.daily(slowdown.firstAt, slowdown.firstAt - clock.seconds)} {text.back(paceMs, slowdown.revertBlocks)}</p>
+        <p>
+          {slowdown.firstAt === null
+            ? text.any(paceMs)
+            : text.daily(slowdown.firstAt, slowdown.firstAt - clock.seconds)}
+          {text.back(paceMs, slowdown.revertBlocks)}
+        </p>
       {/if}
       <details>
         <summary>{roomText.family.parameters}</summary>

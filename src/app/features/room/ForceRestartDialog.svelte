@@ -14,7 +14,9 @@
   const status = $derived(session.node.status)
   const attendance = $derived(presentAndMissing(session.node.agents))
   const missing = $derived((status?.paused ?? attendance).missing)
-  const present = $derived(attendance.present.filter(agent => !missing.some(({ publicKey }) => publicKey === agent.publicKey)))
+  const present = $derived(
+    attendance.present.filter(agent => !missing.some(({ publicKey }) => publicKey === agent.publicKey))
+  )
   const names = (agents: readonly { name: string }[]) => agents.map(({ name }) => name)
   const stalled = $derived(status !== null && (status.paused !== null || isQuorumLost(status)))
   let done = $state(false)

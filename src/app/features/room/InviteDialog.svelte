@@ -17,7 +17,9 @@
   let { onclose }: { onclose: () => void } = $props()
   const { session } = useApp()
 
-  const relays = $derived(inviteRelays(session.settings.room?.relays ?? [], session.tab.server?.relays ?? [], session.node.info))
+  const relays = $derived(
+    inviteRelays(session.settings.room?.relays ?? [], session.tab.server?.relays ?? [], session.node.info)
+  )
   let includesCheckpoint = $state(false)
   let checkpoint = $state.raw<SharedCheckpoint | null>(null)
   let checkpointError = $state('')
@@ -33,7 +35,9 @@
     if (result.ok) checkpoint = result.value
     else checkpointError = result.message
   }
-  const link = $derived(`${location.origin}${location.pathname}${roomHref(session.node.status?.networkId ?? '', relays, checkpoint)}`)
+  const link = $derived(
+    `${location.origin}${location.pathname}${roomHref(session.node.status?.networkId ?? '', relays, checkpoint)}`
+  )
   const thisDeviceOnly = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
   /** The page's address alone is enough to join if its server belongs to this network. */
   const shortAddress = $derived(
@@ -54,14 +58,24 @@
   {#if shortAddress !== null}<p class="typed">{inviteText.typed} <strong translate="no">{shortAddress}</strong></p>{/if}
   <p class="link"><code>{link}</code></p>
   <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
-  <label class="check"><input type="checkbox" bind:checked={includesCheckpoint} onchange={updateCheckpoint} aria-describedby="checkpoint-note" /> {checkpointText.share}</label>
+  <label class="check"
+    ><input
+      type="checkbox"
+      bind:checked={includesCheckpoint}
+      onchange={updateCheckpoint}
+      aria-describedby="checkpoint-note"
+    />
+    {checkpointText.share}</label
+  >
   <div id="checkpoint-note" class="stack small muted">
     <p>{checkpointText.shareNote}</p>
     {#if checkpoint}
       <p class="told">{checkpointText.shared(checkpoint.height, checkpoint.hash)}</p>
       <p>{checkpointText.meaning}</p>
       <p>{checkpointText.until(checkpoint.keptBlocks, checkpoint.keptBlocks * intervalMs)}</p>
-    {:else if checkpointError !== ''}<p class="error" role="alert">{checkpointError}</p>{:else if includesCheckpoint}<p>{checkpointText.looking}</p>{/if}
+    {:else if checkpointError !== ''}<p class="error" role="alert">{checkpointError}</p>{:else if includesCheckpoint}<p>
+        {checkpointText.looking}
+      </p>{/if}
   </div>
   {#if relays.length === 0}<p class="muted">{inviteText.noRelay}</p>{/if}
 </Dialog>

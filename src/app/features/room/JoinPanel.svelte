@@ -47,12 +47,17 @@
     <h2>{t.start.heading}</h2>
     <ol class="stack wide">
       {#each STEPS as step, i (step)}
-        <li class={{ done: i < stepIndex, active: i === stepIndex }} aria-current={i === stepIndex ? 'step' : undefined}>
+        <li
+          class={{ done: i < stepIndex, active: i === stepIndex }}
+          aria-current={i === stepIndex ? 'step' : undefined}
+        >
           <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : i + 1}</span>
           <span
             >{t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
             {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
-            {#if i === stepIndex && waitedMs >= SLOW_MS}<span class="muted small below">{t.start.slow[step]} {t.start.elapsed(waitedMs)}.</span>{/if}
+            {#if i === stepIndex && waitedMs >= SLOW_MS}<span class="muted small below"
+                >{t.start.slow[step]} {t.start.elapsed(waitedMs)}.</span
+              >{/if}
           </span>
         </li>
       {/each}
@@ -60,12 +65,15 @@
     {#if waitedMs >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
   </section>
 {:else if session.tab.phase === 'failed' && session.tab.key.locked}
-  {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}<UnlockPanel agent={session.tab.key.locked} />{/await}
+  {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}<UnlockPanel
+      agent={session.tab.key.locked}
+    />{/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
   <section class="card failed stack wide" aria-label={t.start.failed}>
     <h2>{t.start.failed}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
-    {#if session.tab.failure.code === 'bad-name'}{#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm />{/await}{/if}
+    {#if session.tab.failure.code === 'bad-name'}{#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm
+        />{/await}{/if}
     <div class="actions">
       {#if session.tab.failure.code === 'outdated'}
         <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>

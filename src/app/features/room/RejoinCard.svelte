@@ -20,7 +20,9 @@
   async function save() {
     working = true
     const { earlier } = settings
-    const result = await tab.ask(api => (why === 'earlier' && earlier !== null ? api.exportEarlier(earlier) : api.exportNode(true, tab.key.passphrase)))
+    const result = await tab.ask(api =>
+      why === 'earlier' && earlier !== null ? api.exportEarlier(earlier) : api.exportNode(true, tab.key.passphrase)
+    )
     working = false
     if (result.ok) saveFile(r.fileName(settings.name ?? 'agent'), result.value, 'application/octet-stream')
     announcer.announceNow(result.ok ? r.saved(result.value.length) : result.message)
@@ -42,9 +44,16 @@
     <div class="actions">
       <button class={['button', why !== 'earlier' && 'primary']} type="button" onclick={proceed}>{notice.do}</button>
       {#if why === 'chain' && tab.role === 'full'}
-        <button class="button" type="button" disabled={tab.resubmission === 'running'} onclick={() => tab.rejoinAndResubmit()}>{r.resubmit}</button>
+        <button
+          class="button"
+          type="button"
+          disabled={tab.resubmission === 'running'}
+          onclick={() => tab.rejoinAndResubmit()}>{r.resubmit}</button
+        >
       {/if}
-      {#if offersExport}<button class="button" type="button" disabled={working} onclick={save}>{working ? r.saving : r.save}</button>{/if}
+      {#if offersExport}<button class="button" type="button" disabled={working} onclick={save}
+          >{working ? r.saving : r.save}</button
+        >{/if}
     </div>
   {/if}
 </section>

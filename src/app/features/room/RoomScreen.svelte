@@ -26,7 +26,9 @@
   let nameInput = $state(suggested)
   const name = $derived(nameInput.trim() || suggested)
 
-  const isNameRejected = $derived(hasSubmitted && session.tab.phase === 'failed' && session.tab.failure?.code === 'bad-name')
+  const isNameRejected = $derived(
+    hasSubmitted && session.tab.phase === 'failed' && session.tab.failure?.code === 'bad-name'
+  )
 
   async function join(event: SubmitEvent) {
     event.preventDefault()
@@ -45,7 +47,11 @@
       <dl class="stack">
         <div>
           <dt>{checkpointText.heading}</dt>
-          <dd><span>{checkpointText.block(checkpoint.height)}</span><code title={checkpoint.hash}>{shortHash(checkpoint.hash, 16)}</code></dd>
+          <dd>
+            <span>{checkpointText.block(checkpoint.height)}</span><code title={checkpoint.hash}
+              >{shortHash(checkpoint.hash, 16)}</code
+            >
+          </dd>
         </div>
       </dl>
     {/if}
@@ -61,12 +67,21 @@
         {#if savedName === null}
           <label class="stack"
             >{joinText.name}
-            <input bind:value={nameInput} maxlength="32" autocomplete="nickname" spellcheck="false" enterkeyhint="go" aria-describedby="name-note name-error" />
+            <input
+              bind:value={nameInput}
+              maxlength="32"
+              autocomplete="nickname"
+              spellcheck="false"
+              enterkeyhint="go"
+              aria-describedby="name-note name-error"
+            />
             <span id="name-note" class="muted small">{joinText.nameNote}</span></label
           >
         {/if}
         <p id="name-error" class="error" role="alert">{isNameRejected ? joinText.badName : ''}</p>
-        <button class="button primary" type="submit">{session.live ? joinText.switch(name) : joinText.join(name)}</button>
+        <button class="button primary" type="submit"
+          >{session.live ? joinText.switch(name) : joinText.join(name)}</button
+        >
       </form>
       <p class="muted small">{joinText.note}</p>
       {#if checkpoint}<p class="small"><a href={hrefWithoutCheckpoint}>{checkpointText.without}</a></p>{/if}

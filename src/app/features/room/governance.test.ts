@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { AgentView } from '../../../bridge/views'
-import { blocksUntil, changeProgress, presentAndMissing, isQuorumLost, scheduledHeight, estimateSlowdown, whoCanRecover } from './governance'
+import {
+  blocksUntil,
+  changeProgress,
+  presentAndMissing,
+  isQuorumLost,
+  scheduledHeight,
+  estimateSlowdown,
+  whoCanRecover
+} from './governance'
 
 const rules = { family: 'chaos', mode: 'rotation' }
 const sent = { rules, atHeight: 20 }
@@ -21,7 +29,8 @@ describe('progress of a family change (PROTOCOL §8)', () => {
     expect(changeProgress(sent, 45, { height: 45 })).toEqual({ kind: 'in-force', fromHeight: 45 })
   })
 
-  it('keeps waiting when a reorg lowers the head', () => expect(changeProgress(sent, null, { height: 18 })).toEqual({ kind: 'waiting', blocks: 0 }))
+  it('keeps waiting when a reorg lowers the head', () =>
+    expect(changeProgress(sent, null, { height: 18 })).toEqual({ kind: 'waiting', blocks: 0 }))
 
   it('matches a scheduled change only if it has the same family and mode and a later height', () => {
     expect(scheduledHeight(sent, { ...rules, fromHeight: 45 })).toBe(45)
@@ -34,7 +43,9 @@ describe('progress of a family change (PROTOCOL §8)', () => {
 })
 
 describe('estimateSlowdown', () => {
-  const room = { blockIntervalMs: 2000, promptPace: true, terms: { epochLength: 2, lookahead: 2 } } as Parameters<typeof estimateSlowdown>[0]
+  const room = { blockIntervalMs: 2000, promptPace: true, terms: { epochLength: 2, lookahead: 2 } } as Parameters<
+    typeof estimateSlowdown
+  >[0]
   const older = { ...room, promptPace: false }
   const DAY_MS = 86_400_000
   const daily = { family: 'midnight', paceMs: DAY_MS, isDaily: true }
@@ -64,10 +75,16 @@ describe('estimateSlowdown', () => {
 })
 
 describe('presentAndMissing', () => {
-  const agent = (name: string, more: Partial<AgentView>) => ({ name, validator: true, online: true, mine: false, status: 'active', ...more }) as AgentView
+  const agent = (name: string, more: Partial<AgentView>) =>
+    ({ name, validator: true, online: true, mine: false, status: 'active', ...more }) as AgentView
 
   it('includes only validators other than this node', () => {
-    const agents = [agent('me', { mine: true }), agent('here', {}), agent('gone', { online: false }), agent('guest', { validator: false, online: false })]
+    const agents = [
+      agent('me', { mine: true }),
+      agent('here', {}),
+      agent('gone', { online: false }),
+      agent('guest', { validator: false, online: false })
+    ]
     const { present, missing } = presentAndMissing(agents)
     expect([present, missing].map(each => each.map(({ name }) => name))).toEqual([['here'], ['gone']])
   })
@@ -96,5 +113,7 @@ describe('whoCanRecover', () => {
     [withAuthority('bb'), false, 'authority-returns'],
     [withAuthority('bb'), true, 'next-tab'],
     [withAuthority('cc'), false, 'authority-returns']
-  ])('picks who recovers the room %j when the browser-only flag is %s', (room, ownNetwork, who) => expect(whoCanRecover(room, agents, ownNetwork)).toBe(who))
+  ])('picks who recovers the room %j when the browser-only flag is %s', (room, ownNetwork, who) =>
+    expect(whoCanRecover(room, agents, ownNetwork)).toBe(who)
+  )
 })

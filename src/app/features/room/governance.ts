@@ -32,7 +32,11 @@ const INCLUSION_DEADLINE_BLOCKS = 8
  * @param fromHeight the height at which the change takes effect, or null until it has been seen as
  *   scheduled
  */
-export function changeProgress(sent: SentChange, fromHeight: number | null, status: Pick<Status, 'height'>): ChangeProgress {
+export function changeProgress(
+  sent: SentChange,
+  fromHeight: number | null,
+  status: Pick<Status, 'height'>
+): ChangeProgress {
   if (fromHeight !== null) {
     const blocks = blocksUntil(fromHeight, status)
     return blocks === 0 ? { kind: 'in-force', fromHeight } : { kind: 'scheduled', fromHeight, blocks }
@@ -46,7 +50,9 @@ export function changeProgress(sent: SentChange, fromHeight: number | null, stat
  * change.
  */
 export function scheduledHeight({ rules, atHeight }: SentChange, scheduled: RoomRules['scheduled']): number | null {
-  return scheduled !== null && sameRules(scheduled, rules) && scheduled.fromHeight > atHeight ? scheduled.fromHeight : null
+  return scheduled !== null && sameRules(scheduled, rules) && scheduled.fromHeight > atHeight
+    ? scheduled.fromHeight
+    : null
 }
 
 /**
@@ -86,7 +92,11 @@ export interface SlowdownEstimate {
  *   SLOW_INTERVAL_MS
  */
 export function estimateSlowdown(
-  { blockIntervalMs, promptPace, terms: { epochLength, lookahead } }: Pick<RoomRules, 'blockIntervalMs' | 'promptPace' | 'terms'>,
+  {
+    blockIntervalMs,
+    promptPace,
+    terms: { epochLength, lookahead }
+  }: Pick<RoomRules, 'blockIntervalMs' | 'promptPace' | 'terms'>,
   height: number,
   now: number,
   { family, paceMs, isDaily }: { family: string; paceMs: number; isDaily: boolean }
@@ -103,7 +113,8 @@ export function estimateSlowdown(
  * Returns the number of blocks until `height`: 1 if it is the next block, and 0 if it has been
  * reached.
  */
-export const blocksUntil = (height: number, status: Pick<Status, 'height'>): number => Math.max(0, height - status.height)
+export const blocksUntil = (height: number, status: Pick<Status, 'height'>): number =>
+  Math.max(0, height - status.height)
 
 /** Splits the other validators into those that are online and those that are not. */
 export function presentAndMissing(agents: readonly AgentView[]): { present: AgentView[]; missing: AgentView[] } {
@@ -119,7 +130,11 @@ export function presentAndMissing(agents: readonly AgentView[]): { present: Agen
  * - `next-tab`: the next tab opened in this browser, which takes over the founder's identity.
  * - `nobody`: the room has no authority.
  */
-export function whoCanRecover({ authority }: Pick<RoomRules, 'authority'>, agents: readonly AgentView[], ownNetwork: boolean) {
+export function whoCanRecover(
+  { authority }: Pick<RoomRules, 'authority'>,
+  agents: readonly AgentView[],
+  ownNetwork: boolean
+) {
   if (authority === null) return 'nobody'
   if (authority.mine) return 'me'
   if (agents.some(({ publicKey, online }) => online && publicKey === authority.publicKey)) return 'authority'
@@ -127,7 +142,11 @@ export function whoCanRecover({ authority }: Pick<RoomRules, 'authority'>, agent
 }
 
 /** @returns the authority's name if it is offline, or null if it is online or the room has none */
-export const absentAuthority = (room: Pick<RoomRules, 'authority'>, agents: readonly AgentView[], ownNetwork: boolean): string | null =>
+export const absentAuthority = (
+  room: Pick<RoomRules, 'authority'>,
+  agents: readonly AgentView[],
+  ownNetwork: boolean
+): string | null =>
   ['authority-returns', 'next-tab'].includes(whoCanRecover(room, agents, ownNetwork)) ? room.authority!.name : null
 
 /**

@@ -9,8 +9,14 @@ import { MAX_ROOM_RELAYS } from '../../shell/routes'
  * @returns at most MAX_ROOM_RELAYS distinct multiaddrs, with connected relays first and failed
  *   relays omitted
  */
-export function inviteRelays(fromLink: readonly string[], fromServer: readonly string[], info: NodeInfoView | null): string[] {
+export function inviteRelays(
+  fromLink: readonly string[],
+  fromServer: readonly string[],
+  info: NodeInfoView | null
+): string[] {
   const failed = new Set(info?.relays.filter(r => r.state === 'failed').map(r => r.address))
   const connected = info?.relays.filter(r => r.state === 'connected').map(r => r.address) ?? []
-  return [...new Set([...connected, ...fromServer, ...fromLink])].filter(address => !failed.has(address)).slice(0, MAX_ROOM_RELAYS)
+  return [...new Set([...connected, ...fromServer, ...fromLink])]
+    .filter(address => !failed.has(address))
+    .slice(0, MAX_ROOM_RELAYS)
 }

@@ -5,7 +5,13 @@ import { missingInPause } from './pauseDetection'
 const { agents, status } = new FakeNetwork(5).slices()
 const partlyOnline = agents.map((agent, i) => ({ ...agent, online: i < 3 }))
 const quorum = { validators: 5, weight: 5, present: 3, needed: 4 }
-const light = { ...status, role: 'light', stalledSince: 0, quorum, peers: [{ peerId: 'server', transport: 'websocket' }] }
+const light = {
+  ...status,
+  role: 'light',
+  stalledSince: 0,
+  quorum,
+  peers: [{ peerId: 'server', transport: 'websocket' }]
+}
 
 describe('missingInPause', () => {
   it('uses the pause that a full node reports, and does not treat a stall alone as a pause', () => {

@@ -5,4 +5,6 @@ import type { Status } from '../../../bridge/views'
  * when a restored key may already have signed at the current height.
  */
 export const isSilentAuthority = ({ room, paused, publicKey }: Status): boolean =>
-  room.authority?.mine === true && paused !== null && paused.missing.some(validator => validator.publicKey === publicKey)
+  room.authority?.mine === true &&
+  paused !== null &&
+  paused.missing.some(validator => validator.publicKey === publicKey)

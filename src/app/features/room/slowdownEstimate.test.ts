@@ -19,19 +19,32 @@ it.each([
   ['the next midnight, and reverting takes one block', PACE_RULES],
   ['the midnight after next under older rules, and reverting takes the estimated blocks', PACE_RULES - 1]
 ])('predicts and counts down to the first daily block at %s', (_, schemaVersion) => {
-  const parameters = { ...RECOVERABLE_PARAMETERS, schemaVersion, config: quick, minCommittee: 1, heartbeatTtl: 1000, authority: signerAt(0).publicKey }
+  const parameters = {
+    ...RECOVERABLE_PARAMETERS,
+    schemaVersion,
+    config: quick,
+    minCommittee: 1,
+    heartbeatTtl: 1000,
+    authority: signerAt(0).publicKey
+  }
   const cluster = new TestCluster({ founders: 1, parameters, verify: check => verifyZip215(check) })
   const { tree } = cluster.cores[0]!
   const { promptPace } = roomOf(cluster.network.genesis, schemaVersion, signerAt(0).publicKey, () => '')
   const room = { blockIntervalMs: quick.blockIntervalMs, promptPace, terms: roomTerms(cluster.network.genesis) }
   cluster.run(8000)
-  const estimate = estimateSlowdown(room, tree.final.height, cluster.now, { family: 'midnight', paceMs: DAY_MS, isDaily: true })!
+  const estimate = estimateSlowdown(room, tree.final.height, cluster.now, {
+    family: 'midnight',
+    paceMs: DAY_MS,
+    isDaily: true
+  })!
   cluster.submit(0, { kind: 'configure', config: daily })
   cluster.run(30_000)
   const last = tree.final
   expect(last.state!.config).toEqual(daily)
   expect(estimate.isPrompt).toBe(schemaVersion === PACE_RULES)
-  expect(Math.floor((estimate.firstAt! - TEST_TIME) / DAY_MS), 'the test starts in the evening').toBe(estimate.isPrompt ? 0 : 1)
+  expect(Math.floor((estimate.firstAt! - TEST_TIME) / DAY_MS), 'the test starts in the evening').toBe(
+    estimate.isPrompt ? 0 : 1
+  )
   const round = roundView(cluster.cores[0]!)!
   expect([round.startAt, round.startAt - round.blockIntervalMs]).toEqual([estimate.firstAt, last.header.timestamp])
   cluster.run(estimate.firstAt! - cluster.now - 1)
@@ -43,7 +56,8 @@ it.each([
   let days = 0
   // Check one minute after each midnight, because a whole day at the old interval would be 40,000
   // blocks.
-  for (cluster.run(60_000); days < estimate.revertBlocks && tree.final.state!.config.blockIntervalMs === DAY_MS; days++) cluster.run(DAY_MS)
+  for (cluster.run(60_000); days < estimate.revertBlocks && tree.final.state!.config.blockIntervalMs === DAY_MS; days++)
+    cluster.run(DAY_MS)
   expect(tree.final.state!.config).toEqual(quick)
   if (estimate.isPrompt) expect(days).toBe(1)
   else expect(days).toBeGreaterThan(estimate.revertBlocks - 2)

@@ -8,7 +8,11 @@
   const { overlay, session } = useApp()
 </script>
 
-<button type="button" onclick={() => Object.assign(overlay, { question: { about, session }, open: 'why' })} aria-haspopup="dialog">{t.why}</button>
+<button
+  type="button"
+  onclick={() => Object.assign(overlay, { question: { about, session }, open: 'why' })}
+  aria-haspopup="dialog">{t.why}</button
+>
 
 <style>
   button {

@@ -48,7 +48,9 @@
       {#each answer.steps as step, i (i)}<WhyStep {step} {detail} />{/each}
     </ol>
     {#if answer.help !== null}<p class="help"><strong>{whyText.help}</strong> {answer.help}</p>{/if}
-    {#if hash !== null && detail !== null}<p><a class="button" href={blockHref(hash)} onclick={onclose}>{whyText.details}</a></p>{/if}
+    {#if hash !== null && detail !== null}<p>
+        <a class="button" href={blockHref(hash)} onclick={onclose}>{whyText.details}</a>
+      </p>{/if}
   </Dialog>
 {:else if hasFetched || hash === null}
   <Dialog title={whyText.gone} {onclose}><p>{whyText.goneNote}</p></Dialog>

@@ -36,7 +36,9 @@
           </li>
         {/each}
       </ul>
-      {#if participants.length > MAX_AVATARS}<p class="muted small">{t.now.others(participants.length - MAX_AVATARS)}</p>{/if}
+      {#if participants.length > MAX_AVATARS}<p class="muted small">
+          {t.now.others(participants.length - MAX_AVATARS)}
+        </p>{/if}
     {/if}
     {#if step.numbers && detail}
       <details>

@@ -10,7 +10,8 @@ import { explainRoom } from './explainRoom'
 const network = new FakeNetwork(6)
 const { agents, status } = network.slices()
 const line: Candidate[] = network.round(8).candidates.map(each => ({ ...each, hash: each.proposer }))
-const signatures = (count: number) => network.nodes.slice(0, count).map(({ publicKey, name }) => ({ voter: publicKey, name, signature: '', heardAt: null }))
+const signatures = (count: number) =>
+  network.nodes.slice(0, count).map(({ publicKey, name }) => ({ voter: publicKey, name, signature: '', heardAt: null }))
 
 describe('explanation of a block’s status', () => {
   const block = { ...network.block(8), proposer: line[0]!.proposer, proposerName: line[0]!.name }
@@ -39,24 +40,42 @@ describe('explanation of a block’s status', () => {
     const { question, sentence, steps, help } = about({})
     expect(question).toBe('Why did Moth-42’s block win?')
     expect(sentence).toBe('Moth-42 drew the smallest ticket and won; you were ranked second.')
-    expect(steps.map(({ title }) => title)).toEqual(['6 blocks were proposed.', 'Moth-42 was ranked first among the proposers.', 'The block was finalised with 5 of 6 votes.', 'The block is therefore final.'])
+    expect(steps.map(({ title }) => title)).toEqual([
+      '6 blocks were proposed.',
+      'Moth-42 was ranked first among the proposers.',
+      'The block was finalised with 5 of 6 votes.',
+      'The block is therefore final.'
+    ])
     expect(steps[2]!.faces?.map(({ name }) => name)).toEqual(signatures(5).map(({ name }) => name))
     expect(help).toBeNull()
   })
 
   it('names the later block whose votes finalised this one', () => {
     const finalisation = { ...detail.finalisation, height: 10 }
-    expect(about({ detail: { ...detail, finalisation } }).steps[2]!.title).toBe('The block became final together with block #10, which builds on it.')
+    expect(about({ detail: { ...detail, finalisation } }).steps[2]!.title).toBe(
+      'The block became final together with block #10, which builds on it.'
+    )
   })
 
   it('gives no vote count when this tab has not seen the votes', () => {
-    const { steps } = about({ block: { ...block, notarisedWeight: 0, finalisedWeight: 0 }, detail: { ...detail, finalisation: null } })
-    expect(steps[2]).toEqual({ state: 'done', title: 'A quorum finalised a block at this height.', text: expect.stringContaining('no list') })
+    const { steps } = about({
+      block: { ...block, notarisedWeight: 0, finalisedWeight: 0 },
+      detail: { ...detail, finalisation: null }
+    })
+    expect(steps[2]).toEqual({
+      state: 'done',
+      title: 'A quorum finalised a block at this height.',
+      text: expect.stringContaining('no list')
+    })
   })
 
   it('gives the vote count but lists no voters on a light node', () => {
     const { steps } = about({ detail: null, agents: [] })
-    expect(steps.map(({ title }) => title).slice(0, 3)).toEqual(['Moth-42 proposed a block.', 'Moth-42 was ranked first among the proposers.', 'The block was finalised with 6 of 6 votes.'])
+    expect(steps.map(({ title }) => title).slice(0, 3)).toEqual([
+      'Moth-42 proposed a block.',
+      'Moth-42 was ranked first among the proposers.',
+      'The block was finalised with 6 of 6 votes.'
+    ])
     expect(steps.some(({ faces }) => faces !== undefined)).toBe(false)
   })
 
@@ -75,22 +94,32 @@ describe('explanation of a block’s status', () => {
   })
 
   it('gives no advice when a pending block’s validators are all online', () => {
-    const { sentence, help } = about({ block: { ...block, status: 'notarised', notarisedWeight: 6, finalisedWeight: 3 } })
+    const { sentence, help } = about({
+      block: { ...block, status: 'notarised', notarisedWeight: 6, finalisedWeight: 3 }
+    })
     expect(sentence).toBe('2 votes are missing. A quorum is 5 of 6.')
     expect(help).toBeNull()
   })
 
-  it.each([0, 5])('reports the room’s missing votes for a block above a stalled round (total weight %i)', totalWeight => {
-    const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight }
-    const { sentence, steps } = about({ block: ahead, quorum: { validators: 5, weight: 5, present: 3, needed: 4 } })
-    expect(sentence).toBe('One vote is missing. A quorum is 4 of 5.')
-    expect(steps[2]!.title).toBe('Online validators hold 3 of 5 votes.')
-    expect(about({ block: ahead, quorum: { validators: 5, weight: 5, present: 5, needed: 4 } }).sentence).toContain('automatically')
-  })
+  it.each([0, 5])(
+    'reports the room’s missing votes for a block above a stalled round (total weight %i)',
+    totalWeight => {
+      const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight }
+      const { sentence, steps } = about({ block: ahead, quorum: { validators: 5, weight: 5, present: 3, needed: 4 } })
+      expect(sentence).toBe('One vote is missing. A quorum is 4 of 5.')
+      expect(steps[2]!.title).toBe('Online validators hold 3 of 5 votes.')
+      expect(about({ block: ahead, quorum: { validators: 5, weight: 5, present: 5, needed: 4 } }).sentence).toContain(
+        'automatically'
+      )
+    }
+  )
 
   it('names the winning block when explaining a block that lost', () => {
     const own = agents.find(({ mine }) => mine)!
-    const lost = about({ block: { ...block, status: 'stale', proposer: own.publicKey, proposerName: own.name }, winningBlock: block })
+    const lost = about({
+      block: { ...block, status: 'stale', proposer: own.publicKey, proposerName: own.name },
+      winningBlock: block
+    })
     expect(lost.question).toBe('Why did your block lose?')
     expect(lost.sentence).toContain('Moth-42 drew the smallest ticket')
     expect(lost.steps.at(-1)!.title).toBe('Moth-42’s block became final at this height.')
@@ -98,9 +127,10 @@ describe('explanation of a block’s status', () => {
 
   it('explains that a disqualified proposer signed two different blocks', () => {
     const candidates = line.map((each, i) => ({ ...each, disqualified: i === 0 }))
-    expect(about({ block: { ...block, status: 'proposed' }, detail: { ...detail, candidates } as unknown as BlockDetail }).sentence).toContain(
-      'two different blocks'
-    )
+    expect(
+      about({ block: { ...block, status: 'proposed' }, detail: { ...detail, candidates } as unknown as BlockDetail })
+        .sentence
+    ).toContain('two different blocks')
   })
 
   it('credits a checkpoint, and no votes, for a block that a checkpoint finalised', () => {
@@ -115,22 +145,39 @@ describe('explanation of a block’s status', () => {
 })
 
 describe('explanation of a stalled room', () => {
-  const stuck: Status = { ...status, reasonCode: 'no-quorum', quorum: { validators: 6, weight: 6, present: 3, needed: 5 } }
+  const stuck: Status = {
+    ...status,
+    reasonCode: 'no-quorum',
+    quorum: { validators: 6, weight: 6, present: 3, needed: 5 }
+  }
   const away = agents.map((agent, i) => ({ ...agent, online: i < 3 }))
   const founder = (i: number) => ({ publicKey: agents[i]!.publicKey, name: agents[i]!.name, mine: agents[i]!.mine })
   const about = (authority: Status['room']['authority'], ownNetwork = false) =>
-    explainRoom({ status: { ...stuck, room: { ...stuck.room, authority, carriesOn: false } }, agents: away, ownNetwork, isCut: false })
+    explainRoom({
+      status: { ...stuck, room: { ...stuck.room, authority, carriesOn: false } },
+      agents: away,
+      ownNetwork,
+      isCut: false
+    })
 
   it('counts the missing votes and names the authority that could force a restart', () => {
     const { question, sentence, steps, help } = about(founder(0))
-    expect([question, sentence]).toEqual(['Why are no blocks becoming final?', '2 votes are missing, because too many validators are offline.'])
-    expect(steps[2]!.text).toBe('Moth-42 opened this room and could force a restart without the missing validators, which may lose final blocks.')
+    expect([question, sentence]).toEqual([
+      'Why are no blocks becoming final?',
+      '2 votes are missing, because too many validators are offline.'
+    ])
+    expect(steps[2]!.text).toBe(
+      'Moth-42 opened this room and could force a restart without the missing validators, which may lose final blocks.'
+    )
     expect(help).toContain('Wren-88, Quill-3 and Otter-61')
   })
 
-  it('addresses the user directly when the user is the authority', () => expect(about(founder(1)).steps[2]!.text).toMatch(/^You opened this room/))
-  it('reports that the authority is offline', () => expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/))
-  it('suggests opening another tab when the room has no server', () => expect(about(founder(5), true).help).toContain('open another tab'))
+  it('addresses the user directly when the user is the authority', () =>
+    expect(about(founder(1)).steps[2]!.text).toMatch(/^You opened this room/))
+  it('reports that the authority is offline', () =>
+    expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/))
+  it('suggests opening another tab when the room has no server', () =>
+    expect(about(founder(5), true).help).toContain('open another tab'))
   it('suggests only reconnecting when the user has cut this tab off', () => {
     const { sentence, help, steps } = explainRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
     expect(sentence).toMatch(/^You cut yourself off/)
@@ -138,7 +185,12 @@ describe('explanation of a stalled room', () => {
     expect(JSON.stringify([help, steps])).not.toContain('wake')
   })
   it('names the authority that started a recovery and then went offline', () => {
-    const called: Status = { ...status, reasonCode: 'called', reason: 'It had just asked.', room: { ...status.room, authority: founder(5) } }
+    const called: Status = {
+      ...status,
+      reasonCode: 'called',
+      reason: 'It had just asked.',
+      room: { ...status.room, authority: founder(5) }
+    }
     const { question, sentence, steps, help } = explainRoom({ status: called, agents, ownNetwork: false, isCut: false })
     expect([question, sentence]).toEqual(['Why are no blocks becoming final?', 'It had just asked.'])
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
@@ -150,7 +202,13 @@ describe('explanation of a stalled room', () => {
     expect(explainRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
   })
   it('names an offline authority on a light node, and otherwise reports that the cause is not visible', () => {
-    const light: Status = { ...status, role: 'light', reasonCode: 'light', stalledSince: 1, room: { ...status.room, authority: founder(5), carriesOn: true } }
+    const light: Status = {
+      ...status,
+      role: 'light',
+      reasonCode: 'light',
+      stalledSince: 1,
+      room: { ...status.room, authority: founder(5), carriesOn: true }
+    }
     const phone = (change: Partial<Status>, online: boolean) =>
       explainRoom({
         status: { ...light, ...change },
@@ -159,7 +217,10 @@ describe('explanation of a stalled room', () => {
         isCut: false
       })
     const gone = phone({}, false)
-    expect([gone.question, gone.steps[1]!.title]).toEqual(['Why are no blocks becoming final?', expect.stringMatching(/^Otter-61 opened this room and is offline/)])
+    expect([gone.question, gone.steps[1]!.title]).toEqual([
+      'Why are no blocks becoming final?',
+      expect.stringMatching(/^Otter-61 opened this room and is offline/)
+    ])
     expect(gone.help).toContain('Otter-61')
     expect(phone({}, true)).toMatchObject({ help: null, steps: [{}, { title: expect.stringContaining('cannot see') }] })
     expect(phone({ quorum: stuck.quorum }, false).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/)
@@ -169,12 +230,16 @@ describe('explanation of a stalled room', () => {
     expect(whyText.time(noon, noon + 60_000)).toBe('12:04')
     expect(whyText.time(noon, noon + 86_400_000)).toContain('1 Jun')
     expect(whyText.room.banner('12:04', 1, 1, 1)).toBe('No block has become final since 12:04: one vote is missing.')
-    expect(whyText.room.banner(null, 2, 5, 6)).toBe('No blocks are becoming final: 2 votes are missing. A quorum is 5 of 6.')
+    expect(whyText.room.banner(null, 2, 5, 6)).toBe(
+      'No blocks are becoming final: 2 votes are missing. A quorum is 5 of 6.'
+    )
   })
   it('reports a paused room even if enough validators are reachable', () => {
     const paused = { since: 1, missing: [], newcomers: 0 }
     for (const each of [stuck, status])
-      expect(explainRoom({ status: { ...each, paused }, agents, ownNetwork: false, isCut: false }).sentence).toMatch(/^The room is paused/)
+      expect(explainRoom({ status: { ...each, paused }, agents, ownNetwork: false, isCut: false }).sentence).toMatch(
+        /^The room is paused/
+      )
   })
   it('reports no problem once enough validators are online', () => {
     const { sentence, steps } = explainRoom({ status, agents, ownNetwork: false, isCut: false })
@@ -194,7 +259,11 @@ describe('explanation of whether this tab votes', () => {
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
   })
   it('treats an agent that is marked as away as not voting', () => {
-    const { question, sentence } = about({ reasonCode: 'resting', reason: 'This agent says that it is away.', eligible: false })
+    const { question, sentence } = about({
+      reasonCode: 'resting',
+      reason: 'This agent says that it is away.',
+      eligible: false
+    })
     expect([question, sentence]).toEqual(['Why can I not vote yet?', 'This agent says that it is away.'])
   })
   it('explains that a light node does not vote and how to change that', () => {
@@ -202,5 +271,6 @@ describe('explanation of whether this tab votes', () => {
     expect(steps).toHaveLength(1)
     expect(help).not.toBeNull()
   })
-  it('marks every step as done for a voting validator', () => expect(about({}).steps.every(({ state }) => state === 'done')).toBe(true))
+  it('marks every step as done for a voting validator', () =>
+    expect(about({}).steps.every(({ state }) => state === 'done')).toBe(true))
 })

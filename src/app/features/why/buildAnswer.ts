@@ -15,18 +15,25 @@ import type { Question } from './question'
  * @param detail The details of the block in question, or null until they have loaded.
  * @returns Null while the block or the node's status is unknown.
  */
-export function buildAnswer(question: Question, { view, live, tab }: Pick<Session, 'view' | 'live' | 'tab'>, detail: BlockDetail | null): Answer | null {
+export function buildAnswer(
+  question: Question,
+  { view, live, tab }: Pick<Session, 'view' | 'live' | 'tab'>,
+  detail: BlockDetail | null
+): Answer | null {
   const { status, agents, me, peers } = view
   const isCut = isCutOff(peers)
   const ownNetwork = live && tab.ownNetwork
   if (question.about !== 'block') {
     if (status === null) return null
-    return question.about === 'me' ? explainOwnVote({ status, me, agents }) : explainRoom({ status, agents, ownNetwork, isCut })
+    return question.about === 'me'
+      ? explainOwnVote({ status, me, agents })
+      : explainRoom({ status, agents, ownNetwork, isCut })
   }
   const block = view.blocks.get(question.hash) ?? detail
   if (block === null) return null
   const line = view.rankings.get(block.height) ?? null
-  const winningBlock = view.chain?.blocks.find(({ height, status: where }) => height === block.height && where === 'final') ?? null
+  const winningBlock =
+    view.chain?.blocks.find(({ height, status: where }) => height === block.height && where === 'final') ?? null
   return explainBlock({
     block,
     detail,

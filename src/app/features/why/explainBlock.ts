@@ -43,15 +43,31 @@ export function explainBlock(facts: BlockFacts): Answer {
   const status = displayStatus(block, line)
   const first = proposalSteps(facts, mine)
   if (status === 'fault')
-    return { question: text.lost(name, mine), sentence: text.twice(name, mine), steps: [{ state: 'done', title: text.twiceNote }], help: null }
+    return {
+      question: text.lost(name, mine),
+      sentence: text.twice(name, mine),
+      steps: [{ state: 'done', title: text.twiceNote }],
+      help: null
+    }
   if (status === 'stale') {
-    const title = winningBlock === null ? text.uncounted : text.other(winningBlock.proposerName, isMine(winningBlock.proposer))
+    const title =
+      winningBlock === null ? text.uncounted : text.other(winningBlock.proposerName, isMine(winningBlock.proposer))
     const sentence = winningBlock === null ? title : winnerText(line, winningBlock, facts.rules, live)
-    return { question: text.lost(name, mine), sentence, steps: [...first, { state: 'done', title, text: text.one }], help: null }
+    return {
+      question: text.lost(name, mine),
+      sentence,
+      steps: [...first, { state: 'done', title, text: text.one }],
+      help: null
+    }
   }
   if (block.checkpointHeight !== undefined) {
     const sentence = byCheckpointText.title(block.checkpointHeight)
-    return { question: text.won(name, mine), sentence, steps: [...first, { state: 'done', title: text.byCheckpoint, text: byCheckpointText.note }], help: null }
+    return {
+      question: text.won(name, mine),
+      sentence,
+      steps: [...first, { state: 'done', title: text.byCheckpoint, text: byCheckpointText.note }],
+      help: null
+    }
   }
   if (status === 'final') {
     const end: Step = {
@@ -59,12 +75,18 @@ export function explainBlock(facts: BlockFacts): Answer {
       title: text.final,
       text: live && facts.room?.authority != null ? `${text.finalNote} ${text.forcedNote}` : text.finalNote
     }
-    return { question: text.won(name, mine), sentence: winnerText(line, block, facts.rules, live), steps: [...first, finalVotesStep(facts), end], help: null }
+    return {
+      question: text.won(name, mine),
+      sentence: winnerText(line, block, facts.rules, live),
+      steps: [...first, finalVotesStep(facts), end],
+      help: null
+    }
   }
   return { question: text.waits(name, mine), ...explainPending(facts, first) }
 }
 
-const candidatesOf = ({ detail, line }: BlockFacts) => (detail !== null && detail.candidates.length > 0 ? detail.candidates : (line?.candidates ?? []))
+const candidatesOf = ({ detail, line }: BlockFacts) =>
+  detail !== null && detail.candidates.length > 0 ? detail.candidates : (line?.candidates ?? [])
 
 /**
  * Returns the opening steps of an answer: which nodes proposed a block, and how this proposer
@@ -75,20 +97,42 @@ function proposalSteps(facts: BlockFacts, mine: boolean): Step[] {
   const line = candidatesOf(facts)
   const sent = line.filter(({ hash }) => hash !== null)
   const familyStrings = familyText(rules, line)
-  const faces = sent.map(({ proposer, name }): StepParticipant => ({ publicKey: proposer, name, note: null, done: proposer === block.proposer, here: true }))
+  const faces = sent.map(({ proposer, name }): StepParticipant => ({
+    publicKey: proposer,
+    name,
+    note: null,
+    done: proposer === block.proposer,
+    here: true
+  }))
   const place = familyStrings.places ? text.place(block.proposerName, mine, block.rank) : familyStrings.rule
   return [
-    { state: 'done', title: text.sent(sent.length, block.proposerName, mine), ...(sent.length > 1 ? { text: text.offer, faces } : {}) },
-    { state: 'done', title: place, ...(familyStrings.places ? { text: familyStrings.rule } : {}), ...(line.length > 0 ? { numbers: 'line' as const } : {}) }
+    {
+      state: 'done',
+      title: text.sent(sent.length, block.proposerName, mine),
+      ...(sent.length > 1 ? { text: text.offer, faces } : {})
+    },
+    {
+      state: 'done',
+      title: place,
+      ...(familyStrings.places ? { text: familyStrings.rule } : {}),
+      ...(line.length > 0 ? { numbers: 'line' as const } : {})
+    }
   ]
 }
 
 /** Returns the step that lists the votes in a final block's finalisation certificate. */
 function finalVotesStep({ block, detail }: BlockFacts): Step {
   const proof = detail?.finalisation ?? null
-  if (proof !== null && proof.height > block.height) return { state: 'done', title: text.countedLater(proof.height), numbers: 'votes' }
+  if (proof !== null && proof.height > block.height)
+    return { state: 'done', title: text.countedLater(proof.height), numbers: 'votes' }
   if (proof === null && !hasVoteCounts(block)) return { state: 'done', title: text.uncounted, text: text.uncountedNote }
-  const faces = (proof?.signatures ?? []).map(({ voter, name }): StepParticipant => ({ publicKey: voter, name, note: whyText.voted, done: true, here: true }))
+  const faces = (proof?.signatures ?? []).map(({ voter, name }): StepParticipant => ({
+    publicKey: voter,
+    name,
+    note: whyText.voted,
+    done: true,
+    here: true
+  }))
   const weight = proof?.weight ?? Math.max(block.finalisedWeight, block.notarisedWeight)
   return {
     state: 'done',
@@ -103,7 +147,8 @@ function explainPending(facts: BlockFacts, first: readonly Step[]): Omit<Answer,
   const isStuck = quorum !== null && quorum.present < quorum.needed
   // Blocks above a stalled round get no votes, and further up their validator set is not even
   // known. For those blocks, report the weight that is online now.
-  const isAhead = quorum !== null && (block.totalWeight === 0 || (block.status === 'tentative' && block.notarisedWeight === 0))
+  const isAhead =
+    quorum !== null && (block.totalWeight === 0 || (block.status === 'tentative' && block.notarisedWeight === 0))
   const all = isAhead ? quorum.weight : block.totalWeight
   const need = quorumOf(all)
   const won = !isAhead && block.notarisedWeight >= need

@@ -13,7 +13,14 @@ export interface OwnVoteFacts {
 }
 
 /** Reasons for which a node neither proposes nor votes, even if it is in the validator set. */
-const INACTIVE_REASONS: ReadonlySet<ReasonCode> = new Set<ReasonCode>(['left', 'resting', 'penalised', 'store-doubtful', 'syncing', 'fork'])
+const INACTIVE_REASONS: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
+  'left',
+  'resting',
+  'penalised',
+  'store-doubtful',
+  'syncing',
+  'fork'
+])
 
 export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
   if (status.role === 'light' && (status.reasonCode === 'light' || status.reasonCode === 'alone'))
@@ -27,11 +34,19 @@ export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
   const votes = status.validator && !isInactive
   return {
     question: votes ? text.votes : text.waits,
-    sentence: votes ? text.votesSentence : isInactive || status.seat.registeredAt === null ? status.reason : voteText(status, me, agents),
+    sentence: votes
+      ? text.votesSentence
+      : isInactive || status.seat.registeredAt === null
+        ? status.reason
+        : voteText(status, me, agents),
     steps: [
       membershipStep(status),
       proposingStep(status),
-      { state: votes ? 'done' : 'missing', title: votes ? text.vote : text.voteNot, ...(votes ? {} : { text: voteText(status, me, agents) }) }
+      {
+        state: votes ? 'done' : 'missing',
+        title: votes ? text.vote : text.voteNot,
+        ...(votes ? {} : { text: voteText(status, me, agents) })
+      }
     ],
     help: null
   }

@@ -23,13 +23,18 @@ export function explainRoom(facts: RoomFacts): Answer {
   if (status.reasonCode === 'called') return explainUnfinishedRecovery(facts)
   const isStuck = present < needed
   if (!isStuck && !isCut && status.paused !== null) return explainPausedWithQuorum(status)
-  if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null) return explainStallOnLightNode(facts)
+  if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null)
+    return explainStallOnLightNode(facts)
   const { faces, help } = missingVoters({ agents, isCut, ownNetwork, room: status.room })
   const canForceRestart = !isCut && !ownNetwork && status.room.authority?.mine === true && isQuorumLost(status)
   const note = isStuck && !isCut ? recoveryNote(facts) : null
   return {
     question: isStuck ? text.stuck : text.fine,
-    sentence: isStuck ? (isCut ? text.cut : `${status.paused === null ? '' : `${pauseText.heading} `}${text.sentence(needed - present)}`) : text.fineSentence,
+    sentence: isStuck
+      ? isCut
+        ? text.cut
+        : `${status.paused === null ? '' : `${pauseText.heading} `}${text.sentence(needed - present)}`
+      : text.fineSentence,
     steps: [
       { state: 'done', title: text.need(needed, weight), text: text.needNote },
       { state: isStuck ? 'missing' : 'done', title: text.here(present, weight), faces },

@@ -48,7 +48,8 @@ export class AgentPrograms {
     if (this.#storage !== null) this.#programs = readStored(this.#storage)
     this.#programs.delete(agentId)
     if (program !== null) this.#programs.set(agentId, program)
-    for (const oldest of this.#programs.keys()) if (this.#programs.size > MAX_STORED_PROGRAMS) this.#programs.delete(oldest)
+    for (const oldest of this.#programs.keys())
+      if (this.#programs.size > MAX_STORED_PROGRAMS) this.#programs.delete(oldest)
     saveJson(this.#storage, STORAGE_KEY, [...this.#programs])
   }
 }
@@ -64,5 +65,7 @@ function parseEntry(id: unknown, raw: unknown): [Hex, RememberedProgram][] {
   const { toml, script, peers } = (raw ?? {}) as Record<string, unknown>
   if (typeof id !== 'string' || typeof toml !== 'string' || toml.length > MAX_PROGRAM_CHARS) return []
   const source = typeof script === 'string' && script.length <= MAX_PROGRAM_CHARS ? script : null
-  return [[id, { toml, script: source, peers: Array.isArray(peers) ? peers.filter(peer => typeof peer === 'string') : [] }]]
+  return [
+    [id, { toml, script: source, peers: Array.isArray(peers) ? peers.filter(peer => typeof peer === 'string') : [] }]
+  ]
 }

@@ -1,7 +1,11 @@
 import type { NodeApi, Result } from '../../../bridge/api'
 import type { NodeState } from '../nodeState.svelte'
 
-export const NOT_A_NODE: Result<never> = { ok: false, code: 'not-a-node', message: 'This tab is not a node yet. Press “Take part” first.' }
+export const NOT_A_NODE: Result<never> = {
+  ok: false,
+  code: 'not-a-node',
+  message: 'This tab is not a node yet. Press “Take part” first.'
+}
 
 /**
  * The interface through which the helpers of this tab's node (key, agent and social watch) call the

@@ -8,7 +8,11 @@ import type { Session } from '../session.svelte'
  * running in the same network is halted, and `startImportedNode` then starts the imported one. If
  * storing the import fails, the old node restarts automatically.
  */
-export async function importNode({ tab, backend }: Session, file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>> {
+export async function importNode(
+  { tab, backend }: Session,
+  file: Uint8Array,
+  passphrase: string | null
+): Promise<Result<ImportedNode>> {
   if (!tab.live) return callOnce(backend.openNode(null), api => api.importNode(file, passphrase))
   const result = await tab.ask(api => api.importNode(file, passphrase))
   if (!result.ok && result.code === IMPORT_ROLLED_BACK) await tab.restart()

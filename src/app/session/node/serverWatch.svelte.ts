@@ -55,7 +55,8 @@ export class ServerWatch {
     const poll = async (): Promise<void> => {
       const node = getSnapshot()
       if (node === null || isPolling) return
-      const isSameConnection = node.linkedAt !== null && linkedAt !== null && node.linkedAt <= linkedAt + RECONNECT_TOLERANCE_MS
+      const isSameConnection =
+        node.linkedAt !== null && linkedAt !== null && node.linkedAt <= linkedAt + RECONNECT_TOLERANCE_MS
       linkedAt = node.linkedAt
       if (isSameConnection) return
       isPolling = true
@@ -78,9 +79,12 @@ export class ServerWatch {
 
 function detectChange({ networkId, knownRules, room }: NodeSnapshot, server: Bootstrap): ServerWatch['change'] {
   if (server.networkId === null) return null
-  if (server.networkId === networkId) return server.rules !== null && knownRules !== null && server.rules > knownRules ? 'rules' : null
+  if (server.networkId === networkId)
+    return server.rules !== null && knownRules !== null && server.rules > knownRules ? 'rules' : null
   // A room link may point to an unrelated server, in which case this server's room is irrelevant.
-  const isServersRoom = room === null || room.relays.some(relay => server.relays.some(other => withoutPeerId(other) === withoutPeerId(relay)))
+  const isServersRoom =
+    room === null ||
+    room.relays.some(relay => server.relays.some(other => withoutPeerId(other) === withoutPeerId(relay)))
   return isServersRoom ? 'room' : null
 }
 

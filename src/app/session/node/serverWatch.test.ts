@@ -25,8 +25,18 @@ describe('ServerWatch without a connection to the server', () => {
     ['reports nothing while the server is down', NO_SERVER, {}, null],
     ['reports nothing if the server is unchanged', SERVER, {}, null],
     ['detects a new room on the server', SERVER_WITH_NEW_ROOM, {}, 'room'],
-    ['detects a new room when the tab joined through a link to that server', SERVER_WITH_NEW_ROOM, { room: { networkId: 'aa', relays: [RELAY] } }, 'room'],
-    ['ignores a server that the tab’s room link does not name', SERVER_WITH_NEW_ROOM, { room: { networkId: 'aa', relays: ['/dns4/elsewhere/tcp/80/ws/p2p/x'] } }, null],
+    [
+      'detects a new room when the tab joined through a link to that server',
+      SERVER_WITH_NEW_ROOM,
+      { room: { networkId: 'aa', relays: [RELAY] } },
+      'room'
+    ],
+    [
+      'ignores a server that the tab’s room link does not name',
+      SERVER_WITH_NEW_ROOM,
+      { room: { networkId: 'aa', relays: ['/dns4/elsewhere/tcp/80/ws/p2p/x'] } },
+      null
+    ],
     ['detects rules that are newer than the page knows', { ...SERVER, rules: 5 }, {}, 'rules'],
     ['reports nothing if the server sends no rules version', { ...SERVER, rules: null }, {}, null]
   ])('%s', async (_what, server, node, change) => expect(await detectedChange(server, node)).toBe(change))

@@ -7,10 +7,17 @@ import type { Hex } from '../../../bridge/views'
 import type { Bootstrap } from '../bootstrap'
 import type { Settings } from '../settings.svelte'
 
-type NetworkOptions = Pick<StartOptions, 'networkId' | 'relays' | 'genesis' | 'checkpoint' | 'transports' | 'iceServers' | 'rules'>
+type NetworkOptions = Pick<
+  StartOptions,
+  'networkId' | 'relays' | 'genesis' | 'checkpoint' | 'transports' | 'iceServers' | 'rules'
+>
 
 /** @param peers the relay addresses in the agent's own configuration */
-export function networkOptions({ room, transports }: Settings, server: Bootstrap, peers: readonly string[]): NetworkOptions {
+export function networkOptions(
+  { room, transports }: Settings,
+  server: Bootstrap,
+  peers: readonly string[]
+): NetworkOptions {
   return {
     networkId: room?.networkId ?? server.networkId,
     relays: [...new Set([...(room?.relays ?? []), ...server.relays, ...peers])],
@@ -26,7 +33,11 @@ export function networkOptions({ room, transports }: Settings, server: Bootstrap
  * Returns the options for an extra node in this tab, which joins the same network with its own
  * identity.
  */
-export function extraNodeStartOptions(network: NetworkOptions, networkId: Hex, page: StartOptions['page']): StartOptions {
+export function extraNodeStartOptions(
+  network: NetworkOptions,
+  networkId: Hex,
+  page: StartOptions['page']
+): StartOptions {
   return {
     ...network,
     networkId,

@@ -166,7 +166,10 @@ export class TabNode implements NodeClient {
    * @throws RangeError if there are already MAX_UPDATE_LISTENERS listeners
    */
   onUpdate(listener: (update: Update) => void): () => void {
-    if (this.#listeners.size >= MAX_UPDATE_LISTENERS) throw new RangeError(`Too many update listeners: the limit is ${MAX_UPDATE_LISTENERS}. Unsubscribe one before adding another.`)
+    if (this.#listeners.size >= MAX_UPDATE_LISTENERS)
+      throw new RangeError(
+        `Too many update listeners: the limit is ${MAX_UPDATE_LISTENERS}. Unsubscribe one before adding another.`
+      )
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
@@ -183,13 +186,17 @@ export class TabNode implements NodeClient {
    * Whether the network exists only in this browser, because there is no server and no room link.
    */
   get ownNetwork(): boolean {
-    return this.live && this.#environment.settings.room === null && this.server !== null && this.server.networkId === null
+    return (
+      this.live && this.#environment.settings.room === null && this.server !== null && this.server.networkId === null
+    )
   }
 
   /** The start options for an extra node in this tab, or null while this tab is not a node. */
   get extraNodeOptions(): StartOptions | null {
     const networkId = this.view.status?.networkId
-    return networkId === undefined || this.server === null ? null : extraNodeStartOptions(this.#networkOptions(this.server), networkId, this.#environment.page)
+    return networkId === undefined || this.server === null
+      ? null
+      : extraNodeStartOptions(this.#networkOptions(this.server), networkId, this.#environment.page)
   }
 
   /** Preloads the worker when the user is likely to join soon. */
@@ -319,7 +326,12 @@ export class TabNode implements NodeClient {
   async #start(
     generation: number,
     name: string | null,
-    { forget = null, afresh = false, temporary, reopenHeights }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights'>> = {}
+    {
+      forget = null,
+      afresh = false,
+      temporary,
+      reopenHeights
+    }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights'>> = {}
   ): Promise<void> {
     this.#requestedName = name
     this.failure = null
@@ -376,7 +388,9 @@ export class TabNode implements NodeClient {
     this.#rtc = rtc
     this.#connection = connection
     this.view = new NodeState()
-    connection.onFailure(message => this.#fail(generation, { code: 'worker-failed', message: `The node's worker stopped: ${message}` }))
+    connection.onFailure(message =>
+      this.#fail(generation, { code: 'worker-failed', message: `The node's worker stopped: ${message}` })
+    )
     return connection.api
   }
 

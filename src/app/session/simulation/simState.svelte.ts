@@ -10,7 +10,13 @@ import { NodeState } from '../nodeState.svelte'
  * Five nodes, fast enough that a new visitor sees a block within seconds and slow enough to follow
  * a message by eye.
  */
-export const DEFAULT_SIMULATION: Omit<SimStart, 'seed' | 'family' | 'mode'> = { nodes: 5, blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
+export const DEFAULT_SIMULATION: Omit<SimStart, 'seed' | 'family' | 'mode'> = {
+  nodes: 5,
+  blockIntervalMs: 4000,
+  slotMs: 1200,
+  latencyMs: [90, 320],
+  speed: 1
+}
 
 /** The rules that the simulation uses until the user chooses others. */
 export const DEFAULT_RULES: FamilyRules = { family: 'midnight', mode: 'lowestHash' }

@@ -64,7 +64,12 @@ export class Simulation {
     const { family, mode } = this.rules
     this.failure = null
     try {
-      const result = await api.start({ ...DEFAULT_SIMULATION, seed: view.seed, family, ...(mode === '' ? {} : { mode }) })
+      const result = await api.start({
+        ...DEFAULT_SIMULATION,
+        seed: view.seed,
+        family,
+        ...(mode === '' ? {} : { mode })
+      })
       if (generation !== this.#generation) return
       if (!result.ok) return await this.#handleStartFailure(api, result)
       await api.subscribe(update => {

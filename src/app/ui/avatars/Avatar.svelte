@@ -40,7 +40,11 @@
       {:else if eyes === 'closed'}
         <path class="line" d="M{x - radius * 0.85} {y}q{radius * 0.85} {radius * 0.9} {radius * 1.7} 0" />
       {:else}
-        <path class="line" d="M{x - radius * 0.7} {y - radius * 0.7}l{radius * 1.4} {radius * 1.4}m0 {-radius * 1.4}l{-radius * 1.4} {radius * 1.4}" />
+        <path
+          class="line"
+          d="M{x - radius * 0.7} {y - radius * 0.7}l{radius * 1.4} {radius * 1.4}m0 {-radius * 1.4}l{-radius *
+            1.4} {radius * 1.4}"
+        />
       {/if}
     {/each}
   {/if}

@@ -3,7 +3,8 @@ import { fakeHash } from '../../testing/fakeBackend'
 import { avatarAt, fallbackAvatar, AVATARS } from './avatars'
 import { OUTLINES } from './outlines'
 
-const countDistinct = (avatars: typeof AVATARS) => new Set(avatars.map(({ outline, mouth, fill }) => `${outline.name} ${mouth} ${fill}`)).size
+const countDistinct = (avatars: typeof AVATARS) =>
+  new Set(avatars.map(({ outline, mouth, fill }) => `${outline.name} ${mouth} ${fill}`)).size
 
 describe('avatars', () => {
   it('gives the first 32 nodes distinct outlines with distinct names', () => {
@@ -13,7 +14,8 @@ describe('avatars', () => {
   })
 
   it('gives any five consecutive nodes different colours', () => {
-    for (let joinIndex = 0; joinIndex < 32; joinIndex++) expect(new Set([0, 1, 2, 3, 4].map(next => avatarAt(joinIndex + next).fill)).size).toBe(5)
+    for (let joinIndex = 0; joinIndex < 32; joinIndex++)
+      expect(new Set([0, 1, 2, 3, 4].map(next => avatarAt(joinIndex + next).fill)).size).toBe(5)
   })
 
   it('provides 512 distinct avatars', () => {

@@ -33,7 +33,13 @@ const HUES: readonly Hue[] = [
 
 /** Every outline in every colour, with the mouth closed and open. */
 export const AVATARS: readonly Avatar[] = HUES.flatMap((_, rotation) =>
-  [false, true].flatMap(mouth => OUTLINES.map((outline, i): Avatar => ({ outline, mouth, ...HUES[(i + 3 * rotation + Number(mouth)) % HUES.length]! })))
+  [false, true].flatMap(mouth =>
+    OUTLINES.map((outline, i): Avatar => ({
+      outline,
+      mouth,
+      ...HUES[(i + 3 * rotation + Number(mouth)) % HUES.length]!
+    }))
+  )
 )
 
 /** @param joinIndex the node's zero-based position in the room's join order */

@@ -49,7 +49,22 @@ export const vector = (number: number, ...immediate: number[]): Code => [0xfd, .
  * it is below `limit`.
  */
 export function repeat(counter: number, step: number, limit: Code, body: Code): Code {
-  return [...constant(0), ...set(counter), 0x03, 0x40, ...body, ...get(counter), ...constant(step), ...ADD, ...tee(counter), ...limit, ...LESS, 0x0d, 0, 0x0b]
+  return [
+    ...constant(0),
+    ...set(counter),
+    0x03,
+    0x40,
+    ...body,
+    ...get(counter),
+    ...constant(step),
+    ...ADD,
+    ...tee(counter),
+    ...limit,
+    ...LESS,
+    0x0d,
+    0,
+    0x0b
+  ]
 }
 
 export interface FunctionCode {
@@ -80,7 +95,10 @@ export function assemble(named: Readonly<Record<string, FunctionCode>>, memoryPa
     ...section(1, list(types)),
     ...section(3, list(functions.map((_, number) => leb(number)))),
     ...section(5, [1, 0, ...leb(memoryPages)]),
-    ...section(7, list([...Object.keys(named).map((text, number) => [...name(text), 0, number]), [...name('memory'), 2, 0]])),
+    ...section(
+      7,
+      list([...Object.keys(named).map((text, number) => [...name(text), 0, number]), [...name('memory'), 2, 0]])
+    ),
     ...section(10, list(bodies))
   ])
 }

@@ -12,5 +12,6 @@ declare const WebAssembly: {
 export type WasmExports<Functions> = Functions & { memory: { buffer: ArrayBuffer } }
 
 /** @throws if the browser does not support an instruction, as older browsers do for SIMD */
-export const instantiate = <Functions = { run: (argument: number) => void }>(bytes: Uint8Array): WasmExports<Functions> =>
-  new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports as WasmExports<Functions>
+export const instantiate = <Functions = { run: (argument: number) => void }>(
+  bytes: Uint8Array
+): WasmExports<Functions> => new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports as WasmExports<Functions>

@@ -43,8 +43,11 @@ export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decode(Parameters, config.parameters, MAX_PARAMETER_BYTES)
   if (!decoded.ok) return fail('bad-config', `the chaos parameters cannot be decoded: ${decoded.code}`)
   const { deadlineMs, tasteSlots } = decoded.value
-  if (deadlineMs < MIN_DEADLINE_MS || deadlineMs > MAX_DEADLINE_MS) return fail('bad-config', `deadlineMs must be from one second to one hour (got ${deadlineMs} ms)`)
-  return tasteSlots > MAX_TASTE_SLOTS ? fail('bad-config', `tasteSlots must be at most ${MAX_TASTE_SLOTS} (got ${tasteSlots})`) : null
+  if (deadlineMs < MIN_DEADLINE_MS || deadlineMs > MAX_DEADLINE_MS)
+    return fail('bad-config', `deadlineMs must be from one second to one hour (got ${deadlineMs} ms)`)
+  return tasteSlots > MAX_TASTE_SLOTS
+    ? fail('bad-config', `tasteSlots must be at most ${MAX_TASTE_SLOTS} (got ${tasteSlots})`)
+    : null
 }
 
 /** @param config must have passed `checkParameters` */

@@ -8,7 +8,8 @@ import type { Cycle } from './rotation'
 const keyOf = (number: number) => taggedHash('test-key', u32le(number))
 const keys = (count: number) => Array.from({ length: count }, (_, i) => keyOf(i))
 const seedOf = (number: number) => taggedHash('test-seed', u32le(number))
-const hexes = (turns: readonly { publicKey: Uint8Array }[] | null) => (turns ?? []).map(({ publicKey }) => toHex(publicKey))
+const hexes = (turns: readonly { publicKey: Uint8Array }[] | null) =>
+  (turns ?? []).map(({ publicKey }) => toHex(publicKey))
 
 /** Runs the rotation without blocks and returns the ranking of each height, cycle by cycle. */
 function walk(heights: number, salt: number, membersAt: (height: number) => readonly Uint8Array[]) {
@@ -60,17 +61,22 @@ describe('chaos rotation', () => {
 
   it('never ranks a producer first twice in a cycle while others join and leave, and ranks every permanent producer first once', () => {
     fc.assert(
-      fc.property(fc.nat(10_000), fc.array(fc.array(fc.boolean(), { minLength: 9, maxLength: 9 }), { minLength: 60, maxLength: 60 }), (salt, presence) => {
-        const pool = keys(9)
-        // The first three never leave.
-        const membersAt = (height: number) => pool.filter((_, i) => i < 3 || presence[height - 1]![i])
-        const walked = walk(60, salt, membersAt)
-        for (let cycle = 0; cycle < walked.at(-1)!.cycle; cycle++) {
-          const firsts = walked.filter(turn => turn.cycle === cycle).map(({ publicKey }) => publicKey)
-          expect(new Set(firsts).size).toBe(firsts.length)
-          for (const permanent of pool.slice(0, 3)) expect(firsts.filter(key => key === toHex(permanent))).toHaveLength(1)
+      fc.property(
+        fc.nat(10_000),
+        fc.array(fc.array(fc.boolean(), { minLength: 9, maxLength: 9 }), { minLength: 60, maxLength: 60 }),
+        (salt, presence) => {
+          const pool = keys(9)
+          // The first three never leave.
+          const membersAt = (height: number) => pool.filter((_, i) => i < 3 || presence[height - 1]![i])
+          const walked = walk(60, salt, membersAt)
+          for (let cycle = 0; cycle < walked.at(-1)!.cycle; cycle++) {
+            const firsts = walked.filter(turn => turn.cycle === cycle).map(({ publicKey }) => publicKey)
+            expect(new Set(firsts).size).toBe(firsts.length)
+            for (const permanent of pool.slice(0, 3))
+              expect(firsts.filter(key => key === toHex(permanent))).toHaveLength(1)
+          }
         }
-      }),
+      ),
       { numRuns: 40 }
     )
   })
@@ -94,7 +100,10 @@ describe('chaos rotation', () => {
     const turns = rankProducers({ start: 1, seed, last: middle }, many)!
     const upper = many.filter(key => !low(key)).length
     expect(upper > 0 && upper < many.length, 'the sample has tickets with and without the top bit').toBe(true)
-    expect(turns.map(({ publicKey }) => low(publicKey))).toEqual([...Array<boolean>(upper).fill(false), ...Array<boolean>(many.length - upper).fill(true)])
+    expect(turns.map(({ publicKey }) => low(publicKey))).toEqual([
+      ...Array<boolean>(upper).fill(false),
+      ...Array<boolean>(many.length - upper).fill(true)
+    ])
     const last = ticketOf(seed, turns[upper - 1]!.publicKey)
     expect(rankProducers({ start: 1, seed, last }, many), 'no ticket is left after the highest').toBeNull()
   })
@@ -118,23 +127,36 @@ describe('fairness over 10,000 heights', () => {
   }
   const seven = keys(7).map(toHex)
 
-  it.each([1, 2, 3])('passes a chi-square test for the first producer of a cycle and for each producer’s successor (chain %i)', salt => {
-    const members = keys(7)
-    const first = seven.map(() => 0)
-    const after = seven.map(() => seven.map(() => 0))
-    // 1,429 cycles of seven heights. The first ranking of each cycle is enough, because a test
-    // above shows that each later height only rotates it by one.
-    for (let cycle = 0; cycle < Math.ceil(10_000 / 7); cycle++) {
-      const turns = hexes(rankProducers({ start: 7 * cycle + 1, seed: taggedHash('test-seed', seedOf(salt), u32le(cycle)), last: CYCLE_START_POINTER }, members))
-      const order = turns.map(key => seven.indexOf(key))
-      first[order[0]!]!++
-      for (const [position, key] of order.entries()) if (position + 1 < order.length) after[key]![order[position + 1]!]!++
+  it.each([1, 2, 3])(
+    'passes a chi-square test for the first producer of a cycle and for each producer’s successor (chain %i)',
+    salt => {
+      const members = keys(7)
+      const first = seven.map(() => 0)
+      const after = seven.map(() => seven.map(() => 0))
+      // 1,429 cycles of seven heights. The first ranking of each cycle is enough, because a test
+      // above shows that each later height only rotates it by one.
+      for (let cycle = 0; cycle < Math.ceil(10_000 / 7); cycle++) {
+        const turns = hexes(
+          rankProducers(
+            {
+              start: 7 * cycle + 1,
+              seed: taggedHash('test-seed', seedOf(salt), u32le(cycle)),
+              last: CYCLE_START_POINTER
+            },
+            members
+          )
+        )
+        const order = turns.map(key => seven.indexOf(key))
+        first[order[0]!]!++
+        for (const [position, key] of order.entries())
+          if (position + 1 < order.length) after[key]![order[position + 1]!]!++
+      }
+      expect(chi(first)).toBeLessThan(CRITICAL_6)
+      const pairs = after.flatMap((row, i) => row.filter((_, j) => j !== i))
+      expect(pairs).toHaveLength(42)
+      expect(chi(pairs)).toBeLessThan(CRITICAL_41)
     }
-    expect(chi(first)).toBeLessThan(CRITICAL_6)
-    const pairs = after.flatMap((row, i) => row.filter((_, j) => j !== i))
-    expect(pairs).toHaveLength(42)
-    expect(chi(pairs)).toBeLessThan(CRITICAL_41)
-  })
+  )
 
   it('detects the bias of an order that is never reshuffled', () => {
     const stuck = seven.flatMap((_, i) => seven.filter((__, j) => j !== i).map((__, j) => (j === i % 6 ? 1428 : 0)))

@@ -19,7 +19,8 @@ import { Cycle } from './rotation'
 import { chaos } from './rules'
 
 const CONFIG = playgroundConfig(chaos.defaultConfig(0))
-const createChaosNetwork = (founders: number, parameters: Partial<Genesis> = {}) => createNetwork(founders, { config: CONFIG, heartbeatTtl: 1000, ...parameters })
+const createChaosNetwork = (founders: number, parameters: Partial<Genesis> = {}) =>
+  createNetwork(founders, { config: CONFIG, heartbeatTtl: 1000, ...parameters })
 const familyOn = (network: TestNetwork, parent: BlockEntry) => network.rules.familyOf(parent.state!)
 const rankingOn = (network: TestNetwork, parent: BlockEntry) =>
   familyOn(network, parent)
@@ -35,7 +36,11 @@ function extend(network: TestNetwork, parent: BlockEntry, options: Parameters<ty
 
 function producerTransaction(network: TestNetwork, signer: Signer, nonce: number, on: boolean): Transaction {
   const payload = encode(ProducerPayload, { on: on ? 1 : 0 })
-  return signTransaction(network.networkId, { kind: TX_PRODUCER, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
+  return signTransaction(
+    network.networkId,
+    { kind: TX_PRODUCER, sender: signer.publicKey, nonce, fee: 0n, payload },
+    signer
+  )
 }
 
 describe('chaos configuration', () => {
@@ -45,7 +50,13 @@ describe('chaos configuration', () => {
     expect(config).toMatchObject({ family: 1, blockIntervalMs: 10_000, slotMs: 1200 })
     expect(parametersOf(config)).toEqual({ deadlineMs: 30_000, tasteSlots: 7 })
     const family = chaos.create(config, createChaosNetwork(1).genesis)
-    expect(family).toMatchObject({ name: 'chaos', producersAsk: true, deadlineMs: 30_000, tasteSlots: 7, voting: 'rank' })
+    expect(family).toMatchObject({
+      name: 'chaos',
+      producersAsk: true,
+      deadlineMs: 30_000,
+      tasteSlots: 7,
+      voting: 'rank'
+    })
   })
 
   it.each<[string, Partial<ChainConfig>]>([
@@ -70,27 +81,31 @@ describe('chaos configuration', () => {
 })
 
 describe('chaos ranking on a chain', () => {
-  it.each([1, 2, 4, 5])('ranks each of %i producers first once per cycle, even when a lower rank proposes the block', count => {
-    const network = createChaosNetwork(count)
-    let parent = network.tree.final
-    const firsts: string[] = []
-    for (let height = 1; height <= 3 * count; height++) {
-      const ranking = rankingOn(network, parent)
-      expect(new Set(ranking).size).toBe(count)
-      firsts.push(ranking[0]!)
-      parent = extend(network, parent, { rank: height % 3 === 0 ? count - 1 : 0 })
+  it.each([1, 2, 4, 5])(
+    'ranks each of %i producers first once per cycle, even when a lower rank proposes the block',
+    count => {
+      const network = createChaosNetwork(count)
+      let parent = network.tree.final
+      const firsts: string[] = []
+      for (let height = 1; height <= 3 * count; height++) {
+        const ranking = rankingOn(network, parent)
+        expect(new Set(ranking).size).toBe(count)
+        firsts.push(ranking[0]!)
+        parent = extend(network, parent, { rank: height % 3 === 0 ? count - 1 : 0 })
+      }
+      for (let cycle = 0; cycle < 3; cycle++) {
+        const turns = firsts.slice(cycle * count, (cycle + 1) * count)
+        expect(new Set(turns)).toEqual(new Set(network.signers.map(signer => toHex(signer.publicKey))))
+      }
     }
-    for (let cycle = 0; cycle < 3; cycle++) {
-      const turns = firsts.slice(cycle * count, (cycle + 1) * count)
-      expect(new Set(turns)).toEqual(new Set(network.signers.map(signer => toHex(signer.publicKey))))
-    }
-  })
+  )
 
   it('does not let a block’s contents change later rankings (R1)', () => {
     const rankings = Array.from({ length: 8 }, (_, i) => {
       const network = createChaosNetwork(4)
       const [a, b] = network.signers
-      const transactions = i === 0 ? [] : [compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(i), BigInt(i % 3))]
+      const transactions =
+        i === 0 ? [] : [compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(i), BigInt(i % 3))]
       let parent = extend(network, network.tree.final, { transactions, timestamp: TEST_TIME + 2000 * (1 + (i % 4)) })
       const { hash } = parent
       const seen = [rankingOn(network, parent)]
@@ -138,15 +153,28 @@ describe('producer registration', () => {
     const network = createChaosNetwork(4)
     const late = signerAt(8)
     network.signers.push(late)
-    let parent = extend(network, network.tree.final, { transactions: [compose.register(network.networkId, late, 'Late')] })
+    let parent = extend(network, network.tree.final, {
+      transactions: [compose.register(network.networkId, late, 'Late')]
+    })
     for (let i = 0; i < 8; i++) parent = extend(network, parent)
     expect(rankingOn(network, parent)).not.toContain(hexOf(late))
     const family = familyOn(network, parent)
     expect(family.turnOf(parent.state!, late.publicKey, clockOn(parent))).toMatchObject({ rank: 4 })
     for (let rank = 0; rank < 4; rank++) {
       const timestamp = parent.state!.timestamp + CONFIG.blockIntervalMs
-      const built = buildBlock(network.rules, parent.state!, parent.hashBytes, late, { rank, claim: new Uint8Array(0) }, timestamp, [])
-      expect(executeBlock(network.rules, parent.state!, parent.hashBytes, built.header, [])).toMatchObject({ ok: false, code: 'bad-rank' })
+      const built = buildBlock(
+        network.rules,
+        parent.state!,
+        parent.hashBytes,
+        late,
+        { rank, claim: new Uint8Array(0) },
+        timestamp,
+        []
+      )
+      expect(executeBlock(network.rules, parent.state!, parent.hashBytes, built.header, [])).toMatchObject({
+        ok: false,
+        code: 'bad-rank'
+      })
     }
     parent = extend(network, parent, { transactions: [producerTransaction(network, late, 1, true)] })
     const firsts = Array.from({ length: 10 }, () => {
@@ -189,20 +217,26 @@ describe('producer registration', () => {
     [2, 5],
     [3, 9],
     [4, 9]
-  ])('makes a new key wait for a fresh cycle seed: registered at height %i, it is ranked from height %i', (at, from) => {
-    const network = createChaosNetwork(4)
-    const late = signerAt(9)
-    network.signers.push(late)
-    let parent = network.tree.final
-    const rankedFrom: number[] = []
-    for (let height = 1; height <= 12; height++) {
-      if (rankingOn(network, parent).includes(hexOf(late))) rankedFrom.push(height)
-      const transactions = height === at ? [compose.register(network.networkId, late, 'Late'), producerTransaction(network, late, 1, true)] : []
-      parent = extend(network, parent, { transactions })
+  ])(
+    'makes a new key wait for a fresh cycle seed: registered at height %i, it is ranked from height %i',
+    (at, from) => {
+      const network = createChaosNetwork(4)
+      const late = signerAt(9)
+      network.signers.push(late)
+      let parent = network.tree.final
+      const rankedFrom: number[] = []
+      for (let height = 1; height <= 12; height++) {
+        if (rankingOn(network, parent).includes(hexOf(late))) rankedFrom.push(height)
+        const transactions =
+          height === at
+            ? [compose.register(network.networkId, late, 'Late'), producerTransaction(network, late, 1, true)]
+            : []
+        parent = extend(network, parent, { transactions })
+      }
+      expect(rankedFrom[0]).toBe(from)
+      expect(rankedFrom).toHaveLength(13 - from)
     }
-    expect(rankedFrom[0]).toBe(from)
-    expect(rankedFrom).toHaveLength(13 - from)
-  })
+  )
 })
 
 describe('chaos slot timing', () => {
@@ -226,8 +260,12 @@ describe('chaos slot timing', () => {
     const family = familyOn(network, final)
     const { header } = makeBlock(network, final)
     expect(family.checkTurn(final.state!, header)).toBeNull()
-    expect(family.checkTurn(final.state!, { ...header, timestamp: header.timestamp - CONFIG.blockIntervalMs })).toMatchObject({ code: 'too-early' })
-    expect(family.checkTurn(final.state!, { ...header, timestamp: header.timestamp + 1 })).toMatchObject({ code: 'off-grid' })
+    expect(
+      family.checkTurn(final.state!, { ...header, timestamp: header.timestamp - CONFIG.blockIntervalMs })
+    ).toMatchObject({ code: 'too-early' })
+    expect(family.checkTurn(final.state!, { ...header, timestamp: header.timestamp + 1 })).toMatchObject({
+      code: 'off-grid'
+    })
     expect(family.checkTurn(final.state!, { ...header, rank: 1 })).toMatchObject({ code: 'bad-rank' })
     expect(family.checkTurn(final.state!, { ...header, rank: 2 })).toMatchObject({ code: 'bad-rank' })
     expect(family.checkTurn(final.state!, { ...header, claim: Uint8Array.of(1) })).toMatchObject({ code: 'bad-claim' })
@@ -242,20 +280,33 @@ describe('chaos slot timing', () => {
     expect(ranking.map(key => recordOf(key).missed)).toEqual([1, 1, 1, 1, 1, 1, 1, 0, 0])
     expect(recordOf(ranking[0]!).balance).toBe(100_000n - network.genesis.missedSlotPenalty)
     expect(recordOf(ranking[7]!).balance).toBe(100_000n)
-    const supply = (state: WorldState) => state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
+    const supply = (state: WorldState) =>
+      state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
     expect(supply(entry.state!), 'S6').toBe(supply(final.state!))
     expect(rankingOn(network, entry)[0]).toBe(ranking[1])
     const made = extend(network, entry)
-    expect(made.state!.agents().find(({ publicKey }) => toHex(publicKey) === ranking[1])).toMatchObject({ missed: 0, blocksMade: 1 })
+    expect(made.state!.agents().find(({ publicKey }) => toHex(publicKey) === ranking[1])).toMatchObject({
+      missed: 0,
+      blocksMade: 1
+    })
   })
 })
 
 describe('switching a running chain to chaos', () => {
   it('starts the first cycle at the epoch boundary and then rotates normally', () => {
     const authority = signerAt(0)
-    const network = createNetwork(4, { authority: authority.publicKey, heartbeatTtl: 1000, epochLength: 4, lookahead: 1 })
+    const network = createNetwork(4, {
+      authority: authority.publicKey,
+      heartbeatTtl: 1000,
+      epochLength: 4,
+      lookahead: 1
+    })
     const payload = encode(ConfigurePayload, { epoch: 2, config: CONFIG, approvals: [] })
-    const change = signTransaction(network.networkId, { kind: TX_CONFIGURE, sender: authority.publicKey, nonce: 0, fee: 0n, payload }, authority)
+    const change = signTransaction(
+      network.networkId,
+      { kind: TX_CONFIGURE, sender: authority.publicKey, nonce: 0, fee: 0n, payload },
+      authority
+    )
     let parent = extend(network, network.tree.final, { transactions: [change] })
     while (parent.height < 8) {
       expect(familyOn(network, parent).name).toBe('midnight')

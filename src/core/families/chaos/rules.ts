@@ -9,10 +9,26 @@
 import { decodeTrusted, encode } from '../../encoding/codec'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
 import type { WorldState } from '../../state/worldState'
-import { checkKnownRank, eligibleAgents, familyDefaults, createRankLookup, NO_CLAIM, cachePerParent, SETTLING_BLOCKS, slotAfterStart } from '../common'
+import {
+  checkKnownRank,
+  eligibleAgents,
+  familyDefaults,
+  createRankLookup,
+  NO_CLAIM,
+  cachePerParent,
+  SETTLING_BLOCKS,
+  slotAfterStart
+} from '../common'
 import type { Family, FamilyModule, RankedProposer, RoundClock } from '../family'
 import { checkGridTimestamp, firstGridTimestamp } from '../grid'
-import { checkParameters, DEFAULT_INTERVAL_MS, DEFAULT_SLOT_MS, encodeParameters, Parameters, parametersOf } from './parameters'
+import {
+  checkParameters,
+  DEFAULT_INTERVAL_MS,
+  DEFAULT_SLOT_MS,
+  encodeParameters,
+  Parameters,
+  parametersOf
+} from './parameters'
 import { Cycle, CYCLE_START_POINTER, rankProducers } from './rotation'
 
 /** The number that identifies this family in a chain configuration. */
@@ -60,7 +76,9 @@ function create(config: ChainConfig, genesis: Genesis): Family {
    * have been chosen for its position, so it waits for the next cycle.
    */
   function membersOf({ start }: Cycle, parent: WorldState): readonly AgentRecord[] {
-    const settled = producers(parent).filter(({ registeredAt }) => registeredAt === 0 || registeredAt + SETTLING_BLOCKS <= start)
+    const settled = producers(parent).filter(
+      ({ registeredAt }) => registeredAt === 0 || registeredAt + SETTLING_BLOCKS <= start
+    )
     return settled.length > 0 ? settled : producers(parent)
   }
 
@@ -97,7 +115,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       return rank === null ? null : { rank, claim: NO_CLAIM }
     },
     checkTurn: (parent, header) =>
-      checkKnownRank(rankLookupFor(parent)(header.proposer), header) ?? checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header),
+      checkKnownRank(rankLookupFor(parent)(header.proposer), header) ??
+      checkGridTimestamp(genesis.time, config.blockIntervalMs, parent, header),
     dueAt: parent => firstGridTimestamp(genesis.time, config.blockIntervalMs, parent),
     proposalTime: (parent, turn, _self, clock) => slotStartTime(parent, turn.rank, clock),
     voteTime: (parent, header, clock) => slotStartTime(parent, header.rank, clock),

@@ -72,7 +72,11 @@ const vectors = JSON.parse(stored) as Vectors
 const chains = [vectors.chain, vectors.alone]
 
 const outputOf = (vrf: string) => Buffer.from(ECVRF.output(fromHex(vrf)!)!)
-const cycleIn = (memory: string) => ({ start: Buffer.from(memory, 'hex').readUInt32LE(0), seed: memory.slice(8, 72), last: memory.slice(72) })
+const cycleIn = (memory: string) => ({
+  start: Buffer.from(memory, 'hex').readUInt32LE(0),
+  seed: memory.slice(8, 72),
+  last: memory.slice(72)
+})
 const ZERO_TICKET = '0'.repeat(64)
 
 describe('golden vectors of chaos', () => {
@@ -88,7 +92,9 @@ describe('golden vectors of chaos', () => {
       let seed = genesisSeed
       let previous = referenceTaggedHash('seed', seed)
       for (const block of blocks) {
-        expect(block.rankSeed, `height ${block.height}: the rank seed is the beacon of two heights earlier`).toBe(previous)
+        expect(block.rankSeed, `height ${block.height}: the rank seed is the beacon of two heights earlier`).toBe(
+          previous
+        )
         previous = seed
         seed = referenceTaggedHash('seed', seed, outputOf(block.vrf), u32(block.height))
         expect(block.seed).toBe(seed)
@@ -101,7 +107,8 @@ describe('golden vectors of chaos', () => {
       for (const { height, memoryBefore, memoryAfter, rankSeed, ranking, proposer, rank } of blocks) {
         const before = cycleIn(memoryBefore)
         const after = cycleIn(memoryAfter)
-        const fits = (cycle: { seed: string }) => ranking.every(({ publicKey, ticket }) => ticket === referenceTaggedHash('rotation', cycle.seed, publicKey))
+        const fits = (cycle: { seed: string }) =>
+          ranking.every(({ publicKey, ticket }) => ticket === referenceTaggedHash('rotation', cycle.seed, publicKey))
         const circle = ranking.map(({ ticket }) => ticket).sort()
         if (after.start === height && before.start !== height) {
           expect(after.seed, 'a new cycle uses the rank seed of its first height').toBe(rankSeed)
@@ -119,8 +126,11 @@ describe('golden vectors of chaos', () => {
 
   it('lists missed turns in rank order, and covers top-bit tickets, a newcomer and a departure', () => {
     const { blocks, agents } = vectors.chain
-    for (const { missed, ranking, rank } of blocks) expect(missed).toEqual(ranking.slice(0, rank).map(({ publicKey }) => publicKey))
-    expect(blocks.some(({ ranking }) => ranking.some(({ ticket }) => ticket >= '8') && ranking[0]!.ticket < '8')).toBe(true)
+    for (const { missed, ranking, rank } of blocks)
+      expect(missed).toEqual(ranking.slice(0, rank).map(({ publicKey }) => publicKey))
+    expect(blocks.some(({ ranking }) => ranking.some(({ ticket }) => ticket >= '8') && ranking[0]!.ticket < '8')).toBe(
+      true
+    )
     expect(blocks.at(-1)!.ranking.some(({ publicKey }) => !agents.includes(publicKey))).toBe(true)
     expect(blocks.at(-1)!.ranking.map(({ publicKey }) => publicKey)).not.toContain(agents[3])
     expect(
@@ -139,7 +149,9 @@ describe('golden vectors of chaos', () => {
     expect(complete.length).toBeGreaterThanOrEqual(3)
     for (const blocks of complete) {
       const firsts = blocks.map(({ ranking }) => ranking[0]!.publicKey)
-      const always = vectors.chain.agents.filter(agent => blocks.every(({ ranking }) => ranking.some(({ publicKey }) => publicKey === agent)))
+      const always = vectors.chain.agents.filter(agent =>
+        blocks.every(({ ranking }) => ranking.some(({ publicKey }) => publicKey === agent))
+      )
       expect(new Set(firsts).size).toBe(firsts.length)
       for (const agent of always) expect(firsts).toContain(agent)
     }
@@ -166,17 +178,24 @@ const clampPermille = (value: number) => Math.min(1000, Math.max(0, value))
 /** An independent implementation of the score that a personality gives a block. */
 function scoreOf({ type, facts, judge, block }: JudgementVector): number {
   const [wT, wS, wM, wX, threshold, chaos] = TABLE[type]!
-  if (facts.own) return Math.max(0, scoreOf({ ...({ type, judge, block } as JudgementVector), facts: { ...facts, own: false } }))
+  if (facts.own)
+    return Math.max(0, scoreOf({ ...({ type, judge, block } as JudgementVector), facts: { ...facts, own: false } }))
   if (type === 'lawful' && facts.equivocated) return -600
   const mood = type === 'chaotic' ? facts.mood : 'neutral'
   const technical = clampPermille(facts.technical + (mood === 'excited' ? 100 : 0))
   const friendly = type === 'rational' ? facts.acceptance : facts.social
   const social = clampPermille(friendly + (mood === 'frustrated' ? -100 : mood === 'neutral' ? 0 : 100))
-  const meme = clampPermille((facts.meme ?? (type === 'memetic' ? 200 : 500)) + (mood === 'happy' || mood === 'excited' ? 100 : 0))
-  const paid = facts.offers.filter(offer => offer.paid).reduce((sum, { amount }) => sum + Number(amount), Number(facts.fees))
+  const meme = clampPermille(
+    (facts.meme ?? (type === 'memetic' ? 200 : 500)) + (mood === 'happy' || mood === 'excited' ? 100 : 0)
+  )
+  const paid = facts.offers
+    .filter(offer => offer.paid)
+    .reduce((sum, { amount }) => sum + Number(amount), Number(facts.fees))
   const { approve, reject } = facts.seen
   const share = approve + reject < 2 ? 0 : approve / (approve + reject)
-  const extra = clampPermille(type === 'greedy' ? Math.floor((1000 * paid) / 10) : 100 * facts.drama + (share >= 0.4 && share <= 0.6 ? 200 : 0))
+  const extra = clampPermille(
+    type === 'greedy' ? Math.floor((1000 * paid) / 10) : 100 * facts.drama + (share >= 0.4 && share <= 0.6 ? 200 : 0)
+  )
   const range = chaos + (mood === 'frustrated' ? 200 : 0)
   const whim =
     Number(
@@ -189,9 +208,12 @@ function scoreOf({ type, facts, judge, block }: JudgementVector): number {
     ) - range
   let score = Math.floor((technical * wT + social * wS + meme * wM + extra * wX) / 1000) + whim - threshold
   if (type === 'emotional')
-    score += (facts.mood === 'neutral' ? 0 : facts.mood === 'frustrated' ? -100 : 100) - (facts.slightAge !== null && facts.slightAge <= 20 ? 100 : 0)
+    score +=
+      (facts.mood === 'neutral' ? 0 : facts.mood === 'frustrated' ? -100 : 100) -
+      (facts.slightAge !== null && facts.slightAge <= 20 ? 100 : 0)
   if (type === 'strategic') score += facts.standing === 'ally' ? 150 : facts.standing === 'rival' ? -150 : 0
-  if (type === 'neutral' && Math.abs(score) < 100 && approve !== reject) return approve > reject ? Math.abs(score) : -Math.max(1, Math.abs(score))
+  if (type === 'neutral' && Math.abs(score) < 100 && approve !== reject)
+    return approve > reject ? Math.abs(score) : -Math.max(1, Math.abs(score))
   return score
 }
 
@@ -205,7 +227,10 @@ describe('golden vectors of personality scores', () => {
       expect(vector.tasteSlots, about).toBe(vector.score >= 0 ? 0 : Math.min(7, 1 + Math.floor(-vector.score / 100)))
     }
     expect(new Set(vectors.judgements.map(({ verdict }) => verdict)).size).toBe(2)
-    expect(new Set(vectors.judgements.map(({ tasteSlots }) => tasteSlots)).size, 'the vectors cover several different delays').toBeGreaterThanOrEqual(4)
+    expect(
+      new Set(vectors.judgements.map(({ tasteSlots }) => tasteSlots)).size,
+      'the vectors cover several different delays'
+    ).toBeGreaterThanOrEqual(4)
   })
 
   it('encodes an opinion as message kind 6 with a signature that Node’s crypto module verifies', () => {
@@ -220,7 +245,11 @@ describe('golden vectors of personality scores', () => {
     expect(body.slice(fixed, fixed + 128)).toBe('0'.repeat(128))
     expect(message.slice(2)).toBe(body.slice(0, fixed) + signature + body.slice(fixed + 128))
     const agent = body.slice(8 + 64, 8 + 128)
-    const key = createPublicKey({ key: Buffer.from(`302a300506032b6570032100${agent}`, 'hex'), format: 'der', type: 'spki' })
+    const key = createPublicKey({
+      key: Buffer.from(`302a300506032b6570032100${agent}`, 'hex'),
+      format: 'der',
+      type: 'spki'
+    })
     expect(verify(null, Buffer.from(signedBytes, 'hex'), key, Buffer.from(signature, 'hex'))).toBe(true)
   })
 })

@@ -13,21 +13,30 @@ const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 })
 describe('midnight leader lottery', () => {
   it('draws the same leader for any order of the candidates', () => {
     fc.assert(
-      fc.property(bytes32, fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 8 }), fc.nat(), (seed, weights, offset) => {
-        const candidates = weighted(...weights)
-        const rotated = candidates.map((_, i) => candidates[(i + offset) % candidates.length]!)
-        expect(drawLeader(seed, [...rotated].reverse())).toEqual(drawLeader(seed, candidates))
-      })
+      fc.property(
+        bytes32,
+        fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 8 }),
+        fc.nat(),
+        (seed, weights, offset) => {
+          const candidates = weighted(...weights)
+          const rotated = candidates.map((_, i) => candidates[(i + offset) % candidates.length]!)
+          expect(drawLeader(seed, [...rotated].reverse())).toEqual(drawLeader(seed, candidates))
+        }
+      )
     )
   })
 
   it('matches a reference that indexes a list in which each candidate is repeated by its weight', () => {
     fc.assert(
-      fc.property(bytes32, fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 8 }), (seed, weights) => {
-        const expanded = weights.flatMap((weight, i) => Array<number>(weight).fill(i))
-        const pointer = Number((BigInt(`0x${toHex(leaderDraw(seed))}`) * BigInt(expanded.length)) / (1n << 256n))
-        expect(drawLeader(seed, weighted(...weights))).toBe(keys[expanded[pointer]!])
-      })
+      fc.property(
+        bytes32,
+        fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 8 }),
+        (seed, weights) => {
+          const expanded = weights.flatMap((weight, i) => Array<number>(weight).fill(i))
+          const pointer = Number((BigInt(`0x${toHex(leaderDraw(seed))}`) * BigInt(expanded.length)) / (1n << 256n))
+          expect(drawLeader(seed, weighted(...weights))).toBe(keys[expanded[pointer]!])
+        }
+      )
     )
   })
 
@@ -41,8 +50,10 @@ describe('midnight leader lottery', () => {
     let high = 0
     for (let i = 0; i < 4000; i++) {
       const first = leaderDraw(seedAt(i))[0]!
-      if (first === 0x00) expect(drawLeader(seedAt(i), weighted(...Array<number>(8).fill(1))), String(low++)).toBe(keys[0])
-      if (first === 0xff) expect(drawLeader(seedAt(i), weighted(...Array<number>(8).fill(1))), String(high++)).toBe(keys[7])
+      if (first === 0x00)
+        expect(drawLeader(seedAt(i), weighted(...Array<number>(8).fill(1))), String(low++)).toBe(keys[0])
+      if (first === 0xff)
+        expect(drawLeader(seedAt(i), weighted(...Array<number>(8).fill(1))), String(high++)).toBe(keys[7])
     }
     expect(low > 0 && high > 0).toBe(true)
   })

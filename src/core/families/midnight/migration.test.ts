@@ -27,7 +27,11 @@ const hexes = (ranked: readonly { publicKey: Uint8Array }[]) => ranked.map(({ pu
 function configure(network: TestNetwork, nonce: number, epoch: number, mode: number): Transaction {
   const [authority] = network.signers
   const payload = encode(ConfigurePayload, { epoch, config: configOf(mode), approvals: [] })
-  return signTransaction(network.networkId, { kind: TX_CONFIGURE, sender: authority!.publicKey, nonce, fee: 0n, payload }, authority!)
+  return signTransaction(
+    network.networkId,
+    { kind: TX_CONFIGURE, sender: authority!.publicKey, nonce, fee: 0n, payload },
+    authority!
+  )
 }
 
 /**
@@ -59,7 +63,10 @@ function migrate(): { network: TestNetwork; chain: BlockEntry[] } {
     if (height === 2) transactions.push(configure(network, 0, epochOf(PHASES[1]!.from, EPOCH_LENGTH), MODE.vrf))
     if (height === 11) transactions.push(configure(network, 1, epochOf(PHASES[2]!.from, EPOCH_LENGTH), MODE.lowestHash))
     // Add ordinary traffic: one transfer at every third height.
-    if (height % 3 === 1) transactions.push(compose.transfer(network.networkId, b!, Math.floor(height / 3), c!.publicKey, BigInt(height), 2n))
+    if (height % 3 === 1)
+      transactions.push(
+        compose.transfer(network.networkId, b!, Math.floor(height / 3), c!.publicKey, BigInt(height), 2n)
+      )
     const made = makeBlock(network, parent, { rank: height % 4 === 0 ? 1 : 0, transactions })
     expect(made.transactions).toHaveLength(transactions.length)
     const entry = addBlock(network.tree, made)
@@ -88,9 +95,14 @@ describe('migration between midnight modes on a running chain', () => {
       const clock = clockOn(parent)
       return familyFor(height)
         .ranking(parent.state!)
-        .map(({ publicKey }, rank) => familyFor(height).proposalTime(parent.state!, { rank, claim: new Uint8Array(0) }, publicKey, clock) - clock.start)
+        .map(
+          ({ publicKey }, rank) =>
+            familyFor(height).proposalTime(parent.state!, { rank, claim: new Uint8Array(0) }, publicKey, clock) -
+            clock.start
+        )
     }
-    for (let height = 1; height <= HEIGHTS; height++) expect(waits(height)).toEqual(phaseAt(height) === MODE.leader ? [0, 1200, 2400, 3600] : [0, 0, 0, 0])
+    for (let height = 1; height <= HEIGHTS; height++)
+      expect(waits(height)).toEqual(phaseAt(height) === MODE.leader ? [0, 1200, 2400, 3600] : [0, 0, 0, 0])
   })
 
   it('ranks the leader first until the last phase, and by ticket alone afterwards', () => {
@@ -124,15 +136,21 @@ describe('migration between midnight modes on a running chain', () => {
       expect(families(unchanged).config.mode).toBe(phaseAt(from - 1))
       expect(toHex(unchanged.root)).not.toBe(toHex(parent.state!.root))
       const { header, transactions } = chain[from]!
-      expect(executeBlock(network.rules, parent.state!, parent.hashBytes, header, transactions!)).toMatchObject({ ok: true })
-      expect(executeBlock(network.rules, unchanged, parent.hashBytes, header, transactions!), 'the configuration is part of the state').toMatchObject({
+      expect(executeBlock(network.rules, parent.state!, parent.hashBytes, header, transactions!)).toMatchObject({
+        ok: true
+      })
+      expect(
+        executeBlock(network.rules, unchanged, parent.hashBytes, header, transactions!),
+        'the configuration is part of the state'
+      ).toMatchObject({
         ok: false
       })
     }
   })
 
   it('preserves records, nonces, supply and the beacon, and lets a node continue from the state alone at each boundary', () => {
-    const supply = (state: WorldState) => state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
+    const supply = (state: WorldState) =>
+      state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
     for (let height = 1; height <= HEIGHTS; height++) {
       const [before, after] = [stateAfter(height - 1), stateAfter(height)]
       expect(supply(after)).toBe(supply(before))
@@ -148,7 +166,13 @@ describe('migration between midnight modes on a running chain', () => {
     for (const { from } of PHASES) {
       const copy = WorldState.decode(stateAfter(from - 1).encode(), new StateIndex())
       const { header, transactions } = chain[from]!
-      const again = executeBlock({ ...network.rules, familyOf: createFamilyResolver(network.genesis) }, copy, chain[from - 1]!.hashBytes, header, transactions!)
+      const again = executeBlock(
+        { ...network.rules, familyOf: createFamilyResolver(network.genesis) },
+        copy,
+        chain[from - 1]!.hashBytes,
+        header,
+        transactions!
+      )
       expect(again.ok && toHex(again.value.root)).toBe(toHex(stateAfter(from).root))
     }
   })
@@ -162,8 +186,10 @@ describe('migration between midnight modes on a running chain', () => {
 
   it('stores no leader and records no missed turns in the last phase', () => {
     const [leaderPhase, , last] = PHASES
-    const ranksOne = (mode: number) => chain.slice(1).filter(({ header }) => phaseAt(header.height) === mode && header.rank === 1)
-    for (let height = 0; height <= HEIGHTS; height++) expect(stateAfter(height).memory.length, `after ${height}`).toBe(height + 1 >= last!.from ? 0 : 64)
+    const ranksOne = (mode: number) =>
+      chain.slice(1).filter(({ header }) => phaseAt(header.height) === mode && header.rank === 1)
+    for (let height = 0; height <= HEIGHTS; height++)
+      expect(stateAfter(height).memory.length, `after ${height}`).toBe(height + 1 >= last!.from ? 0 : 64)
     const missedBy = ({ header }: BlockEntry) => familyFor(header.height).missed(stateAfter(header.height - 1), header)
     expect(ranksOne(leaderPhase!.mode).map(entry => missedBy(entry).length)).toEqual([1, 1])
     for (const mode of [MODE.vrf, MODE.lowestHash]) {

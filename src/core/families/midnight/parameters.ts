@@ -87,10 +87,14 @@ export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decodeParameters(config.parameters)
   if (!decoded.ok) return fail('bad-config', `the midnight parameters cannot be decoded: ${decoded.code}`)
   const { rewards, treasuryPermille, feeToProposerPermille, daily, voteLimitMs } = decoded.value
-  if (rewards > REWARDS_BY_TIER) return fail('bad-config', `rewards must be 0 (to the proposer) or 1 (by tier) (got ${rewards})`)
-  if (treasuryPermille > 1000 || feeToProposerPermille > 1000) return fail('bad-config', 'treasuryPermille and feeToProposerPermille must each be at most 1000')
+  if (rewards > REWARDS_BY_TIER)
+    return fail('bad-config', `rewards must be 0 (to the proposer) or 1 (by tier) (got ${rewards})`)
+  if (treasuryPermille > 1000 || feeToProposerPermille > 1000)
+    return fail('bad-config', 'treasuryPermille and feeToProposerPermille must each be at most 1000')
   if (daily > 1) return fail('bad-config', `daily must be 0 or 1 (got ${daily})`)
-  if (daily === 1 && config.blockIntervalMs !== DAY_MS) return fail('bad-config', `daily blocks require a block interval of one day (got ${config.blockIntervalMs} ms)`)
-  if (voteLimitMs < MIN_VOTE_LIMIT_MS || voteLimitMs > MAX_VOTE_LIMIT_MS) return fail('bad-config', `voteLimitMs must be from one second to one hour (got ${voteLimitMs} ms)`)
+  if (daily === 1 && config.blockIntervalMs !== DAY_MS)
+    return fail('bad-config', `daily blocks require a block interval of one day (got ${config.blockIntervalMs} ms)`)
+  if (voteLimitMs < MIN_VOTE_LIMIT_MS || voteLimitMs > MAX_VOTE_LIMIT_MS)
+    return fail('bad-config', `voteLimitMs must be from one second to one hour (got ${voteLimitMs} ms)`)
   return null
 }

@@ -14,16 +14,23 @@ import { MAX_REWARD_RECIPIENTS, payByTier, rewardList, rewardPool, splitPool } f
 import { midnight } from './rules'
 import { agentRecord } from '../../testing/agents'
 
-const agent = (number: number, deposit = 0n, registeredAt = 0): AgentRecord => agentRecord(taggedHash('test-key', u32le(number)), { registeredAt, deposit })
+const agent = (number: number, deposit = 0n, registeredAt = 0): AgentRecord =>
+  agentRecord(taggedHash('test-key', u32le(number)), { registeredAt, deposit })
 const agents = (count: number) => Array.from({ length: count }, (_, i) => agent(i))
 const LARGE_TREASURY = 1n << 60n
-const deposits = fc.array(fc.constantFrom(0n, 999_999n, 1_000_000n, 9_999_999n, 10_000_000n, 100_000_000n, 5_000_000_000n), { minLength: 0, maxLength: 40 })
+const deposits = fc.array(
+  fc.constantFrom(0n, 999_999n, 1_000_000n, 9_999_999n, 10_000_000n, 100_000_000n, 5_000_000_000n),
+  { minLength: 0, maxLength: 40 }
+)
 
 describe('reward pool of 2,000 · ln(1 + n/50) units', () => {
   it('is within one milli-unit of the floating-point formula for every registry size', () => {
     const counts = [...Array.from({ length: 3000 }, (_, n) => n), 10_000, 100_000, 1 << 20]
     for (const n of counts)
-      expect(Math.abs(Number(rewardPool(n, DEFAULT_REWARD_SCALE)) - DEFAULT_REWARD_SCALE * Math.log(1 + n / 50)), `n = ${n}`).toBeLessThanOrEqual(1)
+      expect(
+        Math.abs(Number(rewardPool(n, DEFAULT_REWARD_SCALE)) - DEFAULT_REWARD_SCALE * Math.log(1 + n / 50)),
+        `n = ${n}`
+      ).toBeLessThanOrEqual(1)
   })
 
   it('is 0 for no masternodes, 364.643 units for ten (the original design lists 526) and 2,000 · ln 2 for fifty', () => {
@@ -42,22 +49,38 @@ describe('reward pool of 2,000 · ln(1 + n/50) units', () => {
 describe('division of the reward pool', () => {
   it('divides the pool exactly between the treasury and the recipients, rounding in the treasury’s favour (S6)', () => {
     fc.assert(
-      fc.property(deposits, fc.integer({ min: 0, max: 1000 }), fc.bigInt({ min: 0n, max: 2_000_000n }), (list, treasuryPermille, available) => {
-        const members = rewardList(list.map((deposit, i) => agent(i, deposit)))
-        const { pool, treasury, shares } = splitPool(members, { ...defaultParameters, treasuryPermille }, available)
-        expect(shares.reduce((sum, { amount }) => sum + amount, treasury)).toBe(pool)
-        expect(pool <= available && treasury >= 0n && treasury >= (pool * BigInt(treasuryPermille)) / 1000n).toBe(true)
-        // The rounding remainder is less than one milli-unit per recipient.
-        expect(treasury <= (pool * BigInt(treasuryPermille)) / 1000n + BigInt(Math.max(1, shares.length)) || shares.length === 0).toBe(true)
-      })
+      fc.property(
+        deposits,
+        fc.integer({ min: 0, max: 1000 }),
+        fc.bigInt({ min: 0n, max: 2_000_000n }),
+        (list, treasuryPermille, available) => {
+          const members = rewardList(list.map((deposit, i) => agent(i, deposit)))
+          const { pool, treasury, shares } = splitPool(members, { ...defaultParameters, treasuryPermille }, available)
+          expect(shares.reduce((sum, { amount }) => sum + amount, treasury)).toBe(pool)
+          expect(pool <= available && treasury >= 0n && treasury >= (pool * BigInt(treasuryPermille)) / 1000n).toBe(
+            true
+          )
+          // The rounding remainder is less than one milli-unit per recipient.
+          expect(
+            treasury <= (pool * BigInt(treasuryPermille)) / 1000n + BigInt(Math.max(1, shares.length)) ||
+              shares.length === 0
+          ).toBe(true)
+        }
+      )
     )
   })
 
   it('pays the four tiers in the ratio 1 : 10 : 100 : 1000', () => {
-    const { pool, shares } = splitPool(rewardList(TIERS.map(({ deposit }, i) => agent(i, deposit))), defaultParameters, LARGE_TREASURY)
+    const { pool, shares } = splitPool(
+      rewardList(TIERS.map(({ deposit }, i) => agent(i, deposit))),
+      defaultParameters,
+      LARGE_TREASURY
+    )
     const shared = pool - pool / 10n
     const byKey = new Map(shares.map(({ to, amount }) => [toHex(to), amount]))
-    expect(TIERS.map((_, i) => byKey.get(toHex(agent(i).publicKey)))).toEqual([1n, 10n, 100n, 1000n].map(weight => (shared * weight) / 1111n))
+    expect(TIERS.map((_, i) => byKey.get(toHex(agent(i).publicKey)))).toEqual(
+      [1n, 10n, 100n, 1000n].map(weight => (shared * weight) / 1111n)
+    )
   })
 
   it('sorts recipients by key regardless of registry order', { tags: 'slow' }, () => {
@@ -67,7 +90,8 @@ describe('division of the reward pool', () => {
       })
     )
     const { recipients } = rewardList(agents(30))
-    for (let i = 1; i < 30; i++) expect(compareBytes(recipients[i - 1]!.publicKey, recipients[i]!.publicKey)).toBeLessThan(0)
+    for (let i = 1; i < 30; i++)
+      expect(compareBytes(recipients[i - 1]!.publicKey, recipients[i]!.publicKey)).toBeLessThan(0)
   })
 
   it('pays only the 128 longest-registered agents but sizes the pool by all agents', () => {
@@ -88,8 +112,13 @@ describe('division of the reward pool', () => {
 
 describe('rewards on a chain', () => {
   const paidTo = (before: WorldState, after: WorldState) =>
-    new Map(after.agents().map(({ publicKey, balance }) => [toHex(publicKey), balance - (before.agent(publicKey)?.balance ?? 0n)]))
-  const supply = (state: WorldState) => state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
+    new Map(
+      after
+        .agents()
+        .map(({ publicKey, balance }) => [toHex(publicKey), balance - (before.agent(publicKey)?.balance ?? 0n)])
+    )
+  const supply = (state: WorldState) =>
+    state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
   const parametersOf = (changes: Parameters<typeof encodeParameters>[0]): Partial<Genesis> => ({
     config: playgroundConfig({ ...midnight.defaultConfig(0), parameters: encodeParameters(changes) })
   })
@@ -101,7 +130,9 @@ describe('rewards on a chain', () => {
     const transactions = [compose.transfer(network.networkId, a!, 0, b!.publicKey, 10n, 7n)]
     const blocks = [0, 1, 2, 3].map(rank => makeBlock(network, parent, { rank, transactions }))
     const expected = new Map(
-      splitPool(rewardList(parent.state!.agents()), defaultParameters, network.genesis.treasury).shares.map(({ to, amount }) => [toHex(to), amount])
+      splitPool(rewardList(parent.state!.agents()), defaultParameters, network.genesis.treasury).shares.map(
+        ({ to, amount }) => [toHex(to), amount]
+      )
     )
     for (const { header, state } of blocks) {
       const paid = paidTo(parent.state!, state!)
@@ -112,14 +143,21 @@ describe('rewards on a chain', () => {
       }
       expect(supply(state!)).toBe(supply(parent.state!))
     }
-    expect(new Set(blocks.map(({ state }) => state!.treasury)).size, 'the treasury balance does not depend on the proposer').toBe(1)
+    expect(
+      new Set(blocks.map(({ state }) => state!.treasury)).size,
+      'the treasury balance does not depend on the proposer'
+    ).toBe(1)
   })
 
   it('applies the configured shares of the pool and the fees', () => {
     const network = createNetwork(4, parametersOf({ treasuryPermille: 1000, feeToProposerPermille: 1000 }))
     const [a, b] = network.signers
-    const block = makeBlock(network, network.tree.final, { transactions: [compose.transfer(network.networkId, a!, 0, b!.publicKey, 10n, 7n)] })
-    expect(block.state!.treasury, 'the treasury keeps the whole pool and receives no fees').toBe(network.genesis.treasury)
+    const block = makeBlock(network, network.tree.final, {
+      transactions: [compose.transfer(network.networkId, a!, 0, b!.publicKey, 10n, 7n)]
+    })
+    expect(block.state!.treasury, 'the treasury keeps the whole pool and receives no fees').toBe(
+      network.genesis.treasury
+    )
   })
 
   it('pays the block reward to the proposer alone with REWARDS_TO_PROPOSER', () => {
@@ -139,7 +177,11 @@ describe('rewards on a chain', () => {
     edit.update(honest.header.proposer, { balance: honest.state!.agent(honest.header.proposer)!.balance + 1n })
     const forged = { ...honest.header, stateRoot: edit.finish().root }
     expect(executeBlock(network.rules, parent.state!, parent.hashBytes, honest.header, [])).toMatchObject({ ok: true })
-    expect(executeBlock(network.rules, parent.state!, parent.hashBytes, forged, [])).toMatchObject({ code: 'bad-state-root' })
-    expect(paidTo(generous.tree.final.state!, makeBlock(generous, generous.tree.final).state!)).not.toEqual(paidTo(parent.state!, honest.state!))
+    expect(executeBlock(network.rules, parent.state!, parent.hashBytes, forged, [])).toMatchObject({
+      code: 'bad-state-root'
+    })
+    expect(paidTo(generous.tree.final.state!, makeBlock(generous, generous.tree.final).state!)).not.toEqual(
+      paidTo(parent.state!, honest.state!)
+    )
   })
 })

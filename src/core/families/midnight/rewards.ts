@@ -80,9 +80,17 @@ export function rewardList(masternodes: readonly AgentRecord[]): RewardList {
   const seniors =
     masternodes.length <= MAX_REWARD_RECIPIENTS
       ? masternodes
-      : [...masternodes].sort((a, b) => a.registeredAt - b.registeredAt || compareBytes(a.publicKey, b.publicKey)).slice(0, MAX_REWARD_RECIPIENTS)
-  const recipients = seniors.map(({ publicKey, deposit }) => ({ publicKey, weight: BigInt(tierOf(deposit).rewardWeight) }))
-  return { masternodes: masternodes.length, recipients: recipients.sort((a, b) => compareBytes(a.publicKey, b.publicKey)) }
+      : [...masternodes]
+          .sort((a, b) => a.registeredAt - b.registeredAt || compareBytes(a.publicKey, b.publicKey))
+          .slice(0, MAX_REWARD_RECIPIENTS)
+  const recipients = seniors.map(({ publicKey, deposit }) => ({
+    publicKey,
+    weight: BigInt(tierOf(deposit).rewardWeight)
+  }))
+  return {
+    masternodes: masternodes.length,
+    recipients: recipients.sort((a, b) => compareBytes(a.publicKey, b.publicKey))
+  }
 }
 
 /** A divided reward pool. `treasury` plus all `shares` equals `pool`. */
@@ -103,7 +111,13 @@ export function splitPool(list: RewardList, parameters: MidnightParameters, avai
 }
 
 /** Returns the pool shares followed by the proposer's share of the fees, omitting zero amounts. */
-export function payByTier(list: RewardList, parameters: MidnightParameters, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[] {
+export function payByTier(
+  list: RewardList,
+  parameters: MidnightParameters,
+  proposer: Uint8Array,
+  fees: bigint,
+  treasury: bigint
+): readonly Payout[] {
   const { shares } = splitPool(list, parameters, treasury)
   const fee = { to: proposer, amount: (fees * BigInt(parameters.feeToProposerPermille)) / 1000n }
   return [...shares, fee].filter(({ amount }) => amount > 0n)

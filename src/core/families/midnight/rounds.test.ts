@@ -25,7 +25,8 @@ const DELAY = 50
  * These rooms have no Byzantine nodes, so VRF proofs and signatures can be fakes. Real ones would
  * dominate the run time.
  */
-const proofFor = (publicKey: Uint8Array, alpha: Uint8Array) => concat(taggedHash('test-vrf', publicKey, alpha), new Uint8Array(48))
+const proofFor = (publicKey: Uint8Array, alpha: Uint8Array) =>
+  concat(taggedHash('test-vrf', publicKey, alpha), new Uint8Array(48))
 const HONEST_VRF: VrfScheme = {
   prover: () => () => new Uint8Array(80),
   output: proof => concat(proof.slice(0, 32), proof.slice(0, 32)),
@@ -78,12 +79,27 @@ class Room {
       sign: () => new Uint8Array(64),
       prove: (alpha: Uint8Array) => proofFor(publicKey, alpha)
     }))
-    this.network = { ...made, signers, rules: { ...made.rules, vrf: HONEST_VRF, executions: Object.assign(new Map(), { made: () => undefined }) } }
+    this.network = {
+      ...made,
+      signers,
+      rules: { ...made.rules, vrf: HONEST_VRF, executions: Object.assign(new Map(), { made: () => undefined }) }
+    }
     this.#delay = delay
     const { state } = made.tree.final
     this.validators = made.signers.map(({ publicKey }, number) => {
-      const tree = new BlockTree(this.network.rules, rootEntry(made.networkId, genesisHeader(made.genesis.time, state!), state!))
-      return { number, tree, rounds: new RankedRounds(tree, { self: publicKey }, TEST_TIME), made: [], notarisedAt: new Map(), finals: [], waiting: [] }
+      const tree = new BlockTree(
+        this.network.rules,
+        rootEntry(made.networkId, genesisHeader(made.genesis.time, state!), state!)
+      )
+      return {
+        number,
+        tree,
+        rounds: new RankedRounds(tree, { self: publicKey }, TEST_TIME),
+        made: [],
+        notarisedAt: new Map(),
+        finals: [],
+        waiting: []
+      }
     })
   }
 
@@ -128,7 +144,12 @@ class Room {
     }
     if (action.do === 'store') {
       this.#send(validator, {
-        vote: voteFor(this.network, this.network.signers[validator.number]!, action.entry, action.row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE)
+        vote: voteFor(
+          this.network,
+          this.network.signers[validator.number]!,
+          action.entry,
+          action.row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
+        )
       })
     }
     if (action.do === 'notarised') validator.notarisedAt.set(action.entry.height, this.now)
@@ -152,7 +173,9 @@ class Room {
     const shortest = Math.min(...validators.map(({ finals }) => finals.length))
     for (const { finals } of validators) {
       expect(finals.map(({ height }) => height)).toEqual(finals.map((_, i) => i + 1))
-      expect(finals.slice(0, shortest).map(({ hash }) => hash)).toEqual(validators[0]!.finals.slice(0, shortest).map(({ hash }) => hash))
+      expect(finals.slice(0, shortest).map(({ hash }) => hash)).toEqual(
+        validators[0]!.finals.slice(0, shortest).map(({ hash }) => hash)
+      )
     }
     return validators[0]!.finals.slice(0, shortest)
   }
@@ -177,7 +200,8 @@ const disconnect =
   (from: number, to: number) =>
     dead.includes(from) || dead.includes(to) ? Infinity : DELAY
 /** A delay between 10 and 400 ms that varies per message but is the same in every run. */
-const variableDelay = (from: number, to: number, now: number) => 10 + (taggedHash('test-key', u32le(from), u32le(to), u32le(now - TEST_TIME))[0]! * 390) / 255
+const variableDelay = (from: number, to: number, now: number) =>
+  10 + (taggedHash('test-key', u32le(from), u32le(to), u32le(now - TEST_TIME))[0]! * 390) / 255
 
 describe('midnight rounds in small rooms', () => {
   for (const [name, mode] of MODES) {
@@ -190,7 +214,9 @@ describe('midnight rounds in small rooms', () => {
       const room = new Room({ size, mode }).run(16 * INTERVAL)
       expect(room.agreedChain().length).toBeGreaterThanOrEqual(6)
       const heights = Math.min(...room.validators.map(({ rounds }) => rounds.round)) - 1
-      if (mode !== LEADER) for (const { made } of room.validators) expect(made.length, 'every validator proposes in every round').toBeGreaterThanOrEqual(heights)
+      if (mode !== LEADER)
+        for (const { made } of room.validators)
+          expect(made.length, 'every validator proposes in every round').toBeGreaterThanOrEqual(heights)
     })
   }
 
@@ -200,8 +226,11 @@ describe('midnight rounds in small rooms', () => {
     expect(chain.length).toBeGreaterThanOrEqual(8)
     for (const block of chain) {
       expect(block.header.rank).toBe(0)
-      expect(room.validators.flatMap(({ made }) => made).filter(({ block: { height } }) => height === block.height)).toHaveLength(1)
-      for (const { rounds } of room.validators) expect(rounds.record(block.height).ownNotarisations).toEqual(new Set([block.hash]))
+      expect(
+        room.validators.flatMap(({ made }) => made).filter(({ block: { height } }) => height === block.height)
+      ).toHaveLength(1)
+      for (const { rounds } of room.validators)
+        expect(rounds.record(block.height).ownNotarisations).toEqual(new Set([block.hash]))
     }
   })
 
@@ -213,7 +242,9 @@ describe('midnight rounds in small rooms', () => {
 
 describe('midnight rounds with an offline leader', () => {
   const DEAD = 2
-  const rooms = new Map(MODES.map(([, mode]) => [mode, new Room({ size: 4, mode, delay: disconnect(DEAD) }).run(60_000)]))
+  const rooms = new Map(
+    MODES.map(([, mode]) => [mode, new Room({ size: 4, mode, delay: disconnect(DEAD) }).run(60_000)])
+  )
   const alive = (room: Room) => room.validators.filter(({ number }) => number !== DEAD)
   /**
    * Returns the milliseconds from a block's timestamp to its certificate, for the heights at which
@@ -238,12 +269,16 @@ describe('midnight rounds with an offline leader', () => {
   it('leader mode: rank 1 proposes after all validators have waited one slot', () => {
     const room = rooms.get(LEADER)!
     const [validator] = alive(room)
-    const fallbackBlocks = room.agreedChain(alive(room)).filter(({ height }) => room.topRankedAt(height, validator!) === DEAD)
+    const fallbackBlocks = room
+      .agreedChain(alive(room))
+      .filter(({ height }) => room.topRankedAt(height, validator!) === DEAD)
     for (const block of fallbackBlocks) {
       expect(block.header.rank).toBe(1)
       const { at } = room.validators[room.proposerOf(block)]!.made.find(({ block: { hash } }) => hash === block.hash)!
       expect(at - block.header.timestamp).toBe(SLOT)
-      const others = alive(room).flatMap(({ made }) => made.filter(other => other.block.height === block.height && other.block.hash !== block.hash))
+      const others = alive(room).flatMap(({ made }) =>
+        made.filter(other => other.block.height === block.height && other.block.hash !== block.hash)
+      )
       expect(others, 'no other validator proposed').toEqual([])
     }
     for (const ms of latencies(room, true)) expect(ms).toBeGreaterThanOrEqual(SLOT + 2 * DELAY)
@@ -285,7 +320,8 @@ describe('firstToQuorum mode', () => {
 
   it('rarely lets a node with slow links win, unlike lowestHash', { tags: 'slow' }, () => {
     const SLOW = 1
-    const delay = (from: number, to: number, now: number) => (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
+    const delay = (from: number, to: number, now: number) =>
+      (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
     const share = (mode: number) => {
       const room = new Room({ size: 5, mode, delay }).run(400_000)
       const chain = room.agreedChain()
@@ -303,7 +339,8 @@ describe('vote limit', () => {
     const LIMIT = 20_000
     const back = TEST_TIME + 30_000
     // The links of two validators delay all messages until `back`.
-    const delay = (from: number, to: number, now: number) => (from >= 2 || to >= 2 ? Math.max(DELAY, back - now) : DELAY)
+    const delay = (from: number, to: number, now: number) =>
+      from >= 2 || to >= 2 ? Math.max(DELAY, back - now) : DELAY
     const room = new Room({ size: 4, mode: LOWEST_HASH, voteLimitMs: LIMIT, delay })
     const before = toHex(room.network.tree.final.state!.root)
     const family = room.network.rules.familyOf(room.network.tree.final.state!)
@@ -321,7 +358,9 @@ describe('vote limit', () => {
 
   it.each(MODES)('%s: one slow node out of four does not delay the others', (_, mode) => {
     const SLOW = 3
-    const room = new Room({ size: 4, mode, delay: (from, to) => (from === SLOW || to === SLOW ? 3000 : DELAY) }).run(60_000)
+    const room = new Room({ size: 4, mode, delay: (from, to) => (from === SLOW || to === SLOW ? 3000 : DELAY) }).run(
+      60_000
+    )
     const others = room.validators.filter(({ number }) => number !== SLOW)
     expect(room.agreedChain(others).length).toBeGreaterThanOrEqual(14)
     room.agreedChain()
@@ -344,10 +383,14 @@ it('requests the same bodies at the same times when it skips headers that cannot
     for (let now = TEST_TIME + INTERVAL; waiting.length > 0; now += random.between(1, SLOT / 2)) {
       const [block] = waiting.splice(random.below(waiting.length), 1)
       const transactions = random.chance(100) ? block.transactions : null
-      for (const rounds of [incremental, exhaustive]) rounds.noteBlock(addBlock(rounds.tree, { ...block, transactions }, now))
+      for (const rounds of [incremental, exhaustive])
+        rounds.noteBlock(addBlock(rounds.tree, { ...block, transactions }, now))
       exhaustive.markDirty()
       if (!incremental.isDue(now)) skipped++
-      const [seen, expected] = [incremental, exhaustive].map(rounds => [rounds.advance(now).wakeAt, rounds.missingBodies()])
+      const [seen, expected] = [incremental, exhaustive].map(rounds => [
+        rounds.advance(now).wakeAt,
+        rounds.missingBodies()
+      ])
       expect(seen, `seed ${seed}`).toEqual(expected)
     }
   }

@@ -44,7 +44,14 @@ describe('midnight configuration', () => {
 
   it('defaults to lowestHash, a 60 s vote limit, a tenth of the pool for the treasury and half of the fees for the proposer', () => {
     expect(midnight.modes[0]).toBe('lowestHash')
-    expect(defaultParameters).toEqual({ rewards: 1, treasuryPermille: 100, feeToProposerPermille: 500, rewardScale: 2_000_000, daily: 0, voteLimitMs: 60_000 })
+    expect(defaultParameters).toEqual({
+      rewards: 1,
+      treasuryPermille: 100,
+      feeToProposerPermille: 500,
+      rewardScale: 2_000_000,
+      daily: 0,
+      voteLimitMs: 60_000
+    })
   })
 
   it.each([
@@ -83,7 +90,9 @@ describe('midnight ranking (R1)', () => {
         fc.nat({ max: 6 }),
         (seed, shuffled, leader) => {
           expect(hexes(lowestTicketFirst(seed, shuffled))).toEqual(hexes(lowestTicketFirst(seed, keys)))
-          expect(hexes(leaderFirst(seed, keys[leader]!, shuffled))).toEqual(hexes(leaderFirst(seed, keys[leader]!, keys)))
+          expect(hexes(leaderFirst(seed, keys[leader]!, shuffled))).toEqual(
+            hexes(leaderFirst(seed, keys[leader]!, keys))
+          )
         }
       )
     )
@@ -105,7 +114,10 @@ describe('midnight ranking (R1)', () => {
       expect(hexes(led)).toEqual([toHex(leader), ...order.filter(key => key !== toHex(leader))])
       expect(led[0]!.ticket).toEqual(leaderDraw(seed))
     }
-    expect(hexes(leaderFirst(seed, signerAt(99).publicKey, keys)), 'a leader that is no longer a proposer is ignored').toEqual(order)
+    expect(
+      hexes(leaderFirst(seed, signerAt(99).publicKey, keys)),
+      'a leader that is no longer a proposer is ignored'
+    ).toEqual(order)
   })
 
   it('returns an empty ranking for no proposers', () => {
@@ -113,25 +125,35 @@ describe('midnight ranking (R1)', () => {
     expect(leaderFirst(new Uint8Array(32), keys[0]!, [])).toEqual([])
   })
 
-  it.each(MODES)('%s: computes the same ranking from a decoded copy of the state in a new family instance', (_, mode) => {
-    const network = tieredNetwork(mode)
-    let parent = network.tree.final
-    for (let height = 1; height <= 5; height++) {
-      const again = createFamilyResolver(network.genesis)
-      const copy = height === 1 ? genesisState(network.genesis, new StateIndex()) : WorldState.decode(parent.state!.encode(), new StateIndex())
-      expect(hexes(again(copy).ranking(copy))).toEqual(hexes(rankingOn(network, parent)))
-      parent = extend(network, parent)
+  it.each(MODES)(
+    '%s: computes the same ranking from a decoded copy of the state in a new family instance',
+    (_, mode) => {
+      const network = tieredNetwork(mode)
+      let parent = network.tree.final
+      for (let height = 1; height <= 5; height++) {
+        const again = createFamilyResolver(network.genesis)
+        const copy =
+          height === 1
+            ? genesisState(network.genesis, new StateIndex())
+            : WorldState.decode(parent.state!.encode(), new StateIndex())
+        expect(hexes(again(copy).ranking(copy))).toEqual(hexes(rankingOn(network, parent)))
+        parent = extend(network, parent)
+      }
     }
-  })
+  )
 
   it('ranks live agents first, then all other unpenalised agents', () => {
     const network = createNetwork(4, { epochLength: 2, heartbeatTtl: 3 })
     const alive = network.signers[0]!
     const ranksOn = (parent: BlockEntry) =>
-      network.signers.map(({ publicKey }) => familyOn(network, parent).turnOf(parent.state!, publicKey, clockOn(parent))!.rank)
+      network.signers.map(
+        ({ publicKey }) => familyOn(network, parent).turnOf(parent.state!, publicKey, clockOn(parent))!.rank
+      )
     let parent = network.tree.final
     for (let height = 1; height <= 2; height++) {
-      parent = extend(network, parent, { transactions: [compose.heartbeat(network.networkId, alive, height - 1, height - 1, parent.hashBytes)] })
+      parent = extend(network, parent, {
+        transactions: [compose.heartbeat(network.networkId, alive, height - 1, height - 1, parent.hashBytes)]
+      })
       expect(rankingOn(network, parent)).toHaveLength(4)
     }
     parent = extend(network, parent, { rank: ranksOn(parent)[0]! })
@@ -146,7 +168,9 @@ describe('midnight ranking (R1)', () => {
 
   it('ranks a new key only with a beacon that is newer than the key (R1)', () => {
     const network = createNetwork(4, { heartbeatTtl: 1000 })
-    let parent = extend(network, network.tree.final, { transactions: [compose.register(network.networkId, signerAt(8), 'Late')] })
+    let parent = extend(network, network.tree.final, {
+      transactions: [compose.register(network.networkId, signerAt(8), 'Late')]
+    })
     for (let height = 2; height < 1 + SETTLING_BLOCKS; height++) {
       expect(rankingOn(network, parent), `block ${height}`).toHaveLength(4)
       parent = extend(network, parent)
@@ -158,7 +182,9 @@ describe('midnight ranking (R1)', () => {
     const network = createNetwork(1, { epochLength: 2, heartbeatTtl: 3 })
     let parent = network.tree.final
     for (let height = 1; height <= 3; height++)
-      parent = extend(network, parent, { transactions: height === 3 ? [compose.register(network.networkId, signerAt(8), 'Late')] : [] })
+      parent = extend(network, parent, {
+        transactions: height === 3 ? [compose.register(network.networkId, signerAt(8), 'Late')] : []
+      })
     expect(hexes(rankingOn(network, parent))).toEqual([toHex(signerAt(8).publicKey)])
   })
 })
@@ -186,7 +212,9 @@ describe('leader lottery on a chain', () => {
   it('falls back to ticket order if the leader has left', () => {
     const network = createNetwork(1, { config: playgroundConfig(midnight.defaultConfig(VRF)), heartbeatTtl: 1000 })
     const [founder] = network.signers
-    let parent = extend(network, network.tree.final, { transactions: [compose.register(network.networkId, signerAt(8), 'Late')] })
+    let parent = extend(network, network.tree.final, {
+      transactions: [compose.register(network.networkId, signerAt(8), 'Late')]
+    })
     parent = extend(network, parent)
     parent = extend(network, parent, { transactions: [compose.leave(network.networkId, founder!, 0)] })
     const remembered = toHex(parent.state!.memory.slice(0, 32))
@@ -203,7 +231,8 @@ describe('leader lottery on a chain', () => {
       wins.set(leader, wins.get(leader)! + 1)
     }
     const chi = candidates.reduce(
-      (sum, { publicKey, weight }) => sum + (wins.get(toHex(publicKey))! - (weight * 10_000) / 112) ** 2 / ((weight * 10_000) / 112),
+      (sum, { publicKey, weight }) =>
+        sum + (wins.get(toHex(publicKey))! - (weight * 10_000) / 112) ** 2 / ((weight * 10_000) / 112),
       0
     )
     // The critical value of χ² with 3 degrees of freedom at p = 0.001.
@@ -216,11 +245,19 @@ describe('midnight slot timing', () => {
   const at = (mode: number, rank: number) => {
     const network = inMode(mode)
     const self = network.signers[0]!.publicKey
-    return familyOn(network, network.tree.final).proposalTime(network.tree.final.state!, { rank, claim: new Uint8Array(0) }, self, clock) - clock.start
+    return (
+      familyOn(network, network.tree.final).proposalTime(
+        network.tree.final.state!,
+        { rank, claim: new Uint8Array(0) },
+        self,
+        clock
+      ) - clock.start
+    )
   }
 
   it('lets every rank propose immediately in lowestHash, vrf and firstToQuorum', () => {
-    for (const mode of [LOWEST_HASH, VRF, FIRST_TO_QUORUM]) for (const rank of [0, 1, 99]) expect(at(mode, rank)).toBe(0)
+    for (const mode of [LOWEST_HASH, VRF, FIRST_TO_QUORUM])
+      for (const rank of [0, 1, 99]) expect(at(mode, rank)).toBe(0)
   })
 
   it.each(MODES)('%s: lets an agent that has left propose only after the slots of all other agents', (_, mode) => {
@@ -230,7 +267,9 @@ describe('midnight slot timing', () => {
     const family = familyOn(network, parent)
     const turn = family.turnOf(parent.state!, gone!.publicKey, clockOn(parent))!
     expect(turn.rank).toBe(3)
-    expect(family.proposalTime(parent.state!, turn, gone!.publicKey, clockOn(parent)) - clockOn(parent).start).toBe(3600)
+    expect(family.proposalTime(parent.state!, turn, gone!.publicKey, clockOn(parent)) - clockOn(parent).start).toBe(
+      3600
+    )
   })
 
   it('staggers proposals by one slot per rank in leader mode', () => {
@@ -238,18 +277,27 @@ describe('midnight slot timing', () => {
   })
 
   it('votes in arrival order only in firstToQuorum', () => {
-    expect(MODES.map(([, mode]) => familyOn(inMode(mode), inMode(mode).tree.final).voting)).toEqual(['rank', 'rank', 'arrival', 'rank'])
+    expect(MODES.map(([, mode]) => familyOn(inMode(mode), inMode(mode).tree.final).voting)).toEqual([
+      'rank',
+      'rank',
+      'arrival',
+      'rank'
+    ])
   })
 
   it('schedules votes by slot, counted from the start of the round (R3)', () => {
     const network = inMode(LOWEST_HASH)
     const { header } = makeBlock(network, network.tree.final, { rank: 2 })
-    expect(familyOn(network, network.tree.final).voteTime(network.tree.final.state!, header, clock)).toBe(clock.start + 2400)
+    expect(familyOn(network, network.tree.final).voteTime(network.tree.final.state!, header, clock)).toBe(
+      clock.start + 2400
+    )
   })
 
   it('uses the configured vote limit as its deadline', () => {
     const limit = (voteLimitMs: number) => {
-      const network = createNetwork(1, { config: { ...midnight.defaultConfig(0), parameters: encodeParameters({ voteLimitMs }) } })
+      const network = createNetwork(1, {
+        config: { ...midnight.defaultConfig(0), parameters: encodeParameters({ voteLimitMs }) }
+      })
       return familyOn(network, network.tree.final).deadlineMs
     }
     expect([60_000, 5000].map(limit)).toEqual([60_000, 5000])
@@ -262,11 +310,15 @@ describe('midnight time grid', () => {
     const parent = network.tree.final
     const family = familyOn(network, parent)
     for (const late of [0, 1, 9999])
-      expect(family.timestamp(parent.state!, { rank: 0, claim: new Uint8Array(0) }, TEST_TIME + 10_000 + late)).toBe(TEST_TIME + 10_000)
+      expect(family.timestamp(parent.state!, { rank: 0, claim: new Uint8Array(0) }, TEST_TIME + 10_000 + late)).toBe(
+        TEST_TIME + 10_000
+      )
     const { header } = makeBlock(network, parent)
     expect(header.timestamp).toBe(TEST_TIME + 10_000)
     expect(family.checkTurn(parent.state!, header)).toBeNull()
-    expect(family.checkTurn(parent.state!, { ...header, timestamp: TEST_TIME + 10_001 })).toMatchObject({ code: 'off-grid' })
+    expect(family.checkTurn(parent.state!, { ...header, timestamp: TEST_TIME + 10_001 })).toMatchObject({
+      code: 'off-grid'
+    })
     expect(family.checkTurn(parent.state!, { ...header, timestamp: TEST_TIME })).toMatchObject({ code: 'too-early' })
   })
 
@@ -298,16 +350,21 @@ describe('simultaneous proposals', () => {
   const network = createNetwork(4)
   const parent = network.tree.final
   const [a, b] = network.signers
-  const candidates = [compose.transfer(network.networkId, a!, 0, b!.publicKey, 9n, 3n), compose.transfer(network.networkId, b!, 0, a!.publicKey, 4n, 2n)]
+  const candidates = [
+    compose.transfer(network.networkId, a!, 0, b!.publicKey, 9n, 3n),
+    compose.transfer(network.networkId, b!, 0, a!.publicKey, 4n, 2n)
+  ]
   const blocks = [0, 1, 2, 3].map(rank => makeBlock(network, parent, { rank, transactions: candidates }))
 
   it('differ only in proposer, rank, VRF proof, beacon, state root and signature when built from the same mempool', () => {
     const differing = new Set<string>()
     for (const { header } of blocks) {
-      for (const field of Object.keys(header) as (keyof typeof header)[]) if (String(header[field]) !== String(blocks[0]!.header[field])) differing.add(field)
+      for (const field of Object.keys(header) as (keyof typeof header)[])
+        if (String(header[field]) !== String(blocks[0]!.header[field])) differing.add(field)
     }
     expect([...differing].sort()).toEqual(['proposer', 'rank', 'seed', 'stateRoot', 'vrf'])
-    for (const field of differing) expect(new Set(blocks.map(({ header }) => String(header[field as 'rank']))).size, field).toBe(4)
+    for (const field of differing)
+      expect(new Set(blocks.map(({ header }) => String(header[field as 'rank']))).size, field).toBe(4)
     expect(new Set(blocks.map(({ signature }) => toHex(signature))).size).toBe(4)
   })
 
@@ -322,7 +379,10 @@ describe('simultaneous proposals', () => {
     const balances = blocks.map(({ state, header }) =>
       state!
         .agents()
-        .map(({ publicKey, balance, blocksMade }) => ({ balance: balance - (compareBytes(publicKey, header.proposer) === 0 ? 2n : 0n), blocksMade }))
+        .map(({ publicKey, balance, blocksMade }) => ({
+          balance: balance - (compareBytes(publicKey, header.proposer) === 0 ? 2n : 0n),
+          blocksMade
+        }))
     )
     for (const [i, list] of balances.entries()) {
       expect(list.map(({ balance }) => balance)).toEqual(balances[0]!.map(({ balance }) => balance))
@@ -372,41 +432,66 @@ describe('missed turns', () => {
 })
 
 describe('grinding resistance', () => {
-  it('gives the same rankings at the next two heights for 1,000 variants of a block, in lowestHash and vrf', { tags: 'slow' }, () => {
-    for (const mode of [LOWEST_HASH, VRF]) {
-      const network = inMode(mode)
-      const parent = network.tree.final
-      const family = familyOn(network, parent)
-      const proposer = network.signers.find(({ publicKey }) => hexes(rankingOn(network, parent))[0] === toHex(publicKey))!
-      const turn = family.turnOf(parent.state!, proposer.publicKey, clockOn(parent))!
-      // The VRF proof is the same for every variant, so compute it once.
-      let proof: Uint8Array | null = null
-      const author = { publicKey: proposer.publicKey, prove: (alpha: Uint8Array) => (proof ??= proposer.prove(alpha)) }
-      const [a, b, c] = network.signers
-      const variants = Array.from({ length: 1000 }, (_, i) => {
-        const transactions: Transaction[] = [compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(1 + i), BigInt(i % 3))]
-        // Some variants also change the membership, by registering a chosen key or removing a
-        // member.
-        if (i % 10 === 1) transactions.push(compose.register(network.networkId, signerAt(1000 + i), `Sybil ${i}`))
-        if (i % 10 === 2) transactions.push(compose.leave(network.networkId, c!, 0))
-        return buildBlock(network.rules, parent.state!, parent.hashBytes, author, turn, TEST_TIME + 2000 * (1 + (i % 4)), transactions)
-      })
-      expect(new Set(variants.map(({ header }) => toHex(header.stateRoot))).size, 'the blocks are distinct').toBeGreaterThan(990)
-      expect(new Set(variants.map(({ header }) => toHex(header.seed))).size).toBe(1)
-      expect(new Set(variants.map(({ state }) => toHex(state.memory))).size, 'the stored leaders of the next two heights are the same').toBe(1)
-      const orders = variants.map(({ state }) => {
-        const next = hexes(network.rules.familyOf(state).ranking(state))
-        const after = hexes(
-          lowestTicketFirst(
-            state.chain.seed,
-            network.signers.map(({ publicKey }) => publicKey)
+  it(
+    'gives the same rankings at the next two heights for 1,000 variants of a block, in lowestHash and vrf',
+    { tags: 'slow' },
+    () => {
+      for (const mode of [LOWEST_HASH, VRF]) {
+        const network = inMode(mode)
+        const parent = network.tree.final
+        const family = familyOn(network, parent)
+        const proposer = network.signers.find(
+          ({ publicKey }) => hexes(rankingOn(network, parent))[0] === toHex(publicKey)
+        )!
+        const turn = family.turnOf(parent.state!, proposer.publicKey, clockOn(parent))!
+        // The VRF proof is the same for every variant, so compute it once.
+        let proof: Uint8Array | null = null
+        const author = {
+          publicKey: proposer.publicKey,
+          prove: (alpha: Uint8Array) => (proof ??= proposer.prove(alpha))
+        }
+        const [a, b, c] = network.signers
+        const variants = Array.from({ length: 1000 }, (_, i) => {
+          const transactions: Transaction[] = [
+            compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(1 + i), BigInt(i % 3))
+          ]
+          // Some variants also change the membership, by registering a chosen key or removing a
+          // member.
+          if (i % 10 === 1) transactions.push(compose.register(network.networkId, signerAt(1000 + i), `Sybil ${i}`))
+          if (i % 10 === 2) transactions.push(compose.leave(network.networkId, c!, 0))
+          return buildBlock(
+            network.rules,
+            parent.state!,
+            parent.hashBytes,
+            author,
+            turn,
+            TEST_TIME + 2000 * (1 + (i % 4)),
+            transactions
           )
-        )
-        return [next.filter(key => key !== toHex(c!.publicKey)), after].join()
-      })
-      expect(new Set(orders).size).toBe(1)
+        })
+        expect(
+          new Set(variants.map(({ header }) => toHex(header.stateRoot))).size,
+          'the blocks are distinct'
+        ).toBeGreaterThan(990)
+        expect(new Set(variants.map(({ header }) => toHex(header.seed))).size).toBe(1)
+        expect(
+          new Set(variants.map(({ state }) => toHex(state.memory))).size,
+          'the stored leaders of the next two heights are the same'
+        ).toBe(1)
+        const orders = variants.map(({ state }) => {
+          const next = hexes(network.rules.familyOf(state).ranking(state))
+          const after = hexes(
+            lowestTicketFirst(
+              state.chain.seed,
+              network.signers.map(({ publicKey }) => publicKey)
+            )
+          )
+          return [next.filter(key => key !== toHex(c!.publicKey)), after].join()
+        })
+        expect(new Set(orders).size).toBe(1)
+      }
     }
-  })
+  )
 
   it('shows that under the original lowest-block-hash rule, trying 1,000 variants beats nine others in about 99 of 100 rounds', () => {
     const ROUNDS = 200
@@ -414,7 +499,8 @@ describe('grinding resistance', () => {
     const lowest = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
     let wins = 0
     for (let round = 0; round < ROUNDS; round++) {
-      const blockHash = (proposer: number, content: number) => taggedHash('block', u32le(round), u32le(proposer), u32le(content))
+      const blockHash = (proposer: number, content: number) =>
+        taggedHash('block', u32le(round), u32le(proposer), u32le(content))
       const ground = lowest(Array.from({ length: VARIANTS }, (_, content) => blockHash(0, content)))
       const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
       if (compareBytes(ground, honest) < 0) wins++
@@ -447,7 +533,10 @@ describe('fairness of the ranking', () => {
       )
   }
 
-  function shares(ranking: (rankSeed: Uint8Array) => { publicKey: Uint8Array }[], salt: number): { best: number[]; worst: number[] } {
+  function shares(
+    ranking: (rankSeed: Uint8Array) => { publicKey: Uint8Array }[],
+    salt: number
+  ): { best: number[]; worst: number[] } {
     let previous = taggedHash('seed', u32le(salt))
     let seed = taggedHash('seed', previous)
     const best = keys.map(() => 0)
@@ -468,11 +557,14 @@ describe('fairness of the ranking', () => {
     ['A', 2],
     ['B', 1],
     ['B', 2]
-  ] as const)('passes a chi-square test for the first and last rank over 10,000 heights and 7 agents (option %s, chain %i)', (option, salt) => {
-    const { best, worst } = shares(rankings[option], salt)
-    expect(chi(best)).toBeLessThan(CRITICAL)
-    expect(chi(worst)).toBeLessThan(CRITICAL)
-  })
+  ] as const)(
+    'passes a chi-square test for the first and last rank over 10,000 heights and 7 agents (option %s, chain %i)',
+    (option, salt) => {
+      const { best, worst } = shares(rankings[option], salt)
+      expect(chi(best)).toBeLessThan(CRITICAL)
+      expect(chi(worst)).toBeLessThan(CRITICAL)
+    }
+  )
 
   it('detects the bias of one agent in seven winning a seventh more than its share', () => {
     const more = Math.round(expected * 1.14)
@@ -485,7 +577,11 @@ describe('large rooms', () => {
   it('ranks a thousand agents and pays 128 of them', () => {
     const network = createNetwork(1)
     const state = network.tree.final.state!.edit()
-    const newcomer = (i: number): AgentRecord => ({ ...network.tree.final.state!.agents()[0]!, publicKey: taggedHash('test-key', u32le(i)), registeredAt: 0 })
+    const newcomer = (i: number): AgentRecord => ({
+      ...network.tree.final.state!.agents()[0]!,
+      publicKey: taggedHash('test-key', u32le(i)),
+      registeredAt: 0
+    })
     for (let i = 1; i < 1000; i++) state.append(newcomer(i))
     const parent = state.finish()
     const family = network.rules.familyOf(parent)
@@ -496,6 +592,8 @@ describe('large rooms', () => {
     const [signer] = network.signers
     const turn = family.turnOf(parent, signer!.publicKey, { start: 0, anchor: 0, slotMs: 1200 })!
     const built = buildBlock(network.rules, parent, network.tree.final.hashBytes, signer!, turn, TEST_TIME + 2000, [])
-    expect(executeBlock(network.rules, parent, network.tree.final.hashBytes, built.header, [])).toMatchObject({ ok: true })
+    expect(executeBlock(network.rules, parent, network.tree.final.hashBytes, built.header, [])).toMatchObject({
+      ok: true
+    })
   })
 })

@@ -19,11 +19,30 @@ import { assert } from '../../result'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
 import { votingPower } from '../../state/stake'
 import type { WorldState } from '../../state/worldState'
-import { allToProposer, checkKnownRank, familyDefaults, createRankLookup, lowestTicketFirst, NO_CLAIM, cachePerParent, rankIn, settledAgents, slotAfterStart } from '../common'
+import {
+  allToProposer,
+  checkKnownRank,
+  familyDefaults,
+  createRankLookup,
+  lowestTicketFirst,
+  NO_CLAIM,
+  cachePerParent,
+  rankIn,
+  settledAgents,
+  slotAfterStart
+} from '../common'
 import type { Family, FamilyModule, PendingHeader, RankedProposer } from '../family'
 import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from '../grid'
 import { drawLeader, leaderDraw, LeaderMemory, NO_LEADER } from './lottery'
-import { checkParameters, decodeParameters, DEFAULT_PERIOD_MS, DEFAULT_SLOT_MS, encodeParameters, MidnightParameters, REWARDS_BY_TIER } from './parameters'
+import {
+  checkParameters,
+  decodeParameters,
+  DEFAULT_PERIOD_MS,
+  DEFAULT_SLOT_MS,
+  encodeParameters,
+  MidnightParameters,
+  REWARDS_BY_TIER
+} from './parameters'
 import { payByTier, rewardList } from './rewards'
 
 /** The number that identifies this family in a chain configuration. */
@@ -41,11 +60,18 @@ const MAX_MISSED_TURNS = 7
  * Ranks the leader first, with the draw as its ticket, and the other proposers by ticket (R1). A
  * leader that is not among the proposers is ignored.
  */
-export function leaderFirst(rankSeed: Uint8Array, leader: Uint8Array, proposers: readonly Uint8Array[]): RankedProposer[] {
+export function leaderFirst(
+  rankSeed: Uint8Array,
+  leader: Uint8Array,
+  proposers: readonly Uint8Array[]
+): RankedProposer[] {
   const ranking = lowestTicketFirst(rankSeed, proposers)
   const rank = rankIn(ranking, leader)
   if (rank === null) return ranking
-  return [{ publicKey: ranking[rank]!.publicKey, ticket: leaderDraw(rankSeed) }, ...ranking.filter((_, i) => i !== rank)]
+  return [
+    { publicKey: ranking[rank]!.publicKey, ticket: leaderDraw(rankSeed) },
+    ...ranking.filter((_, i) => i !== rank)
+  ]
 }
 
 /**
@@ -54,7 +80,10 @@ export function leaderFirst(rankSeed: Uint8Array, leader: Uint8Array, proposers:
  * @returns the leader's public key, or zeros if there are no candidates
  */
 function leaderAmong(seed: Uint8Array, masternodes: readonly AgentRecord[]): Uint8Array {
-  const candidates = masternodes.map(({ publicKey, deposit }) => ({ publicKey, weight: Math.max(1, votingPower(deposit)) }))
+  const candidates = masternodes.map(({ publicKey, deposit }) => ({
+    publicKey,
+    weight: Math.max(1, votingPower(deposit))
+  }))
   return drawLeader(seed, candidates) ?? NO_LEADER
 }
 
@@ -64,17 +93,25 @@ const readLeaders = (parent: WorldState): LeaderMemory => decodeTrusted(LeaderMe
  * Implements the memory of the modes with a leader. It stores leaders drawn from candidates that
  * were fixed before the draw (see lottery.ts).
  */
-function leaderMemory(masternodes: (parent: WorldState) => readonly AgentRecord[]): Pick<Family, 'initialMemory' | 'advance'> {
+function leaderMemory(
+  masternodes: (parent: WorldState) => readonly AgentRecord[]
+): Pick<Family, 'initialMemory' | 'advance'> {
   return {
     initialMemory(state) {
       const { seed, previousSeed } = state.chain
       // This is the only draw whose candidates are not older than its beacon, because no earlier
       // state is available.
       const candidates = masternodes(state)
-      return encode(LeaderMemory, { next: leaderAmong(previousSeed, candidates), afterNext: leaderAmong(seed, candidates) })
+      return encode(LeaderMemory, {
+        next: leaderAmong(previousSeed, candidates),
+        afterNext: leaderAmong(seed, candidates)
+      })
     },
     advance: (parent: WorldState, header: PendingHeader) =>
-      encode(LeaderMemory, { next: readLeaders(parent).afterNext, afterNext: leaderAmong(header.seed, masternodes(parent)) })
+      encode(LeaderMemory, {
+        next: readLeaders(parent).afterNext,
+        afterNext: leaderAmong(header.seed, masternodes(parent))
+      })
   }
 }
 
@@ -107,9 +144,12 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       const rank = rankLookupFor(parent)(self)
       return rank === null ? null : { rank, claim: NO_CLAIM }
     },
-    checkTurn: (parent, header) => checkKnownRank(rankLookupFor(parent)(header.proposer), header) ?? checkGridTimestamp(origin, blockIntervalMs, parent, header),
+    checkTurn: (parent, header) =>
+      checkKnownRank(rankLookupFor(parent)(header.proposer), header) ??
+      checkGridTimestamp(origin, blockIntervalMs, parent, header),
     // Last-resort proposers wait for their slot in every mode.
-    proposalTime: (parent, turn, self, clock) => slotAfterStart(mode === 'leader' || rankIn(ranking(parent), self) === null ? turn.rank : 0, clock),
+    proposalTime: (parent, turn, self, clock) =>
+      slotAfterStart(mode === 'leader' || rankIn(ranking(parent), self) === null ? turn.rank : 0, clock),
     dueAt: parent => firstGridTimestamp(origin, blockIntervalMs, parent),
     timestamp: (parent, _turn, now) => gridTimestamp(origin, blockIntervalMs, parent, now),
     payouts: (parent, proposer, fees, treasury) =>

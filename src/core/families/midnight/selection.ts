@@ -39,7 +39,10 @@ type Selector = <P extends Proposal>(proposals: readonly P[], rules: Rules) => R
 /** Returns the best-ranked proposal, ignoring those from unranked proposers. */
 function bestRanked<P extends Proposal>(proposals: readonly P[], ranking: readonly RankedProposer[]): P | null {
   const ranked = proposals
-    .map(proposal => ({ proposal, rank: ranking.findIndex(({ publicKey }) => equalBytes(publicKey, proposal.proposer)) }))
+    .map(proposal => ({
+      proposal,
+      rank: ranking.findIndex(({ publicKey }) => equalBytes(publicKey, proposal.proposer))
+    }))
     .filter(({ rank }) => rank >= 0)
     .sort((a, b) => a.rank - b.rank || compareBytes(a.proposal.hash, b.proposal.hash))
   return ranked[0]?.proposal ?? null
@@ -57,7 +60,10 @@ const leaderFirst: Selector = (proposals, { ranking }) => {
   if (proposal === null) return fail('no-proposal')
   const [leader] = ranking
   const isFromLeader = leader !== undefined && equalBytes(leader.publicKey, proposal.proposer)
-  return ok({ proposal, fallback: isFromLeader ? null : fail('leader-missing', 'the leader sent no proposal, so the next rank was selected') })
+  return ok({
+    proposal,
+    fallback: isFromLeader ? null : fail('leader-missing', 'the leader sent no proposal, so the next rank was selected')
+  })
 }
 
 /**
@@ -65,7 +71,9 @@ const leaderFirst: Selector = (proposals, { ranking }) => {
  */
 const firstWithQuorum: Selector = (proposals, { total }) => {
   const proposal = proposals.find(({ weight }) => isQuorum(weight, total))
-  return proposal === undefined ? fail('no-quorum', 'no proposal has more than two thirds of the votes yet') : ok({ proposal, fallback: null })
+  return proposal === undefined
+    ? fail('no-quorum', 'no proposal has more than two thirds of the votes yet')
+    : ok({ proposal, fallback: null })
 }
 
 /** The selector of each mode, indexed by mode number. */
@@ -77,7 +85,11 @@ const SELECTORS: readonly Selector[] = [byTicket, leaderFirst, firstWithQuorum, 
  * @param proposals valid proposals on the same parent, in arrival order
  * @returns the selection, `no-proposal` if none qualifies, or `no-quorum` in mode `firstToQuorum`
  */
-export function selectCanonical<P extends Proposal>(mode: number, proposals: readonly P[], rules: Rules): Result<Selection<P>> {
+export function selectCanonical<P extends Proposal>(
+  mode: number,
+  proposals: readonly P[],
+  rules: Rules
+): Result<Selection<P>> {
   const select = SELECTORS[mode]
   if (select === undefined) return fail('unknown-mode', `midnight has no mode ${mode}`)
   return proposals.length === 0 ? fail('no-proposal') : select(proposals, rules)

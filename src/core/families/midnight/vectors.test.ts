@@ -29,7 +29,14 @@ interface BlockVector {
 
 interface Vectors {
   agents: { publicKey: string; agentId: string; deposit: string }[]
-  chains: { mode: number; name: string; genesis: string; networkId: string; genesisSeed: string; blocks: BlockVector[] }[]
+  chains: {
+    mode: number
+    name: string
+    genesis: string
+    networkId: string
+    genesisSeed: string
+    blocks: BlockVector[]
+  }[]
   lottery: { seed: string; draw: string; candidates: { publicKey: string; weight: number }[]; leader: string }[]
   rewards: {
     scale: number
@@ -42,7 +49,12 @@ const stored = readFileSync(FILE, 'utf8')
 const vectors = JSON.parse(stored) as Vectors
 
 /** Voting power and reward weight for each deposit tier. */
-const POWER: Record<string, [voting: number, reward: number]> = { '0': [0, 1], '1000000': [1, 10], '10000000': [10, 100], '100000000': [100, 1000] }
+const POWER: Record<string, [voting: number, reward: number]> = {
+  '0': [0, 1],
+  '1000000': [1, 10],
+  '10000000': [10, 100],
+  '100000000': [100, 1000]
+}
 const powerOf = (publicKey: string) => POWER[vectors.agents.find(agent => agent.publicKey === publicKey)!.deposit]!
 
 /**
@@ -50,11 +62,14 @@ const powerOf = (publicKey: string) => POWER[vectors.agents.find(agent => agent.
  * ticket's owner.
  */
 function leaderOf(seed: string, candidates: { publicKey: string; weight: number }[]): string {
-  const tickets = [...candidates].sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1)).flatMap(({ publicKey, weight }) => Array<string>(weight).fill(publicKey))
+  const tickets = [...candidates]
+    .sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1))
+    .flatMap(({ publicKey, weight }) => Array<string>(weight).fill(publicKey))
   return tickets[Number((BigInt(`0x${referenceTaggedHash('leader', seed)}`) * BigInt(tickets.length)) / (1n << 256n))]!
 }
 
-const weighted = (block: BlockVector) => block.ranking.map(({ publicKey }) => ({ publicKey, weight: Math.max(1, powerOf(publicKey)[0]) }))
+const weighted = (block: BlockVector) =>
+  block.ranking.map(({ publicKey }) => ({ publicKey, weight: Math.max(1, powerOf(publicKey)[0]) }))
 const bytes = (hex: string) => fromHex(hex)!
 
 describe('midnight golden vectors', () => {
@@ -65,7 +80,8 @@ describe('midnight golden vectors', () => {
 
   it('covers twelve heights in each of the four modes', () => {
     expect(vectors.chains.map(({ name }) => name)).toEqual(['lowestHash', 'vrf', 'firstToQuorum', 'leader'])
-    for (const { blocks } of vectors.chains) expect(blocks.map(({ height }) => height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
+    for (const { blocks } of vectors.chains)
+      expect(blocks.map(({ height }) => height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
   })
 
   it('derives the network id and agent ids with the tagged hashes in PROTOCOL.md', () => {
@@ -73,7 +89,8 @@ describe('midnight golden vectors', () => {
       expect(referenceTaggedHash('genesis', genesis)).toBe(networkId)
       expect(referenceTaggedHash('seed', networkId)).toBe(genesisSeed)
     }
-    for (const { publicKey, agentId } of vectors.agents) expect(referenceTaggedHash('agent', publicKey).slice(0, 40)).toBe(agentId)
+    for (const { publicKey, agentId } of vectors.agents)
+      expect(referenceTaggedHash('agent', publicKey).slice(0, 40)).toBe(agentId)
   })
 
   it('derives each beacon value only from the previous value, the proposer’s VRF output and the height', () => {
@@ -93,7 +110,10 @@ describe('midnight golden vectors', () => {
 
   it('ranks proposers by the ticket H("rank", rank seed, proposer), after the leader if there is one (R1)', () => {
     for (const { mode, genesisSeed, blocks } of vectors.chains) {
-      const leaders = [leaderOf(referenceTaggedHash('seed', genesisSeed), weighted(blocks[0]!)), leaderOf(genesisSeed, weighted(blocks[0]!))]
+      const leaders = [
+        leaderOf(referenceTaggedHash('seed', genesisSeed), weighted(blocks[0]!)),
+        leaderOf(genesisSeed, weighted(blocks[0]!))
+      ]
       const led: string[] = []
       for (const block of blocks) {
         const { ranking, rankSeed, proposer, rank } = block
@@ -104,7 +124,10 @@ describe('midnight golden vectors', () => {
         const hasLeader = (mode === 1 || mode === 3) && order.some(({ publicKey }) => publicKey === leader)
         if (hasLeader) led.push(leader)
         const expected = hasLeader
-          ? [{ publicKey: leader, ticket: referenceTaggedHash('leader', rankSeed) }, ...order.filter(({ publicKey }) => publicKey !== leader)]
+          ? [
+              { publicKey: leader, ticket: referenceTaggedHash('leader', rankSeed) },
+              ...order.filter(({ publicKey }) => publicKey !== leader)
+            ]
           : order
         expect(ranking, `mode ${mode}, height ${block.height}`).toEqual(expected)
         expect(ranking[rank]!.publicKey).toBe(proposer)
@@ -119,7 +142,8 @@ describe('midnight golden vectors', () => {
 
   it('ranks an agent that registers in block 3 from block 6, and drops one that leaves in block 6 from block 7', () => {
     for (const { blocks } of vectors.chains) {
-      const ranked = (height: number, number: number) => blocks[height - 1]!.ranking.some(({ publicKey }) => publicKey === vectors.agents[number]!.publicKey)
+      const ranked = (height: number, number: number) =>
+        blocks[height - 1]!.ranking.some(({ publicKey }) => publicKey === vectors.agents[number]!.publicKey)
       expect([4, 5, 6].map(height => ranked(height, 4))).toEqual([false, false, true])
       expect([6, 7, 8].map(height => ranked(height, 3))).toEqual([true, false, false])
     }
@@ -130,22 +154,32 @@ describe('midnight golden vectors', () => {
       expect(referenceTaggedHash('leader', seed)).toBe(draw)
       expect(leaderOf(seed, candidates)).toBe(leader)
     }
-    expect(new Set(vectors.lottery.map(({ draw }) => draw.slice(0, 2)))).toEqual(new Set(['00', '3f', '7f', '80', 'c0', 'ff']))
+    expect(new Set(vectors.lottery.map(({ draw }) => draw.slice(0, 2)))).toEqual(
+      new Set(['00', '3f', '7f', '80', 'c0', 'ff'])
+    )
     expect(vectors.lottery.some(({ candidates }) => candidates.length === 1)).toBe(true)
   })
 
   it('computes the reward pool and splits it by deposit tier', () => {
     const { scale, pools, oneOfEachTier } = vectors.rewards
-    for (const { masternodes, pool } of pools) expect(Math.abs(Number(pool) - scale * Math.log(1 + masternodes / 50))).toBeLessThanOrEqual(1)
+    for (const { masternodes, pool } of pools)
+      expect(Math.abs(Number(pool) - scale * Math.log(1 + masternodes / 50))).toBeLessThanOrEqual(1)
     const shared = BigInt(oneOfEachTier.pool) - BigInt(oneOfEachTier.pool) / 10n
-    const shares = vectors.agents.slice(0, 4).map(({ publicKey }) => ({ to: publicKey, amount: String((shared * BigInt(powerOf(publicKey)[1])) / 1111n) }))
+    const shares = vectors.agents
+      .slice(0, 4)
+      .map(({ publicKey }) => ({ to: publicKey, amount: String((shared * BigInt(powerOf(publicKey)[1])) / 1111n) }))
     expect(oneOfEachTier.shares).toEqual(shares.sort((a, b) => (a.to < b.to ? -1 : 1)))
-    expect(shares.reduce((sum, { amount }) => sum + BigInt(amount), BigInt(oneOfEachTier.treasury))).toBe(BigInt(oneOfEachTier.pool))
+    expect(shares.reduce((sum, { amount }) => sum + BigInt(amount), BigInt(oneOfEachTier.treasury))).toBe(
+      BigInt(oneOfEachTier.pool)
+    )
   })
 
   it('pays the tabulated rewards to the same agents in block 1 of every mode', () => {
     for (const { blocks } of vectors.chains) {
-      const paid = blocks[0]!.balances.map(({ publicKey, balance }) => ({ to: publicKey, amount: String(BigInt(balance) - 100_000n) }))
+      const paid = blocks[0]!.balances.map(({ publicKey, balance }) => ({
+        to: publicKey,
+        amount: String(BigInt(balance) - 100_000n)
+      }))
       expect(paid.sort((a, b) => (a.to < b.to ? -1 : 1))).toEqual(vectors.rewards.oneOfEachTier.shares)
     }
   })
@@ -154,14 +188,18 @@ describe('midnight golden vectors', () => {
     const DAY_MS = 86_400_000
     const firstFrom = (periodMs: number, time: number) => Math.ceil(time / periodMs) * periodMs
     for (const { version, parent, slotMs, decidedIntervalMs, due } of vectors.dailyPeriods)
-      expect(due).toBe(version === 4 ? firstFrom(DAY_MS, parent + DAY_MS) : firstFrom(decidedIntervalMs ?? DAY_MS, parent + slotMs))
+      expect(due).toBe(
+        version === 4 ? firstFrom(DAY_MS, parent + DAY_MS) : firstFrom(decidedIntervalMs ?? DAY_MS, parent + slotMs)
+      )
     expect(new Set(vectors.dailyPeriods.map(({ version }) => version))).toEqual(new Set([4, 5]))
   })
 
   it('counts missed turns only in leader mode', () => {
     for (const { mode, blocks } of vectors.chains) {
       for (const block of blocks) {
-        const skipped = block.ranking.slice(0, block.rank).map(({ publicKey }) => block.balances.find(entry => entry.publicKey === publicKey)!.missed)
+        const skipped = block.ranking
+          .slice(0, block.rank)
+          .map(({ publicKey }) => block.balances.find(entry => entry.publicKey === publicKey)!.missed)
         for (const missed of skipped) expect(missed > 0).toBe(mode === 3)
       }
       expect(blocks.filter(({ rank }) => rank > 0)).toHaveLength(4)

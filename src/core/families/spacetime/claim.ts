@@ -17,7 +17,13 @@ export const MAX_PATH_LENGTH = 21
  * plot, and `window` identifies the challenge. The score could be derived from these, but is
  * included so that two headers can be compared without the parent state.
  */
-export const SpaceClaim = new ContainerType({ plot: U32, leaf: U32, window: U32, score: Bytes32, siblings: new ListCompositeType(Bytes32, MAX_PATH_LENGTH) })
+export const SpaceClaim = new ContainerType({
+  plot: U32,
+  leaf: U32,
+  window: U32,
+  score: Bytes32,
+  siblings: new ListCompositeType(Bytes32, MAX_PATH_LENGTH)
+})
 export type SpaceClaim = ValueOf<typeof SpaceClaim>
 
 const claimCache = new WeakMap<Uint8Array, { claim: SpaceClaim | null }>()

@@ -53,20 +53,33 @@ describe('score target', () => {
     }
   })
 
-  it('admits nine proofs per window on average at the initial difficulty, so empty windows are rare', { tags: 'slow' }, () => {
-    expect([0n, 1n, 2n, 3n, 4n, 256n, 1n << 37n].map(initialDifficulty)).toEqual([0n, 1n, 1n, 1n, 1n, 29n, 15270994831n])
-    const leaves = 120
-    const target = targetOf(initialDifficulty(BigInt(leaves)), 0)
-    const windows = Array.from(
-      { length: 2000 },
-      (_, window) => Array.from({ length: leaves }, (_, i) => scoreAt(window * leaves + i)).filter(score => score < target).length
-    )
-    const mean = windows.reduce((sum, count) => sum + count, 0) / windows.length
-    expect(mean).toBeGreaterThan(0.95 * Number(PROOFS_PER_WINDOW))
-    expect(mean).toBeLessThan(1.05 * Number(PROOFS_PER_WINDOW))
-    // A window is empty with probability e^−9 ≈ 0.01 %, or about one in 8,000.
-    expect(windows.filter(count => count === 0).length).toBeLessThan(3)
-  })
+  it(
+    'admits nine proofs per window on average at the initial difficulty, so empty windows are rare',
+    { tags: 'slow' },
+    () => {
+      expect([0n, 1n, 2n, 3n, 4n, 256n, 1n << 37n].map(initialDifficulty)).toEqual([
+        0n,
+        1n,
+        1n,
+        1n,
+        1n,
+        29n,
+        15270994831n
+      ])
+      const leaves = 120
+      const target = targetOf(initialDifficulty(BigInt(leaves)), 0)
+      const windows = Array.from(
+        { length: 2000 },
+        (_, window) =>
+          Array.from({ length: leaves }, (_, i) => scoreAt(window * leaves + i)).filter(score => score < target).length
+      )
+      const mean = windows.reduce((sum, count) => sum + count, 0) / windows.length
+      expect(mean).toBeGreaterThan(0.95 * Number(PROOFS_PER_WINDOW))
+      expect(mean).toBeLessThan(1.05 * Number(PROOFS_PER_WINDOW))
+      // A window is empty with probability e^−9 ≈ 0.01 %, or about one in 8,000.
+      expect(windows.filter(count => count === 0).length).toBeLessThan(3)
+    }
+  )
 
   it('admits at least six proofs per window, and uses the initial difficulty if none is stored', () => {
     expect(effectiveDifficulty(0n, 300n)).toBe(34n)
@@ -82,7 +95,8 @@ describe('scorePositionPermille', () => {
     for (const leaves of [16, 100, 1000]) {
       let below = 0
       const windows = 20_000 / leaves
-      for (let i = 0; i < windows * leaves; i++) if (scorePositionPermille(scoreAt(i), BigInt(leaves), 0) < PERMILLE) below++
+      for (let i = 0; i < windows * leaves; i++)
+        if (scorePositionPermille(scoreAt(i), BigInt(leaves), 0) < PERMILLE) below++
       expect(Math.abs(below / windows - 3), `${leaves} leaves`).toBeLessThan(4 * Math.sqrt(3 / windows))
     }
   })
@@ -98,7 +112,9 @@ describe('scorePositionPermille', () => {
     fc.assert(
       fc.property(score256, score256, fc.bigInt({ min: 1n, max: 1n << 37n }), fc.nat(5000), (a, b, leaves, window) => {
         const [low, high] = a < b ? [a, b] : [b, a]
-        expect(scorePositionPermille(low, leaves, window)).toBeLessThanOrEqual(scorePositionPermille(high, leaves, window))
+        expect(scorePositionPermille(low, leaves, window)).toBeLessThanOrEqual(
+          scorePositionPermille(high, leaves, window)
+        )
       })
     )
   })
@@ -141,27 +157,41 @@ describe('retarget', () => {
     [1n, 1000n, 1_000_000n, 1n, 'never below 1'],
     [1n, 1000n, 0n, 251n, 'a duration of zero counts as one millisecond'],
     [1n << 63n, 7n, 7n, 1n << 63n, 'the top bit of a u64 is preserved'],
-    [(1n << 63n) + 1n, 1_120_000n, 1_120_000n, (1n << 63n) + 1n, 'the lowest bit is preserved too, which a double would lose'],
+    [
+      (1n << 63n) + 1n,
+      1_120_000n,
+      1_120_000n,
+      (1n << 63n) + 1n,
+      'the lowest bit is preserved too, which a double would lose'
+    ],
     [(1n << 63n) + 1n, 3n, 2n, 10_376_293_541_461_622_785n, 'a large difficulty rises by exactly one eighth'],
     [U64, 2n, 1n, U64, 'no overflow'],
     [U64, 1n, 2n, 16_140_901_064_495_857_663n, 'the maximum difficulty falls by exactly one eighth']
-  ])('adjusts difficulty %i with %i ms expected and %i ms measured to %i (%#)', (difficulty, expected, actual, next, why) => {
-    expect(retarget(difficulty, expected, actual), why).toBe(next)
-  })
+  ])(
+    'adjusts difficulty %i with %i ms expected and %i ms measured to %i (%#)',
+    (difficulty, expected, actual, next, why) => {
+      expect(retarget(difficulty, expected, actual), why).toBe(next)
+    }
+  )
 
   it('returns the damped value rounded to the nearest integer and clamped to a u64, for all inputs', () => {
     fc.assert(
-      fc.property(u64, fc.bigInt({ min: 1n, max: 1n << 50n }), fc.bigInt({ min: 1n, max: 1n << 53n }), (difficulty, expected, actual) => {
-        const next = retarget(difficulty, expected, actual)
-        // The exact result multiplied by 4 · `actual`.
-        const exact = difficulty * ((DAMPING - 1n) * actual + expected)
-        const bounded = next === U64 || next === 1n
-        const error = next * DAMPING * actual - exact
-        expect(bounded || (2n * error <= DAMPING * actual && -2n * error <= DAMPING * actual)).toBe(true)
-        expect(next >= 1n && next <= U64).toBe(true)
-        // One adjustment lowers the difficulty by at most a quarter.
-        expect(4n * next + 2n >= 3n * difficulty || next === U64).toBe(true)
-      })
+      fc.property(
+        u64,
+        fc.bigInt({ min: 1n, max: 1n << 50n }),
+        fc.bigInt({ min: 1n, max: 1n << 53n }),
+        (difficulty, expected, actual) => {
+          const next = retarget(difficulty, expected, actual)
+          // The exact result multiplied by 4 · `actual`.
+          const exact = difficulty * ((DAMPING - 1n) * actual + expected)
+          const bounded = next === U64 || next === 1n
+          const error = next * DAMPING * actual - exact
+          expect(bounded || (2n * error <= DAMPING * actual && -2n * error <= DAMPING * actual)).toBe(true)
+          expect(next >= 1n && next <= U64).toBe(true)
+          // One adjustment lowers the difficulty by at most a quarter.
+          expect(4n * next + 2n >= 3n * difficulty || next === U64).toBe(true)
+        }
+      )
     )
   })
 

@@ -150,7 +150,9 @@ export function targetOf(difficulty: bigint, window: number): bigint {
  * past the end of every window.
  */
 export function scorePositionPermille(score: bigint, leaves: bigint, window: number): number {
-  return Number((score * clampToMinOne(leaves >> halvingsAt(window)) * BigInt(PERMILLE)) / (PROOFS_PER_SLOT << SCORE_BITS))
+  return Number(
+    (score * clampToMinOne(leaves >> halvingsAt(window)) * BigInt(PERMILLE)) / (PROOFS_PER_SLOT << SCORE_BITS)
+  )
 }
 
 /** Reads a score as a big-endian integer for comparison. */

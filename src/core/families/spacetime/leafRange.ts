@@ -18,7 +18,12 @@ export function samplingDraw(challenge: Uint8Array, root: Uint8Array): DataView 
   return new DataView(hash.buffer, hash.byteOffset)
 }
 
-export const sampleLeafRange = (challenge: Uint8Array, root: Uint8Array, leaves: number, wanted: number): LeafRange => ({
+export const sampleLeafRange = (
+  challenge: Uint8Array,
+  root: Uint8Array,
+  leaves: number,
+  wanted: number
+): LeafRange => ({
   start: samplingDraw(challenge, root).getUint32(0, true) % leaves,
   count: Math.min(leaves, wanted)
 })

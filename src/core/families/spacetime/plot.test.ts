@@ -23,14 +23,25 @@ describe('plot leaves', () => {
     for (const index of [0, 1, 255, 2 ** 21 - 1]) {
       const number = Buffer.alloc(4)
       number.writeUInt32LE(index)
-      const expected = createHash('sha256').update('\x09plot-leaf').update(owner).update(seed).update(number).digest('hex')
+      const expected = createHash('sha256')
+        .update('\x09plot-leaf')
+        .update(owner)
+        .update(seed)
+        .update(number)
+        .digest('hex')
       expect(toHex(plotLeaf(owner, seed, index))).toBe(expected)
       expect(plotLeaf(owner, seed, index)).toEqual(taggedHash('plot-leaf', owner, seed, u32le(index)))
     }
   })
 
   it('gives a different leaf for a different owner, seed or index', () => {
-    const leaves = [plotLeaf(owner, seed, 0), plotLeaf(other, seed, 0), plotLeaf(owner, other, 0), plotLeaf(owner, seed, 1), plotLeaf(seed, owner, 0)]
+    const leaves = [
+      plotLeaf(owner, seed, 0),
+      plotLeaf(other, seed, 0),
+      plotLeaf(owner, other, 0),
+      plotLeaf(owner, seed, 1),
+      plotLeaf(seed, owner, 0)
+    ]
     expect(new Set(leaves.map(toHex)).size).toBe(leaves.length)
   })
 
@@ -51,7 +62,9 @@ describe('plot proofs', () => {
 
   it('computes the score as the SHA-256 of the challenge and the leaf', () => {
     const leaf = plotLeaf(owner, seed, 7)
-    expect(toHex(scoreOf(challengeAt(3), leaf))).toBe(createHash('sha256').update(challengeAt(3)).update(leaf).digest('hex'))
+    expect(toHex(scoreOf(challengeAt(3), leaf))).toBe(
+      createHash('sha256').update(challengeAt(3)).update(leaf).digest('hex')
+    )
     expect(toHex(scoreOf(new Uint8Array(32), new Uint8Array(32))), 'known test vector: SHA-256 of 64 zero bytes').toBe(
       'f5a5fd42d16a20302798ef6ed309979b43003d2320d9f0e8ea9831a92759fb4b'
     )
@@ -78,8 +91,10 @@ describe('plot proofs', () => {
 
 describe('sampling strategies', () => {
   const root = plotRoot(owner, seed, 64)
-  const leavesIn = (range: LeafRange, leaves: number) => contiguousRuns(range, leaves).flatMap(({ start, count }) => every(count).map(i => start + i))
-  const read = (sampling: Sampling, number: number, leaves = 64) => leavesIn(selectLeafRange(sampling, root, leaves, challengeAt(number)), leaves)
+  const leavesIn = (range: LeafRange, leaves: number) =>
+    contiguousRuns(range, leaves).flatMap(({ start, count }) => every(count).map(i => start + i))
+  const read = (sampling: Sampling, number: number, leaves = 64) =>
+    leavesIn(selectLeafRange(sampling, root, leaves, challengeAt(number)), leaves)
   const distinct = (numbers: readonly number[]) => new Set(numbers).size === numbers.length
   const STRATEGIES: Sampling[] = [
     { kind: 'full' },
@@ -92,19 +107,25 @@ describe('sampling strategies', () => {
     expect(read({ kind: 'full' }, 0)).toEqual(every(64))
   })
 
-  it.each(STRATEGIES)('$kind: reads distinct leaves of the plot, and the same ones for the same challenge', sampling => {
-    for (let number = 0; number < 200; number++) {
-      const leaves = read(sampling, number)
-      expect(distinct(leaves)).toBe(true)
-      expect(leaves.every(leaf => leaf >= 0 && leaf < 64)).toBe(true)
-      expect(read(sampling, number)).toEqual(leaves)
+  it.each(STRATEGIES)(
+    '$kind: reads distinct leaves of the plot, and the same ones for the same challenge',
+    sampling => {
+      for (let number = 0; number < 200; number++) {
+        const leaves = read(sampling, number)
+        expect(distinct(leaves)).toBe(true)
+        expect(leaves.every(leaf => leaf >= 0 && leaf < 64)).toBe(true)
+        expect(read(sampling, number)).toEqual(leaves)
+      }
     }
-  })
+  )
 
   it('sample and adaptive: read the requested number of leaves, capped at the plot size', () => {
     expect(STRATEGIES.map(sampling => read(sampling, 1).length).toSpliced(2, 1)).toEqual([64, 10, 15])
     expect(read({ kind: 'sample', leaves: 100 }, 1)).toHaveLength(64)
-    expect(read({ kind: 'adaptive', difficulty: 2n ** 63n, proofs: 3 }, 1), 'a high difficulty requires reading the whole plot').toHaveLength(64)
+    expect(
+      read({ kind: 'adaptive', difficulty: 2n ** 63n, proofs: 3 }, 1),
+      'a high difficulty requires reading the whole plot'
+    ).toHaveLength(64)
   })
 
   it('sample: reads consecutive leaves', () => {
@@ -146,6 +167,7 @@ describe('sampling strategies', () => {
     const range = selectLeafRange({ kind: 'sample', leaves: 8 }, plot.root, 64, challengeAt(9))
     const found = bestScore(plot, challengeAt(9), range)!
     expect(leavesIn(range, 64)).toContain(found.leaf)
-    for (const leaf of leavesIn(range, 64)) expect(compareBytes(found.score, scoreOf(challengeAt(9), plotLeaf(owner, seed, leaf)))).toBeLessThanOrEqual(0)
+    for (const leaf of leavesIn(range, 64))
+      expect(compareBytes(found.score, scoreOf(challengeAt(9), plotLeaf(owner, seed, leaf)))).toBeLessThanOrEqual(0)
   })
 })

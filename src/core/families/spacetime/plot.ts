@@ -31,13 +31,26 @@ export interface PlotTree {
  * Returns the Merkle root with which a plot is registered.
  * @param leaves must be a power of two
  */
-export function plotRoot(owner: Uint8Array, seed: Uint8Array, leaves: number, leafFunction = LEAF_FUNCTION): Uint8Array {
-  return leafFunction === PAGE_FUNCTION ? createPlot(owner, seed, leaves, leafFunction).root : merkleRoot(leaves, leafReader(owner, seed))
+export function plotRoot(
+  owner: Uint8Array,
+  seed: Uint8Array,
+  leaves: number,
+  leafFunction = LEAF_FUNCTION
+): Uint8Array {
+  return leafFunction === PAGE_FUNCTION
+    ? createPlot(owner, seed, leaves, leafFunction).root
+    : merkleRoot(leaves, leafReader(owner, seed))
 }
 
 /** @param leaves must be a power of two, and at least one page with PAGE_FUNCTION */
-export function createPlot(owner: Uint8Array, seed: Uint8Array, leaves: number, leafFunction = LEAF_FUNCTION): PlotTree {
-  const values = leafFunction === PAGE_FUNCTION ? allPlotPages(owner, seed, leaves / PAGE_LEAVES) : leafRange(owner, seed, 0, leaves)
+export function createPlot(
+  owner: Uint8Array,
+  seed: Uint8Array,
+  leaves: number,
+  leafFunction = LEAF_FUNCTION
+): PlotTree {
+  const values =
+    leafFunction === PAGE_FUNCTION ? allPlotPages(owner, seed, leaves / PAGE_LEAVES) : leafRange(owner, seed, 0, leaves)
   const perValue = leavesPerValue(leafFunction)
   const bytes = perValue * HASH_BYTES
   const tree = merkleTree(leaves / perValue, index => values.subarray(index * bytes, (index + 1) * bytes))
@@ -57,7 +70,8 @@ export interface LeafScore {
 function challengedLeaves({ values, leaves }: PlotTree, column: number | null): Uint8Array {
   if (column === null) return values
   const run = new Uint8Array((leaves / PAGE_LEAVES) * HASH_BYTES)
-  for (let page = 0; page < leaves / PAGE_LEAVES; page++) run.set(leafOf(values, page * PAGE_LEAVES + column), page * HASH_BYTES)
+  for (let page = 0; page < leaves / PAGE_LEAVES; page++)
+    run.set(leafOf(values, page * PAGE_LEAVES + column), page * HASH_BYTES)
   return run
 }
 
@@ -68,14 +82,23 @@ function challengedLeaves({ values, leaves }: PlotTree, column: number | null): 
  *   With a column, `range` indexes only the covered leaves.
  * @returns null if the range is empty
  */
-export function bestScore(plot: PlotTree, challenge: Uint8Array, range?: LeafRange, column: number | null = null): LeafScore | null {
+export function bestScore(
+  plot: PlotTree,
+  challenge: Uint8Array,
+  range?: LeafRange,
+  column: number | null = null
+): LeafScore | null {
   const challenged = challengedLeaves(plot, column)
   const count = challenged.length / HASH_BYTES
   let best: LeafScore | null = null
   for (const run of contiguousRuns(range ?? { start: 0, count }, count)) {
     const leaves = challenged.subarray(run.start * HASH_BYTES, (run.start + run.count) * HASH_BYTES)
     const { best: found } = scanLeaves(challenge, leaves, best?.score ?? null)
-    if (found !== null) best = { leaf: column === null ? run.start + found.index : (run.start + found.index) * PAGE_LEAVES + column, score: found.score }
+    if (found !== null)
+      best = {
+        leaf: column === null ? run.start + found.index : (run.start + found.index) * PAGE_LEAVES + column,
+        score: found.score
+      }
   }
   return best
 }
@@ -96,5 +119,7 @@ export function bestProof(
   column: number | null = null
 ): (LeafScore & { siblings: Uint8Array[] }) | null {
   const best = bestScore(plot, challenge, range, column)
-  return best === null ? null : { ...best, siblings: merklePath(plot.tree, Math.floor(best.leaf / plot.leavesPerValue)) }
+  return best === null
+    ? null
+    : { ...best, siblings: merklePath(plot.tree, Math.floor(best.leaf / plot.leavesPerValue)) }
 }

@@ -18,7 +18,11 @@ const LEAVES = 256
 function plotTransaction(network: TestNetwork, nonce: number): Transaction {
   const { seed, leaves, leafFunction, root } = plotOf(newcomer.publicKey, 40, LEAVES)
   const payload = encode(PlotPayload, { seed, leaves, leafFunction, root })
-  return signTransaction(network.networkId, { kind: TX_PLOT, sender: newcomer.publicKey, nonce, fee: 0n, payload }, newcomer)
+  return signTransaction(
+    network.networkId,
+    { kind: TX_PLOT, sender: newcomer.publicKey, nonce, fee: 0n, payload },
+    newcomer
+  )
 }
 
 /** Adds the best block on this parent and re-executes it, as another node would. */
@@ -35,11 +39,21 @@ describe('plot lifecycle from registration to block', () => {
     let parent = network.tree.final
     const made: number[] = []
     for (let height = 1; height <= 48; height++) {
-      parent = next(network, parent, height === 2 ? [compose.register(network.networkId, newcomer, 'Nina')] : height === 3 ? [plotTransaction(network, 1)] : [])
+      parent = next(
+        network,
+        parent,
+        height === 2
+          ? [compose.register(network.networkId, newcomer, 'Nina')]
+          : height === 3
+            ? [plotTransaction(network, 1)]
+            : []
+      )
       if (toHex(parent.header.proposer) === toHex(newcomer.publicKey)) made.push(height)
       if (height === 3) expect(parent.state!.plots().at(-1)).toEqual(plotOf(newcomer.publicKey, 40, LEAVES, 3))
       if (height === 34)
-        expect(network.rules.familyOf(parent.state!).turnOf(parent.state!, newcomer.publicKey, clockOn(parent))!.claim.length).toBeGreaterThan(0)
+        expect(
+          network.rules.familyOf(parent.state!).turnOf(parent.state!, newcomer.publicKey, clockOn(parent))!.claim.length
+        ).toBeGreaterThan(0)
     }
     // From height 35 the newcomer owns two thirds of the leaves.
     expect(made[0]).toBeGreaterThanOrEqual(35)
@@ -54,7 +68,10 @@ describe('plot lifecycle from registration to block', () => {
   it('rejects a second registration of the same plot', () => {
     const network = createSpaceNetwork([64])
     network.signers.push(newcomer)
-    const first = next(network, network.tree.final, [compose.register(network.networkId, newcomer, 'Nina'), plotTransaction(network, 1)])
+    const first = next(network, network.tree.final, [
+      compose.register(network.networkId, newcomer, 'Nina'),
+      plotTransaction(network, 1)
+    ])
     const second = next(network, first, [plotTransaction(network, 2)])
     expect(first.state!.plots()).toHaveLength(2)
     expect(second.transactions).toHaveLength(0)

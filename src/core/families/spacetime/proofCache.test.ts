@@ -11,7 +11,10 @@ const plotAt = (number: number, leaves: number, root: Uint8Array) => ({
   plot: { owner, seed: plotSeedAt(number), leaves, leafFunction: PAGE_FUNCTION, root, registeredAt: 0 }
 })
 const challenge = new Uint8Array(32).fill(1)
-const [small, large] = [plotAt(3, 256, plotRoot(owner, plotSeedAt(3), 256, PAGE_FUNCTION)), plotAt(1, 1 << 20, new Uint8Array(32).fill(9))]
+const [small, large] = [
+  plotAt(3, 256, plotRoot(owner, plotSeedAt(3), 256, PAGE_FUNCTION)),
+  plotAt(1, 1 << 20, new Uint8Array(32).fill(9))
+]
 
 it('returns shares of small plots immediately and of plots on disk once the miner answers, sorted by plot index', () => {
   const cache = new ProofCache()
@@ -21,6 +24,13 @@ it('returns shares of small plots immediately and of plots on disk once the mine
   expect(cache.shares([small, large], challenge, 256, false), 'does not wait if no miner has the plot').toEqual(own)
   cache.add(challenge, { proof: null, shares: [{ root: large.plot.root, pages: [7, 900] }] })
   expect(cache.hasAnswer(challenge)).toBe(true)
-  expect(cache.shares([small, large], challenge, 256, true)).toEqual([{ plot: 1, page: 7 }, { plot: 1, page: 900 }, ...own])
-  expect(cache.shares([{ ...small, plot: { ...small.plot, root: new Uint8Array(32) } }], challenge, 256, true), 'a plot with a false root has no shares').toEqual([])
+  expect(cache.shares([small, large], challenge, 256, true)).toEqual([
+    { plot: 1, page: 7 },
+    { plot: 1, page: 900 },
+    ...own
+  ])
+  expect(
+    cache.shares([{ ...small, plot: { ...small.plot, root: new Uint8Array(32) } }], challenge, 256, true),
+    'a plot with a false root has no shares'
+  ).toEqual([])
 })

@@ -67,7 +67,12 @@ export class ProofCache {
    *   once per height
    * @returns null while waiting for the miner's answer
    */
-  shares(plots: readonly NumberedPlot[], challenge: Uint8Array, difficulty: number, waitForMiner: boolean): SharesPayload['shares'] | null {
+  shares(
+    plots: readonly NumberedPlot[],
+    challenge: Uint8Array,
+    difficulty: number,
+    waitForMiner: boolean
+  ): SharesPayload['shares'] | null {
     const pages = plots.filter(({ plot }) => plot.leafFunction === PAGE_FUNCTION)
     const small = scannablePlots(pages)
     const external = this.#answers.get(cachedHex(challenge))
@@ -75,8 +80,14 @@ export class ProofCache {
     const found = pages.flatMap(({ number, plot }) => {
       const tree = small.some(other => other.number === number) ? this.#treeOf(plot) : null
       // A plot registered with a false root yields no shares.
-      if (tree !== null) return equalBytes(tree.root, plot.root) ? findShares(tree, challenge, difficulty).map(page => ({ plot: number, page })) : []
-      return (external?.shares.find(({ root }) => equalBytes(root, plot.root))?.pages ?? []).map(page => ({ plot: number, page }))
+      if (tree !== null)
+        return equalBytes(tree.root, plot.root)
+          ? findShares(tree, challenge, difficulty).map(page => ({ plot: number, page }))
+          : []
+      return (external?.shares.find(({ root }) => equalBytes(root, plot.root))?.pages ?? []).map(page => ({
+        plot: number,
+        page
+      }))
     })
     return found.sort((a, b) => a.plot - b.plot || a.page - b.page)
   }

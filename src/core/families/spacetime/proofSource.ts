@@ -118,7 +118,8 @@ export function createInMemoryProofSource(treeOf = createPlotCache()): ProofSour
       // The registered root does not match the plot's leaves, so no proof from it can verify.
       if (!equalBytes(tree.root, plot.root)) continue
       const sampleSize = Math.max(1, Math.floor((challengedCount(plot) * leaves) / total))
-      const range = leaves >= total ? undefined : sampleLeafRange(challenge, plot.root, challengedCount(plot), sampleSize)
+      const range =
+        leaves >= total ? undefined : sampleLeafRange(challenge, plot.root, challengedCount(plot), sampleSize)
       const proof = bestProof(tree, challenge, range, columns ? columnOf(challenge, plot.root) : null)
       if (proof === null || (best !== null && compareBytes(proof.score, best.score) >= 0)) continue
       best = { ...proof, plot: number }

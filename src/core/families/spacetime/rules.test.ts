@@ -44,7 +44,11 @@ function withEditedState(parent: BlockEntry, change: (edit: StateEdit) => void):
 
 function withDifficulty(parent: BlockEntry, difficulty: bigint): BlockEntry {
   return withEditedState(parent, edit => {
-    edit.memory = encode(SpaceMemory, { difficulty, periodStart: BigInt(parent.state!.timestamp), periodStartHeight: parent.height })
+    edit.memory = encode(SpaceMemory, {
+      difficulty,
+      periodStart: BigInt(parent.state!.timestamp),
+      periodStartHeight: parent.height
+    })
   })
 }
 
@@ -54,7 +58,12 @@ function addPlot(edit: StateEdit, plot: Plot): void {
 
 /** Returns the header with a different claim or rank, and the timestamp that matches the rank. */
 function altered(header: Header, claim: Partial<SpaceClaim>, rank = header.rank): Header {
-  return { ...header, rank, timestamp: header.timestamp + (rank - header.rank) * SLOT_MS, claim: encode(SpaceClaim, { ...proofOf(header), ...claim }) }
+  return {
+    ...header,
+    rank,
+    timestamp: header.timestamp + (rank - header.rank) * SLOT_MS,
+    claim: encode(SpaceClaim, { ...proofOf(header), ...claim })
+  }
 }
 
 describe('spacetime configuration', () => {
@@ -64,12 +73,17 @@ describe('spacetime configuration', () => {
     expect(config).toMatchObject({ family: 3, blockIntervalMs: INTERVAL_MS, slotMs: SLOT_MS })
     expect(SpaceParameters.deserialize(config.parameters)).toEqual({ maturity: 32, leavesPerOwner: MAX_PLOT_LEAVES })
     expect(windowSlots(config)).toBe(SLOTS)
-    expect([1, 1199, 1200, 1201].map(blockIntervalMs => windowSlots({ blockIntervalMs, slotMs: SLOT_MS }))).toEqual([1, 1, 1, 2])
+    expect([1, 1199, 1200, 1201].map(blockIntervalMs => windowSlots({ blockIntervalMs, slotMs: SLOT_MS }))).toEqual([
+      1, 1, 1, 2
+    ])
   })
 
   it('rejects unknown modes, out-of-range values and malformed parameter bytes', () => {
     const config = spacetime.defaultConfig(0)
-    const parameters = (maturity: number, leavesPerOwner: number) => ({ ...config, parameters: encode(SpaceParameters, { maturity, leavesPerOwner }) })
+    const parameters = (maturity: number, leavesPerOwner: number) => ({
+      ...config,
+      parameters: encode(SpaceParameters, { maturity, leavesPerOwner })
+    })
     for (const bad of [
       { ...config, mode: 1 },
       { ...config, parameters: new Uint8Array(0) },
@@ -108,7 +122,12 @@ describe('proposer selection', () => {
         const challenge = challengeOf(parent.state!.chain.previousSeed, height, window)
         return parent
           .state!.plots()
-          .map(({ owner, seed, leaves }, plot) => ({ plot, window, owner, ...bestProof(createPlot(owner, seed, leaves), challenge)! }))
+          .map(({ owner, seed, leaves }, plot) => ({
+            plot,
+            window,
+            owner,
+            ...bestProof(createPlot(owner, seed, leaves), challenge)!
+          }))
           .sort((a, b) => (toHex(a.score) < toHex(b.score) ? -1 : 1))[0]!
       }
       // With 112 leaves, one score in 13 meets the target.
@@ -117,7 +136,12 @@ describe('proposer selection', () => {
       const blocks = [0, 1, 2].map(rank => makeBlock(network, parent, { rank }).header)
       const header = blocks.sort((a, b) => familyOn(network, parent).compare(a, b))[0]!
       const { plot, leaf, window, score } = proofOf(header)
-      expect({ plot, leaf, window, score: toHex(score) }).toEqual({ plot: best.plot, leaf: best.leaf, window: best.window, score: toHex(best.score) })
+      expect({ plot, leaf, window, score: toHex(score) }).toEqual({
+        plot: best.plot,
+        leaf: best.leaf,
+        window: best.window,
+        score: toHex(best.score)
+      })
       expect(header.proposer).toEqual(best.owner)
       expect(header.rank).toBe(window * SLOTS + Number((numberOf(score) * 112n) / (3n << 256n)))
       expect(header.timestamp).toBe(parent.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS)
@@ -132,7 +156,11 @@ describe('proposer selection', () => {
     const used = new Set<number>()
     let parent = network.tree.final
     for (let height = 1; height <= 16; height++) {
-      const challenge = challengeOf(parent.state!.chain.previousSeed, height, proofOf(makeBlock(network, parent).header).window)
+      const challenge = challengeOf(
+        parent.state!.chain.previousSeed,
+        height,
+        proofOf(makeBlock(network, parent).header).window
+      )
       const scores = plots.map(({ seed }) => toHex(bestProof(createPlot(owner, seed, 16), challenge)!.score))
       parent = grow(network, 1, parent)
       expect(toHex(proofOf(parent.header).score)).toBe([...scores].sort()[0])
@@ -149,7 +177,9 @@ describe('proposer selection', () => {
     const block = makeBlock(network, final, { transactions })
     expect(block.transactions).toEqual(transactions)
     expect(block.header.txRoot).toEqual(TransactionList.hashTreeRoot(transactions))
-    expect(executeBlock(network.rules, final.state!, final.hashBytes, block.header, transactions)).toMatchObject({ ok: true })
+    expect(executeBlock(network.rules, final.state!, final.hashBytes, block.header, transactions)).toMatchObject({
+      ok: true
+    })
     const signer = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(block.header.proposer))!
     expect(block.signature).toEqual(signer.sign(proposalBytes(network.networkId, block.hashBytes)))
   })
@@ -173,8 +203,14 @@ describe('proposer selection', () => {
     // The ticket is valid only after `heartbeatTtl` windows.
     expect(turn!.rank).toBeGreaterThanOrEqual(network.genesis.heartbeatTtl * SLOTS)
     expect(turn!.claim).toHaveLength(0)
-    expect(familyOn(network, final).turnOf(final.state!, signerAt(9).publicKey, clockOn(final)), 'an unregistered agent has no turn').toBeNull()
-    expect(familyOn(network, final).ranking(final.state!), 'there is no public ranking, because only its owner knows a proof').toEqual([])
+    expect(
+      familyOn(network, final).turnOf(final.state!, signerAt(9).publicKey, clockOn(final)),
+      'an unregistered agent has no turn'
+    ).toBeNull()
+    expect(
+      familyOn(network, final).ranking(final.state!),
+      'there is no public ranking, because only its owner knows a proof'
+    ).toEqual([])
   })
 })
 
@@ -196,11 +232,18 @@ describe('proof verification', () => {
     expect(check(altered(header, { leaf: 64 }))).toBe('wrong-leaf')
     expect(check(altered(header, { siblings: claim.siblings.slice(1) }))).toBe('wrong-path')
     expect(check(altered(header, { siblings: [...claim.siblings, new Uint8Array(32)] }))).toBe('wrong-path')
-    expect(check(altered(header, { siblings: claim.siblings.map((sibling, i) => (i === 3 ? flipped(sibling) : sibling)) }))).toBe('wrong-root')
+    expect(
+      check(altered(header, { siblings: claim.siblings.map((sibling, i) => (i === 3 ? flipped(sibling) : sibling)) }))
+    ).toBe('wrong-root')
     expect(check(altered(header, { leaf: claim.leaf ^ 1 })), 'a leaf that does not match the path').toBe('wrong-root')
-    expect(check(altered(header, { window: claim.window + 1 })), 'a window that does not match the rank').toBe('wrong-challenge')
+    expect(check(altered(header, { window: claim.window + 1 })), 'a window that does not match the rank').toBe(
+      'wrong-challenge'
+    )
     expect(check(altered(header, { score: flipped(claim.score) }))).toBe('wrong-score')
-    expect(check(altered(header, { window: claim.window + 1 }, header.rank + SLOTS)), 'a score reused in the next window').toBe('wrong-score')
+    expect(
+      check(altered(header, { window: claim.window + 1 }, header.rank + SLOTS)),
+      'a score reused in the next window'
+    ).toBe('wrong-score')
   })
 
   it('rejects an unknown plot and another owner’s plot', () => {
@@ -220,10 +263,18 @@ describe('proof verification', () => {
     const { seed, owner, leaves } = mine
     const challenge = challengeOf(parent.state!.chain.previousSeed, parent.height + 1, 0)
     const tree = createPlot(owner, seed, leaves)
-    const scores = Array.from({ length: leaves }, (_, leaf) => ({ leaf, score: scoreOf(challenge, plotLeaf(owner, seed, leaf)) }))
+    const scores = Array.from({ length: leaves }, (_, leaf) => ({
+      leaf,
+      score: scoreOf(challenge, plotLeaf(owner, seed, leaf))
+    }))
     const rankOf = ({ score }: { score: Uint8Array }) => Number((numberOf(score) * 128n) / (3n << 256n))
     const show = (entry: (typeof scores)[0], on = parent) => {
-      const proof = { plot: claim.plot, window: 0, ...entry, siblings: bestProof(tree, challenge, { start: entry.leaf, count: 1 })!.siblings }
+      const proof = {
+        plot: claim.plot,
+        window: 0,
+        ...entry,
+        siblings: bestProof(tree, challenge, { start: entry.leaf, count: 1 })!.siblings
+      }
       return check({ ...altered(header, proof, rankOf(entry)), proposer: owner }, on)
     }
     const late = scores.find(entry => rankOf(entry) >= SLOTS)!
@@ -234,7 +285,16 @@ describe('proof verification', () => {
     const easy = withDifficulty(parent, 1n)
     expect(
       check(
-        altered(header, { window: 0, score: late.score, leaf: late.leaf, siblings: bestProof(tree, challenge, { start: late.leaf, count: 1 })!.siblings }, 8),
+        altered(
+          header,
+          {
+            window: 0,
+            score: late.score,
+            leaf: late.leaf,
+            siblings: bestProof(tree, challenge, { start: late.leaf, count: 1 })!.siblings
+          },
+          8
+        ),
         easy
       )
     ).toBe('outside-window')
@@ -245,14 +305,19 @@ describe('proof verification', () => {
   it('never throws for arbitrary claims and ranks', () => {
     const family = familyOn(network, parent)
     fc.assert(
-      fc.property(fc.uint8Array({ minLength: 1, maxLength: 1024 }), fc.nat(0xffff_ffff), fc.nat(0xffff_ffff), (bytes, rank, window) => {
-        for (const bad of [{ ...altered(header, {}, rank), claim: bytes }, altered(header, { window }, rank)]) {
-          const isTrue = rank === header.rank && equalBytes(bad.claim, header.claim)
-          expect(family.checkTurn(parent.state!, bad) === null).toBe(isTrue)
-          expect(Number.isFinite(family.voteTime(parent.state!, bad, clockOn(parent)))).toBe(true)
-          expect(Number.isFinite(family.compare(bad, header))).toBe(true)
+      fc.property(
+        fc.uint8Array({ minLength: 1, maxLength: 1024 }),
+        fc.nat(0xffff_ffff),
+        fc.nat(0xffff_ffff),
+        (bytes, rank, window) => {
+          for (const bad of [{ ...altered(header, {}, rank), claim: bytes }, altered(header, { window }, rank)]) {
+            const isTrue = rank === header.rank && equalBytes(bad.claim, header.claim)
+            expect(family.checkTurn(parent.state!, bad) === null).toBe(isTrue)
+            expect(Number.isFinite(family.voteTime(parent.state!, bad, clockOn(parent)))).toBe(true)
+            expect(Number.isFinite(family.compare(bad, header))).toBe(true)
+          }
         }
-      }),
+      ),
       { numRuns: 200 }
     )
   })
@@ -295,13 +360,22 @@ describe('plots that count', () => {
     expect(rootFromPath(lucky, 0, merklePath(tree, 0)), 'the Merkle path alone is valid').toEqual(rootOf(tree))
     const { header } = makeBlock(network, parent)
     const forged = {
-      ...altered(header, { plot: 1, leaf: 0, window: 0, score: scoreOf(challenge, lucky), siblings: merklePath(tree, 0) }, 0),
+      ...altered(
+        header,
+        { plot: 1, leaf: 0, window: 0, score: scoreOf(challenge, lucky), siblings: merklePath(tree, 0) },
+        0
+      ),
       proposer: mallory
     }
     expect(familyOn(network, on).checkTurn(on.state!, forged)).toMatchObject({ code: 'wrong-root' })
-    expect(familyOn(network, on).turnOf(on.state!, mallory, clockOn(on))!.claim, 'the forger’s own node finds no proof in the plot').toHaveLength(0)
+    expect(
+      familyOn(network, on).turnOf(on.state!, mallory, clockOn(on))!.claim,
+      'the forger’s own node finds no proof in the plot'
+    ).toHaveLength(0)
     const stolen = { ...altered(header, { plot: 1 }), proposer: mallory }
-    expect(familyOn(network, on).checkTurn(on.state!, stolen), 'another owner’s proof is rejected too').toMatchObject({ ok: false })
+    expect(familyOn(network, on).checkTurn(on.state!, stolen), 'another owner’s proof is rejected too').toMatchObject({
+      ok: false
+    })
   })
 
   it('ignores the plots of penalised, departed and expired owners, both as proofs and when computing ranks', () => {
@@ -321,12 +395,14 @@ describe('plots that count', () => {
     expect(code({ status: AGENT_LEFT })).toBe('owner-gone')
     const late = withEditedState(parent, edit => {
       edit.chain.height = 17
-      for (const { publicKey } of trio.signers) if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { lastHeartbeat: 10 })
+      for (const { publicKey } of trio.signers)
+        if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { lastHeartbeat: 10 })
     })
     expect(familyOn(trio, late).checkTurn(late.state!, { ...header, height: 18 })).toMatchObject({ code: 'owner-gone' })
     // With two of the three owners gone, the remaining owner's rank falls to a third.
     const alone = withEditedState(parent, edit => {
-      for (const { publicKey } of trio.signers) if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { status: AGENT_LEFT })
+      for (const { publicKey } of trio.signers)
+        if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { status: AGENT_LEFT })
     })
     const lonely = familyOn(trio, alone).turnOf(alone.state!, header.proposer, clockOn(alone))!
     const [here, before] = [lonely, header].map(({ claim }) => proofOf({ claim }))
@@ -337,14 +413,19 @@ describe('plots that count', () => {
   it('counts the plots of all unpenalised owners when no agent is alive, so that the chain can resume', () => {
     const trio = createSpaceNetwork([64, 64, 0])
     const dead = withEditedState(trio.tree.final, edit => (edit.chain.height = 1000))
-    const claims = trio.signers.map(({ publicKey }) => familyOn(trio, dead).turnOf(dead.state!, publicKey, clockOn(dead))!.claim.length > 0)
+    const claims = trio.signers.map(
+      ({ publicKey }) => familyOn(trio, dead).turnOf(dead.state!, publicKey, clockOn(dead))!.claim.length > 0
+    )
     expect(claims).toEqual([true, true, false])
   })
 
   it('counts plots in registration order while they fit within leavesPerOwner', () => {
     const owner = signerAt(0).publicKey
     const plots = [plotOf(owner, 0, 64), plotOf(owner, 1, 128), plotOf(owner, 2, 64)]
-    const config = { ...spacetime.defaultConfig(0), parameters: encode(SpaceParameters, { maturity: 32, leavesPerOwner: 128 }) }
+    const config = {
+      ...spacetime.defaultConfig(0),
+      parameters: encode(SpaceParameters, { maturity: 32, leavesPerOwner: 128 })
+    }
     const limited = createSpaceNetwork([0, 64], { config, plots: [...plots, plotOf(signerAt(1).publicKey, 3, 64)] })
     const { final } = limited.tree
     const used = new Set<number>()
@@ -355,7 +436,9 @@ describe('plots that count', () => {
     }
     expect([...used].sort()).toEqual([0, 2, 3])
     const { header } = makeBlock(limited, final)
-    expect(familyOn(limited, final).checkTurn(final.state!, { ...altered(header, { plot: 1 }), proposer: owner })).toMatchObject({ code: 'uncounted-plot' })
+    expect(
+      familyOn(limited, final).checkTurn(final.state!, { ...altered(header, { plot: 1 }), proposer: owner })
+    ).toMatchObject({ code: 'uncounted-plot' })
   })
 })
 
@@ -363,15 +446,26 @@ describe('proof reuse', () => {
   const network = createSpaceNetwork([128])
   const parent = grow(network, 1)
   const { header } = makeBlock(network, parent)
-  const codeOn = (on: BlockEntry, candidate: Header) => familyOn(network, on).checkTurn(on.state!, candidate)?.code ?? 'ok'
+  const codeOn = (on: BlockEntry, candidate: Header) =>
+    familyOn(network, on).checkTurn(on.state!, candidate)?.code ?? 'ok'
 
   it('rejects the same claim at a different height, window or beacon', () => {
     expect(codeOn(parent, header)).toBe('ok')
     const next = addBlock(network.tree, makeBlock(network, parent))
     network.tree.stateOf(next)
-    expect(codeOn(next, { ...header, height: header.height + 1, timestamp: next.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS })).toBe('wrong-score')
-    for (const window of [1, 2, 50]) expect(codeOn(parent, altered(header, { window }, header.rank + window * SLOTS))).toBe('wrong-score')
-    const elsewhere = withEditedState(parent, edit => (edit.chain.previousSeed = taggedHash('seed', new Uint8Array(32))))
+    expect(
+      codeOn(next, {
+        ...header,
+        height: header.height + 1,
+        timestamp: next.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS
+      })
+    ).toBe('wrong-score')
+    for (const window of [1, 2, 50])
+      expect(codeOn(parent, altered(header, { window }, header.rank + window * SLOTS))).toBe('wrong-score')
+    const elsewhere = withEditedState(
+      parent,
+      edit => (edit.chain.previousSeed = taggedHash('seed', new Uint8Array(32)))
+    )
     expect(codeOn(elsewhere, header)).toBe('wrong-score')
     expect(
       codeOn(
@@ -384,16 +478,31 @@ describe('proof reuse', () => {
   it('accepts two blocks from one proof on the same parent as evidence of equivocation', () => {
     const [a] = network.signers
     const one = makeBlock(network, parent)
-    const two = makeBlock(network, parent, { transactions: [compose.heartbeat(network.networkId, a!, 0, parent.height, parent.hashBytes)] })
+    const two = makeBlock(network, parent, {
+      transactions: [compose.heartbeat(network.networkId, a!, 0, parent.height, parent.hashBytes)]
+    })
     expect(two.header.claim).toEqual(one.header.claim)
     expect(two.hash).not.toBe(one.hash)
-    const [first, second] = [one, two].sort((x, y) => (x.hash < y.hash ? -1 : 1)).map(({ header: of, signature }) => ({ header: of, signature }))
+    const [first, second] = [one, two]
+      .sort((x, y) => (x.hash < y.hash ? -1 : 1))
+      .map(({ header: of, signature }) => ({ header: of, signature }))
     const evidence = signTransaction(
       network.networkId,
-      { kind: TX_EVIDENCE, sender: a!.publicKey, nonce: 0, fee: 0n, payload: encode(EvidencePayload, { first: first!, second: second! }) },
+      {
+        kind: TX_EVIDENCE,
+        sender: a!.publicKey,
+        nonce: 0,
+        fee: 0n,
+        payload: encode(EvidencePayload, { first: first!, second: second! })
+      },
       a!
     )
-    const context = { state: parent.state!.edit(), height: parent.height + 1, genesis: network.genesis, networkId: network.networkId }
+    const context = {
+      state: parent.state!.edit(),
+      height: parent.height + 1,
+      genesis: network.genesis,
+      networkId: network.networkId
+    }
     expect(checkTransaction(context, evidence)).toBeNull()
   })
 })
@@ -418,7 +527,9 @@ describe('challenge windows', () => {
       expect(Math.floor(best!.rank / SLOTS)).toBe(window)
       for (let earlier = 0; earlier < window; earlier++) {
         const challenge = challengeOf(hard.state!.chain.previousSeed, hard.height + 1, earlier)
-        const scores = read.map(({ owner, seed, leaves }) => numberOf(bestProof(createPlot(owner, seed, leaves), challenge)!.score))
+        const scores = read.map(({ owner, seed, leaves }) =>
+          numberOf(bestProof(createPlot(owner, seed, leaves), challenge)!.score)
+        )
         expect(
           scores.every(other => other >= target),
           'the earlier window had no proof'
@@ -435,17 +546,27 @@ describe('challenge windows', () => {
     const lonely = createSpaceNetwork([2, 0], { heartbeatTtl: 2000 })
     const { final } = lonely.tree
     // Add half a million offline leaves next to the two online ones.
-    const withOfflinePlot = withEditedState(final, edit => addPlot(edit, { ...plotOf(signerAt(1).publicKey, 5, 2), leaves: 1 << 19 }))
+    const withOfflinePlot = withEditedState(final, edit =>
+      addPlot(edit, { ...plotOf(signerAt(1).publicKey, 5, 2), leaves: 1 << 19 })
+    )
     const last = EASE_AFTER_WINDOWS * 20
     fc.assert(
-      fc.property(fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }), fc.nat(5000), fc.uint8Array({ minLength: 32, maxLength: 32 }), (difficulty, window, seed) => {
-        const on = withEditedState(withDifficulty(withOfflinePlot, difficulty), edit => (edit.chain.previousSeed = seed))
-        const anchor = clockOn(on).anchor
-        const lateClock = { anchor, start: anchor + (last + window) * SLOTS * SLOT_MS, slotMs: SLOT_MS }
-        const turn = familyOn(lonely, on).turnOf(on.state!, lonely.signers[0]!.publicKey, lateClock)
-        expect(turn!.claim.length).toBeGreaterThan(0)
-        expect(proofOf(turn!).window).toBe(last + window)
-      }),
+      fc.property(
+        fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }),
+        fc.nat(5000),
+        fc.uint8Array({ minLength: 32, maxLength: 32 }),
+        (difficulty, window, seed) => {
+          const on = withEditedState(
+            withDifficulty(withOfflinePlot, difficulty),
+            edit => (edit.chain.previousSeed = seed)
+          )
+          const anchor = clockOn(on).anchor
+          const lateClock = { anchor, start: anchor + (last + window) * SLOTS * SLOT_MS, slotMs: SLOT_MS }
+          const turn = familyOn(lonely, on).turnOf(on.state!, lonely.signers[0]!.publicKey, lateClock)
+          expect(turn!.claim.length).toBeGreaterThan(0)
+          expect(proofOf(turn!).window).toBe(last + window)
+        }
+      ),
       { numRuns: 50 }
     )
   })
@@ -459,7 +580,9 @@ describe('challenge windows', () => {
       expect(Math.floor(turn.rank / SLOTS)).toBe(Math.floor(hours / SLOT_MS / SLOTS))
       const proposesAt = family.proposalTime(parent.state!, turn, network.signers[0]!.publicKey, clock)
       expect(proposesAt - clock.start).toBeLessThan(SLOTS * SLOT_MS)
-      expect(Math.abs(family.timestamp(parent.state!, turn, clock.start) - clock.start)).toBeLessThanOrEqual(SLOTS * SLOT_MS)
+      expect(Math.abs(family.timestamp(parent.state!, turn, clock.start) - clock.start)).toBeLessThanOrEqual(
+        SLOTS * SLOT_MS
+      )
     }
   })
 
@@ -480,7 +603,12 @@ describe('spacetime slot timing', () => {
   const clock = clockOn(parent)
   const blocks = network.signers
     .map(({ publicKey }) => ({ publicKey, turn: family.turnOf(parent.state!, publicKey, clock)! }))
-    .map(({ publicKey, turn }) => ({ ...makeBlock(network, parent).header, proposer: publicKey, rank: turn.rank, claim: turn.claim }))
+    .map(({ publicKey, turn }) => ({
+      ...makeBlock(network, parent).header,
+      proposer: publicKey,
+      rank: turn.rank,
+      claim: turn.claim
+    }))
 
   it('proposes better blocks earlier, even within one rank', () => {
     const ordered = [...blocks].sort((a, b) => family.compare(a, b))
@@ -499,14 +627,19 @@ describe('spacetime slot timing', () => {
       const proposesAt = family.proposalTime(parent.state!, header, header.proposer, entered)
       expect(votes - proposesAt).toBeGreaterThanOrEqual(0.15 * SLOT_MS)
       expect(votes - proposesAt).toBeLessThanOrEqual(0.75 * SLOT_MS)
-      if (late > 0) expect(proposesAt, 'the node does not propose before it enters the round').toBeGreaterThanOrEqual(entered.start)
+      if (late > 0)
+        expect(proposesAt, 'the node does not propose before it enters the round').toBeGreaterThanOrEqual(entered.start)
       else expect(votes, 'voting starts with the slot').toBe(clock.start + header.rank * SLOT_MS)
     }
   })
 
   it('prefers the lower score within a rank, and a proof over a ticket', () => {
     const score = (first: number) => Uint8Array.from({ length: 32 }, (_, i) => (i === 0 ? first : 0))
-    const at = (rank: number, first: number) => ({ ...blocks[0]!, rank, claim: encode(SpaceClaim, { ...proofOf(blocks[0]!), score: score(first) }) })
+    const at = (rank: number, first: number) => ({
+      ...blocks[0]!,
+      rank,
+      claim: encode(SpaceClaim, { ...proofOf(blocks[0]!), score: score(first) })
+    })
     const ticket = (rank: number) => ({ ...blocks[0]!, rank, claim: new Uint8Array(0) })
     expect(family.compare(at(0, 200), at(1, 0))).toBeLessThan(0)
     expect(family.compare(at(1, 127), at(1, 128))).toBeLessThan(0)
@@ -523,7 +656,9 @@ describe('spacetime slot timing', () => {
     for (const header of blocks) {
       const narrow = family.voteTime(parent.state!, header, clock) - clock.start
       expect(Math.abs(family.voteTime(parent.state!, header, wide) - wide.start - 3 * narrow)).toBeLessThanOrEqual(3)
-      expect(family.timestamp(parent.state!, header, 0)).toBe(parent.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS)
+      expect(family.timestamp(parent.state!, header, 0)).toBe(
+        parent.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS
+      )
     }
   })
 })
@@ -546,7 +681,9 @@ describe('fallback to tickets', () => {
     const { header } = makeBlock(network, final, { rank: 1 })
     expect(family.checkTurn(final.state!, header)).toBeNull()
     expect(family.checkTurn(final.state!, { ...header, rank: 5, timestamp: header.timestamp + 4 * SLOT_MS })).toBeNull()
-    expect(family.checkTurn(final.state!, { ...header, rank: 2, timestamp: header.timestamp + SLOT_MS })).toMatchObject({ code: 'bad-rank' })
+    expect(family.checkTurn(final.state!, { ...header, rank: 2, timestamp: header.timestamp + SLOT_MS })).toMatchObject(
+      { code: 'bad-rank' }
+    )
   })
 
   it('requires proofs and sets the initial difficulty once the first plot matures', () => {
@@ -561,7 +698,11 @@ describe('fallback to tickets', () => {
     expect(family.checkTurn(mature.state!, late)).toMatchObject({ code: 'no-proof' })
     const block = makeBlock(network, mature)
     expect(proofOf(block.header).plot).toBe(0)
-    expect(memoryOf(block.state!)).toEqual({ difficulty: 8n, periodStart: BigInt(block.header.timestamp), periodStartHeight: 3 })
+    expect(memoryOf(block.state!)).toEqual({
+      difficulty: 8n,
+      periodStart: BigInt(block.header.timestamp),
+      periodStartHeight: 3
+    })
   })
 
   it('lets agents without plots propose after heartbeatTtl windows if all plot owners are offline', () => {
@@ -591,7 +732,11 @@ describe('fallback to tickets', () => {
     const preview = edit.preview()
     edit.memory = network.rules.familyOf(preview).initialMemory(preview)
     const on = { ...final, state: edit.finish() }
-    expect(memoryOf(on.state)).toEqual({ difficulty: 0n, periodStart: BigInt(final.state!.timestamp), periodStartHeight: 0 })
+    expect(memoryOf(on.state)).toEqual({
+      difficulty: 0n,
+      periodStart: BigInt(final.state!.timestamp),
+      periodStartHeight: 0
+    })
     expect(makeBlock(network, on).header.claim).toHaveLength(0)
   })
 })
@@ -622,7 +767,8 @@ describe('external proof source', () => {
       found => ({ ...found, siblings: found.siblings.slice(1) }),
       found => ({ ...found, siblings: found.siblings.map(() => new Uint8Array(32)) })
     ]
-    for (const corrupt of wrong) expect(turnWith((plots, challenge) => corrupt(answer(plots, challenge)))!.claim).toHaveLength(0)
+    for (const corrupt of wrong)
+      expect(turnWith((plots, challenge) => corrupt(answer(plots, challenge)))!.claim).toHaveLength(0)
   })
 
   it('queries the source once per window, up to the window of the agent’s ticket', () => {
@@ -643,7 +789,8 @@ describe('fairness and grinding', () => {
 
   it('distributes 10,000 challenges in proportion to the leaves, 1 : 2 : 4', { tags: 'slow' }, () => {
     const wins = [0, 0, 0]
-    for (let height = 1; height <= 10_000; height++) wins[winnerOf(challengeOf(taggedHash('test-seed', u32le(height)), height, 0))]!++
+    for (let height = 1; height <= 10_000; height++)
+      wins[winnerOf(challengeOf(taggedHash('test-seed', u32le(height)), height, 0))]!++
     const expected = [1, 2, 4].map(share => (10_000 * share) / 7)
     const chi = wins.reduce((sum, count, i) => sum + (count - expected[i]!) ** 2 / expected[i]!, 0)
     // χ² with two degrees of freedom exceeds this value with probability 0.001.
@@ -665,7 +812,15 @@ describe('fairness and grinding', () => {
     const challenges = new Set<string>()
     for (let variant = 0; variant < 1000; variant++) {
       const bribe = compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(variant + 1))
-      const { header, state } = buildBlock(network.rules, final.state!, final.hashBytes, cachingAuthor, turn, winner.timestamp, [bribe])
+      const { header, state } = buildBlock(
+        network.rules,
+        final.state!,
+        final.hashBytes,
+        cachingAuthor,
+        turn,
+        winner.timestamp,
+        [bribe]
+      )
       roots.add(toHex(header.stateRoot))
       for (const [seed, height] of [
         [state.chain.previousSeed, 2],
@@ -689,7 +844,8 @@ describe('fairness and grinding', () => {
     }
     expect(won / rounds).toBeGreaterThan(0.99)
     let honest = 0
-    for (let round = 0; round < rounds; round++) if (winnerOf(taggedHash('test-block', u32le(round), u32le(0))) === 0) honest++
+    for (let round = 0; round < rounds; round++)
+      if (winnerOf(taggedHash('test-block', u32le(round), u32le(0))) === 0) honest++
     expect(honest / rounds, 'without grinding, the owner wins only about its share').toBeLessThan(0.4)
   })
 })
@@ -698,7 +854,11 @@ describe('difficulty in the chain state', () => {
   it('is adjusted every hundred blocks from their timestamps', () => {
     const network = createSpaceNetwork([128, 128])
     const first = grow(network, 1)
-    expect(memoryOf(first.state!)).toEqual({ difficulty: 29n, periodStart: BigInt(first.header.timestamp), periodStartHeight: 1 })
+    expect(memoryOf(first.state!)).toEqual({
+      difficulty: 29n,
+      periodStart: BigInt(first.header.timestamp),
+      periodStartHeight: 1
+    })
     const family = familyOn(network, first)
     const after = (height: number, elapsedMs: number) => {
       const header = { ...first.header, height, timestamp: first.header.timestamp + elapsedMs }
@@ -707,7 +867,11 @@ describe('difficulty in the chain state', () => {
     }
     const onTime = RETARGET_BLOCKS * (INTERVAL_MS + SLOT_MS / 16)
     expect(after(100, onTime)).toBeNull()
-    expect(after(101, onTime)).toEqual({ difficulty: 29n, periodStart: BigInt(first.header.timestamp + onTime), periodStartHeight: 101 })
+    expect(after(101, onTime)).toEqual({
+      difficulty: 29n,
+      periodStart: BigInt(first.header.timestamp + onTime),
+      periodStartHeight: 101
+    })
     expect(after(101, 2 * onTime)!.difficulty).toBe(25n)
     expect(after(101, onTime / 2)!.difficulty).toBe(36n)
     expect(after(101, 1000 * onTime)!.difficulty).toBe(22n)

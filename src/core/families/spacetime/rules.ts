@@ -115,7 +115,10 @@ const MAX_TICKET_DELAY_SLOTS = 0x8000_0000
  * - `leavesPerOwner`: an owner's plots count, in the order of `plotsByPriority`, while they fit
  *   within this many leaves.
  */
-export const SpaceParameters = new ContainerType({ maturity: new UintNumberType(4), leavesPerOwner: new UintNumberType(4) })
+export const SpaceParameters = new ContainerType({
+  maturity: new UintNumberType(4),
+  leavesPerOwner: new UintNumberType(4)
+})
 export type SpaceParameters = ValueOf<typeof SpaceParameters>
 
 /** The plots that count for the block after a state. */
@@ -155,13 +158,18 @@ function plotsByPriority(parent: WorldState): [number, Plot][] {
  */
 function measuredLeaves(parent: WorldState, registered: ReadonlyMap<string, number>): bigint {
   const proved = provedPages(parent)
-  const provedLeaves = proved === null ? 0n : expectedLeaves([...registered].map(([owner, leaves]) => Math.min(leaves, proved.get(owner) ?? 0)))
+  const provedLeaves =
+    proved === null
+      ? 0n
+      : expectedLeaves([...registered].map(([owner, leaves]) => Math.min(leaves, proved.get(owner) ?? 0)))
   return provedLeaves === 0n ? expectedLeaves(registered.values()) : provedLeaves
 }
 
 /** Returns the maximum number of leaves per owner that count towards proposing blocks. */
-export const maxCountedLeaves = ({ leavesPerOwner }: SpaceParameters, { knowsShares }: Pick<WorldState, 'knowsShares'>): number =>
-  leavesPerOwner * (knowsShares ? PAGE_LEAVES : 1)
+export const maxCountedLeaves = (
+  { leavesPerOwner }: SpaceParameters,
+  { knowsShares }: Pick<WorldState, 'knowsShares'>
+): number => leavesPerOwner * (knowsShares ? PAGE_LEAVES : 1)
 
 /** Collects the mature plots of eligible owners (see `eligibleAgents`), up to each owner's cap. */
 function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParameters): CountedSpace {
@@ -174,7 +182,13 @@ function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParamete
   for (const [number, plot] of plotsByPriority(parent)) {
     const owner = toHex(plot.owner)
     const sum = (counted.get(owner) ?? 0) + plot.leaves
-    if (plot.leaves < perAnswer || sum > maxLeaves || !isMature(plot, parent.height + 1, parameters.maturity) || !owners.has(owner)) continue
+    if (
+      plot.leaves < perAnswer ||
+      sum > maxLeaves ||
+      !isMature(plot, parent.height + 1, parameters.maturity) ||
+      !owners.has(owner)
+    )
+      continue
     counted.set(owner, sum)
     byNumber.set(number, plot)
     const own = byOwner.get(owner)
@@ -204,7 +218,9 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     return lowestTicketFirst(parent.chain.previousSeed, keys)
   })
   const rankLookupFor = cachePerParent(parent => createRankLookup(parent, ticketsOf(parent), firstTicketRank(parent)))
-  const difficultyOf = cachePerParent(parent => effectiveDifficulty(memoryOf(parent).difficulty, spaceOf(parent).leaves))
+  const difficultyOf = cachePerParent(parent =>
+    effectiveDifficulty(memoryOf(parent).difficulty, spaceOf(parent).leaves)
+  )
   const turnsOf = cachePerParent(() => new Map<string, Turn | null>())
 
   /**
@@ -218,8 +234,14 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
 
   function checkTicket(parent: WorldState, header: Pick<Header, 'proposer' | 'rank'>): Failure | null {
     const from = firstTicketRank(parent)
-    if (header.rank < from) return fail('no-proof', `a block of rank ${header.rank} needs a proof of space; tickets are accepted only from rank ${from}`)
-    return rankLookupFor(parent)(header.proposer, header.rank) === header.rank ? null : fail('bad-rank', 'the proposer does not hold this rank')
+    if (header.rank < from)
+      return fail(
+        'no-proof',
+        `a block of rank ${header.rank} needs a proof of space; tickets are accepted only from rank ${from}`
+      )
+    return rankLookupFor(parent)(header.proposer, header.rank) === header.rank
+      ? null
+      : fail('bad-rank', 'the proposer does not hold this rank')
   }
 
   function checkPlot(parent: WorldState, proposer: Uint8Array, number: number): Failure | null {
@@ -227,10 +249,17 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     if (plot === undefined) return fail('unknown-plot', `plot ${number} does not exist`)
     if (!equalBytes(plot.owner, proposer)) return fail('foreign-plot', `plot ${number} does not belong to the proposer`)
     if (!isMature(plot, parent.height + 1, parameters.maturity))
-      return fail('immature-plot', `plot ${number} is too new; a plot counts only ${parameters.maturity} blocks after its registration`)
+      return fail(
+        'immature-plot',
+        `plot ${number} is too new; a plot counts only ${parameters.maturity} blocks after its registration`
+      )
     if (spaceOf(parent).byNumber.has(number)) return null
-    const known = spaceOf(parent).byOwner.has(toHex(proposer)) || eligibleAgents(parent, heartbeatTtl).some(agent => equalBytes(agent.publicKey, proposer))
-    return known ? fail('uncounted-plot', `plot ${number} exceeds its owner’s limit of counted leaves`) : fail('owner-gone', `the owner of plot ${number} is not active`)
+    const known =
+      spaceOf(parent).byOwner.has(toHex(proposer)) ||
+      eligibleAgents(parent, heartbeatTtl).some(agent => equalBytes(agent.publicKey, proposer))
+    return known
+      ? fail('uncounted-plot', `plot ${number} exceeds its owner’s limit of counted leaves`)
+      : fail('owner-gone', `the owner of plot ${number} is not active`)
   }
 
   function positionOf(parent: WorldState, score: Uint8Array, window: number): number {
@@ -242,10 +271,13 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const bad = checkPlot(parent, proposer, claim.plot)
     if (bad !== null) return bad
     const plot = parent.plots()[claim.plot]!
-    if (claim.leaf >= plot.leaves) return fail('wrong-leaf', `leaf ${claim.leaf} is out of range for a plot of ${plot.leaves} leaves`)
+    if (claim.leaf >= plot.leaves)
+      return fail('wrong-leaf', `leaf ${claim.leaf} is out of range for a plot of ${plot.leaves} leaves`)
     const perValue = leavesPerValue(plot.leafFunction)
-    if (2 ** claim.siblings.length * perValue !== plot.leaves) return fail('wrong-path', 'the length of the Merkle path does not match the size of the plot')
-    if (Math.floor(rank / slots) !== claim.window) return fail('wrong-challenge', 'the proof’s window does not match the block’s rank')
+    if (2 ** claim.siblings.length * perValue !== plot.leaves)
+      return fail('wrong-path', 'the length of the Merkle path does not match the size of the plot')
+    if (Math.floor(rank / slots) !== claim.window)
+      return fail('wrong-challenge', 'the proof’s window does not match the block’s rank')
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, claim.window)
     if (parent.requiresPagedPlots && claim.leaf % PAGE_LEAVES !== columnOf(challenge, plot.root))
       return fail('wrong-column', 'the leaf is not in the column that the challenge selects')
@@ -253,11 +285,15 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     if (!equalBytes(rootFromPath(value, Math.floor(claim.leaf / perValue), claim.siblings), plot.root))
       return fail('wrong-root', 'the Merkle path does not lead to the registered root')
     const score = scoreOf(challenge, leaf)
-    if (!equalBytes(score, claim.score)) return fail('wrong-score', 'the claimed score does not match the leaf’s score for this challenge')
-    if (scoreNumber(score) >= targetOf(difficultyOf(parent), claim.window)) return fail('above-target', 'the score is not below the target')
+    if (!equalBytes(score, claim.score))
+      return fail('wrong-score', 'the claimed score does not match the leaf’s score for this challenge')
+    if (scoreNumber(score) >= targetOf(difficultyOf(parent), claim.window))
+      return fail('above-target', 'the score is not below the target')
     const slot = Math.floor(positionOf(parent, score, claim.window) / PERMILLE)
     if (slot >= slots) return fail('outside-window', 'the score’s slot is past the end of the window')
-    return rank % slots === slot ? null : fail('wrong-rank', `the block’s rank does not match the score, which belongs in slot ${slot} of its window`)
+    return rank % slots === slot
+      ? null
+      : fail('wrong-rank', `the block’s rank does not match the score, which belongs in slot ${slot} of its window`)
   }
 
   /**
@@ -267,7 +303,11 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   function proofTurn(parent: WorldState, self: Uint8Array, window: number, leaves: number): Turn | null {
     const space = spaceOf(parent)
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, window)
-    const found = proofs(space.byOwner.get(toHex(self)) ?? [], { bytes: challenge, columns: parent.requiresPagedPlots }, leaves)
+    const found = proofs(
+      space.byOwner.get(toHex(self)) ?? [],
+      { bytes: challenge, columns: parent.requiresPagedPlots },
+      leaves
+    )
     const plot = found === null ? undefined : space.byNumber.get(found.plot)
     if (found === null || plot === undefined) return null
     const score = scoreOf(challenge, leafWithTreeValue(plot, found.leaf).leaf)
@@ -311,7 +351,10 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   function proposalTime(parent: WorldState, { rank, claim }: Turn, clock: RoundClock): number {
     const proof = decodeSpaceClaim(claim)
     const position = proof === null ? 0 : positionOf(parent, proof.score, proof.window) % PERMILLE
-    return voteTime({ rank }, clock) - permilleOf(clock.slotMs, PROPOSAL_LEAD_PERMILLE - Math.floor((position * PROPOSAL_SPREAD_PERMILLE) / PERMILLE))
+    return (
+      voteTime({ rank }, clock) -
+      permilleOf(clock.slotMs, PROPOSAL_LEAD_PERMILLE - Math.floor((position * PROPOSAL_SPREAD_PERMILLE) / PERMILLE))
+    )
   }
 
   function advance(parent: WorldState, header: PendingHeader): Uint8Array | null {
@@ -319,10 +362,14 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const newPeriod = { periodStart: BigInt(header.timestamp), periodStartHeight: header.height }
     const { leaves } = spaceOf(parent)
     // The first block for which a plot counts sets the initial difficulty.
-    if (difficulty === 0n) return leaves === 0n ? null : encode(SpaceMemory, { difficulty: initialDifficulty(leaves), ...newPeriod })
+    if (difficulty === 0n)
+      return leaves === 0n ? null : encode(SpaceMemory, { difficulty: initialDifficulty(leaves), ...newPeriod })
     if (header.height - periodStartHeight < RETARGET_BLOCKS) return null
     const expected = expectedPeriod(blockIntervalMs, slotMs)
-    return encode(SpaceMemory, { difficulty: retarget(difficulty, expected, newPeriod.periodStart - periodStart), ...newPeriod })
+    return encode(SpaceMemory, {
+      difficulty: retarget(difficulty, expected, newPeriod.periodStart - periodStart),
+      ...newPeriod
+    })
   }
 
   return {
@@ -343,7 +390,9 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
         return fail('off-slot', 'the block’s timestamp is not the start of its rank’s slot')
       if (header.claim.length === 0) return checkTicket(parent, header)
       const claim = decodeSpaceClaim(header.claim)
-      return claim === null ? fail('bad-claim', 'the claim cannot be decoded as a proof of space') : checkProof(parent, header.proposer, header.rank, claim)
+      return claim === null
+        ? fail('bad-claim', 'the claim cannot be decoded as a proof of space')
+        : checkProof(parent, header.proposer, header.rank, claim)
     },
     compare(a, b) {
       if (a.rank !== b.rank) return a.rank - b.rank
@@ -355,7 +404,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     proposalTime: (parent, turn, _self, clock) => proposalTime(parent, turn, clock),
     voteTime: (_parent, header, clock) => voteTime(header, clock),
     timestamp: (parent, turn) => parent.timestamp + blockIntervalMs + turn.rank * slotMs,
-    initialMemory: ({ timestamp, height }) => encode(SpaceMemory, { difficulty: 0n, periodStart: BigInt(timestamp), periodStartHeight: height }),
+    initialMemory: ({ timestamp, height }) =>
+      encode(SpaceMemory, { difficulty: 0n, periodStart: BigInt(timestamp), periodStartHeight: height }),
     advance
   }
 }
@@ -364,7 +414,8 @@ function check(config: ChainConfig): Failure | null {
   const parameters = decode(SpaceParameters, config.parameters)
   if (!parameters.ok) return fail('bad-config', `the spacetime parameters cannot be decoded: ${parameters.code}`)
   const { maturity, leavesPerOwner } = parameters.value
-  if (maturity < MIN_MATURITY || maturity > MAX_MATURITY) return fail('bad-config', `maturity must be from ${MIN_MATURITY} to ${MAX_MATURITY} blocks (got ${maturity})`)
+  if (maturity < MIN_MATURITY || maturity > MAX_MATURITY)
+    return fail('bad-config', `maturity must be from ${MIN_MATURITY} to ${MAX_MATURITY} blocks (got ${maturity})`)
   return leavesPerOwner < 2 ? fail('bad-config', `leavesPerOwner must be at least 2 (got ${leavesPerOwner})`) : null
 }
 
@@ -386,7 +437,8 @@ export function spacetimeWith(source: () => ProofSource): FamilyModule {
       slotMs: DEFAULT_SLOT_MS,
       parameters: encode(SpaceParameters, { maturity: DEFAULT_MATURITY, leavesPerOwner: DEFAULT_LEAVES_PER_OWNER })
     }),
-    check: config => (config.mode === 0 ? check(config) : fail('bad-config', `spacetime has only mode 0 (got ${config.mode})`)),
+    check: config =>
+      config.mode === 0 ? check(config) : fail('bad-config', `spacetime has only mode 0 (got ${config.mode})`),
     create: (config, genesis) => createSpacetime(config, genesis, source())
   }
 }

@@ -24,10 +24,20 @@ const MAX_FILTER_BITS = 32
  * @param root the plot's root, so that two plots of the same size read different ranges
  * @param leaves the number of leaves that the challenge covers, a power of two
  */
-export function selectLeafRange(sampling: Sampling, root: Uint8Array, leaves: number, challenge: Uint8Array): LeafRange {
+export function selectLeafRange(
+  sampling: Sampling,
+  root: Uint8Array,
+  leaves: number,
+  challenge: Uint8Array
+): LeafRange {
   if (sampling.kind === 'full') return { start: 0, count: leaves }
-  if (sampling.kind === 'filter') return { start: 0, count: passesFilter(samplingDraw(challenge, root).getUint32(8, true), sampling.zeroBits) ? leaves : 0 }
-  const wanted = sampling.kind === 'sample' ? sampling.leaves : leavesNeededFor(sampling.difficulty, sampling.proofs, leaves)
+  if (sampling.kind === 'filter')
+    return {
+      start: 0,
+      count: passesFilter(samplingDraw(challenge, root).getUint32(8, true), sampling.zeroBits) ? leaves : 0
+    }
+  const wanted =
+    sampling.kind === 'sample' ? sampling.leaves : leavesNeededFor(sampling.difficulty, sampling.proofs, leaves)
   return sampleLeafRange(challenge, root, leaves, wanted)
 }
 

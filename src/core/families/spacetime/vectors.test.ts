@@ -66,7 +66,8 @@ const u32 = (value: number) => {
 }
 const sha = (...parts: Buffer[]) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest()
 const tagged = (tag: string, ...parts: Buffer[]) => sha(Buffer.of(tag.length), Buffer.from(tag), ...parts)
-const leafOf = ({ owner, seed }: Chain['plots'][0], index: number) => tagged('plot-leaf', bytes(owner), bytes(seed), u32(index))
+const leafOf = ({ owner, seed }: Chain['plots'][0], index: number) =>
+  tagged('plot-leaf', bytes(owner), bytes(seed), u32(index))
 const scoreOf = (challenge: Buffer, leaf: Buffer) => BigInt(`0x${sha(challenge, leaf).toString('hex')}`)
 const halved = (value: bigint, window: number) => {
   let left = value
@@ -95,7 +96,14 @@ function turnOf(chain: Chain, block: Chain['blocks'][0], owner: string, difficul
     }
     const place = Number((best!.score * halved(total, window)) / (3n * SPAN))
     if (place >= SLOTS || best!.score >= ((SPAN - 1n) / difficulty) * 2n ** BigInt(Math.floor(window / 20))) continue
-    return { proposer: owner, rank: window * SLOTS + place, plot: best!.plot, leaf: best!.leaf, window, score: best!.score.toString(16).padStart(64, '0') }
+    return {
+      proposer: owner,
+      rank: window * SLOTS + place,
+      plot: best!.plot,
+      leaf: best!.leaf,
+      window,
+      score: best!.score.toString(16).padStart(64, '0')
+    }
   }
 }
 
@@ -106,7 +114,9 @@ describe('golden vectors of spacetime', () => {
 
   it.each(['chain', 'single'] as const)('%s: registers the Merkle root of each owner’s leaves', name => {
     for (const plot of vectors[name].plots) {
-      expect(rootOf(Array.from({ length: plot.leaves }, (_, index) => leafOf(plot, index))).toString('hex')).toBe(plot.root)
+      expect(rootOf(Array.from({ length: plot.leaves }, (_, index) => leafOf(plot, index))).toString('hex')).toBe(
+        plot.root
+      )
     }
   })
 
@@ -132,7 +142,10 @@ describe('golden vectors of spacetime', () => {
         expect(turn, `height ${block.height}`).toEqual(turnOf(chain, block, turn.proposer, difficulty))
         let node = tagged('merkle-leaf', leafOf(chain.plots[turn.plot]!, turn.leaf))
         siblings.forEach((sibling, level) => {
-          node = (turn.leaf >> level) % 2 === 0 ? tagged('merkle-node', node, bytes(sibling)) : tagged('merkle-node', bytes(sibling), node)
+          node =
+            (turn.leaf >> level) % 2 === 0
+              ? tagged('merkle-node', node, bytes(sibling))
+              : tagged('merkle-node', bytes(sibling), node)
         })
         expect(node.toString('hex'), 'the path leads to the registered root').toBe(chain.plots[turn.plot]!.root)
       }
@@ -148,7 +161,14 @@ describe('golden vectors of spacetime', () => {
   it('encodes a claim as plot, leaf, window, score, offset and siblings, with little-endian integers', () => {
     for (const { claim, turns, proposer } of vectors.chain.blocks) {
       const { plot, leaf, window, score, siblings } = turns.find(turn => turn.proposer === proposer)!
-      expect(claim).toBe([...[plot, leaf, window].map(value => u32(value).toString('hex')), score, u32(48).toString('hex'), ...siblings].join(''))
+      expect(claim).toBe(
+        [
+          ...[plot, leaf, window].map(value => u32(value).toString('hex')),
+          score,
+          u32(48).toString('hex'),
+          ...siblings
+        ].join('')
+      )
     }
   })
 

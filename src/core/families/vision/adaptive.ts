@@ -58,6 +58,7 @@ export function jitterByPool(jitterMs: number, pool: number): number {
  * @param slotMs the configured timeout, which is also the minimum
  */
 export function timeoutAfterBlock(timeoutMs: number, slotMs: number, skippedReliable: boolean): number {
-  if (skippedReliable) return Math.min(slotMs * MAX_TIMEOUT_FACTOR, timeoutMs + Math.floor(timeoutMs / TIMEOUT_GROWTH_DIVISOR))
+  if (skippedReliable)
+    return Math.min(slotMs * MAX_TIMEOUT_FACTOR, timeoutMs + Math.floor(timeoutMs / TIMEOUT_GROWTH_DIVISOR))
   return Math.max(slotMs, timeoutMs - Math.ceil(timeoutMs / TIMEOUT_DECAY_DIVISOR))
 }

@@ -42,14 +42,17 @@ function drawsFor(randomBelow: (n: number) => number, latencyMs: number): Draws 
 }
 
 /** Returns the first tick of a periodic timer at or after `time`. */
-const nextBeat = (time: number, phase: number, period: number): number => phase + Math.ceil((time - phase) / period) * period
+const nextBeat = (time: number, phase: number, period: number): number =>
+  phase + Math.ceil((time - phase) / period) * period
 
 /**
  * The original design. A node notices a new tip at the first tick after its next snapshot. It waits
  * for its slot and jitter, then checks its latest snapshot again, which may be up to a second old.
  */
 function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): boolean {
-  const noticedAt = [0, 1].map(node => nextBeat(nextBeat(delays[node]!, snapshotAt[node]!, SNAPSHOT_MS), tickAt[node]!, TICK_MS))
+  const noticedAt = [0, 1].map(node =>
+    nextBeat(nextBeat(delays[node]!, snapshotAt[node]!, SNAPSHOT_MS), tickAt[node]!, TICK_MS)
+  )
   const producedAt = noticedAt[0]! + jitters[0]
   const backupAt = noticedAt[1]! + DEFAULT_SLOT_MS + jitters[1]
   const seenAt = nextBeat(producedAt + delays[2], snapshotAt[1], SNAPSHOT_MS)
@@ -78,12 +81,15 @@ describe('double production', () => {
     [20, 0.06, 0.1],
     [100, 0.1, 0.17],
     [300, 0.18, 0.29]
-  ])('at %i ms latency, occurs at roughly 7 to 25 percent of heights with the original timing and never with anchored slots', (latencyMs, minRate, maxRate) => {
-    const flawedRate = doubleProductionRate(bothProduceFlawed, latencyMs)
-    expect(flawedRate).toBeGreaterThan(minRate)
-    expect(flawedRate).toBeLessThan(maxRate)
-    expect(doubleProductionRate(bothProduceAnchored, latencyMs)).toBe(0)
-  })
+  ])(
+    'at %i ms latency, occurs at roughly 7 to 25 percent of heights with the original timing and never with anchored slots',
+    (latencyMs, minRate, maxRate) => {
+      const flawedRate = doubleProductionRate(bothProduceFlawed, latencyMs)
+      expect(flawedRate).toBeGreaterThan(minRate)
+      expect(flawedRate).toBeLessThan(maxRate)
+      expect(doubleProductionRate(bothProduceAnchored, latencyMs)).toBe(0)
+    }
+  )
 
   it('occurs with anchored slots too when the latency exceeds a slot', () => {
     expect(doubleProductionRate(bothProduceAnchored, 3000)).toBeGreaterThan(0.2)

@@ -2,11 +2,21 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
-import { drawList, epochSalt, indexOfDraw, jitterOf, positionOfRank, rankOfPosition, rotationSeed, u64FromSeed } from './lottery'
+import {
+  drawList,
+  epochSalt,
+  indexOfDraw,
+  jitterOf,
+  positionOfRank,
+  rankOfPosition,
+  rotationSeed,
+  u64FromSeed
+} from './lottery'
 import { DEFAULT_BACKUPS, DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS } from './parameters'
 
 const SIZE = DEFAULT_BACKUPS + 1
-const keysOf = (n: number): Uint8Array[] => Array.from({ length: n }, (_, i) => taggedHash('test-key', u32le(i))).sort(compareBytes)
+const keysOf = (n: number): Uint8Array[] =>
+  Array.from({ length: n }, (_, i) => taggedHash('test-key', u32le(i))).sort(compareBytes)
 const seedAt = (number: number): Uint8Array => taggedHash('test-seed', u32le(number))
 const hexes = (list: readonly { publicKey: Uint8Array }[]): string[] => list.map(({ publicKey }) => toHex(publicKey))
 const all = (): boolean => true
@@ -31,7 +41,8 @@ describe('vision draw', () => {
       let names = 0
       for (let height = 0; height < 3000; height++) {
         named.clear()
-        for (let i = 0; i < SIZE; i++) named.add(indexOfDraw(u64FromSeed(taggedHash('again', drawn, u32le(height), u32le(i))), n))
+        for (let i = 0; i < SIZE; i++)
+          named.add(indexOfDraw(u64FromSeed(taggedHash('again', drawn, u32le(height), u32le(i))), n))
         names += named.size
       }
       return names / 3000
@@ -88,16 +99,22 @@ describe('grinding resistance (R1)', () => {
     const roster = keysOf(25)
     const own = new Set([12, ...SLEEPERS].map(position => toHex(roster[position]!)))
     // The previous proposer chooses which heartbeats of its five optional agents to include.
-    const isAwake = (position: number, choice: number): boolean => !SLEEPERS.includes(position) || ((choice >> SLEEPERS.indexOf(position)) & 1) === 0
+    const isAwake = (position: number, choice: number): boolean =>
+      !SLEEPERS.includes(position) || ((choice >> SLEEPERS.indexOf(position)) & 1) === 0
     const indexOfPool = (seed: Uint8Array, choice: number): string => {
       const pool = roster.filter((_, position) => isAwake(position, choice))
       return toHex(pool[indexOfDraw(u64FromSeed(seed), pool.length)]!)
     }
-    const fromRoster = (seed: Uint8Array, choice: number): string => hexes(drawList(seed, roster, position => isAwake(position, choice), 1))[0]!
+    const fromRoster = (seed: Uint8Array, choice: number): string =>
+      hexes(drawList(seed, roster, position => isAwake(position, choice), 1))[0]!
     const seeds = Array.from({ length: 500 }, (_, i) => seedAt(i))
     const wins = (draw: typeof fromRoster, choices: number): number =>
-      seeds.filter(seed => Array.from({ length: choices }, (_, choice) => draw(seed, choice)).some(winner => own.has(winner))).length
-    expect(wins(indexOfPool, 32), 'with pool indexing, grinding wins nearly twice as often').toBeGreaterThan(1.7 * wins(indexOfPool, 1))
+      seeds.filter(seed =>
+        Array.from({ length: choices }, (_, choice) => draw(seed, choice)).some(winner => own.has(winner))
+      ).length
+    expect(wins(indexOfPool, 32), 'with pool indexing, grinding wins nearly twice as often').toBeGreaterThan(
+      1.7 * wins(indexOfPool, 1)
+    )
     expect(wins(fromRoster, 32)).toBe(wins(fromRoster, 1))
   })
 })
@@ -167,21 +184,29 @@ describe('fairness of the lottery', () => {
     const counts = Array.from({ length: SIZE }, () => roster.map(() => 0))
     let rankSeed = seedAt(chain + 1000)
     for (let height = 1; height <= HEIGHTS; height++) {
-      drawList(rotationSeed(rankSeed, height, salt, 0), roster, inPool, SIZE).forEach(({ publicKey }, slot) => counts[slot]![roster.indexOf(publicKey)]!++)
+      drawList(rotationSeed(rankSeed, height, salt, 0), roster, inPool, SIZE).forEach(
+        ({ publicKey }, slot) => counts[slot]![roster.indexOf(publicKey)]!++
+      )
       rankSeed = taggedHash('seed', rankSeed, u32le(height))
     }
     return counts
   }
 
-  it.each([1, 2, 3])('passes a chi-square test for the winner and the first and last backup over 10,000 heights and ten agents (chain %i)', chain => {
-    const counts = winsBySlot(chain)
-    for (const slot of [0, 1, 6]) expect(chiSquare(counts[slot]!), `slot ${slot}`).toBeLessThan(CRITICAL)
-  })
+  it.each([1, 2, 3])(
+    'passes a chi-square test for the winner and the first and last backup over 10,000 heights and ten agents (chain %i)',
+    chain => {
+      const counts = winsBySlot(chain)
+      for (const slot of [0, 1, 6]) expect(chiSquare(counts[slot]!), `slot ${slot}`).toBeLessThan(CRITICAL)
+    }
+  )
 
   it('stays fair among the remaining agents when some are outside the pool', () => {
     const winners = winsBySlot(4, position => position % 3 !== 0)[0]!
     expect(winners.filter((_, position) => position % 3 === 0)).toEqual([0, 0, 0, 0])
-    expect(chiSquare(winners.filter((_, position) => position % 3 !== 0)), 'χ² with 5 degrees of freedom at p = 0.001').toBeLessThan(20.52)
+    expect(
+      chiSquare(winners.filter((_, position) => position % 3 !== 0)),
+      'χ² with 5 degrees of freedom at p = 0.001'
+    ).toBeLessThan(20.52)
   })
 
   it('detects the bias of one agent in ten winning a fifth more than its share', () => {

@@ -73,7 +73,12 @@ function ticketOfDraw(seed: Uint8Array, draw: number): Uint8Array {
  * @returns the list with the winner first; shorter than `size` only if the pool is smaller than
  *   that
  */
-export function drawList(seed: Uint8Array, roster: readonly Uint8Array[], inPool: (index: number) => boolean, size: number): RankedProposer[] {
+export function drawList(
+  seed: Uint8Array,
+  roster: readonly Uint8Array[],
+  inPool: (index: number) => boolean,
+  size: number
+): RankedProposer[] {
   const list: RankedProposer[] = []
   // The shuffle touches few entries, so record only the swaps instead of copying the roster.
   const moved = new Map<number, number>()

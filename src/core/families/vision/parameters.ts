@@ -93,11 +93,23 @@ export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decode(Parameters, config.parameters, MAX_PARAMETER_BYTES)
   if (!decoded.ok) return fail('bad-config', `the vision parameters cannot be decoded: ${decoded.code}`)
   const outside = ranges(decoded.value).find(({ value, min, max }) => value < min || value > max)
-  return outside === undefined ? null : fail('bad-config', `${outside.name} must be from ${outside.min} to ${outside.max} (got ${outside.value})`)
+  return outside === undefined
+    ? null
+    : fail('bad-config', `${outside.name} must be from ${outside.min} to ${outside.max} (got ${outside.value})`)
 }
 
 function ranges(parameters: VisionParameters): { name: string; value: number; min: number; max: number }[] {
-  const { heartbeatWithin, settlingBlocks, backups, jitterMinMs, jitterMaxMs, minReadyPeers, maxDesyncBlocks, eligibleStreak, snapshotMs } = parameters
+  const {
+    heartbeatWithin,
+    settlingBlocks,
+    backups,
+    jitterMinMs,
+    jitterMaxMs,
+    minReadyPeers,
+    maxDesyncBlocks,
+    eligibleStreak,
+    snapshotMs
+  } = parameters
   return [
     // A heartbeat takes one block to arrive and may miss another.
     { name: 'heartbeatWithin', value: heartbeatWithin, min: 3, max: MAX_HEARTBEAT_WITHIN },

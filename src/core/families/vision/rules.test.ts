@@ -22,7 +22,12 @@ const INTERVAL_MS = 2000
 const NEVER = 100_000
 
 /** @param mode 0 for fixed, 1 for adaptive */
-function visionNetwork(founders: number, changes: Partial<VisionParameters> = {}, parameters: Partial<Genesis> = {}, mode = 0): TestNetwork {
+function visionNetwork(
+  founders: number,
+  changes: Partial<VisionParameters> = {},
+  parameters: Partial<Genesis> = {},
+  mode = 0
+): TestNetwork {
   const config = { ...vision.defaultConfig(mode), parameters: encodeParameters(changes) }
   return createNetwork(founders, { config, heartbeatTtl: NEVER, ...parameters })
 }
@@ -33,7 +38,8 @@ const stateOf = (entry: BlockEntry): WorldState => {
 }
 const familyOn = (network: TestNetwork, parent: BlockEntry) => network.rules.familyOf(stateOf(parent))
 const keysOf = (list: readonly { publicKey: Uint8Array }[]): string[] => list.map(({ publicKey }) => toHex(publicKey))
-const poolOf = (network: TestNetwork, parent: BlockEntry): string[] => familyOn(network, parent).pool!(stateOf(parent)).map(toHex)
+const poolOf = (network: TestNetwork, parent: BlockEntry): string[] =>
+  familyOn(network, parent).pool!(stateOf(parent)).map(toHex)
 
 /** Builds the next block, adds it to the tree and executes it. */
 function grow(network: TestNetwork, parent: BlockEntry, options: Parameters<typeof makeBlock>[2] = {}): BlockEntry {
@@ -46,7 +52,13 @@ function grow(network: TestNetwork, parent: BlockEntry, options: Parameters<type
 function heartbeats(network: TestNetwork, parent: BlockEntry, numbers: readonly number[]): Transaction[] {
   return numbers.map(number => {
     const signer = network.signers[number]!
-    return compose.heartbeat(network.networkId, signer, stateOf(parent).agent(signer.publicKey)!.nonce, parent.height, parent.hashBytes)
+    return compose.heartbeat(
+      network.networkId,
+      signer,
+      stateOf(parent).agent(signer.publicKey)!.nonce,
+      parent.height,
+      parent.hashBytes
+    )
   })
 }
 
@@ -73,8 +85,14 @@ describe('vision pool', () => {
     let parent = network.tree.final
     const sleeper = toHex(network.signers[3]!.publicKey)
     for (let height = 1; height <= 9; height++) {
-      expect(poolOf(network, parent).includes(sleeper), `whether the silent agent is in the pool for block ${height}`).toBe(height <= 8)
-      parent = grow(network, parent, { rank: rankAmong(network, parent, [0, 1, 2]), transactions: heartbeats(network, parent, [0, 1, 2]) })
+      expect(
+        poolOf(network, parent).includes(sleeper),
+        `whether the silent agent is in the pool for block ${height}`
+      ).toBe(height <= 8)
+      parent = grow(network, parent, {
+        rank: rankAmong(network, parent, [0, 1, 2]),
+        transactions: heartbeats(network, parent, [0, 1, 2])
+      })
     }
     expect(poolOf(network, parent)).toHaveLength(3)
     parent = grow(network, parent, { transactions: heartbeats(network, parent, [3]) })
@@ -85,7 +103,10 @@ describe('vision pool', () => {
     const network = visionNetwork(4, {}, { heartbeatTtl: 16 })
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
-      parent = grow(network, parent, { rank: rankAmong(network, parent, [0]), transactions: heartbeats(network, parent, [0]) })
+      parent = grow(network, parent, {
+        rank: rankAmong(network, parent, [0]),
+        transactions: heartbeats(network, parent, [0])
+      })
       expect(poolOf(network, parent)).toHaveLength(4)
     }
   })
@@ -94,10 +115,15 @@ describe('vision pool', () => {
     const network = visionNetwork(4, { settlingBlocks: 5 })
     const guest = signerAt(4)
     network.signers.push(guest)
-    let parent = grow(network, network.tree.final, { transactions: [compose.register(network.networkId, guest, 'Guest')] })
+    let parent = grow(network, network.tree.final, {
+      transactions: [compose.register(network.networkId, guest, 'Guest')]
+    })
     for (let height = 2; height <= 8; height++) {
       expect(poolOf(network, parent).includes(toHex(guest.publicKey)), `block ${height}`).toBe(height >= 6)
-      parent = grow(network, parent, { rank: rankAmong(network, parent, [0, 1, 2, 3]), transactions: heartbeats(network, parent, [0, 1, 2, 3, 4]) })
+      parent = grow(network, parent, {
+        rank: rankAmong(network, parent, [0, 1, 2, 3]),
+        transactions: heartbeats(network, parent, [0, 1, 2, 3, 4])
+      })
     }
   })
 
@@ -106,7 +132,11 @@ describe('vision pool', () => {
     const state = genesisState(genesis, new StateIndex())
     const [founder] = state.agents()
     const edit = state.edit()
-    for (let i = 1; i < 1000; i++) edit.append({ ...founder!, publicKey: signerAt(0).publicKey.map((byte, at) => (at < 2 ? (i >> (8 * at)) & 0xff : byte)) })
+    for (let i = 1; i < 1000; i++)
+      edit.append({
+        ...founder!,
+        publicKey: signerAt(0).publicKey.map((byte, at) => (at < 2 ? (i >> (8 * at)) & 0xff : byte))
+      })
     const crowd = edit.finish()
     const family = rules.familyOf(crowd)
     expect(family.pool!(crowd)).toHaveLength(1000)
@@ -129,12 +159,17 @@ describe('vision turns and claims', () => {
 
   it('gives each listed agent the rank of its slot and a claim that names the slot', () => {
     list.forEach(({ publicKey }, slot) => {
-      expect(family.turnOf(state, publicKey, clock)).toEqual({ rank: slot, claim: encode(VisionClaim, { rotation: 0, slot }) })
+      expect(family.turnOf(state, publicKey, clock)).toEqual({
+        rank: slot,
+        claim: encode(VisionClaim, { rotation: 0, slot })
+      })
     })
   })
 
   it('gives agents outside the first list distinct later ranks', () => {
-    const others = network.signers.filter(({ publicKey }) => !list.some(entry => equalBytes(entry.publicKey, publicKey)))
+    const others = network.signers.filter(
+      ({ publicKey }) => !list.some(entry => equalBytes(entry.publicKey, publicKey))
+    )
     expect(others).toHaveLength(2)
     const turns = others.map(({ publicKey }) => family.turnOf(state, publicKey, clock)!)
     for (const turn of turns) expect(turn.rank).toBeGreaterThanOrEqual(7)
@@ -164,7 +199,15 @@ describe('vision turns and claims', () => {
     const { publicKey } = list[slot]!
     const signer = network.signers.find(each => equalBytes(each.publicKey, publicKey))!
     const turn = family.turnOf(state, publicKey, clock)!
-    const { header: made } = buildBlock(network.rules, state, parent.hashBytes, signer, turn, family.timestamp(state, turn, 0), [])
+    const { header: made } = buildBlock(
+      network.rules,
+      state,
+      parent.hashBytes,
+      signer,
+      turn,
+      family.timestamp(state, turn, 0),
+      []
+    )
     return { ...made, ...change }
   }
 
@@ -176,8 +219,16 @@ describe('vision turns and claims', () => {
     ['a different proposer', { proposer: signerAt(77).publicKey }, 'bad-rank'],
     ['the rank of another slot', { rank: 2 }, 'bad-claim'],
     ['a claim to another slot', { claim: encode(VisionClaim, { rotation: 0, slot: 2 }) }, 'bad-claim'],
-    ['a slot beyond the end of the list', { rank: 7, claim: encode(VisionClaim, { rotation: 0, slot: 7 }) }, 'bad-claim'],
-    ['a claim to a later rotation that the proposer does not hold', { rank: 700, claim: encode(VisionClaim, { rotation: 100, slot: 0 }) }, 'bad-rank'],
+    [
+      'a slot beyond the end of the list',
+      { rank: 7, claim: encode(VisionClaim, { rotation: 0, slot: 7 }) },
+      'bad-claim'
+    ],
+    [
+      'a claim to a later rotation that the proposer does not hold',
+      { rank: 700, claim: encode(VisionClaim, { rotation: 100, slot: 0 }) },
+      'bad-rank'
+    ],
     ['an empty claim', { claim: new Uint8Array(0) }, 'bad-claim'],
     ['a claim with an extra byte', { claim: new Uint8Array(6) }, 'bad-claim'],
     ['a timestamp before the start of the slot', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS - 1 }, 'bad-timestamp'],
@@ -264,7 +315,9 @@ describe('vision blocks', () => {
     const lists = [0, 1, 2, 3, 4, 5].map(count => {
       const network = visionNetwork(4)
       const [a, b] = network.signers
-      const transactions = Array.from({ length: count }, (_, i) => compose.transfer(network.networkId, a!, i, b!.publicKey, BigInt(i + 1)))
+      const transactions = Array.from({ length: count }, (_, i) =>
+        compose.transfer(network.networkId, a!, i, b!.publicKey, BigInt(i + 1))
+      )
       const entry = grow(network, network.tree.final, { transactions })
       return keysOf(familyOn(network, entry).ranking(stateOf(entry)))
     })
@@ -275,7 +328,9 @@ describe('vision blocks', () => {
     const network = visionNetwork(4, {}, {}, 1)
     let parent = network.tree.final
     for (let height = 1; height <= 6; height++) {
-      const made = makeBlock(network, parent, { rank: height % Math.min(3, familyOn(network, parent).ranking(stateOf(parent)).length) })
+      const made = makeBlock(network, parent, {
+        rank: height % Math.min(3, familyOn(network, parent).ranking(stateOf(parent)).length)
+      })
       const again = executeBlock(network.rules, stateOf(parent), parent.hashBytes, made.header, made.transactions!)
       assert(again.ok, 'the block is valid')
       expect(toHex(again.value.root)).toBe(toHex(made.header.stateRoot))
@@ -340,7 +395,15 @@ describe('vision configuration', () => {
   it('has valid defaults that match the original design', () => {
     for (const mode of [0, 1]) expect(checkConfig(vision.defaultConfig(mode))).toBeNull()
     const { gate, heartbeatTtl, config } = vision.create(vision.defaultConfig(0), createNetwork(1).genesis)
-    expect(gate).toMatchObject({ minReadyPeers: 1, maxDesyncBlocks: 2, eligibleStreak: 3, snapshotMs: 1000, backups: 6, jitterMinMs: 50, jitterMaxMs: 400 })
+    expect(gate).toMatchObject({
+      minReadyPeers: 1,
+      maxDesyncBlocks: 2,
+      eligibleStreak: 3,
+      snapshotMs: 1000,
+      backups: 6,
+      jitterMinMs: 50,
+      jitterMaxMs: 400
+    })
     expect([heartbeatTtl, config.slotMs, config.blockIntervalMs]).toEqual([8, 1200, 2000])
   })
 
@@ -354,7 +417,9 @@ describe('vision configuration', () => {
     ['a snapshot interval of 10 ms', { snapshotMs: 10 }],
     ['a required streak of 61 snapshots', { eligibleStreak: 61 }]
   ])('rejects %s', (_what, changes) => {
-    expect(checkConfig({ ...vision.defaultConfig(0), parameters: encodeParameters(changes) })).toMatchObject({ code: 'bad-config' })
+    expect(checkConfig({ ...vision.defaultConfig(0), parameters: encodeParameters(changes) })).toMatchObject({
+      code: 'bad-config'
+    })
   })
 
   it('rejects parameter bytes of the wrong length', () => {

@@ -19,12 +19,28 @@ import { ContainerType, UintNumberType } from '../../encoding/ssz'
 import type { ValueOf } from '../../encoding/ssz'
 import { isAlive } from '../../state/worldState'
 import type { WorldState } from '../../state/worldState'
-import { eligibleAgents, familyDefaults, firstOpenRank, createRankLookup, lowestTicketFirst, cachePerParent, rankIn, slotAfterAnchor } from '../common'
+import {
+  eligibleAgents,
+  familyDefaults,
+  firstOpenRank,
+  createRankLookup,
+  lowestTicketFirst,
+  cachePerParent,
+  rankIn,
+  slotAfterAnchor
+} from '../common'
 import type { Family, FamilyModule, PendingHeader, RankedProposer, RoundClock, Turn } from '../family'
 import { backupsByAvailability, jitterByPool, timeoutAfterBlock } from './adaptive'
 import { drawList, epochSalt, jitterOf, positionOfRank, rankOfPosition, rotationSeed } from './lottery'
 import type { ListPosition } from './lottery'
-import { checkParameters, DEFAULT_INTERVAL_MS, DEFAULT_SLOT_MS, encodeParameters, Parameters, parametersOf } from './parameters'
+import {
+  checkParameters,
+  DEFAULT_INTERVAL_MS,
+  DEFAULT_SLOT_MS,
+  encodeParameters,
+  Parameters,
+  parametersOf
+} from './parameters'
 import type { VisionParameters } from './parameters'
 
 /** The number that identifies this family in a chain configuration. */
@@ -110,7 +126,11 @@ const settledOn =
  * Builds the roster in registration order. Outside the pool it reads only the newest records, to
  * find where the settled registrations end.
  */
-function rosterByRegistryIndex(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roster {
+function rosterByRegistryIndex(
+  parent: WorldState,
+  synced: readonly AgentRecord[],
+  isSettled: (agent: AgentRecord) => boolean
+): Roster {
   let settled = parent.agentCount
   while (settled > 0 && !isSettled(parent.agentAt(settled - 1))) settled--
   const placed = synced.map(agent => ({ agent, place: parent.positionOf(agent.publicKey)! }))
@@ -123,7 +143,11 @@ function rosterByRegistryIndex(parent: WorldState, synced: readonly AgentRecord[
 }
 
 /** Builds the roster in ascending key order, as rules versions before 7 require. */
-function rosterByKey(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roster {
+function rosterByKey(
+  parent: WorldState,
+  synced: readonly AgentRecord[],
+  isSettled: (agent: AgentRecord) => boolean
+): Roster {
   const members = new Set(synced)
   const settled = parent.agents().filter(isSettled).sort(byKey)
   const roster = settled.some(agent => members.has(agent)) ? settled : [...synced].sort(byKey)
@@ -134,16 +158,28 @@ function rosterByKey(parent: WorldState, synced: readonly AgentRecord[], isSettl
 
 const memoryOf = (parent: WorldState): VisionMemory => decodeTrusted(VisionMemory, parent.memory)
 
-function drawOn(parent: WorldState, parameters: VisionParameters, genesis: Genesis, chainId: Uint8Array, adaptive: boolean): Draw {
+function drawOn(
+  parent: WorldState,
+  parameters: VisionParameters,
+  genesis: Genesis,
+  chainId: Uint8Array,
+  adaptive: boolean
+): Draw {
   const synced = syncedAgents(parent, parameters.heartbeatWithin, genesis.heartbeatTtl)
-  const { pool, keys } = (parent.knowsAttendance ? rosterByRegistryIndex : rosterByKey)(parent, synced, settledOn(parent, parameters.settlingBlocks))
+  const { pool, keys } = (parent.knowsAttendance ? rosterByRegistryIndex : rosterByKey)(
+    parent,
+    synced,
+    settledOn(parent, parameters.settlingBlocks)
+  )
   const unreliable = pool.filter(({ missed }) => missed > 0).length
   const backups = adaptive ? backupsByAvailability(pool.length, unreliable, parameters.backups) : parameters.backups
   const size = Math.min(backups + 1, pool.length)
   const { began, timeoutMs } = memoryOf(parent)
   const salt = epochSalt(chainId, began)
-  const seedOf = (rotation: number): Uint8Array => rotationSeed(parent.chain.previousSeed, parent.height + 1, salt, rotation)
-  const draw = (rotation: number): RankedProposer[] => drawList(seedOf(rotation), keys, position => keys[position] !== undefined, size)
+  const seedOf = (rotation: number): Uint8Array =>
+    rotationSeed(parent.chain.previousSeed, parent.height + 1, salt, rotation)
+  const draw = (rotation: number): RankedProposer[] =>
+    drawList(seedOf(rotation), keys, position => keys[position] !== undefined, size)
   const lists: RankedProposer[][] = []
   return { pool, size, timeoutMs, baseSeed: seedOf(0), listOf: rotation => (lists[rotation] ??= draw(rotation)) }
 }
@@ -181,9 +217,13 @@ function create(config: ChainConfig, genesis: Genesis): Family {
    * Returns the clock with the current claim timeout as its slot length, stretched by the same
    * factor as the round's slots.
    */
-  const scaledClock = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({ ...clock, slotMs: Math.floor((clock.slotMs * timeoutMs) / slotMs) })
+  const scaledClock = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({
+    ...clock,
+    slotMs: Math.floor((clock.slotMs * timeoutMs) / slotMs)
+  })
 
-  const slotTime = (draw: Draw, rank: number, clock: RoundClock): number => slotAfterAnchor(rank, scaledClock(clock, draw))
+  const slotTime = (draw: Draw, rank: number, clock: RoundClock): number =>
+    slotAfterAnchor(rank, scaledClock(clock, draw))
 
   const jitterMs = (draw: Draw, self: Uint8Array): number => {
     const { jitterMinMs, jitterMaxMs } = parameters
@@ -196,7 +236,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   /** Cached, because the node asks for the proposal time on every input until its turn starts. */
   const jitterFor = memo((draw: Draw) => memo((self: Uint8Array) => jitterMs(draw, self)))
 
-  const timeOfRank = (parent: WorldState, rank: number): number => parent.timestamp + blockIntervalMs + rank * drawFor(parent).timeoutMs
+  const timeOfRank = (parent: WorldState, rank: number): number =>
+    parent.timestamp + blockIntervalMs + rank * drawFor(parent).timeoutMs
 
   const missed = (parent: WorldState, header: PendingHeader): readonly Uint8Array[] => {
     const position = readClaim(header)
@@ -229,8 +270,11 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       const { size } = drawFor(parent)
       if (position === null || position.slot >= size || rankOfPosition(position, size) !== header.rank)
         return fail('bad-claim', 'the claim is malformed or does not match the block’s rank')
-      if (rankOf(parent, header.proposer, header.rank) !== header.rank) return fail('bad-rank', 'the proposer does not hold this slot')
-      return header.timestamp === timeOfRank(parent, header.rank) ? null : fail('bad-timestamp', 'the block’s timestamp is not the start of its slot')
+      if (rankOf(parent, header.proposer, header.rank) !== header.rank)
+        return fail('bad-rank', 'the proposer does not hold this slot')
+      return header.timestamp === timeOfRank(parent, header.rank)
+        ? null
+        : fail('bad-timestamp', 'the block’s timestamp is not the start of its slot')
     },
 
     proposalTime(parent, turn, self, clock) {
@@ -257,7 +301,13 @@ export const vision: FamilyModule = {
   name: 'vision',
   modes: MODES,
   parameters: Parameters,
-  defaultConfig: mode => ({ family: FAMILY_VISION, mode, blockIntervalMs: DEFAULT_INTERVAL_MS, slotMs: DEFAULT_SLOT_MS, parameters: encodeParameters() }),
+  defaultConfig: mode => ({
+    family: FAMILY_VISION,
+    mode,
+    blockIntervalMs: DEFAULT_INTERVAL_MS,
+    slotMs: DEFAULT_SLOT_MS,
+    parameters: encodeParameters()
+  }),
   check: checkParameters,
   create
 }

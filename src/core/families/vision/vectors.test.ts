@@ -47,7 +47,11 @@ const drawOf = (hash: string): bigint => Buffer.from(hash, 'hex').readBigUInt64L
  * An independent draw that shuffles the whole roster, removes the agents outside the pool and
  * truncates the result.
  */
-function shuffled(block: Vectors['blocks'][number], rotation: number, size: number): { publicKey: string; ticket: string }[] {
+function shuffled(
+  block: Vectors['blocks'][number],
+  rotation: number,
+  size: number
+): { publicKey: string; ticket: string }[] {
   const seed = referenceTaggedHash('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(rotation))
   const left = block.registered
     .filter(({ registeredAt }) => registeredAt === 0 || registeredAt + vectors.settlingBlocks <= block.height)
@@ -70,7 +74,8 @@ function shuffled(block: Vectors['blocks'][number], rotation: number, size: numb
  * pool by ticket. The founders are the validators at all these heights.
  */
 function fallbackOrderOf({ rankSeed, pool, registered }: Vectors['blocks'][number]): string[] {
-  const byTicket = (keys: string[]): string[] => keys.sort((a, b) => (referenceTaggedHash('rank', rankSeed, a) < referenceTaggedHash('rank', rankSeed, b) ? -1 : 1))
+  const byTicket = (keys: string[]): string[] =>
+    keys.sort((a, b) => (referenceTaggedHash('rank', rankSeed, a) < referenceTaggedHash('rank', rankSeed, b) ? -1 : 1))
   const founders = registered.filter(({ registeredAt }) => registeredAt === 0).map(({ publicKey }) => publicKey)
   return [...byTicket([...pool]), ...byTicket(founders.filter(key => !pool.includes(key)))]
 }
@@ -108,7 +113,9 @@ describe('golden vectors of vision', () => {
       const size = block.list.length
       expect([claim.length, block.rank]).toEqual([5, rotation * size + slot])
       const drawn = rotation < 8
-      const list = drawn ? shuffled(block, rotation, size).map(({ publicKey }) => publicKey) : fallbackOrderOf(block).slice((rotation - 8) * size)
+      const list = drawn
+        ? shuffled(block, rotation, size).map(({ publicKey }) => publicKey)
+        : fallbackOrderOf(block).slice((rotation - 8) * size)
       expect(list[slot]).toBe(block.proposer)
       expect(block.missed).toEqual(drawn ? list.slice(0, slot) : [])
       if (parentTime !== null) expect(block.timestamp).toBe(parentTime + 2000 + block.rank * 1200)
@@ -122,8 +129,12 @@ describe('golden vectors of vision', () => {
 
   it('matches an independent computation of the jitter', () => {
     for (const block of vectors.blocks) {
-      const seed = block.list[0] === undefined ? '' : referenceTaggedHash('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(0))
-      for (const { publicKey, jitterMs } of block.list) expect(jitterMs).toBe(Number(drawOf(referenceTaggedHash('jitter', seed, publicKey)) % 350n) + 50)
+      const seed =
+        block.list[0] === undefined
+          ? ''
+          : referenceTaggedHash('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(0))
+      for (const { publicKey, jitterMs } of block.list)
+        expect(jitterMs).toBe(Number(drawOf(referenceTaggedHash('jitter', seed, publicKey)) % 350n) + 50)
     }
   })
 

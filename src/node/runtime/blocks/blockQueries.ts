@@ -22,7 +22,15 @@ import { blockCheck, checkLocalWitness, witnessRequest } from '../../views/block
 import { apiFailure } from '../../transactions/rejectionMessages'
 import { hashesWithPrefix, toBlockId } from '../../full/blockId'
 import { storedCheckpointHeight } from './checkpointLabels'
-import { badBlockId, findInTree, fromStore, prunedBlock, missingBodyQuestion, ambiguousBlockId, unknownBlock } from '../../full/findBlock'
+import {
+  badBlockId,
+  findInTree,
+  fromStore,
+  prunedBlock,
+  missingBodyQuestion,
+  ambiguousBlockId,
+  unknownBlock
+} from '../../full/findBlock'
 import type { StoredBlockData, FoundBlock } from '../../full/findBlock'
 import { fetchOldBlock } from './fetchOldBlock'
 
@@ -69,7 +77,9 @@ export class BlockQueries {
     const isOld = height > 0 && height <= this.core.tree.final.height && this.core.tree.at(height).length === 0
     if (!found.ok) return apiFailure(isOld ? fail('state-gone') : found)
     const checked = checkLocalWitness(this.core.rules, request, found.value, verifyZip215)
-    return checked.ok ? { ok: true, value: { check: blockCheck(checked.value), bytes: encode(BlockWitness, found.value) } } : apiFailure(checked)
+    return checked.ok
+      ? { ok: true, value: { check: blockCheck(checked.value), bytes: encode(BlockWitness, found.value) } }
+      : apiFailure(checked)
   }
 
   /**
@@ -89,7 +99,10 @@ export class BlockQueries {
     if (id === undefined) return badBlockId
     // Use the cached block only while its header is in the tree, because views treat a block that
     // is not in the tree as final.
-    const fetched = typeof id === 'string' && core.tree.get(id) !== undefined && this.#lastFetchedBody?.hash === id ? this.#lastFetchedBody.found : null
+    const fetched =
+      typeof id === 'string' && core.tree.get(id) !== undefined && this.#lastFetchedBody?.hash === id
+        ? this.#lastFetchedBody.found
+        : null
     const inMemory = findInTree(core, id) ?? fetched
     if (inMemory !== null) return { ok: true, value: inMemory }
     const stored = await this.#read(id)
@@ -117,7 +130,10 @@ export class BlockQueries {
     const block = await (typeof id === 'string' ? this.#readByHash(id) : finalBlockAt(store, id))
     if (block === null) return null
     const { height, parent } = block.header
-    const [notarisation, finalisation] = [await store.certificate('notarise', height), await store.certificate('finalise', height)]
+    const [notarisation, finalisation] = [
+      await store.certificate('notarise', height),
+      await store.certificate('finalise', height)
+    ]
     return { block, parent: await store.block(toHex(parent)), notarisation, finalisation }
   }
 

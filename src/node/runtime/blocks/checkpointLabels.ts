@@ -29,7 +29,11 @@ export function restoreCheckpointLabels(tree: BlockTree, { certificates, final }
   const pending = bytes === null ? null : decode(Transaction, bytes)
   const checkpoints = new Set(checkpointHeightsIn(pending?.ok === true ? [pending.value] : []))
   let covering: number | null = null
-  for (let entry: BlockEntry | undefined = tree.final; entry !== undefined && entry.height > 0; entry = tree.get(entry.parent)) {
+  for (
+    let entry: BlockEntry | undefined = tree.final;
+    entry !== undefined && entry.height > 0;
+    entry = tree.get(entry.parent)
+  ) {
     if (certified.has(entry.hash)) covering = null
     else if (checkpoints.has(entry.height)) covering = entry.height
     if (covering !== null) entry.checkpointHeight = covering
@@ -41,7 +45,10 @@ export function restoreCheckpointLabels(tree: BlockTree, { certificates, final }
  * Returns the height of the checkpoint that finalised a block, if any. Use it for final blocks that
  * are in the store but no longer in the tree.
  */
-export async function storedCheckpointHeight(store: Pick<NodeStore, 'range' | 'certificate'>, height: number): Promise<number | undefined> {
+export async function storedCheckpointHeight(
+  store: Pick<NodeStore, 'range' | 'certificate'>,
+  height: number
+): Promise<number | undefined> {
   for (let at = height; at <= height + MAX_SEARCHED_BLOCKS; at++) {
     const [stored] = await store.range(at, 1)
     const block = stored?.height === at ? decode(Block, stored.bytes) : null

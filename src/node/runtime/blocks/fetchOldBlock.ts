@@ -28,7 +28,9 @@ function blockRecordQuestion(core: NodeCore, height: number): PeerQuestion<Block
     request: messageBytes({ kind: 'proofRequest', value: { subject: utf8(`block/${height}`) } }),
     use(answer) {
       const proof = answer.kind === 'proofReply' ? answer.value.proof[0] : undefined
-      return proof === undefined ? null : ((openProofOnOwnChain(core, { kind: 'block', height }, proof)?.value as BlockRecord | undefined) ?? null)
+      return proof === undefined
+        ? null
+        : ((openProofOnOwnChain(core, { kind: 'block', height }, proof)?.value as BlockRecord | undefined) ?? null)
     }
   }
 }
@@ -42,7 +44,9 @@ function blockQuestion(core: NodeCore, height: number, hash: Uint8Array): PeerQu
     use(answer) {
       const block = answer.kind === 'rangeReply' ? answer.value.blocks[0] : undefined
       if (block === undefined || !equalBytes(blockHash(core.networkId, block.header), hash)) return null
-      return equalBytes(transactionRoot(block.transactions), block.header.txRoot) ? { block, parent: null, notarisation: null, finalisation: null } : null
+      return equalBytes(transactionRoot(block.transactions), block.header.txRoot)
+        ? { block, parent: null, notarisation: null, finalisation: null }
+        : null
     }
   }
 }

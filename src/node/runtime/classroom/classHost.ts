@@ -141,10 +141,13 @@ export class ClassHost {
     if (call.text.length > MAX_MESSAGE_LENGTH) return BODY_TOO_LARGE
     const body = parseJsonObject(call.text)
     if (body === null) return errorReply(400, 'malformed', 'The request body must be a JSON object.')
-    if ('teacher' in body) return this.#handleTeacher(node, body as { teacher: unknown; since?: number; do?: TeacherCommand })
+    if ('teacher' in body)
+      return this.#handleTeacher(node, body as { teacher: unknown; since?: number; do?: TeacherCommand })
     const state = this.#state
     if (state === null) return errorReply(409, 'no-class', 'No class is open in this room at the moment.')
-    return 'text' in body ? this.#handleGreeting(state, body as unknown as SignedPayload) : this.#handleStudent(state, body as unknown as StudentMessage)
+    return 'text' in body
+      ? this.#handleGreeting(state, body as unknown as SignedPayload)
+      : this.#handleStudent(state, body as unknown as StudentMessage)
   }
 
   /** Records a request from a teacher or a projector view, and opens the class if necessary. */
@@ -179,10 +182,21 @@ export class ClassHost {
     const { networkId } = state.snapshot
     const [key, signed] = [parseHex(publicKey, 32), parseHex(signature, 64)]
     const greeting = typeof text === 'string' ? parseJsonObject(text) : null
-    const isFresh = typeof greeting?.['at'] === 'number' && Math.abs(greeting['at'] - this.init.now()) < MAX_GREETING_AGE_MS
-    if (key === null || signed === null || !isFresh || !verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed }))
-      return errorReply(403, 'bad-signature', 'The greeting has expired or is not validly signed for this room. Reload the page.')
-    if (!state.checkIn(publicKey, this.init.now(), greeting['name'])) return errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`)
+    const isFresh =
+      typeof greeting?.['at'] === 'number' && Math.abs(greeting['at'] - this.init.now()) < MAX_GREETING_AGE_MS
+    if (
+      key === null ||
+      signed === null ||
+      !isFresh ||
+      !verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed })
+    )
+      return errorReply(
+        403,
+        'bad-signature',
+        'The greeting has expired or is not validly signed for this room. Reload the page.'
+      )
+    if (!state.checkIn(publicKey, this.init.now(), greeting['name']))
+      return errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`)
     const token = this.init.token()
     for (const old of this.#tokens.keys()) if (this.#tokens.size >= 4 * MAX_STUDENTS) this.#tokens.delete(old)
     this.#tokens.set(token, publicKey)
@@ -193,7 +207,11 @@ export class ClassHost {
   #handleStudent(state: ClassState, message: StudentMessage): ClassReply {
     const publicKey = this.#tokens.get(message.token)
     if (publicKey === undefined || !state.checkIn(publicKey, this.init.now()))
-      return errorReply(403, 'unknown-pupil', 'The class does not recognise this page. The page will join again automatically.')
+      return errorReply(
+        403,
+        'unknown-pupil',
+        'The class does not recognise this page. The page will join again automatically.'
+      )
     const report = readReport(message.report)
     if (report !== null) state.report(publicKey, report, this.init.now())
     if (typeof message.follows === 'boolean') state.setParticipation(publicKey, message.follows)
@@ -205,10 +223,15 @@ export class ClassHost {
     return reply(this.#updateSince(message.since))
   }
 
-  async #handleTeacher(node: HostNode, { teacher, since = 0, do: command }: { teacher: unknown; since?: number; do?: TeacherCommand }): Promise<ClassReply> {
-    if (!this.init.isTeacher(teacher)) return errorReply(403, 'not-teacher', 'This is not the teacher’s link. Use the link that the server printed.')
+  async #handleTeacher(
+    node: HostNode,
+    { teacher, since = 0, do: command }: { teacher: unknown; since?: number; do?: TeacherCommand }
+  ): Promise<ClassReply> {
+    if (!this.init.isTeacher(teacher))
+      return errorReply(403, 'not-teacher', 'This is not the teacher’s link. Use the link that the server printed.')
     const state = this.#keepOpen(node)
-    if (command !== undefined && !isObject(command)) return errorReply(400, 'malformed', 'The teacher’s command must be a JSON object.')
+    if (command !== undefined && !isObject(command))
+      return errorReply(400, 'malformed', 'The teacher’s command must be a JSON object.')
     if (command !== undefined) {
       const failure = await this.#execute(state, command)
       if (failure !== null) return { status: 409, body: failure }
@@ -227,7 +250,8 @@ export class ClassHost {
     if (command.kind === 'restart') {
       // The teacher's screen may be out of date, and a forced restart of a working room can fork
       // it.
-      if (this.#isSuspended || this.init.node()!.status().paused === null) return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
+      if (this.#isSuspended || this.init.node()!.status().paused === null)
+        return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
       const result = await this.init.controls()!.submit({ kind: 'reanchor' })
       return result.ok ? null : { code: result.code, message: result.message }
     }
@@ -236,17 +260,29 @@ export class ClassHost {
       const { blockIntervalMs = room.blockIntervalMs } = command
       const isSame = command.family === undefined || command.family === family
       const parameters = isSame ? (room.families.find(({ name }) => name === family)?.parameters ?? {}) : {}
-      const intent: TransactionIntent = { kind: 'configure', family: command.family ?? family, ...(isSame ? { mode } : {}), blockIntervalMs, parameters }
+      const intent: TransactionIntent = {
+        kind: 'configure',
+        family: command.family ?? family,
+        ...(isSame ? { mode } : {}),
+        blockIntervalMs,
+        parameters
+      }
       const result = await this.init.controls()!.submit(intent)
       return result.ok ? null : { code: result.code, message: result.message }
     }
     const result = state.execute(command, this.init.now())
-    return result.ok ? null : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
+    return result.ok
+      ? null
+      : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
   }
 
   #updateSince(since: number): ClassUpdate {
     const board = this.#board
-    return { now: this.init.now(), board: board !== null && board.serial === since ? null : board, wish: this.#signedCommand() }
+    return {
+      now: this.init.now(),
+      board: board !== null && board.serial === since ? null : board,
+      wish: this.#signedCommand()
+    }
   }
 
   // ------------------------------------------------------------------ Polling and network commands
@@ -270,9 +306,13 @@ export class ClassHost {
     const now = this.init.now()
     this.#setSuspended(state.shouldSuspendHost)
     this.#board = state.refreshBoard(now, this.#board)
-    this.init.file.write({ taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS), class: state.saved })
+    this.init.file.write({
+      taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
+      class: state.saved
+    })
     const last = this.#history.at(-1)
-    if (last?.board === this.#board || (last !== undefined && now - last.at < FRAME_MS) || this.#board.woundTo !== null) return
+    if (last?.board === this.#board || (last !== undefined && now - last.at < FRAME_MS) || this.#board.woundTo !== null)
+      return
     this.#history.push({ at: now, board: this.#board })
     while (now - this.#history[0]!.at > HISTORY_MS) this.#history.shift()
   }
@@ -288,10 +328,21 @@ export class ClassHost {
     const command = this.#state?.networkCommand(now) ?? null
     const controls = this.init.controls()
     if (command === null || controls === null) return (this.#cachedCommand = null)
-    if (this.#cachedCommand === null || now - this.#cachedCommand.at >= SIGN_EVERY_MS || !this.#cachedCommand.message.text.includes(`"serial":${command.serial},`)) {
+    if (
+      this.#cachedCommand === null ||
+      now - this.#cachedCommand.at >= SIGN_EVERY_MS ||
+      !this.#cachedCommand.message.text.includes(`"serial":${command.serial},`)
+    ) {
       const text = JSON.stringify(command)
       const { publicKey } = controls.signer
-      this.#cachedCommand = { at: now, message: { text, publicKey: toHex(publicKey), signature: toHex(controls.signer.sign(classMessageHash(command.networkId, text))) } }
+      this.#cachedCommand = {
+        at: now,
+        message: {
+          text,
+          publicKey: toHex(publicKey),
+          signature: toHex(controls.signer.sign(classMessageHash(command.networkId, text)))
+        }
+      }
     }
     return this.#cachedCommand.message
   }
@@ -301,7 +352,11 @@ const reply = (body: unknown): ClassReply => ({ status: 200, body })
 const errorReply = (status: number, code: string, message: string): ClassReply => ({ status, body: { code, message } })
 
 /** Exported for transports that reject an oversized body before they have read all of it. */
-export const BODY_TOO_LARGE = errorReply(413, 'body-too-large', `The request is too large. A class message can have at most ${MAX_MESSAGE_LENGTH} characters.`)
+export const BODY_TOO_LARGE = errorReply(
+  413,
+  'body-too-large',
+  `The request is too large. A class message can have at most ${MAX_MESSAGE_LENGTH} characters.`
+)
 
 function roomSnapshotOf(node: HostNode, address: string): RoomSnapshot {
   const { family, finalHeight, networkId, paused, publicKey, quorum, room } = node.status()
@@ -312,7 +367,12 @@ function roomSnapshotOf(node: HostNode, address: string): RoomSnapshot {
     family,
     blockIntervalMs: room.blockIntervalMs,
     needed: quorum.needed,
-    agents: agents.map(({ name, publicKey, status, validator }) => ({ publicKey, name, votes: validator, isConvicted: status === 'penalised' })),
+    agents: agents.map(({ name, publicKey, status, validator }) => ({
+      publicKey,
+      name,
+      votes: validator,
+      isConvicted: status === 'penalised'
+    })),
     self: publicKey,
     missing: paused?.missing ?? null,
     checkpointHeight: Math.max(0, ...chain.blocks.map(block => block.checkpointHeight ?? 0)),
@@ -325,7 +385,8 @@ const parseHex = (text: unknown, bytes: number): Uint8Array | null => {
   return read?.length === bytes ? read : null
 }
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value)
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 function parseJsonObject(text: string): Record<string, unknown> | null {
   try {
@@ -345,5 +406,10 @@ function readReport(report: unknown): StudentReport | null {
 
 function isBlock(block: unknown): block is ClassBlock {
   const { final, hash, height, maker: proposer } = (block ?? {}) as Record<string, unknown>
-  return Number.isSafeInteger(height) && parseHex(hash, 32) !== null && parseHex(proposer, 32) !== null && typeof final === 'boolean'
+  return (
+    Number.isSafeInteger(height) &&
+    parseHex(hash, 32) !== null &&
+    parseHex(proposer, 32) !== null &&
+    typeof final === 'boolean'
+  )
 }

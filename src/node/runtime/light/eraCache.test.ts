@@ -60,7 +60,11 @@ describe('proofs of old blocks', () => {
   const queries = (blocks = store, others = NO_PEERS) => new ProofQueries(core(), blocks, others)
 
   beforeAll(() => {
-    table = new TestCluster({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+    table = new TestCluster({
+      verify: check => verifier.verify(check),
+      founders: 2,
+      parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+    })
     table.run(4000)
     table.submit(1, transferOf(signerAt(0).publicKey, 5n, 1n))
     while (core().tree.final.height < RECENT_HASHES + 12) table.run(10_000)
@@ -70,8 +74,19 @@ describe('proofs of old blocks', () => {
         const own = { hash, height, bytes, subjects: [] }
         const block = decode(Block, bytes)
         if (!block.ok || height % 10 !== 0) return [own]
-        const sibling = { ...block.value, header: { ...block.value.header, timestamp: block.value.header.timestamp + 1 } }
-        return [{ hash: toHex(blockHash(core().networkId, sibling.header)), height, bytes: encode(Block, sibling), subjects: [] }, own]
+        const sibling = {
+          ...block.value,
+          header: { ...block.value.header, timestamp: block.value.header.timestamp + 1 }
+        }
+        return [
+          {
+            hash: toHex(blockHash(core().networkId, sibling.header)),
+            height,
+            bytes: encode(Block, sibling),
+            subjects: []
+          },
+          own
+        ]
       })
       .sort((a, b) => a.height - b.height)
     store = new CountingStore(stored)
@@ -90,7 +105,10 @@ describe('proofs of old blocks', () => {
       const proof = await service.proofOf(`block/${height}`)
       if (!proof.ok) throw new Error(`${height}: ${proof.code}`)
       expect(proof.value.claim).toHaveLength(2)
-      expect(openProof(lightNetwork(core().genesis), { kind: 'block', height }, proof.value)).toMatchObject({ ok: true, value: { value: { height } } })
+      expect(openProof(lightNetwork(core().genesis), { kind: 'block', height }, proof.value)).toMatchObject({
+        ok: true,
+        value: { value: { height } }
+      })
       const file = proofFileOf(core(), proof.value)
       const parsed = file.ok ? parseProofFile(file.value) : file
       if (!parsed.ok) throw new Error(parsed.code)
@@ -134,11 +152,14 @@ describe('proofs of old blocks', () => {
   })
 
   it('fail with too-old instead of throwing when the store fails', async () => {
-    const broken = { range: async () => Promise.reject(new Error('disk')), block: async () => Promise.reject(new Error('disk')) }
+    const broken = {
+      range: async () => Promise.reject(new Error('disk')),
+      block: async () => Promise.reject(new Error('disk'))
+    }
     expect(await new ProofQueries(core(), broken, NO_PEERS).proofOf('block/3')).toMatchObject({ code: 'too-old' })
   })
 
-  it('are fetched from peers after pruning, and accepted only if they link to the node\'s own final chain', async () => {
+  it("are fetched from peers after pruning, and accepted only if they link to the node's own final chain", async () => {
     const pruned = new CountingStore([])
     const honest = await queries().answer(new TextEncoder().encode('block/3'))
     const asked: string[] = []
@@ -160,13 +181,19 @@ describe('proofs of old blocks', () => {
     const read = decodeMessage(honest, ['proofReply'])
     if (!read.ok) throw new Error(read.code)
     const [proof] = read.value.value.proof
-    const forged = { ...proof!, header: { ...proof!.header, header: { ...proof!.header.header, stateRoot: new Uint8Array(32) } } }
+    const forged = {
+      ...proof!,
+      header: { ...proof!.header, header: { ...proof!.header.header, stateRoot: new Uint8Array(32) } }
+    }
     const forgedReply = encodeMessage('proofReply', { proof: [forged], code: new Uint8Array(0) })
-    expect(await queries(pruned, others({ another, forgedReply })).findProof('block/3')).toMatchObject({ code: 'too-old' })
+    expect(await queries(pruned, others({ another, forgedReply })).findProof('block/3')).toMatchObject({
+      code: 'too-old'
+    })
   })
 
   describe('a newly joined node without old blocks', () => {
-    const certificate = async (kind: string, height: number) => table.stores[0]!.certificates.find(each => each.kind === kind && each.height === height) ?? null
+    const certificate = async (kind: string, height: number) =>
+      table.stores[0]!.certificates.find(each => each.kind === kind && each.height === height) ?? null
     /**
      * Creates a node whose only peer has all blocks, has none, or answers each request with the
      * following block.
@@ -199,10 +226,13 @@ describe('proofs of old blocks', () => {
       // The UI repeats the query at every new head, which must not cause new requests.
       await queries.block(old.height)
       expect(asked).toHaveLength(2)
-      expect(found.ok && (await queries.block(found.value.parent))).toMatchObject({ ok: true, value: { height: old.height - 1 } })
+      expect(found.ok && (await queries.block(found.value.parent))).toMatchObject({
+        ok: true,
+        value: { height: old.height - 1 }
+      })
     })
 
-    it('reports state-gone when asked for an old block\'s witness', () => {
+    it("reports state-gone when asked for an old block's witness", () => {
       expect(newcomer('archive').queries.witness(old.height)).toMatchObject({ ok: false, code: 'state-gone' })
     })
 
@@ -215,7 +245,11 @@ describe('proofs of old blocks', () => {
 
     it('rejects a wrong block from a peer, and refers the user to the archive', async () => {
       for (const peer of ['empty', 'liar'] as const)
-        expect(await newcomer(peer).queries.block(old.height)).toMatchObject({ ok: false, code: 'unknown-block', message: expect.stringContaining('The archive') })
+        expect(await newcomer(peer).queries.block(old.height)).toMatchObject({
+          ok: false,
+          code: 'unknown-block',
+          message: expect.stringContaining('The archive')
+        })
       expect(await newcomer('archive').queries.block(core().tree.final.height + 99)).toMatchObject({
         ok: false,
         message: expect.stringContaining('may not exist yet')

@@ -73,7 +73,8 @@ export class EraCache {
     const end = from + RECENT_HASHES
     for (let next = from; next < end;) {
       const page = await this.#store.range(next, BLOCKS_PER_READ)
-      for (const record of page.flatMap(({ bytes }) => recordOf(this.#genesis, bytes))) if (record.height < end) byHash.set(cachedHex(record.hash), record)
+      for (const record of page.flatMap(({ bytes }) => recordOf(this.#genesis, bytes)))
+        if (record.height < end) byHash.set(cachedHex(record.hash), record)
       const last = page.at(-1)
       if (last === undefined || page.length < BLOCKS_PER_READ) break
       // The store may hold siblings of final blocks, so the next page may have more blocks of the
@@ -103,7 +104,17 @@ function recordOf(genesis: Genesis, bytes: Uint8Array): BlockRecord[] {
   if (!block.ok) return []
   const { header } = block.value
   const { height, parent, timestamp, proposer, txRoot, stateRoot } = header
-  return [{ height, hash: blockHash(networkIdOf(genesis), header), parentHash: parent, timestamp, producer: proposer, txRoot, stateRoot }]
+  return [
+    {
+      height,
+      hash: blockHash(networkIdOf(genesis), header),
+      parentHash: parent,
+      timestamp,
+      producer: proposer,
+      txRoot,
+      stateRoot
+    }
+  ]
 }
 
 function genesisRecord(genesis: Genesis): BlockRecord {

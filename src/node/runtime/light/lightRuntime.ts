@@ -12,7 +12,12 @@ import { formatProofFile, buildProofFile } from '../../../core/proofs/proofFile'
 import { fail } from '../../../core/result'
 import type { Failure, Result } from '../../../core/result'
 import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
-import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../../../bridge/api'
+import type {
+  Failure as ApiFailure,
+  Result as ApiResult,
+  SharedCheckpoint,
+  TransactionIntent
+} from '../../../bridge/api'
 import type { BlockDetail, CheckpointTrustView, MiningStatus, NodeSlices, Status } from '../../../bridge/views'
 import { badBlockId } from '../../full/findBlock'
 import { loadChain } from '../../storage/storedChain'
@@ -48,16 +53,20 @@ const PERSIST_INTERVAL_MS = 10_000
 const NO_BLOCKS = {
   ok: false,
   code: 'light',
-  message: 'This tab is a light node and does not store blocks. Switch to a full node to inspect blocks, or request a proof of the value you need.'
+  message:
+    'This tab is a light node and does not store blocks. Switch to a full node to inspect blocks, or request a proof of the value you need.'
 } as const
 
 const NO_CHECKPOINT = {
   ok: false,
   code: 'light',
-  message: 'This light node started from genesis, so it has no checkpoint to share. Share the plain link, or share a checkpoint from a full node.'
+  message:
+    'This light node started from genesis, so it has no checkpoint to share. Share the plain link, or share a checkpoint from a full node.'
 } as const
 
-type LightRuntimeOptions = LiveOptions & { /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined }
+type LightRuntimeOptions = LiveOptions & {
+  /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined
+}
 type OwnInput = Extract<LightInput, { type: 'lookUp' | 'checkBlock' | 'watch' }>
 type OwnEffect = Exclude<LightEffect, SharedEffect>
 
@@ -99,7 +108,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     super(options, {
       handle: (input, now) => core.handle(input, now),
       publicKey: core.publicKey,
-      context: { networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false },
+      context: {
+        networkId: core.network.networkId,
+        finalHeight: () => core.head.height,
+        setAt: () => null,
+        isAgent: () => false
+      },
       events: new EventFeed(),
       log,
       keepsAll: false,
@@ -169,7 +183,10 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'included':
         return this.notify('sync', `Your transaction ${event.id.slice(0, 8)} is final.`)
       case 'replaced':
-        return this.notify('warning', `Your transaction ${event.id.slice(0, 8)} was replaced by another with the same sequence number.`)
+        return this.notify(
+          'warning',
+          `Your transaction ${event.id.slice(0, 8)} was replaced by another with the same sequence number.`
+        )
       case 'refused':
         return this.notify(
           'warning',
@@ -230,7 +247,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       height: checkpoint.height,
       hash: toHex(checkpoint.hash),
       begun: isBootstrapped,
-      trouble: checkpointError === null ? null : { code: checkpointError, message: apiFailure(fail(checkpointError)).message }
+      trouble:
+        checkpointError === null ? null : { code: checkpointError, message: apiFailure(fail(checkpointError)).message }
     }
   }
 
@@ -239,7 +257,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
    */
   async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
     const { checkpoint, isBootstrapped } = this.#core.trust
-    return checkpoint !== null && isBootstrapped ? toSharedCheckpoint(checkpoint.height, checkpoint.hash) : NO_CHECKPOINT
+    return checkpoint !== null && isBootstrapped
+      ? toSharedCheckpoint(checkpoint.height, checkpoint.hash)
+      : NO_CHECKPOINT
   }
 
   async mining(): Promise<MiningStatus> {
@@ -255,7 +275,11 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected async parse(intent: TransactionIntent): Promise<ApiResult<Intent>> {
-    return parseIntent(intent, { publicKey: this.#core.publicKey, record: this.#core.own?.record ?? null, stateAt: null })
+    return parseIntent(intent, {
+      publicKey: this.#core.publicKey,
+      record: this.#core.own?.record ?? null,
+      stateAt: null
+    })
   }
 
   protected async explain(failure: Failure): Promise<ApiFailure> {
@@ -284,7 +308,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     const { trust, genesis } = this.#core
     if (subject === 'fork' && trust.fork !== null) return { ok: true, value: formatForkFile(genesis, trust.fork) }
     const found = await this.userCalls.ask<Result<LookupResult>>(id => this.input({ type: 'lookUp', id, subject }))
-    return found.ok ? { ok: true, value: formatProofFile(buildProofFile(genesis, trust.checkpoint, found.value.steps, found.value.proof)) } : apiFailure(found)
+    return found.ok
+      ? {
+          ok: true,
+          value: formatProofFile(buildProofFile(genesis, trust.checkpoint, found.value.steps, found.value.proof))
+        }
+      : apiFailure(found)
   }
 
   /** Requests a block and its witness from peers and re-executes the block. */

@@ -46,15 +46,23 @@ export interface ProofPeers {
  * block. Returns null otherwise.
  * @param proof a proof whose signatures are already verified
  */
-export function openProofOnOwnChain({ genesis, tree }: Pick<NodeCore, 'genesis' | 'tree'>, subject: Subject, proof: StateProof): OpenedProof | null {
+export function openProofOnOwnChain(
+  { genesis, tree }: Pick<NodeCore, 'genesis' | 'tree'>,
+  subject: Subject,
+  proof: StateProof
+): OpenedProof | null {
   const opened = openProof(lightNetwork(genesis), subject, proof)
   if (!opened.ok) return null
   const { state } = opened.value.stateHeader
   const { final } = tree
   const entry = tree.get(toHex(state.hash))
-  if (entry !== undefined && entry.height <= final.height) return entry === final || tree.isAncestor(entry, final) ? opened.value : null
+  if (entry !== undefined && entry.height <= final.height)
+    return entry === final || tree.isAncestor(entry, final) ? opened.value : null
   const { stateRoot, timestamp } = final.header
-  const linked = linkStateHeader({ height: final.height, hash: final.hashBytes, stateRoot, timestamp, sets: final.state!.sets }, opened.value.stateHeader)
+  const linked = linkStateHeader(
+    { height: final.height, hash: final.hashBytes, stateRoot, timestamp, sets: final.state!.sets },
+    opened.value.stateHeader
+  )
   return linked.ok ? opened.value : null
 }
 
@@ -106,7 +114,8 @@ export class ProofQueries {
     for (const peer of this.#peers.peers().slice(0, MAX_PEERS_ASKED)) {
       const answer = await this.#peers.ask(peer, request)
       const [proof] = answer.ok && answer.value.kind === 'proofReply' ? answer.value.value.proof : []
-      if (proof !== undefined && subject.ok && openProofOnOwnChain(this.#core, subject.value, proof) !== null) return ok(proof)
+      if (proof !== undefined && subject.ok && openProofOnOwnChain(this.#core, subject.value, proof) !== null)
+        return ok(proof)
     }
     return own
   }
@@ -124,7 +133,13 @@ export class ProofQueries {
     const provable = light.provableState()
     const era = eraOf(height)
     if (provable === null || isRecent(height, provable.entry.height)) return { body, era: null, records: null }
-    const root = prove(networkId, provable.header, provable.entry.state!, { kind: 'state', path: eraPath(height) }, () => null)
+    const root = prove(
+      networkId,
+      provable.header,
+      provable.entry.state!,
+      { kind: 'state', path: eraPath(height) },
+      () => null
+    )
     return { body, era, records: root.ok ? await this.#eras.records(era, root.value.claim[0]!.value) : null }
   }
 

@@ -20,7 +20,9 @@ import { readStoredHeaders } from '../../storage/storedHeaders'
  * - `apart`: a chain is stored, but it has no block at that height.
  * - `nothing`: no chain is stored.
  */
-export type CheckpointComparison = { what: 'begun' | 'agrees' | 'apart' | 'nothing' } | { what: 'contradicts'; hash: string }
+export type CheckpointComparison =
+  | { what: 'begun' | 'agrees' | 'apart' | 'nothing' }
+  | { what: 'contradicts'; hash: string }
 
 export async function compareWithStore(
   store: Pick<NodeStore, 'load' | 'range' | 'stateHeaders'>,
@@ -37,7 +39,8 @@ export async function compareWithStore(
     return equalBytes(storedHash, hash) ? { what: 'begun' } : { what: 'contradicts', hash: toHex(storedHash) }
   }
   const [block] = await store.range(height, 1)
-  if (block?.height === height) return block.hash === toHex(hash) ? { what: 'agrees' } : { what: 'contradicts', hash: block.hash }
+  if (block?.height === height)
+    return block.hash === toHex(hash) ? { what: 'agrees' } : { what: 'contradicts', hash: block.hash }
   const stored = await store.load()
   return { what: headers.length > 0 || (stored !== null && stored.final.height > 0) ? 'apart' : 'nothing' }
 }
@@ -58,7 +61,12 @@ export async function startingCheckpoint(
   const { height, hash: text } = linkCheckpoint as { height: unknown; hash: unknown }
   const hash = typeof text === 'string' ? fromHex(text) : null
   if (hash?.length !== 32 || typeof height !== 'number' || !Number.isSafeInteger(height) || height < 1)
-    return { ok: false, code: 'checkpoint-damaged', message: 'The link’s checkpoint is damaged: it needs a block height and a hash of 64 hex digits. Ask for the link again.' }
+    return {
+      ok: false,
+      code: 'checkpoint-damaged',
+      message:
+        'The link’s checkpoint is damaged: it needs a block height and a hash of 64 hex digits. Ask for the link again.'
+    }
   const comparison = await compareWithStore(store, fromHex(networkId)!, { height, hash })
   if (comparison.what === 'contradicts')
     return {

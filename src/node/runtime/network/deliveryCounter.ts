@@ -7,7 +7,9 @@ import type { Delivery, Topic } from '../../ports'
 import { TOPICS } from '../../ports'
 
 export class DeliveryCounter {
-  readonly #counts = new Map<Topic, DeliveryView>(TOPICS.map(topic => [topic, { messages: 0, sent: 0, failed: 0, unheard: 0 }]))
+  readonly #counts = new Map<Topic, DeliveryView>(
+    TOPICS.map(topic => [topic, { messages: 0, sent: 0, failed: 0, unheard: 0 }])
+  )
 
   /** Counts the message immediately, and its recipients once the network reports them. */
   note(topic: Topic, delivery: Promise<Delivery>): void {
@@ -21,6 +23,9 @@ export class DeliveryCounter {
   }
 
   view(): Record<Topic, DeliveryView> {
-    return Object.fromEntries([...this.#counts].map(([topic, counts]) => [topic, { ...counts }])) as Record<Topic, DeliveryView>
+    return Object.fromEntries([...this.#counts].map(([topic, counts]) => [topic, { ...counts }])) as Record<
+      Topic,
+      DeliveryView
+    >
   }
 }

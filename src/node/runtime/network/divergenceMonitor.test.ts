@@ -49,7 +49,11 @@ async function compare(local: TestCluster, remote: TestCluster, node: number) {
     const asked = decodeMessage(bytes, ['helloRequest', 'rangeRequest'])
     if (!asked.ok) throw new Error(asked.code)
     const { kind, value } = asked.value
-    if (kind === 'helloRequest') return { ok: true, value: { kind: 'helloReply', value: { ...value, finalHeight: final.height, finalHash: final.hashBytes } } }
+    if (kind === 'helloRequest')
+      return {
+        ok: true,
+        value: { kind: 'helloReply', value: { ...value, finalHeight: final.height, finalHash: final.hashBytes } }
+      }
     return decodeMessage(remote.range(1, value.from, value.count), ['rangeReply'])
   }
   const store = { range: async () => [], certificate: async () => null }
@@ -85,16 +89,27 @@ describe('DivergenceMonitor on an ordinary node', () => {
     ['ahead on the same chain', LONG_MS, false, []],
     ['behind on a conflicting chain', 7000, true, ['chain']],
     ['ahead on a conflicting chain', LONG_MS, true, ['chain']]
-  ])('reports only real divergence when the authority is %s', async (_where, ms, diverges, found) => expect(await findings(room(SHORT_MS), room(ms, diverges))).toEqual(found))
+  ])('reports only real divergence when the authority is %s', async (_where, ms, diverges, found) =>
+    expect(await findings(room(SHORT_MS), room(ms, diverges))).toEqual(found)
+  )
 })
 
 it('reports that this version is outdated as soon as a block upgrades the room to unknown rules', () => {
   const network = createNetwork(1, { schemaVersion: RULES_VERSION, authority: signerAt(0).publicKey })
   const { networkId, rules, signers, tree } = network
   const payload = encode(UpgradePayload, { version: RULES_VERSION + 1 })
-  const upgrade = signTransaction(networkId, { kind: TX_UPGRADE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload }, signers[0]!)
+  const upgrade = signTransaction(
+    networkId,
+    { kind: TX_UPGRADE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload },
+    signers[0]!
+  )
   const found: string[] = []
-  const core = { tree, genesis: network.genesis, publicKey: signerAt(5).publicKey, peers: { linkTo: () => null, all: () => [] } } as unknown as NodeCore
+  const core = {
+    tree,
+    genesis: network.genesis,
+    publicKey: signerAt(5).publicKey,
+    peers: { linkTo: () => null, all: () => [] }
+  } as unknown as NodeCore
   const monitor = new DivergenceMonitor(
     core,
     { range: async () => [], certificate: async () => null },
@@ -105,7 +120,10 @@ it('reports that this version is outdated as soon as a block upgrades the room t
   expect(found).toEqual([])
   // Build the block as a newer version that supports those rules would.
   const newer = { check: () => null, apply: applyTransaction }
-  const block = addBlock(tree, makeBlock({ ...network, rules: { ...rules, transactions: newer } }, tree.final, { transactions: [upgrade] }))
+  const block = addBlock(
+    tree,
+    makeBlock({ ...network, rules: { ...rules, transactions: newer } }, tree.final, { transactions: [upgrade] })
+  )
   expect(tree.stateOf(block)).toBeNull()
   monitor.follow(1)
   monitor.follow(2)

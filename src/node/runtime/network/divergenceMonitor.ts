@@ -56,7 +56,9 @@ export class DivergenceMonitor {
 
   /** The number of connected peers whose final history conflicts with this node's. */
   get conflictingPeers(): number {
-    return this.core.peers.all().filter(({ peer, conflicts }) => conflicts || this.#surveyed.get(peer)?.conflicts === true).length
+    return this.core.peers
+      .all()
+      .filter(({ peer, conflicts }) => conflicts || this.#surveyed.get(peer)?.conflicts === true).length
   }
 
   /** Runs any comparisons that are due. It is cheap enough to call frequently. */
@@ -86,9 +88,15 @@ export class DivergenceMonitor {
     const hasConflict = this.conflictingPeers > 0
     if (hasConflict && !this.#isReported) this.onFound('peer')
     this.#isReported = hasConflict
-    const peers = this.core.peers.all().filter(({ peer, light, publicKey }) => !light && publicKey !== null && peer !== authority)
-    this.#surveyed = new Map(peers.map(({ peer }) => [peer, this.#surveyed.get(peer) ?? { at: now - RESURVEY_MS, conflicts: false }]))
-    const [next] = [...this.#surveyed].filter(([, { at }]) => at <= now - RESURVEY_MS).sort(([, a], [, b]) => a.at - b.at)
+    const peers = this.core.peers
+      .all()
+      .filter(({ peer, light, publicKey }) => !light && publicKey !== null && peer !== authority)
+    this.#surveyed = new Map(
+      peers.map(({ peer }) => [peer, this.#surveyed.get(peer) ?? { at: now - RESURVEY_MS, conflicts: false }])
+    )
+    const [next] = [...this.#surveyed]
+      .filter(([, { at }]) => at <= now - RESURVEY_MS)
+      .sort(([, a], [, b]) => a.at - b.at)
     if (next === undefined) return
     const [peer, last] = next
     last.at = now
@@ -122,7 +130,15 @@ export class DivergenceMonitor {
   async #contradicts(peer: PeerId): Promise<boolean> {
     const { networkId, publicKey, tree } = this.core
     const { height, hash, hashBytes } = tree.final
-    const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey, height, finalHeight: height, finalHash: hashBytes }
+    const hello = {
+      protocolMajor: PROTOCOL_MAJOR,
+      role: ROLE_FULL,
+      networkId,
+      publicKey,
+      height,
+      finalHeight: height,
+      finalHash: hashBytes
+    }
     const reply = await this.ask(peer, 'helloRequest', encodeMessage('helloRequest', hello))
     if (!reply.ok || reply.value.kind !== 'helloReply' || reply.value.value.finalHeight === 0) return false
     const theirHello = reply.value.value
@@ -135,7 +151,8 @@ export class DivergenceMonitor {
     for (const count of [1, MAX_RANGE_BLOCKS]) {
       const range = await this.ask(peer, 'rangeRequest', encodeMessage('rangeRequest', { from: height, count }))
       const first = range.ok && range.value.kind === 'rangeReply' ? range.value.value.blocks[0] : undefined
-      if (first !== undefined) return first.header.height === height && toHex(blockHash(networkId, first.header)) !== hash
+      if (first !== undefined)
+        return first.header.height === height && toHex(blockHash(networkId, first.header)) !== hash
     }
     return false
   }
@@ -155,5 +172,7 @@ export class DivergenceMonitor {
 function hasNewerRules({ tree }: NodeCore): boolean {
   const { final } = tree
   if (final.state!.rulesVersion > RULES_VERSION) return true
-  return [1, 2].some(above => tree.at(final.height + above).some(({ invalid }) => invalid?.code === 'transaction-newer-rules'))
+  return [1, 2].some(above =>
+    tree.at(final.height + above).some(({ invalid }) => invalid?.code === 'transaction-newer-rules')
+  )
 }

@@ -42,7 +42,9 @@ describe('serving final blocks from a store', () => {
     const { store, chain } = await storeWithSiblings()
     const reply = decodeMessage(await serveRange(store, 1, 64), ['rangeReply'])
     if (!reply.ok) throw new Error(reply.code)
-    expect(reply.value.value.blocks.map(({ header }) => toHex(header.stateRoot))).toEqual(chain.map(({ header }) => toHex(header.stateRoot)))
+    expect(reply.value.value.blocks.map(({ header }) => toHex(header.stateRoot))).toEqual(
+      chain.map(({ header }) => toHex(header.stateRoot))
+    )
     expect(reply.value.value.certificate).toHaveLength(1)
   })
 
@@ -78,9 +80,14 @@ describe('serving final blocks from a store', () => {
 
   it('S2: returns the final block of a height only if a certificate proves it', async () => {
     const { store, chain } = await storeWithSiblings()
-    for (const { height, header } of chain) expect((await finalBlockAt(store, height))?.header.stateRoot).toEqual(header.stateRoot)
+    for (const { height, header } of chain)
+      expect((await finalBlockAt(store, height))?.header.stateRoot).toEqual(header.stateRoot)
     const uncertified = new MemoryStore()
-    await uncertified.commit({ ...EMPTY_BATCH, blocks: [storedBlock(chain[0]!)], final: { height: 2, hash: chain[1]!.hash } })
+    await uncertified.commit({
+      ...EMPTY_BATCH,
+      blocks: [storedBlock(chain[0]!)],
+      final: { height: 2, hash: chain[1]!.hash }
+    })
     expect(await finalBlockAt(uncertified, 1)).toBeNull()
   })
 })

@@ -78,11 +78,18 @@ function chainEndingAt(byHash: ReadonlyMap<string, StoredBlock>, last: StoredBlo
 /** Builds a range reply, which is empty if the range contains no certificate. */
 export function rangeReply(source: RangeSource, from: number, count: number): MessageOf<'rangeReply'> {
   const found = finalRange(source, from, count)
-  return { kind: 'rangeReply', value: found === null ? { blocks: [], certificate: [] } : { blocks: found.blocks, certificate: [found.certificate] } }
+  return {
+    kind: 'rangeReply',
+    value: found === null ? { blocks: [], certificate: [] } : { blocks: found.blocks, certificate: [found.certificate] }
+  }
 }
 
 /** Builds and encodes a range reply from an asynchronous store. */
-export async function serveRange(store: Pick<NodeStore, 'range' | 'certificate'>, from: number, count: number): Promise<Uint8Array> {
+export async function serveRange(
+  store: Pick<NodeStore, 'range' | 'certificate'>,
+  from: number,
+  count: number
+): Promise<Uint8Array> {
   return messageBytes(rangeReply(await readRange(store, from, count), from, count))
 }
 
@@ -90,11 +97,18 @@ export async function serveRange(store: Pick<NodeStore, 'range' | 'certificate'>
  * Returns the final block at a height, or null if it is not stored or no certificate proves it
  * within the next `MAX_RANGE_BLOCKS` blocks.
  */
-export async function finalBlockAt(store: Pick<NodeStore, 'range' | 'certificate'>, height: number): Promise<Block | null> {
+export async function finalBlockAt(
+  store: Pick<NodeStore, 'range' | 'certificate'>,
+  height: number
+): Promise<Block | null> {
   return finalRange(await readRange(store, height, MAX_RANGE_BLOCKS), height, MAX_RANGE_BLOCKS)?.blocks[0] ?? null
 }
 
-async function readRange(store: Pick<NodeStore, 'range' | 'certificate'>, from: number, count: number): Promise<RangeSource> {
+async function readRange(
+  store: Pick<NodeStore, 'range' | 'certificate'>,
+  from: number,
+  count: number
+): Promise<RangeSource> {
   const stored = await store.range(from, count)
   const certificates = new Map<number, StoredCertificate>()
   for (const last of candidateEnds(stored)) {
@@ -103,7 +117,11 @@ async function readRange(store: Pick<NodeStore, 'range' | 'certificate'>, from: 
     if (proof?.hash !== hash) continue
     certificates.set(height, proof)
     // The first certificate is enough, unless its blocks do not fit into one reply.
-    if (stored.slice(0, stored.indexOf(last) + 1).reduce((sum, block) => sum + block.bytes.length + 4, 0) < MAX_REPLY_BYTES) break
+    if (
+      stored.slice(0, stored.indexOf(last) + 1).reduce((sum, block) => sum + block.bytes.length + 4, 0) <
+      MAX_REPLY_BYTES
+    )
+      break
   }
   return { range: () => stored, certificate: height => certificates.get(height) ?? null }
 }

@@ -38,7 +38,8 @@ export class MemoryFolder implements PlotFolder {
       read: async (at, length) => file.bytes.slice(Math.min(at, file.length), Math.min(at + length, file.length)),
       write: async (at, bytes) => {
         const others = [...this.files.values()].reduce((sum, other) => (other === file ? sum : sum + other.length), 0)
-        if (others + Math.max(file.length, at + bytes.length) > this.limit) throw new PlotError('storage-full', 'There is not enough storage space for this plot.')
+        if (others + Math.max(file.length, at + bytes.length) > this.limit)
+          throw new PlotError('storage-full', 'There is not enough storage space for this plot.')
         file.write(at, bytes)
       },
       flush: async () => undefined,

@@ -55,7 +55,8 @@ async function startMiner(folder, heights, times = {}) {
     for (const waiting = core.handle(input, now); waiting.length > 0;) {
       const effect = waiting.shift()
       if (effect.type === 'wake') wake = effect.at
-      if (effect.type === 'store') waiting.push(...core.handle({ type: 'stored', row: effect.row, outcome: { ok: true } }, now))
+      if (effect.type === 'store')
+        waiting.push(...core.handle({ type: 'stored', row: effect.row, outcome: { ok: true } }, now))
     }
     miner?.tick()
     return wake
@@ -105,7 +106,10 @@ describe('Miner', () => {
     const number = core.tree.final.state.plots().findIndex(({ leaves }) => leaves === 32_768)
     expect(number).toBeGreaterThan(0)
     await run(registeredAt + MATURITY + 6)
-    const used = Array.from({ length: 6 }, (_, i) => decodeSpaceClaim(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot)
+    const used = Array.from(
+      { length: 6 },
+      (_, i) => decodeSpaceClaim(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot
+    )
     // The plot is 128 times as large as the automatic plot.
     expect(used.filter(plot => plot === number).length).toBeGreaterThanOrEqual(5)
     expect((await miner.runCommand(null)).value).toMatchObject({ place: 'memory', share: 1 })
@@ -117,11 +121,18 @@ describe('Miner', () => {
     expect((await miner.runCommand(null)).value.missing).toEqual([])
     // The plot's reads and wins are counted and summarised.
     const [{ reads, wins, rank, record }] = (await miner.runCommand(null)).value.plots
-    const won = Array.from({ length: core.tree.final.height }, (_, i) => decodeSpaceClaim(core.tree.at(i + 1)[0].header.claim)?.plot)
+    const won = Array.from(
+      { length: core.tree.final.height },
+      (_, i) => decodeSpaceClaim(core.tree.at(i + 1)[0].header.claim)?.plot
+    )
     expect([wins, rank]).toEqual([won.filter(plot => plot === number).length, 1])
     expect(reads).toBeGreaterThan(MATURITY)
     expect(record).toMatch(new RegExp(`^Read ${reads} times since start-up at \\d+ MB/s, produced ${wins} blocks\\.$`))
-    expect((await miner.runCommand(null)).value.plots[0]).toMatchObject({ leftMs: null, answerMs: expect.any(Number), computeMs: expect.any(Number) })
+    expect((await miner.runCommand(null)).value.plots[0]).toMatchObject({
+      leftMs: null,
+      answerMs: expect.any(Number),
+      computeMs: expect.any(Number)
+    })
     // A removed plot stays registered. A new plot of the same size reuses its seed, while a plot of
     // a different size gets a new seed.
     await miner.runCommand({ kind: 'remove', plot: view.plots[0].name })
@@ -143,7 +154,10 @@ describe('Miner', () => {
     await run(10)
     const from = Number((await miner.runCommand(null)).value.plots[0].registeredAt) + MATURITY
     await run(from + 120)
-    const windows = Array.from({ length: 60 }, (_, i) => decodeSpaceClaim(core.tree.at(from + 60 + i)[0].header.claim)?.window ?? 'none')
+    const windows = Array.from(
+      { length: 60 },
+      (_, i) => decodeSpaceClaim(core.tree.at(from + 60 + i)[0].header.claim)?.window ?? 'none'
+    )
     expect(windows).not.toContain('none')
     expect(Math.max(...windows)).toBeGreaterThan(0)
   })
@@ -182,20 +196,29 @@ describe('Miner', () => {
     expect(found).toEqual(asked.map(({ challenge }) => [challenge, answer]))
   })
 
-  it('plots with the configured number of threads, and rejects a count that is invalid or exceeds the cores', { tags: 'slow' }, async () => {
-    const { miner, thread } = await startMiner(new MemoryFolder(), 0)
-    expect((await miner.runCommand({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
-    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
-    await waitUntilComplete(thread)
-    const [{ root }] = await thread.plots()
-    expect(root).toBe(toHex(plotRoot(founder.publicKey, plotSeedAt(1), 1 << 15, PAGE_FUNCTION)))
-    for (const count of [0, 3, 1.5]) expect(await miner.runCommand({ kind: 'threads', count })).toMatchObject({ ok: false, code: 'bad-threads' })
-  })
+  it(
+    'plots with the configured number of threads, and rejects a count that is invalid or exceeds the cores',
+    { tags: 'slow' },
+    async () => {
+      const { miner, thread } = await startMiner(new MemoryFolder(), 0)
+      expect((await miner.runCommand({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
+      await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+      await waitUntilComplete(thread)
+      const [{ root }] = await thread.plots()
+      expect(root).toBe(toHex(plotRoot(founder.publicKey, plotSeedAt(1), 1 << 15, PAGE_FUNCTION)))
+      for (const count of [0, 3, 1.5])
+        expect(await miner.runCommand({ kind: 'threads', count })).toMatchObject({ ok: false, code: 'bad-threads' })
+    }
+  )
 
   it('rejects an invalid size, too many plots or too little disk space, and states the limit', async () => {
     const { miner } = await startMiner(new MemoryFolder(3 << 20), 0)
-    for (const bytes of [0, 1000, NaN, Infinity]) expect(await miner.runCommand({ kind: 'make', bytes })).toMatchObject({ ok: false, code: 'bad-plot' })
-    expect(await miner.runCommand({ kind: 'make', bytes: 16 << 26 })).toMatchObject({ ok: false, message: expect.stringContaining('you can add 15 more') })
+    for (const bytes of [0, 1000, NaN, Infinity])
+      expect(await miner.runCommand({ kind: 'make', bytes })).toMatchObject({ ok: false, code: 'bad-plot' })
+    expect(await miner.runCommand({ kind: 'make', bytes: 16 << 26 })).toMatchObject({
+      ok: false,
+      message: expect.stringContaining('you can add 15 more')
+    })
     expect(await miner.runCommand({ kind: 'make', bytes: 1 << 27 })).toMatchObject({
       ok: false,
       message: 'This needs 128 MiB, but the disk has only 3 MiB free. Choose a smaller size, or free some space first.'
@@ -232,7 +255,9 @@ describe('PlotService', () => {
     await (await folder.open('letter.txt')).write(0, new Uint8Array(10))
     await (await folder.open('broken.plot')).write(0, new Uint8Array(300))
     const again = await openService(folder)
-    expect((await again.plots()).map(({ name, state, trouble }) => [name.split('-')[1] ?? name, state, trouble])).toEqual([
+    expect(
+      (await again.plots()).map(({ name, state, trouble }) => [name.split('-')[1] ?? name, state, trouble])
+    ).toEqual([
       ['16384.plot', 'making', null],
       ['broken.plot', 'unreadable', 'This file is not a plot.']
     ])
@@ -242,7 +267,10 @@ describe('PlotService', () => {
   })
 
   it('plots on the GPU if there is one, and falls back to the CPU if the GPU fails', { tags: 'slow' }, async () => {
-    for (const card of [async (...wanted) => plotPages(...wanted), async () => Promise.reject(new Error('The device is lost.'))]) {
+    for (const card of [
+      async (...wanted) => plotPages(...wanted),
+      async () => Promise.reject(new Error('The device is lost.'))
+    ]) {
       const thread = new PlotService(platformFor(new MemoryFolder(), async () => card))
       await thread.open(owner)
       await thread.make(plotSeedAt(1), 1 << 14)
@@ -256,7 +284,10 @@ describe('PlotService', () => {
     const thread = await openService(folder)
     await thread.make(plotSeedAt(1), 1 << 13)
     while ((await thread.plots())[0].trouble === null) await yieldToEventLoop()
-    expect((await thread.plots())[0]).toMatchObject({ state: 'waiting', trouble: 'There is not enough storage space for this plot.' })
+    expect((await thread.plots())[0]).toMatchObject({
+      state: 'waiting',
+      trouble: 'There is not enough storage space for this plot.'
+    })
     folder.limit = Infinity
     await thread.make(plotSeedAt(1), 1 << 13)
     await waitUntilComplete(thread)
@@ -280,7 +311,13 @@ describe('PlotService', () => {
         busy[0]--
         return scanLeavesFast(...wanted)
       }
-      const thread = new PlotService({ ...platformFor(folder), spawnHelper: () => ({ ...spawnHelper(), thread: { ...spawnHelper().thread, scan } }) }, manyBytes)
+      const thread = new PlotService(
+        {
+          ...platformFor(folder),
+          spawnHelper: () => ({ ...spawnHelper(), thread: { ...spawnHelper().thread, scan } })
+        },
+        manyBytes
+      )
       await thread.open(owner)
       await thread.useThreads(3)
       for (const [number, leaves] of [
@@ -290,7 +327,9 @@ describe('PlotService', () => {
         await thread.make(plotSeedAt(number), leaves)
       await waitUntilComplete(thread)
       const roots = (await thread.plots()).map(({ root }) => root)
-      answers.push(await thread.answer([{ challenge: owner, difficulty: 256 * 9999, sampling: { kind: 'full' } }], roots))
+      answers.push(
+        await thread.answer([{ challenge: owner, difficulty: 256 * 9999, sampling: { kind: 'full' } }], roots)
+      )
     }
     expect(answers[1]).toEqual(answers[0])
     expect(peak[0]).toBe(3)
@@ -322,7 +361,9 @@ describe('PlotService', () => {
     await alone.open(owner)
     await alone.make(plotSeedAt(1), 1 << 13)
     await waitUntilComplete(alone)
-    expect(await alone.answer([{ challenge: owner, difficulty: 256 * 99, sampling: { kind: 'full' } }], [root])).toEqual([answer])
+    expect(
+      await alone.answer([{ challenge: owner, difficulty: 256 * 99, sampling: { kind: 'full' } }], [root])
+    ).toEqual([answer])
     expect(before > 2).toBe(isAsked)
   })
 
@@ -336,7 +377,8 @@ describe('PlotService', () => {
     const { open } = folder
     folder.open = async name => ({
       ...(await open.call(folder, name)),
-      read: async (at, length) => (at < 1000 ? (await open.call(folder, name)).read(at, length) : Promise.reject(new Error('Bad sector.')))
+      read: async (at, length) =>
+        at < 1000 ? (await open.call(folder, name)).read(at, length) : Promise.reject(new Error('Bad sector.'))
     })
     await thread.make(plotSeedAt(1), 1 << 13)
     await waitUntilComplete(thread)
@@ -346,7 +388,10 @@ describe('PlotService', () => {
         plots.map(({ root }) => root)
       )
     expect(toHex((await ask())[0].proof.root)).toBe(plots[1].root)
-    expect((await thread.plots()).map(({ trouble }) => trouble)).toEqual([null, 'Disk access failed: Error: Bad sector.'])
+    expect((await thread.plots()).map(({ trouble }) => trouble)).toEqual([
+      null,
+      'Disk access failed: Error: Bad sector.'
+    ])
   })
 
   it('estimates the remaining plotting time', async () => {
@@ -363,7 +408,9 @@ describe('PlotService', () => {
     await thread.make(plotSeedAt(1), 1 << 13)
     await waitUntilComplete(thread)
     const [{ root }] = await thread.plots()
-    expect(await thread.answer([{ challenge: owner, difficulty: 0, sampling: { kind: 'full' } }], [root], -1)).toEqual([null])
+    expect(await thread.answer([{ challenge: owner, difficulty: 0, sampling: { kind: 'full' } }], [root], -1)).toEqual([
+      null
+    ])
   })
 
   it('abandons a challenge when a newer one arrives', async () => {
@@ -378,6 +425,9 @@ describe('PlotService', () => {
     ])
     expect(old).toEqual([null])
     expect(toHex(fresh[0].proof.root)).toBe(roots[0])
-    expect(await thread.answer([{ challenge: challenges[0], difficulty: 0, sampling: { kind: 'full' } }], roots), 'the abandoned challenge can be retried').not.toEqual([null])
+    expect(
+      await thread.answer([{ challenge: challenges[0], difficulty: 0, sampling: { kind: 'full' } }], roots),
+      'the abandoned challenge can be retried'
+    ).not.toEqual([null])
   })
 })

@@ -35,7 +35,8 @@ import { challengeOf } from '../../../core/plots/challenge'
  */
 const REGISTER_RETRY_HEIGHTS = 8
 
-const sizesUpTo = (maxBytes: number): number[] => Array.from({ length: 32 - Math.clz32(maxBytes / PLOT_BYTES.min) }, (_, power) => PLOT_BYTES.min * 2 ** power)
+const sizesUpTo = (maxBytes: number): number[] =>
+  Array.from({ length: 32 - Math.clz32(maxBytes / PLOT_BYTES.min) }, (_, power) => PLOT_BYTES.min * 2 ** power)
 const inMiB = (bytes: number): number => Math.floor(bytes / PLOT_BYTES.min)
 /**
  * The number of heights whose best answers are shown, which is as many as fit on one line on a
@@ -115,7 +116,9 @@ export class Miner {
   /** Returns this agent's registered plots that have a local file, by root. */
   #registered(state: WorldState): Map<string, Plot> {
     const files = new Set(this.#plots.map(({ root }) => root))
-    const own = state.plots().filter(({ owner, root }) => equalBytes(owner, this.host.core.publicKey) && files.has(toHex(root)))
+    const own = state
+      .plots()
+      .filter(({ owner, root }) => equalBytes(owner, this.host.core.publicKey) && files.has(toHex(root)))
     return new Map(own.map(plot => [toHex(plot.root), plot]))
   }
 
@@ -126,7 +129,9 @@ export class Miner {
   #missing(state: WorldState | null): number[] {
     const files = new Set(this.#plots.map(({ root }) => root))
     const own = (state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, this.host.core.publicKey))
-    return own.filter(({ leaves, root }) => leaves > AUTO_PLOT_LEAVES && !files.has(toHex(root))).map(({ leaves }) => leaves)
+    return own
+      .filter(({ leaves, root }) => leaves > AUTO_PLOT_LEAVES && !files.has(toHex(root)))
+      .map(({ leaves }) => leaves)
   }
 
   /**
@@ -152,7 +157,11 @@ export class Miner {
     // after it. Shares answer that later challenge too.
     const sampling = samplingOf(this.#scan, state)
     const next = { challenge: challengeOf(chain.previousSeed, height + 1, window), difficulty: 0, sampling }
-    const after = { challenge: challengeOf(chain.seed, height + 2, 0), difficulty: state.knowsShares ? ledgerOf(state).difficulty : 0, sampling }
+    const after = {
+      challenge: challengeOf(chain.seed, height + 2, 0),
+      difficulty: state.knowsShares ? ledgerOf(state).difficulty : 0,
+      sampling
+    }
     void this.#answerChallenges(
       family.name === 'spacetime' ? [next, after] : [after],
       height + 1,
@@ -175,7 +184,12 @@ export class Miner {
   }
 
   /** @param height the height of the block to be proposed */
-  async #answerChallenges(questions: readonly PlotQuestion[], height: number, roots: readonly string[], timeoutMs: number): Promise<void> {
+  async #answerChallenges(
+    questions: readonly PlotQuestion[],
+    height: number,
+    roots: readonly string[],
+    timeoutMs: number
+  ): Promise<void> {
     if (roots.length === 0) return
     this.#count('challenges')
     const answers = await this.thread.answer(questions, roots, timeoutMs)
@@ -204,17 +218,35 @@ export class Miner {
   #register(): void {
     const state = this.#state
     const { core } = this.host
-    if (state === null || !state.requiresPagedPlots || core.agent(core.publicKey) === null || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_PLOT))
+    if (
+      state === null ||
+      !state.requiresPagedPlots ||
+      core.agent(core.publicKey) === null ||
+      core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_PLOT)
+    )
       return
     const known = this.#registered(state)
     const next = this.#plots.find(
-      ({ root }) => root !== null && !known.has(root) && (this.#registerAttempts.get(root) ?? -REGISTER_RETRY_HEIGHTS) + REGISTER_RETRY_HEIGHTS <= state.height
+      ({ root }) =>
+        root !== null &&
+        !known.has(root) &&
+        (this.#registerAttempts.get(root) ?? -REGISTER_RETRY_HEIGHTS) + REGISTER_RETRY_HEIGHTS <= state.height
     )
     if (next === undefined) return
     this.#registerAttempts.set(next.root!, state.height)
     void this.host
-      .submit({ kind: 'plot', seed: fromHex(next.seed!)!, leaves: next.leaves, leafFunction: PAGE_FUNCTION, root: fromHex(next.root!)! })
-      .then(result => this.host.log(result.ok ? `Registering a plot with ${next.leaves} leaves.` : `Could not register the plot: ${result.detail}`))
+      .submit({
+        kind: 'plot',
+        seed: fromHex(next.seed!)!,
+        leaves: next.leaves,
+        leafFunction: PAGE_FUNCTION,
+        root: fromHex(next.root!)!
+      })
+      .then(result =>
+        this.host.log(
+          result.ok ? `Registering a plot with ${next.leaves} leaves.` : `Could not register the plot: ${result.detail}`
+        )
+      )
   }
 
   // ----------------------------------------------------------------------------------- public API
@@ -224,7 +256,11 @@ export class Miner {
     const failure =
       command === null
         ? null
-        : await this.#execute(command).catch((error: unknown): ApiFailure => ({ ok: false, code: 'plot-refused', message: (error as Error).message }))
+        : await this.#execute(command).catch((error: unknown): ApiFailure => ({
+            ok: false,
+            code: 'plot-refused',
+            message: (error as Error).message
+          }))
     if (failure !== null) return failure
     await this.#refresh()
     return { ok: true, value: this.#view() }
@@ -236,7 +272,11 @@ export class Miner {
         return this.#make(command.bytes)
       case 'threads':
         if (!Number.isInteger(command.count) || command.count < 1 || command.count > this.cores)
-          return { ok: false, code: 'bad-threads', message: `The number of processors for plotting must be a whole number from 1 to ${this.cores}.` }
+          return {
+            ok: false,
+            code: 'bad-threads',
+            message: `The number of processors for plotting must be a whole number from 1 to ${this.cores}.`
+          }
         this.#threads = command.count
         await this.thread.useThreads(command.count)
         return null
@@ -244,7 +284,8 @@ export class Miner {
         this.#answerTimeoutMs = command.answerMs
         return null
       case 'scan':
-        if (!SCAN_MODES.includes(command.how)) return { ok: false, code: 'bad-scan', message: `The scan mode must be one of: ${SCAN_MODES.join(', ')}.` }
+        if (!SCAN_MODES.includes(command.how))
+          return { ok: false, code: 'bad-scan', message: `The scan mode must be one of: ${SCAN_MODES.join(', ')}.` }
         this.#scan = command.how
         return null
       case 'card':
@@ -278,7 +319,8 @@ export class Miner {
    */
   async #make(bytes: number): Promise<ApiFailure | null> {
     const maxBytes = this.#maxBytes
-    if (!(bytes >= PLOT_BYTES.min && bytes < Infinity)) return { ok: false, code: 'bad-plot', message: 'A plot must be at least 1 MiB.' }
+    if (!(bytes >= PLOT_BYTES.min && bytes < Infinity))
+      return { ok: false, code: 'bad-plot', message: 'A plot must be at least 1 MiB.' }
     const size = Math.min(bytes, maxBytes)
     const count = Math.floor(bytes / size)
     const freeSlots = MAX_PLOTS_PER_OWNER - 1 - this.#plots.length

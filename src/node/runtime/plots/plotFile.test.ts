@@ -17,7 +17,8 @@ const challenge = number => taggedHash('test-challenge', u32le(number))
 const never = async () => false
 const stopAfter = pieces => async () => pieces-- <= 0
 
-const matchesReference = ({ bytes, length }) => equalBytes(bytes.subarray(0, length), made.files.get('p').bytes.subarray(0, made.files.get('p').length))
+const matchesReference = ({ bytes, length }) =>
+  equalBytes(bytes.subarray(0, length), made.files.get('p').bytes.subarray(0, made.files.get('p').length))
 
 /** The reference plot, which is generated once. Tests that modify it work on a copy. */
 let made
@@ -60,7 +61,9 @@ describe('PlotFile', () => {
     const folder = new MemoryFolder()
     await (await PlotFile.begin(await folder.open('p'), { ...plan, leaves: 64 })).make(never)
     const { bytes, length } = folder.files.get('p')
-    expect(toHex(sha256(bytes.subarray(0, length)))).toBe('f89c8c778fe125a153c06e854c6150a989acebfca2eedae4ec45a4bea967ae55')
+    expect(toHex(sha256(bytes.subarray(0, length)))).toBe(
+      'f89c8c778fe125a153c06e854c6150a989acebfca2eedae4ec45a4bea967ae55'
+    )
   })
 
   it.each([8, 64, 1 << 13])('generates a plot of %i leaves with the correct root and proof depth', async leaves => {
@@ -134,37 +137,49 @@ describe('a damaged plot file', () => {
     await expect(openWithByte(0, 0)).rejects.toMatchObject({ code: 'no-plot' })
     await expect(openWithByte(20, 0)).rejects.toMatchObject({ code: 'no-plot' })
     await expect(openWithByte(5, 2)).rejects.toMatchObject({ code: 'newer-plot' })
-    await expect(PlotFile.begin(await made.open('p'), { ...plan, seed: owner })).rejects.toMatchObject({ code: 'no-plot' })
+    await expect(PlotFile.begin(await made.open('p'), { ...plan, seed: owner })).rejects.toMatchObject({
+      code: 'no-plot'
+    })
     await expect(PlotFile.open(await new MemoryFolder().open('p'))).rejects.toMatchObject({ code: 'no-plot' })
   })
 })
 
 describe('partial reads of a plot file', () => {
-  it('find the same leaf in a sample as the plot in memory, including samples that wrap around', { tags: 'slow' }, async () => {
-    const plot = await PlotFile.open(await made.open('p'))
-    const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
-    const asked = plan.leaves / 8
-    let hasWrapped = false
-    for (let i = 0; i < 12; i++) {
-      const sampling = { kind: 'sample', leaves: 1000 } as const
-      const reading = selectLeafRange(sampling, tree.root, asked, challenge(i))
-      hasWrapped ||= reading.start + reading.count > asked
-      const { leaf, score } = await plot.answer(challenge(i), never, 0, sampling)
-      expect({ leaf, score }).toMatchObject(bestScore(tree, challenge(i), reading, columnOf(challenge(i), tree.root)))
+  it(
+    'find the same leaf in a sample as the plot in memory, including samples that wrap around',
+    { tags: 'slow' },
+    async () => {
+      const plot = await PlotFile.open(await made.open('p'))
+      const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
+      const asked = plan.leaves / 8
+      let hasWrapped = false
+      for (let i = 0; i < 12; i++) {
+        const sampling = { kind: 'sample', leaves: 1000 } as const
+        const reading = selectLeafRange(sampling, tree.root, asked, challenge(i))
+        hasWrapped ||= reading.start + reading.count > asked
+        const { leaf, score } = await plot.answer(challenge(i), never, 0, sampling)
+        expect({ leaf, score }).toMatchObject(bestScore(tree, challenge(i), reading, columnOf(challenge(i), tree.root)))
+      }
+      expect(hasWrapped).toBe(true)
     }
-    expect(hasWrapped).toBe(true)
-  })
+  )
 
   it('skip the whole plot when the filter fails, and cover fewer leaves for an easy target', async () => {
     const plot = await PlotFile.open(await made.open('p'))
     let pieces = 0
     const counted = async () => (pieces++, false)
     const answers = []
-    for (let i = 0; i < 40; i++) answers.push(await plot.answer(challenge(i), counted, 0, { kind: 'filter', zeroBits: 2 }))
+    for (let i = 0; i < 40; i++)
+      answers.push(await plot.answer(challenge(i), counted, 0, { kind: 'filter', zeroBits: 2 }))
     expect(answers.filter(answer => answer !== null)).toHaveLength(pieces)
     expect(pieces).toBeGreaterThan(2)
     expect(pieces).toBeLessThan(25)
-    const easy = selectLeafRange({ kind: 'adaptive', difficulty: 100n, proofs: 3 }, plot.root, plan.leaves / 8, challenge(0))
+    const easy = selectLeafRange(
+      { kind: 'adaptive', difficulty: 100n, proofs: 3 },
+      plot.root,
+      plan.leaves / 8,
+      challenge(0)
+    )
     expect(easy.count).toBe(300)
   })
 })

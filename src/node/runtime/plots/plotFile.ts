@@ -62,7 +62,12 @@ export interface PlotAnswer {
 }
 
 /** Generates consecutive pages, in this thread or elsewhere. */
-export type PageGenerator = (owner: Uint8Array, seed: Uint8Array, first: number, count: number) => Uint8Array | Promise<Uint8Array>
+export type PageGenerator = (
+  owner: Uint8Array,
+  seed: Uint8Array,
+  first: number,
+  count: number
+) => Uint8Array | Promise<Uint8Array>
 const localGenerator: PageGenerator = plotPages
 
 /** Scans leaves for the best score, in this thread or elsewhere. */
@@ -87,12 +92,25 @@ function encodeHeader({ owner, seed, leaves }: PlotPlan): Uint8Array {
 /** @throws PlotError `no-plot`, `newer-plot` */
 function parseHeader(bytes: Uint8Array): PlotPlan {
   const view = new DataView(bytes.buffer, bytes.byteOffset)
-  if (bytes.length < HEADER_BYTES || view.getUint32(0) !== MAGIC) throw new PlotError('no-plot', 'This file is not a plot.')
+  if (bytes.length < HEADER_BYTES || view.getUint32(0) !== MAGIC)
+    throw new PlotError('no-plot', 'This file is not a plot.')
   if (view.getUint16(4) > VERSION || view.getUint8(6) > PAGE_FUNCTION)
-    throw new PlotError('newer-plot', 'This plot was made by a newer version of Quorumble. Reload the page, or update the server.')
-  if (!equalBytes(sha256(bytes.subarray(0, CHECKSUMMED_BYTES)), bytes.subarray(CHECKSUMMED_BYTES, CHECKSUMMED_BYTES + HASH_BYTES)))
+    throw new PlotError(
+      'newer-plot',
+      'This plot was made by a newer version of Quorumble. Reload the page, or update the server.'
+    )
+  if (
+    !equalBytes(
+      sha256(bytes.subarray(0, CHECKSUMMED_BYTES)),
+      bytes.subarray(CHECKSUMMED_BYTES, CHECKSUMMED_BYTES + HASH_BYTES)
+    )
+  )
     throw new PlotError('no-plot', 'The header of this file is damaged, so the plot cannot be identified.')
-  return { owner: bytes.slice(8, 8 + HASH_BYTES), seed: bytes.slice(8 + HASH_BYTES, CHECKSUMMED_BYTES), leaves: 2 ** view.getUint8(7) }
+  return {
+    owner: bytes.slice(8, 8 + HASH_BYTES),
+    seed: bytes.slice(8 + HASH_BYTES, CHECKSUMMED_BYTES),
+    leaves: 2 ** view.getUint8(7)
+  }
 }
 
 export class PlotFile {
@@ -122,7 +140,8 @@ export class PlotFile {
     const header = encodeHeader(plan)
     if ((await handle.size()) > 0) {
       const file = await PlotFile.open(handle)
-      if (!equalBytes(encodeHeader(file.plan), header)) throw new PlotError('no-plot', 'A different plot already exists under this file name.')
+      if (!equalBytes(encodeHeader(file.plan), header))
+        throw new PlotError('no-plot', 'A different plot already exists under this file name.')
       return file
     }
     await handle.write(0, header)
@@ -329,7 +348,8 @@ export class PlotFile {
     const read = (): Promise<Uint8Array> => this.handle.read(this.#leafAt(column, first), count * HASH_BYTES)
     const leaves = await read()
     if (leaves.length === count * HASH_BYTES) return leaves
-    for (let part = Math.floor(first / this.#partPages); part * this.#partPages < first + count; part++) await this.#readOrRepairPart(part)
+    for (let part = Math.floor(first / this.#partPages); part * this.#partPages < first + count; part++)
+      await this.#readOrRepairPart(part)
     return read()
   }
 
@@ -343,7 +363,12 @@ export class PlotFile {
     isLate: () => boolean
   ): Promise<{ page: number; score: Uint8Array; shares: number[]; scanned: number } | null> {
     const pieces = runs.flatMap(run => splitRun(run, scanners.length))
-    const found: { best: { page: number; score: Uint8Array } | null; shares: number[]; scanned: number; stopped: boolean } = {
+    const found: {
+      best: { page: number; score: Uint8Array } | null
+      shares: number[]
+      scanned: number
+      stopped: boolean
+    } = {
       best: null,
       shares: [],
       scanned: 0,
@@ -354,7 +379,12 @@ export class PlotFile {
         const { start, count } = piece
         found.stopped ||= await shouldStop()
         if (found.stopped) return
-        const { best, shares } = await scan(challenge, await this.#readRun(column, start, count), found.best?.score ?? null, difficulty)
+        const { best, shares } = await scan(
+          challenge,
+          await this.#readRun(column, start, count),
+          found.best?.score ?? null,
+          difficulty
+        )
         found.scanned += count
         for (const index of shares) found.shares.push(start + index)
         // Another scanner may have found a better leaf in the meantime.
@@ -363,7 +393,9 @@ export class PlotFile {
       }
     }
     await Promise.all(scanners.map(work))
-    return found.stopped || found.best === null ? null : { ...found.best, shares: found.shares.sort((a, b) => a - b), scanned: found.scanned }
+    return found.stopped || found.best === null
+      ? null
+      : { ...found.best, shares: found.shares.sort((a, b) => a - b), scanned: found.scanned }
   }
 }
 
@@ -373,7 +405,10 @@ export class PlotFile {
  */
 function splitRun({ start, count }: LeafRange, threads: number): LeafRange[] {
   const size = Math.min(READ_LEAVES, Math.ceil(count / threads))
-  return Array.from({ length: Math.ceil(count / size) }, (_, i) => ({ start: start + i * size, count: Math.min(size, count - i * size) }))
+  return Array.from({ length: Math.ceil(count / size) }, (_, i) => ({
+    start: start + i * size,
+    count: Math.min(size, count - i * size)
+  }))
 }
 
 function partsOf({ leaves }: PlotPlan): number {

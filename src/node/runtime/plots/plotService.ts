@@ -73,7 +73,11 @@ export interface PlotThread {
    * @param timeoutMs the time limit for all challenges and plots together. When it expires, the
    *   best result so far is the answer.
    */
-  answer(questions: readonly PlotQuestion[], roots: readonly string[], timeoutMs?: number): Promise<(ExternalAnswer | null)[]>
+  answer(
+    questions: readonly PlotQuestion[],
+    roots: readonly string[],
+    timeoutMs?: number
+  ): Promise<(ExternalAnswer | null)[]>
 }
 
 /** The platform services that the plot thread needs. */
@@ -135,11 +139,14 @@ const TRIAL_DIFFICULTY = PAGE_PARTS * 1024
  */
 const MAX_CACHED_ANSWERS = 64
 
-const isSame = (a: ScanResult, b: ScanResult): boolean => a.best?.index === b.best?.index && a.shares.join() === b.shares.join()
+const isSame = (a: ScanResult, b: ScanResult): boolean =>
+  a.best?.index === b.best?.index && a.shares.join() === b.shares.join()
 
-const plotName = ({ owner, seed, leaves }: PlotPlan): string => `${toHex(taggedHash('plot-name', owner, seed)).slice(0, 16)}-${leaves}.plot`
+const plotName = ({ owner, seed, leaves }: PlotPlan): string =>
+  `${toHex(taggedHash('plot-name', owner, seed)).slice(0, 16)}-${leaves}.plot`
 
-const describeError = (error: unknown): string => (error instanceof PlotError ? error.message : `Disk access failed: ${String(error)}`)
+const describeError = (error: unknown): string =>
+  error instanceof PlotError ? error.message : `Disk access failed: ${String(error)}`
 
 export class PlotService implements PlotThread {
   #owner = new Uint8Array(0)
@@ -168,7 +175,8 @@ export class PlotService implements PlotThread {
   async open(owner: Uint8Array): Promise<PlotFolder['place']> {
     this.#owner = new Uint8Array(owner)
     this.#folder = await this.platform.folderOf(this.#owner)
-    for (const name of await this.folder.names()) if (name.endsWith('.plot')) await this.#loadEntry(name, handle => this.#openOwn(handle))
+    for (const name of await this.folder.names())
+      if (name.endsWith('.plot')) await this.#loadEntry(name, handle => this.#openOwn(handle))
     void this.#work()
     return this.folder.place
   }
@@ -184,7 +192,17 @@ export class PlotService implements PlotThread {
   }
 
   async #loadEntry(name: string, read: (handle: PlotFileHandle) => Promise<PlotFile>): Promise<PlotEntry> {
-    const entry: PlotEntry = { name, handle: null, file: null, onCard: false, partMs: null, answerMs: null, scanned: 0, errorMessage: null, record: new PlotRecord() }
+    const entry: PlotEntry = {
+      name,
+      handle: null,
+      file: null,
+      onCard: false,
+      partMs: null,
+      answerMs: null,
+      scanned: 0,
+      errorMessage: null,
+      record: new PlotRecord()
+    }
     this.#plots.set(name, entry)
     try {
       entry.handle = await this.folder.open(name)
@@ -208,11 +226,34 @@ export class PlotService implements PlotThread {
   #view(entry: PlotEntry, rank: number | null): PlotFileView {
     const { name, file, errorMessage, record } = entry
     const times = { onCard: false, leftMs: null, answerMs: null, computeMs: null, ...record.stats, rank }
-    if (file === null) return { name, state: 'unreadable', seed: null, leaves: 0, bytes: 0, made: 0, parts: 0, root: null, mended: 0, trouble: errorMessage, ...times }
+    if (file === null)
+      return {
+        name,
+        state: 'unreadable',
+        seed: null,
+        leaves: 0,
+        bytes: 0,
+        made: 0,
+        parts: 0,
+        root: null,
+        mended: 0,
+        trouble: errorMessage,
+        ...times
+      }
     const { plan, bytes, made, parts, repairedParts, root } = file
     const state = this.#stateOf(entry)
     return {
-      ...{ name, state, seed: toHex(plan.seed), leaves: plan.leaves, bytes, made, parts, mended: repairedParts, trouble: errorMessage },
+      ...{
+        name,
+        state,
+        seed: toHex(plan.seed),
+        leaves: plan.leaves,
+        bytes,
+        made,
+        parts,
+        mended: repairedParts,
+        trouble: errorMessage
+      },
       leftMs: state !== 'making' || entry.partMs === null ? null : entry.partMs * (parts - made),
       onCard: entry.onCard,
       answerMs: entry.answerMs,
@@ -264,7 +305,10 @@ export class PlotService implements PlotThread {
   }
 
   async free(): Promise<number> {
-    const needed = [...this.#plots.values()].reduce((sum, { file }) => sum + (file === null ? 0 : file.bytes * (1 - file.made / file.parts)), 0)
+    const needed = [...this.#plots.values()].reduce(
+      (sum, { file }) => sum + (file === null ? 0 : file.bytes * (1 - file.made / file.parts)),
+      0
+    )
     return (await this.folder.free()) - needed
   }
 
@@ -374,7 +418,9 @@ export class PlotService implements PlotThread {
    */
   async #work(): Promise<void> {
     if (this.#making !== null) return
-    const next = [...this.#plots.values()].find(({ file, errorMessage }) => errorMessage === null && file?.root === null)
+    const next = [...this.#plots.values()].find(
+      ({ file, errorMessage }) => errorMessage === null && file?.root === null
+    )
     if (next === undefined || this.#paused) return
     this.#making = next.name
     const gpuGenerator = await this.platform.gpuGenerator().catch(() => null)
@@ -384,15 +430,18 @@ export class PlotService implements PlotThread {
     const before = next.file!.made
     try {
       const processors = helpers.length === 0 ? [plotPages] : helpers.map(({ thread }): PageGenerator => thread.pages)
-      const generators = [...(gpuGenerator === null ? [] : [this.#whileFast(gpuGenerator)]), ...processors].map((make): PageGenerator => async (...wanted) => {
-        try {
-          return await make(...wanted)
-        } catch {
-          // The GPU was lost or a helper thread failed to start, so generate the pages here.
-          if (!processors.includes(make)) next.onCard = false
-          return plotPages(...wanted)
-        }
-      })
+      const generators = [...(gpuGenerator === null ? [] : [this.#whileFast(gpuGenerator)]), ...processors].map(
+        (make): PageGenerator =>
+          async (...wanted) => {
+            try {
+              return await make(...wanted)
+            } catch {
+              // The GPU was lost or a helper thread failed to start, so generate the pages here.
+              if (!processors.includes(make)) next.onCard = false
+              return plotPages(...wanted)
+            }
+          }
+      )
       await next.file!.make(async () => {
         const made = next.file!.made - before
         if (made > 0) next.partMs = (this.platform.now() - startedAt) / made
@@ -435,15 +484,24 @@ export class PlotService implements PlotThread {
     await this.folder.remove(name)
   }
 
-  async answer(questions: readonly PlotQuestion[], roots: readonly string[], timeoutMs = Infinity): Promise<(ExternalAnswer | null)[]> {
+  async answer(
+    questions: readonly PlotQuestion[],
+    roots: readonly string[],
+    timeoutMs = Infinity
+  ): Promise<(ExternalAnswer | null)[]> {
     const requestId = ++this.#requestId
     const until = this.platform.now() + timeoutMs
     const answers: (ExternalAnswer | null)[] = []
-    const asked = questions.map(question => ({ question, key: `${cachedHex(question.challenge)}/${question.sampling.kind}/${roots.join()}` }))
+    const asked = questions.map(question => ({
+      question,
+      key: `${cachedHex(question.challenge)}/${question.sampling.kind}/${roots.join()}`
+    }))
     const cachedAnswer = ({ question, key }: (typeof asked)[number]): CachedAnswer | undefined => {
       const known = this.#answers.get(key)
       // A cached answer with shares also serves a challenge that needs no shares.
-      return known !== undefined && (question.difficulty === 0 || question.difficulty === known.difficulty) ? known : undefined
+      return known !== undefined && (question.difficulty === 0 || question.difficulty === known.difficulty)
+        ? known
+        : undefined
     }
     let unanswered = asked.filter(each => cachedAnswer(each) === undefined).length
     for (const each of asked) {
@@ -456,13 +514,19 @@ export class PlotService implements PlotThread {
       // never be answered in advance.
       const now = this.platform.now()
       const answer = await this.#ask(each.question, roots, requestId, now + (until - now) / unanswered--)
-      if (requestId === this.#requestId && answer !== null) this.#answers.set(each.key, { answer, difficulty: each.question.difficulty })
+      if (requestId === this.#requestId && answer !== null)
+        this.#answers.set(each.key, { answer, difficulty: each.question.difficulty })
       answers.push(answer)
     }
     return answers
   }
 
-  async #ask({ challenge, difficulty, sampling }: PlotQuestion, roots: readonly string[], requestId: number, until: number): Promise<ExternalAnswer | null> {
+  async #ask(
+    { challenge, difficulty, sampling }: PlotQuestion,
+    roots: readonly string[],
+    requestId: number,
+    until: number
+  ): Promise<ExternalAnswer | null> {
     let best: { answer: PlotAnswer; from: PlotEntry } | null = null
     const scanners = await this.#chooseScanners()
     const isLate = (): boolean => this.platform.now() > until

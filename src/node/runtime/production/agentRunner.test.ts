@@ -18,8 +18,18 @@ import type { ScriptRunner } from '../../ports'
 import { TestCluster } from '../../testing/testCluster'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
-const successfulRun = (answer: unknown): ScriptRun => ({ result: { ok: true, json: JSON.stringify(answer) }, fuelMilli: 10, memoryBytes: 1000, wallMs: 5 })
-const killed: ScriptRun = { result: { ok: false, code: 'killed', message: 'too slow', line: null }, fuelMilli: 1000, memoryBytes: 0, wallMs: 350 }
+const successfulRun = (answer: unknown): ScriptRun => ({
+  result: { ok: true, json: JSON.stringify(answer) },
+  fuelMilli: 10,
+  memoryBytes: 1000,
+  wallMs: 5
+})
+const killed: ScriptRun = {
+  result: { ok: false, code: 'killed', message: 'too slow', line: null },
+  fuelMilli: 1000,
+  memoryBytes: 0,
+  wallMs: 350
+}
 const friend = toHex(signerAt(1).publicKey)
 
 let cluster: TestCluster
@@ -42,7 +52,11 @@ const sandbox = (): ScriptRunner => ({
 })
 
 beforeEach(() => {
-  cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  cluster = new TestCluster({
+    verify: check => verifier.verify(check),
+    founders: 2,
+    parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
+  })
   views = []
   stops = 0
   sent = []
@@ -65,7 +79,9 @@ function hostOf(openScripts: AgentHost['openScripts']): AgentHost {
           : { ok: true, value: { id: '00' } }
       }
       sent.push({ to: intent.to, amount: intent.amount })
-      return intent.to === friend ? { ok: true, value: { id: '00' } } : { ok: false, code: 'bad-recipient', message: 'nobody' }
+      return intent.to === friend
+        ? { ok: true, value: { id: '00' } }
+        : { ok: false, code: 'bad-recipient', message: 'nobody' }
     },
     log: () => undefined,
     openScripts
@@ -97,7 +113,10 @@ describe('starting an invalid program', () => {
   it('rejects a script if the sandbox is unavailable or fails to load', async () => {
     for (const openScripts of [null, () => Promise.reject(new Error('offline'))]) {
       const without = new AgentRunner(hostOf(openScripts))
-      expect(await without.run({ toml: 'max_transactions = 3', script: 'x' })).toMatchObject({ ok: false, code: 'no-sandbox' })
+      expect(await without.run({ toml: 'max_transactions = 3', script: 'x' })).toMatchObject({
+        ok: false,
+        code: 'no-sandbox'
+      })
       expect(cluster.cores[0]!.production.config.maxTransactions).toBe(DEFAULT_CONFIG.maxTransactions)
     }
   })
@@ -118,7 +137,13 @@ describe('a running script', () => {
     const scriptedAttempts = cluster.cores[0]!.production.attempts().filter(({ scripted }) => scripted)
     expect(scriptedAttempts.length).toBeGreaterThan(1)
     expect(scriptedAttempts.every(({ note, height }) => note === `for ${height}`)).toBe(true)
-    expect(runner.view().script).toMatchObject({ state: 'running', problem: null, failures: 0, fuelMilli: 10, memoryBytes: 1000 })
+    expect(runner.view().script).toMatchObject({
+      state: 'running',
+      problem: null,
+      failures: 0,
+      fuelMilli: 10,
+      memoryBytes: 1000
+    })
   })
 
   it('has a decision that exceeds its limits ignored, so that only the configuration applies', async () => {
@@ -133,7 +158,8 @@ describe('a running script', () => {
   })
 
   it('stays within the total spend limit, which rejected transfers do not count towards', async () => {
-    answer = view => successfulRun({ produce: true, transfers: view.limits.spendLeft >= 400 ? [{ to: friend, amount: 400 }] : [] })
+    answer = view =>
+      successfulRun({ produce: true, transfers: view.limits.spendLeft >= 400 ? [{ to: friend, amount: 400 }] : [] })
     await runner.run({ toml: '[script_config]\nspend_limit = 1', script: 'x' })
     await advance(12_000)
     expect(sent).toHaveLength(2)
@@ -160,15 +186,20 @@ describe('a running script', () => {
       answers: [{ alliance: 'ab'.repeat(32), accept: true }]
     }
     answer = () => successfulRun({ produce: true, social })
-    const toml = '[meme_config]\nenabled = true\nquality_threshold = 0\n[social_config]\nalliance_formation = true\ninfluence_threshold = 0'
+    const toml =
+      '[meme_config]\nenabled = true\nquality_threshold = 0\n[social_config]\nalliance_formation = true\ninfluence_threshold = 0'
     await runner.run({ toml, script: 'x' })
     await advance(50_000)
-    const intentsOfKind = (kind: TransactionIntent['kind']) => socialIntents.filter(({ intent }) => intent.kind === kind)
+    const intentsOfKind = (kind: TransactionIntent['kind']) =>
+      socialIntents.filter(({ intent }) => intent.kind === kind)
     const memes = intentsOfKind('meme')
     expect(memes.length).toBeGreaterThanOrEqual(2)
-    for (const [i, { at }] of memes.entries()) if (i > 0) expect(at - memes[i - 1]!.at).toBeGreaterThanOrEqual(MEME_INTERVAL_BLOCKS)
+    for (const [i, { at }] of memes.entries())
+      if (i > 0) expect(at - memes[i - 1]!.at).toBeGreaterThanOrEqual(MEME_INTERVAL_BLOCKS)
     // The configuration makes the first meme, before the script's first decision arrives.
-    expect(memes.slice(1).every(({ intent }) => intent.kind === 'meme' && intent.draft.content.format === 'text')).toBe(true)
+    expect(memes.slice(1).every(({ intent }) => intent.kind === 'meme' && intent.draft.content.format === 'text')).toBe(
+      true
+    )
     expect(intentsOfKind('interact').length).toBeGreaterThan(10)
     expect(intentsOfKind('accept-alliance').length).toBeGreaterThan(10)
     expect(intentsOfKind('propose-alliance').length).toBeLessThanOrEqual(1)
@@ -178,7 +209,9 @@ describe('a running script', () => {
     socialIntents = []
     answer = () => successfulRun({ produce: true })
     await advance(30_000)
-    expect(intentsOfKind('meme').some(({ intent }) => intent.kind === 'meme' && intent.draft.content.format === 'picture')).toBe(true)
+    expect(
+      intentsOfKind('meme').some(({ intent }) => intent.kind === 'meme' && intent.draft.content.format === 'picture')
+    ).toBe(true)
   })
 
   it('leaves social actions to the configuration after it fails', async () => {
@@ -197,7 +230,10 @@ describe('a running script', () => {
     answer = () => successfulRun({ produce: true, social: { words: [{ to: 'cc'.repeat(32), what: 'oppose' }] } })
     await runner.run({ toml: '', script: 'x' })
     await advance(6000)
-    expect(runner.view().script).toMatchObject({ state: 'running', problem: 'An interaction was rejected: unknown key' })
+    expect(runner.view().script).toMatchObject({
+      state: 'running',
+      problem: 'An interaction was rejected: unknown key'
+    })
   })
 
   it('has its late decision ignored after it is replaced', async () => {

@@ -147,7 +147,8 @@ export class AgentRunner {
   #stepScript(): void {
     const running = this.#running
     const { round } = this.host.core.rounds
-    if (running === null || running.busy || running.status.state === 'stopped' || running.lastAskedHeight === round) return
+    if (running === null || running.busy || running.status.state === 'stopped' || running.lastAskedHeight === round)
+      return
     const view = this.#currentView(running)
     if (view === null) return
     running.lastAskedHeight = round
@@ -208,7 +209,9 @@ export class AgentRunner {
   #disableScript(running: RunningScript): void {
     running.status.state = 'stopped'
     running.runner.stop()
-    this.host.log(`The script was stopped after ${MAX_STRIKES} calls in a row exceeded its time or memory limit. The agent now uses only its configuration.`)
+    this.host.log(
+      `The script was stopped after ${MAX_STRIKES} calls in a row exceeded its time or memory limit. The agent now uses only its configuration.`
+    )
   }
 
   /**
@@ -234,18 +237,28 @@ export class AgentRunner {
     if (social === null) return
     const { meme, words: interactions, answers } = social
     const intents: TransactionIntent[] = [
-      ...answers.map(({ alliance, accept }): TransactionIntent => ({ kind: accept ? 'accept-alliance' : 'decline-alliance', alliance })),
+      ...answers.map(({ alliance, accept }): TransactionIntent => ({
+        kind: accept ? 'accept-alliance' : 'decline-alliance',
+        alliance
+      })),
       ...interactions.map((interaction): TransactionIntent => ({ kind: 'interact', ...interaction }))
     ]
     if (meme !== null && height - running.lastMemeHeight >= MEME_INTERVAL_BLOCKS) {
       running.lastMemeHeight = height
       const { text, tags, references, targets } = meme
-      const draft = { content: { format: 'text' as const, text }, caption: '', tags: [...tags], references: [...references], targets: [...targets] }
+      const draft = {
+        content: { format: 'text' as const, text },
+        caption: '',
+        tags: [...tags],
+        references: [...references],
+        targets: [...targets]
+      }
       intents.push({ kind: 'meme', draft, attach: this.host.core.hasTurn() })
     }
     for (const intent of intents) {
       const sent = await this.host.submit(intent)
-      if (!sent.ok) running.status.problem = `${SOCIAL_INTENT_LABELS[intent.kind] ?? 'A request'} was rejected: ${sent.message}`
+      if (!sent.ok)
+        running.status.problem = `${SOCIAL_INTENT_LABELS[intent.kind] ?? 'A request'} was rejected: ${sent.message}`
     }
   }
 
@@ -269,13 +282,16 @@ export class AgentRunner {
         const view = this.#pastView(entry, parent, checked.value, memory)
         const run = await runner.run(script, view)
         const checkedRun = checkScriptRun(run, this.host.core, checked.value.script.spendLimit, checked.value)
-        if (checkedRun.decision !== null) memory = checkedRun.decision.memory === null ? null : JSON.parse(checkedRun.decision.memory)
+        if (checkedRun.decision !== null)
+          memory = checkedRun.decision.memory === null ? null : JSON.parse(checkedRun.decision.memory)
         rows.unshift(dryRunRowOf(this.host.core, entry, view, run, checkedRun))
       }
     } finally {
       runner.stop()
     }
-    return rows.length === 0 ? reject('no-blocks', 'There are no blocks to try the script on yet. Wait for the first block.') : { ok: true, value: rows }
+    return rows.length === 0
+      ? reject('no-blocks', 'There are no blocks to try the script on yet. Wait for the first block.')
+      : { ok: true, value: rows }
   }
 
   #pastView(entry: BlockEntry, parent: BlockEntry, config: ProducerConfig, memory: unknown): ScriptView {
@@ -318,7 +334,9 @@ interface CheckedRun {
 function checkScriptRun({ result }: ScriptRun, core: NodeCore, spendLeft: number, config: ProducerConfig): CheckedRun {
   if (!result.ok) return { decision: null, problem: result.message, code: result.code }
   const admitted = validateDecision(result.json, { personality: personalityOf(core, config), spendLeft })
-  return admitted.ok ? { decision: admitted.value, problem: null, code: null } : { decision: null, problem: `${admitted.detail}.`, code: null }
+  return admitted.ok
+    ? { decision: admitted.value, problem: null, code: null }
+    : { decision: null, problem: `${admitted.detail}.`, code: null }
 }
 
 const SOCIAL_INTENT_LABELS: Partial<Record<TransactionIntent['kind'], string>> = {
@@ -328,14 +346,22 @@ const SOCIAL_INTENT_LABELS: Partial<Record<TransactionIntent['kind'], string>> =
   'decline-alliance': 'A reply to an alliance offer'
 }
 
-const NO_SANDBOX = reject('no-sandbox', 'The script sandbox could not be loaded. Reload the page when its server is reachable.')
+const NO_SANDBOX = reject(
+  'no-sandbox',
+  'The script sandbox could not be loaded. Reload the page when its server is reachable.'
+)
 
 function checkProgram(toml: string, script: string | null, sandbox: boolean): ApiResult<ProducerConfig> {
   const { config, problems } = parseConfig(toml)
-  if (config === null) return reject('bad-config', formatProblem(problems.find(({ severity }) => severity === 'error')!))
+  if (config === null)
+    return reject('bad-config', formatProblem(problems.find(({ severity }) => severity === 'error')!))
   if (script === null) return { ok: true, value: config }
   if (!sandbox) return reject('no-sandbox', 'Scripts can only run in a browser tab.')
-  if (script.length > MAX_SCRIPT_LENGTH) return reject('script-too-long', `The script is too long. It has ${script.length} characters, and the limit is ${MAX_SCRIPT_LENGTH}.`)
+  if (script.length > MAX_SCRIPT_LENGTH)
+    return reject(
+      'script-too-long',
+      `The script is too long. It has ${script.length} characters, and the limit is ${MAX_SCRIPT_LENGTH}.`
+    )
   return { ok: true, value: config }
 }
 
@@ -350,7 +376,12 @@ function reject(code: string, message: string): ApiFailure {
 
 function limitsOf(core: NodeCore, config: ProducerConfig, spent: number): ScriptView['limits'] {
   const { maxTransactions, script } = config
-  return { maxTransactions, spendLeft: Math.max(0, script.spendLimit - spent), weights: personalityOf(core, config).weights, weightShift: MAX_WEIGHT_SHIFT }
+  return {
+    maxTransactions,
+    spendLeft: Math.max(0, script.spendLimit - spent),
+    weights: personalityOf(core, config).weights,
+    weightShift: MAX_WEIGHT_SHIFT
+  }
 }
 
 /**
@@ -383,7 +414,11 @@ function initialStatus({ script }: ProducerConfig): ScriptStatus {
  */
 function lastBlocks(core: NodeCore, count: number): BlockEntry[] {
   const found: BlockEntry[] = []
-  for (let entry: BlockEntry | undefined = core.head(); entry !== undefined && entry.height > 0 && found.length < count; entry = core.tree.get(entry.parent))
+  for (
+    let entry: BlockEntry | undefined = core.head();
+    entry !== undefined && entry.height > 0 && found.length < count;
+    entry = core.tree.get(entry.parent)
+  )
     found.unshift(entry)
   return found
 }
@@ -414,7 +449,11 @@ function dryRunRowOf(
             social:
               decision.social === null
                 ? null
-                : { meme: decision.social.meme !== null, words: decision.social.words.length, answers: decision.social.answers.length },
+                : {
+                    meme: decision.social.meme !== null,
+                    words: decision.social.words.length,
+                    answers: decision.social.answers.length
+                  },
             note: decision.note
           },
     problem,

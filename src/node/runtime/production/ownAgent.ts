@@ -5,7 +5,11 @@ import type { AgentRunView, DryRunRow } from '../../../bridge/views'
 import { AgentRunner } from './agentRunner'
 import type { AgentHost } from './agentRunner'
 
-const STOPPED: Failure = { ok: false, code: 'unavailable', message: 'The node has stopped. Start it again to run an agent.' }
+const STOPPED: Failure = {
+  ok: false,
+  code: 'unavailable',
+  message: 'The node has stopped. Start it again to run an agent.'
+}
 
 export class OwnAgent {
   /** Created when the user first runs a program or a dry run. */

@@ -22,7 +22,10 @@ import { TEST_TIME } from '../../../core/testing/network'
 
 const settle = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
 const fast = createNodeFastVerifier()
-const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { verify: async check => fast.verify(check) } })
+const verifier = createAsyncVerifier({
+  cache: new VerificationCache(),
+  fast: { verify: async check => fast.verify(check) }
+})
 const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
 const publicKeyOf = (index: number): Uint8Array => createSigner(secretOf(index), nodeFastSign).publicKey
 const FOUNDERS = 4
@@ -78,7 +81,9 @@ class LiveRoom {
 }
 
 const eventsOf = ({ handled }: RunningNode): { event: CoreEvent; now: number }[] =>
-  handled.flatMap(({ effects, now }) => effects.flatMap(effect => (effect.type === 'event' ? [{ event: effect.event, now }] : [])))
+  handled.flatMap(({ effects, now }) =>
+    effects.flatMap(effect => (effect.type === 'event' ? [{ event: effect.event, now }] : []))
+  )
 const finalHeight = ({ runtime }: RunningNode): number => runtime.slices().chain.finalHeight
 
 describe('producer start-up', () => {
@@ -89,7 +94,8 @@ describe('producer start-up', () => {
     const guest = await room.open(FOUNDERS)
     await room.clock.runFor(60_000)
     const first = (is: (handled: HandledInput) => boolean): number => guest.handled.findIndex(is)
-    const firstEvent = (kind: CoreEvent['kind']) => first(({ effects }) => effects.some(effect => effect.type === 'event' && effect.event.kind === kind))
+    const firstEvent = (kind: CoreEvent['kind']) =>
+      first(({ effects }) => effects.some(effect => effect.type === 'event' && effect.event.kind === kind))
     const connected = first(({ input }) => input === 'links')
     const synced = firstEvent('final')
     const asked = first(({ effects }) => effects.some(effect => effect.type === 'publish' && effect.topic === 'tx'))
@@ -111,12 +117,14 @@ describe('producer start-up', () => {
   })
 })
 
-describe('a producer\'s turn', () => {
+describe("a producer's turn", () => {
   it('builds and announces a block, records the result, then waits for the next interval', async () => {
     const room = new LiveRoom()
     const nodes = await room.founders()
     await room.clock.runFor(20_000)
-    const attempts = nodes.flatMap(({ runtime }) => runtime.agent.view().attempts).filter(({ outcome }) => outcome === 'accepted')
+    const attempts = nodes
+      .flatMap(({ runtime }) => runtime.agent.view().attempts)
+      .filter(({ outcome }) => outcome === 'accepted')
     expect(attempts.length).toBeGreaterThanOrEqual(8)
     for (const { steps } of attempts) {
       expect(steps.map(({ name }) => name)).toEqual(['select', 'build', 'store', 'announce', 'notarised', 'result'])
@@ -126,7 +134,8 @@ describe('a producer\'s turn', () => {
       .view()
       .attempts.map(({ startedAt }) => startedAt)
       .sort((a, b) => a - b)
-    for (const [i, start] of starts.entries()) if (i > 0) expect(start - starts[i - 1]!).toBeGreaterThanOrEqual(INTERVAL_MS)
+    for (const [i, start] of starts.entries())
+      if (i > 0) expect(start - starts[i - 1]!).toBeGreaterThanOrEqual(INTERVAL_MS)
     // All nodes report the same head, and that head is in the chain view.
     const heads = nodes.map(({ runtime }) => runtime.status())
     for (const { height, headHash } of heads) {
@@ -199,7 +208,8 @@ describe('producer shutdown', () => {
     const stores = Array.from({ length: FOUNDERS }, () => new MemoryStore(new MemoryDatabase()))
     const nodes: RunningNode[] = []
     for (const [i, store] of stores.entries()) nodes.push(await room.open(i, store))
-    for (const { runtime } of nodes) await runtime.agent.run({ toml: '[social_config]\nalliance_formation = true\n', script: null })
+    for (const { runtime } of nodes)
+      await runtime.agent.run({ toml: '[social_config]\nalliance_formation = true\n', script: null })
     await room.clock.runFor(9000)
     expect(room.clock.waiting).toBeGreaterThan(0)
     await Promise.all(nodes.map(({ runtime }) => runtime.stop()))
@@ -237,13 +247,17 @@ describe('a store that has lost a record', () => {
     let damaged = true
     const damagedStore = new Proxy<NodeStore>(reopened, {
       get(target, name) {
-        if (name === 'load' && damaged) return async () => Promise.reject(new StoreError('damaged', 'The browser has lost a part of the database.'))
+        if (name === 'load' && damaged)
+          return async () => Promise.reject(new StoreError('damaged', 'The browser has lost a part of the database.'))
         if (name === 'forgetChain') damaged = false
         return (Reflect.get(target, name) as () => unknown).bind(target)
       }
     })
     const restarted = await room.open(FOUNDERS, damagedStore)
-    expect(restarted.runtime.log.lines()[0]).toMatchObject({ level: 'error', text: expect.stringContaining('lost a part') })
+    expect(restarted.runtime.log.lines()[0]).toMatchObject({
+      level: 'error',
+      text: expect.stringContaining('lost a part')
+    })
     expect(await reopened.sealedKey()).toEqual(sealed)
     expect((await reopened.signingWatermark()).promises).toBe(before)
     await room.clock.runFor(30_000)
@@ -254,7 +268,8 @@ describe('a store that has lost a record', () => {
   it('does not discard the chain if the signing records are unreadable too', async () => {
     const store = new MemoryStore()
     const forgetChain = vi.spyOn(store, 'forgetChain')
-    const damaged = async (): Promise<never> => Promise.reject(new StoreError('damaged', 'A signing record is corrupt.'))
+    const damaged = async (): Promise<never> =>
+      Promise.reject(new StoreError('damaged', 'A signing record is corrupt.'))
     vi.spyOn(store, 'load').mockImplementation(damaged)
     vi.spyOn(store, 'signingWatermark').mockImplementation(damaged)
     await expect(loadChain(store, () => undefined)).rejects.toMatchObject({ code: 'damaged' })

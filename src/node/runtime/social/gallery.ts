@@ -32,7 +32,11 @@ const MAX_CONCURRENT_READS = 8
 const RETRY_AFTER_BLOCKS = 30
 const UNAVAILABLE_CONTENT: PublishedMeme = { content: null, caption: '' }
 
-const UNKNOWN_MEME: ApiFailure = { ok: false, code: 'unknown-meme', message: 'This node does not know that meme. It may be on another chain, or too old to still be stored.' }
+const UNKNOWN_MEME: ApiFailure = {
+  ok: false,
+  code: 'unknown-meme',
+  message: 'This node does not know that meme. It may be on another chain, or too old to still be stored.'
+}
 
 /**
  * Fetches a final block that this node does not store. Resolves to null if no peer has it either.
@@ -59,7 +63,9 @@ export class Gallery {
     const { records, total, next } = memesBelow(latestState(this.core), before)
     const memes: MemeView[] = []
     for (let at = 0; at < records.length; at += MAX_CONCURRENT_READS) {
-      const read = records.slice(at, at + MAX_CONCURRENT_READS).map(async record => memeView(this.core, record, await this.#loadContent(record)))
+      const read = records
+        .slice(at, at + MAX_CONCURRENT_READS)
+        .map(async record => memeView(this.core, record, await this.#loadContent(record)))
       memes.push(...(await Promise.all(read)))
     }
     return { ok: true, value: { memes, total, next } }
@@ -83,7 +89,10 @@ export class Gallery {
     const known = this.#contents.get(key)
     if (known !== undefined) return known
     const { height } = record
-    const transactions = findInTree(this.core, height)?.block.transactions ?? (await this.#readFromStore(height)) ?? (await this.#fetchFromPeers(height))
+    const transactions =
+      findInTree(this.core, height)?.block.transactions ??
+      (await this.#readFromStore(height)) ??
+      (await this.#fetchFromPeers(height))
     const payload = findMemePayload(transactions, record.id)
     if (payload === null) return UNAVAILABLE_CONTENT
     const published = { content: contentView(payload.format, payload.recipe), caption: fromUtf8(payload.caption) ?? '' }

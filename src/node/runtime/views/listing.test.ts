@@ -5,7 +5,10 @@ type Sources = Parameters<typeof listing>[2]
 
 /** Returns the sources of a node that has `count` peers, in shuffled order. */
 const linkedTo = (count: number): Sources => {
-  const peers = Array.from({ length: count }, (_, i) => ({ peerId: `peer${String((i * 37) % count).padStart(3, '0')}`, transport: 'webrtc' }))
+  const peers = Array.from({ length: count }, (_, i) => ({
+    peerId: `peer${String((i * 37) % count).padStart(3, '0')}`,
+    transport: 'webrtc'
+  }))
   return { slices: () => ({ peers }) } as unknown as Sources
 }
 

@@ -18,13 +18,20 @@ interface Sources {
   slices: () => NodeSlices
 }
 
-export function listing(name: ListName, after: string | null, { core, social, slices }: Sources): ApiResult<ListPage> | Promise<ApiResult<ListPage>> {
+export function listing(
+  name: ListName,
+  after: string | null,
+  { core, social, slices }: Sources
+): ApiResult<ListPage> | Promise<ApiResult<ListPage>> {
   switch (name) {
     case 'peers':
       return page(slices().peers, peer => `${peer.peerId}/${peer.transport}`, after)
     case 'agents': {
       // A client that signs transactions elsewhere needs the agent's next nonce.
-      const agents = slices().agents.map(agent => ({ ...agent, nonce: core.agent(fromHex(agent.publicKey)!)?.nonce ?? 0 }))
+      const agents = slices().agents.map(agent => ({
+        ...agent,
+        nonce: core.agent(fromHex(agent.publicKey)!)?.nonce ?? 0
+      }))
       return page(agents, agent => agent.publicKey, after)
     }
     case 'alliances':
@@ -48,12 +55,20 @@ export function listing(name: ListName, after: string | null, { core, social, sl
 const BAD_CURSOR = {
   ok: false,
   code: 'bad-place',
-  message: '"after" must be a non-negative integer when listing memes. Omit it, or pass the "next" value of the previous page.'
+  message:
+    '"after" must be a non-negative integer when listing memes. Omit it, or pass the "next" value of the previous page.'
 } as const
 
 function page<T>(all: readonly T[], keyOf: (item: T) => string, after: string | null): ApiResult<ListPage> {
   const remaining = all.map(item => ({ item, key: keyOf(item) })).filter(({ key }) => after === null || key > after)
   remaining.sort((a, b) => (a.key < b.key ? -1 : 1))
   const shown = remaining.slice(0, LIST_PAGE_SIZE)
-  return { ok: true, value: { items: shown.map(({ item }) => item), total: all.length, next: shown.length < remaining.length ? shown.at(-1)!.key : null } }
+  return {
+    ok: true,
+    value: {
+      items: shown.map(({ item }) => item),
+      total: all.length,
+      next: shown.length < remaining.length ? shown.at(-1)!.key : null
+    }
+  }
 }

@@ -32,7 +32,12 @@ class ManualClock implements Clock {
 function setUp(maxBurstMs = 0) {
   const clock = new ManualClock()
   const slices: Partial<NodeSlices> = { agents: [], peers: [] }
-  const publisher = new Publisher<Update>({ slices: () => slices, eventsSince: () => [], decorate: update => update }, clock, 100, maxBurstMs)
+  const publisher = new Publisher<Update>(
+    { slices: () => slices, eventsSince: () => [], decorate: update => update },
+    clock,
+    100,
+    maxBurstMs
+  )
   return { clock, slices, publisher }
 }
 
@@ -71,7 +76,9 @@ describe('Publisher', () => {
     publisher.subscribe(update => void updates.push(update))
     await clock.advance(100)
     expect(Object.keys(updates[0]!.slices).sort()).toEqual(['agents', 'peers'])
-    slices.peers = [{ peerId: 'x', transport: 'tab', publicKey: null, name: null, finalHeight: null, sinceS: 0, cut: false }]
+    slices.peers = [
+      { peerId: 'x', transport: 'tab', publicKey: null, name: null, finalHeight: null, sinceS: 0, cut: false }
+    ]
     publisher.changed()
     await clock.advance(100)
     expect(Object.keys(updates[1]!.slices)).toEqual(['peers'])
@@ -82,7 +89,15 @@ describe('Publisher', () => {
 
   it('does not treat the passing of time as a change', async () => {
     const { clock, slices, publisher } = setUp()
-    const peer = { peerId: 'x', transport: 'tab', publicKey: null, name: null, finalHeight: null, sinceS: 10, cut: false } as const
+    const peer = {
+      peerId: 'x',
+      transport: 'tab',
+      publicKey: null,
+      name: null,
+      finalHeight: null,
+      sinceS: 10,
+      cut: false
+    } as const
     slices.status = { height: 1, at: 100 } as NodeSlices['status']
     slices.peers = [peer]
     const updates: Update[] = []
@@ -105,7 +120,15 @@ describe('Publisher', () => {
 
   it('sends counters with the next urgent change, or on their own after two seconds', async () => {
     const { clock, slices, publisher } = setUp()
-    const peer = { peerId: 'x', transport: 'tab', publicKey: null, name: null, finalHeight: 1, sinceS: 0, cut: false } as const
+    const peer = {
+      peerId: 'x',
+      transport: 'tab',
+      publicKey: null,
+      name: null,
+      finalHeight: 1,
+      sinceS: 0,
+      cut: false
+    } as const
     slices.peers = [peer]
     const updates: Update[] = []
     publisher.subscribe(update => void updates.push(update))
@@ -145,7 +168,11 @@ describe('Publisher', () => {
 
   it('respects the minimum interval without delaying the first change after an idle period', async () => {
     const { clock, slices } = setUp()
-    const publisher = new Publisher<Update>({ slices: () => slices, eventsSince: () => [], decorate: update => update }, clock, 250)
+    const publisher = new Publisher<Update>(
+      { slices: () => slices, eventsSince: () => [], decorate: update => update },
+      clock,
+      250
+    )
     const at: number[] = []
     publisher.subscribe(() => void at.push(clock.time))
     for (let blocksFinal = 0; clock.time < 1200; blocksFinal++) {

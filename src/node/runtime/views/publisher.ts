@@ -48,7 +48,14 @@ const COMPARED_FIELDS: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unkn
  */
 const URGENT_FIELDS: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
   peers: peers => peers.map(({ cut, name, peerId, transport }) => [peerId, transport, name, cut]),
-  info: ({ addresses, dataPath, knownRules, light, missing, relays }) => [addresses, dataPath, knownRules, light?.newestHeadMs, missing, relays],
+  info: ({ addresses, dataPath, knownRules, light, missing, relays }) => [
+    addresses,
+    dataPath,
+    knownRules,
+    light?.newestHeadMs,
+    missing,
+    relays
+  ],
   storage: ({ budgetBytes, snapshots, troubles }) => [budgetBytes, snapshots.length, troubles]
 }
 /** How stale counters may become when nothing else changes. */
@@ -170,7 +177,9 @@ export class Publisher<U extends Update> {
   #push(): void {
     this.#due = false
     const slices = this.source.slices()
-    const texts = Object.entries(slices).map(([name, slice]) => [name as SliceName, this.#serialise(name as SliceName, slice)] as const)
+    const texts = Object.entries(slices).map(
+      ([name, slice]) => [name as SliceName, this.#serialise(name as SliceName, slice)] as const
+    )
     const pulses = this.#pulses
     const droppedPulses = this.#dropped
     this.#pulses = []
@@ -187,14 +196,21 @@ export class Publisher<U extends Update> {
       const events = this.source.eventsSince(subscriber.lastSeq)
       if (changed.length === 0 && events.length === 0 && pulses.length === 0) continue
       const urgent = changed.map(([name, text]) => [name, urgentFieldsOf(name, slices[name]) ?? text] as const)
-      const isUrgent = events.length > 0 || pulses.length > 0 || urgent.some(([name, text]) => subscriber.urgent.get(name) !== text)
+      const isUrgent =
+        events.length > 0 || pulses.length > 0 || urgent.some(([name, text]) => subscriber.urgent.get(name) !== text)
       // Counter-only changes wait for the next update, which is never far off.
       if (!isUrgent && now - lastSentAt < MAX_COUNTER_AGE_MS) continue
       for (const [name, text] of urgent) subscriber.urgent.set(name, text)
       for (const [name, text] of changed) subscriber.sent.set(name, text)
       subscriber.lastSeq = events.at(-1)?.seq ?? subscriber.lastSeq
       this.#lastSentAt = now
-      const update = { version: ++this.#version, slices: Object.fromEntries(changed.map(([name]) => [name, slices[name]])), events, pulses, droppedPulses }
+      const update = {
+        version: ++this.#version,
+        slices: Object.fromEntries(changed.map(([name]) => [name, slices[name]])),
+        events,
+        pulses,
+        droppedPulses
+      }
       void this.#deliver(id, subscriber, this.source.decorate(update))
     }
     if (this.#due) this.changed()

@@ -49,7 +49,8 @@ export async function runStep<T>(step: Step<T>, answer: (query: StoreQuery) => P
 function validateRows(query: StoreQuery, rows: readonly unknown[]): void {
   if ('range' in query) for (const row of rows) validateRecord(query.range, row)
   if (!('get' in query)) return
-  for (const [i, row] of rows.entries()) if (row !== undefined) validateRecord(query.get === 'meta' ? (query.keys[i] as keyof Meta) : query.get, row)
+  for (const [i, row] of rows.entries())
+    if (row !== undefined) validateRecord(query.get === 'meta' ? (query.keys[i] as keyof Meta) : query.get, row)
 }
 
 /**
@@ -64,7 +65,11 @@ export interface OwnerRecord {
 }
 
 /** For platforms without a place for an owner record. A lost database goes undetected there. */
-export const NO_OWNER_RECORD: OwnerRecord = { read: async () => null, write: async () => undefined, remove: async () => undefined }
+export const NO_OWNER_RECORD: OwnerRecord = {
+  read: async () => null,
+  write: async () => undefined,
+  remove: async () => undefined
+}
 
 /** Data that is stored outside the database and survives its loss. */
 export interface ExternalFiles {
@@ -86,7 +91,10 @@ export class BackendStore implements NodeStore {
     this.#watermarkGuard = new WatermarkGuard(external.openWatermark, backend, this.#keyAccess, findings)
   }
 
-  async identity(create: () => Identity, protect: (made: Identity) => SealedKey | null = () => null): Promise<Identity> {
+  async identity(
+    create: () => Identity,
+    protect: (made: Identity) => SealedKey | null = () => null
+  ): Promise<Identity> {
     const identity = await this.backend.write(tx => this.#keyAccess.identity(tx, create, protect))
     await this.external.ownerRecord.write(identity)
     return identity
@@ -105,7 +113,11 @@ export class BackendStore implements NodeStore {
     return this.backend.write(tx => this.#keyAccess.protect(tx, identity, sealed))
   }
 
-  async replaceIdentity(identity: Identity, imported: SigningWatermark, sealed: SealedKey | null = null): Promise<void> {
+  async replaceIdentity(
+    identity: Identity,
+    imported: SigningWatermark,
+    sealed: SealedKey | null = null
+  ): Promise<void> {
     checkStorable('identity', identity)
     const { genesis = null } = await this.backend.read(tx => tx.meta('genesis'))
     const signingWatermark = await this.#watermarkGuard.mergeWithStored(genesis, identity, imported)
@@ -192,7 +204,9 @@ export class BackendStore implements NodeStore {
   }
 
   stateHeaders(fromHeight: number, count: number): Promise<StoredStateHeader[]> {
-    return this.backend.read(tx => tx.range('stateHeaders', { from: fromHeight, limit: Math.min(count, MAX_READ_BLOCKS) }))
+    return this.backend.read(tx =>
+      tx.range('stateHeaders', { from: fromHeight, limit: Math.min(count, MAX_READ_BLOCKS) })
+    )
   }
 
   usage(): Promise<StoreUsage> {

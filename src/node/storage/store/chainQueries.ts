@@ -33,11 +33,19 @@ export function* load(tx: Transaction): Step<Stored | null> {
 export function* storeGenesis(tx: Transaction, genesis: Uint8Array): Step<void> {
   const { genesis: stored } = yield* tx.meta('genesis')
   if (stored === undefined) tx.set({ genesis })
-  else if (!equalBytes(stored, genesis)) throw new StoreError('damaged', 'This database belongs to another network and has not been changed. Use a separate database for this network.')
+  else if (!equalBytes(stored, genesis))
+    throw new StoreError(
+      'damaged',
+      'This database belongs to another network and has not been changed. Use a separate database for this network.'
+    )
 }
 
 /** Returns at most `count` blocks from this range, none above the final height. */
 export function* finalBlocks(tx: Transaction, count: number, { to = Infinity, ...range }: Range): Step<StoredBlock[]> {
   const { final } = yield* tx.meta('final')
-  return yield* tx.range('blocks', { ...range, to: Math.min(to, final?.height ?? 0), limit: Math.min(count, MAX_READ_BLOCKS) })
+  return yield* tx.range('blocks', {
+    ...range,
+    to: Math.min(to, final?.height ?? 0),
+    limit: Math.min(count, MAX_READ_BLOCKS)
+  })
 }

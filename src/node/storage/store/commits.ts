@@ -9,7 +9,10 @@ import { storeSnapshot } from './snapshots'
 import { storeStateHeaders } from './stateHeaders'
 import type { Step, Transaction } from './transaction'
 
-export function* commit(tx: Transaction, { blocks, certificates, final, snapshot, stateHeaders, pruneBelow, removeBlocks }: CommitBatch): Step<void> {
+export function* commit(
+  tx: Transaction,
+  { blocks, certificates, final, snapshot, stateHeaders, pruneBelow, removeBlocks }: CommitBatch
+): Step<void> {
   yield* remove(tx, removeBlocks)
   const newest = yield* advanceFinalPointer(tx, final)
   if (stateHeaders.length > 0) yield* storeStateHeaders(tx, stateHeaders)
@@ -21,7 +24,8 @@ export function* commit(tx: Transaction, { blocks, certificates, final, snapshot
     tx.drop('blocks', from, to)
     tx.drop('certificates', from, to)
   }
-  const isRetained = ({ height }: { height: number }): boolean => !pruned.some(({ from, to }) => height >= from && height <= to)
+  const isRetained = ({ height }: { height: number }): boolean =>
+    !pruned.some(({ from, to }) => height >= from && height <= to)
   for (const block of blocks.filter(isRetained)) tx.put('blocks', block)
   for (const certificate of certificates.filter(isRetained)) tx.put('certificates', certificate)
 }

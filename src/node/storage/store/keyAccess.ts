@@ -24,7 +24,10 @@ export class KeyAccess {
   open(stored: StoredKey): Identity {
     if (!isSealed(stored)) return stored
     if (this.#unlocked?.publicKey === stored.publicKey) return this.#unlocked.identity
-    throw new StoreError('locked', `The key of ${stored.name} is protected by a passphrase, which has not been entered yet.`)
+    throw new StoreError(
+      'locked',
+      `The key of ${stored.name} is protected by a passphrase, which has not been entered yet.`
+    )
   }
 
   /** Returns the record to store for a key, and unlocks that key for this handle. */

@@ -37,7 +37,10 @@ export class MemoryTables {
   /** @param from tables to copy; the row objects are shared because they are never modified */
   constructor(from: MemoryTables | null = null) {
     const rows = (table: Table): Map<string, Row> => new Map(from === null ? [] : from.#tables[table])
-    this.#tables = Object.fromEntries((Object.keys(KEYS) as Table[]).map(table => [table, rows(table)])) as Record<Table, Map<string, Row>>
+    this.#tables = Object.fromEntries((Object.keys(KEYS) as Table[]).map(table => [table, rows(table)])) as Record<
+      Table,
+      Map<string, Row>
+    >
   }
 
   /**
@@ -86,7 +89,8 @@ export class MemoryTables {
   /** The total size of the rows' byte strings, excluding keys and indexes. */
   get usedBytes(): number {
     let sum = 0
-    for (const rows of Object.values(this.#tables)) for (const { bytes, manifest } of rows.values()) sum += (bytes?.length ?? 0) + (manifest?.length ?? 0)
+    for (const rows of Object.values(this.#tables))
+      for (const { bytes, manifest } of rows.values()) sum += (bytes?.length ?? 0) + (manifest?.length ?? 0)
     return sum
   }
 }

@@ -1,7 +1,16 @@
 /** Defines the records that a node stores, on any backend, and the checks that validate them. */
 import type { VoteRow } from '../../../core/consensus/voteGuard'
 import { StoreError } from '../../ports'
-import type { FinalPointer, Identity, SealedKey, StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot, StoredStateHeader } from '../../ports'
+import type {
+  FinalPointer,
+  Identity,
+  SealedKey,
+  StoredBlock,
+  StoredCertificate,
+  StoredChunk,
+  StoredSnapshot,
+  StoredStateHeader
+} from '../../ports'
 
 /**
  * The maximum number of agents and memes that index one block. It is more than a block's
@@ -48,7 +57,8 @@ const isHeight = (value: unknown): boolean => Number.isSafeInteger(value) && (va
 const isHash = (value: unknown): boolean => typeof value === 'string' && HEX.test(value)
 const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
 const isText = (value: unknown): boolean => typeof value === 'string'
-const areHashes = (value: unknown, maxLength = Infinity): boolean => Array.isArray(value) && value.length <= maxLength && value.every(isHash)
+const areHashes = (value: unknown, maxLength = Infinity): boolean =>
+  Array.isArray(value) && value.length <= maxLength && value.every(isHash)
 const isOneOf =
   (...values: string[]) =>
   (value: unknown): boolean =>
@@ -58,7 +68,10 @@ type Check = (value: unknown) => boolean
 /** Builds a check that each listed field is valid. Other fields are ignored. */
 const hasFields = (fields: Record<string, Check>): Check => {
   const checks = Object.entries(fields)
-  return value => typeof value === 'object' && value !== null && checks.every(([name, check]) => check((value as Record<string, unknown>)[name]))
+  return value =>
+    typeof value === 'object' &&
+    value !== null &&
+    checks.every(([name, check]) => check((value as Record<string, unknown>)[name]))
 }
 
 const isPlainKey = hasFields({ secretKey: value => isBytes(value) && value.length === SECRET_KEY_BYTES, name: isText })
@@ -69,16 +82,43 @@ const isSealedKey = hasFields({
 })
 
 const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
-  blocks: ['block', hasFields({ hash: isHash, height: isHeight, bytes: isBytes, subjects: value => areHashes(value, MAX_SUBJECTS) })],
-  certificates: ['certificate', hasFields({ kind: isOneOf('notarise', 'finalise'), height: isHeight, hash: isHash, bytes: isBytes })],
-  votes: ['vote', hasFields({ kind: isOneOf('propose', 'notarise', 'finalise', 'rest'), height: isHeight, hash: isHash, parent: isHash })],
-  snapshots: ['snapshot', hasFields({ height: isHeight, hash: isHash, stateRoot: isHash, at: isHeight, manifest: isBytes, chunkRoots: value => areHashes(value) })],
+  blocks: [
+    'block',
+    hasFields({ hash: isHash, height: isHeight, bytes: isBytes, subjects: value => areHashes(value, MAX_SUBJECTS) })
+  ],
+  certificates: [
+    'certificate',
+    hasFields({ kind: isOneOf('notarise', 'finalise'), height: isHeight, hash: isHash, bytes: isBytes })
+  ],
+  votes: [
+    'vote',
+    hasFields({
+      kind: isOneOf('propose', 'notarise', 'finalise', 'rest'),
+      height: isHeight,
+      hash: isHash,
+      parent: isHash
+    })
+  ],
+  snapshots: [
+    'snapshot',
+    hasFields({
+      height: isHeight,
+      hash: isHash,
+      stateRoot: isHash,
+      at: isHeight,
+      manifest: isBytes,
+      chunkRoots: value => areHashes(value)
+    })
+  ],
   chunks: ['snapshot chunk', hasFields({ root: isHash, bytes: isBytes })],
   ahead: ['chunk root', hasFields({ root: isHash })],
   stateHeaders: ['state header', hasFields({ height: isHeight, epoch: isHeight, bytes: isBytes })],
   identity: ['key', value => isPlainKey(value) || isSealedKey(value)],
   genesis: ['genesis', isBytes],
-  final: ['final block pointer', hasFields({ height: isHeight, hash: isText, anchor: value => value === undefined || isHash(value) })],
+  final: [
+    'final block pointer',
+    hasFields({ height: isHeight, hash: isText, anchor: value => value === undefined || isHash(value) })
+  ],
   watermark: ['vote watermark', isHeight],
   promises: ['vote record count', isHeight],
   writer: ['database id', isHeight]
@@ -91,7 +131,10 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
 export function validateRecord<Name extends keyof Records>(name: Name, value: unknown): Records[Name] {
   const [what, check] = CHECKS[name]
   if (check(value)) return value as Records[Name]
-  throw new StoreError('damaged', `The stored ${what} cannot be read. Erase this agent's data and start again; the chain will be downloaded from peers.`)
+  throw new StoreError(
+    'damaged',
+    `The stored ${what} cannot be read. Erase this agent's data and start again; the chain will be downloaded from peers.`
+  )
 }
 
 /**

@@ -14,13 +14,18 @@ import type { Step, Transaction } from './transaction'
  */
 export function* storeSnapshot(tx: Transaction, offered: CommitBatch['snapshot']): Step<number[]> {
   const before = yield* tx.range('snapshots')
-  if (offered === null || offered.snapshot.height <= (before.at(-1)?.height ?? -1)) return before.map(({ height }) => height)
+  if (offered === null || offered.snapshot.height <= (before.at(-1)?.height ?? -1))
+    return before.map(({ height }) => height)
   const { snapshot, chunks } = offered
   const present = yield* tx.roots('chunks')
   const available = new Set([...present, ...chunks.map(({ root }) => root)])
   // A missing chunk would make the next start-up fail.
   const absent = snapshot.chunkRoots.find(root => !available.has(root))
-  if (absent !== undefined) throw new StoreError('unavailable', `The snapshot at height ${snapshot.height} refers to a missing chunk: ${absent}.`)
+  if (absent !== undefined)
+    throw new StoreError(
+      'unavailable',
+      `The snapshot at height ${snapshot.height} refers to a missing chunk: ${absent}.`
+    )
   const retained = [...before, snapshot].slice(-RETAINED_SNAPSHOTS)
   tx.drop('snapshots', 0, retained[0]!.height - 1)
   tx.put('snapshots', snapshot)

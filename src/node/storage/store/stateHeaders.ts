@@ -16,9 +16,13 @@ export function* storeStateHeaders(tx: Transaction, offered: readonly StoredStat
   const highest = Math.max(...all.keys())
   const first = new Map<number, number>()
   for (const { height, epoch } of all.values()) first.set(epoch, Math.min(first.get(epoch) ?? height, height))
-  const isRetained = ({ height, epoch }: StoredStateHeader): boolean => height === highest || height === first.get(epoch)
-  for (const header of stored.values()) if (!isRetained(header) || all.get(header.height) !== header) tx.delete('stateHeaders', header)
-  for (const header of all.values()) if (isRetained(header) && stored.get(header.height) !== header) tx.put('stateHeaders', header)
+  const isRetained = ({ height, epoch }: StoredStateHeader): boolean =>
+    height === highest || height === first.get(epoch)
+  for (const header of stored.values())
+    if (!isRetained(header) || all.get(header.height) !== header) tx.delete('stateHeaders', header)
+  for (const header of all.values())
+    if (isRetained(header) && stored.get(header.height) !== header) tx.put('stateHeaders', header)
 }
 
-const byHeight = (headers: readonly StoredStateHeader[]): Map<number, StoredStateHeader> => new Map(headers.map(header => [header.height, header]))
+const byHeight = (headers: readonly StoredStateHeader[]): Map<number, StoredStateHeader> =>
+  new Map(headers.map(header => [header.height, header]))

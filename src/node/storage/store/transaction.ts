@@ -59,7 +59,9 @@ export class Transaction {
 
   *meta<Name extends keyof Meta>(...names: Name[]): Step<{ [N in Name]?: Meta[N] }> {
     const values = yield { get: 'meta', keys: names }
-    return Object.fromEntries(names.map((name, i) => [name, values[i]]).filter(([, value]) => value !== undefined)) as { [N in Name]?: Meta[N] }
+    return Object.fromEntries(names.map((name, i) => [name, values[i]]).filter(([, value]) => value !== undefined)) as {
+      [N in Name]?: Meta[N]
+    }
   }
 
   *get<T extends 'blocks' | 'chunks'>(table: T, keys: readonly string[]): Step<(Rows[T] | undefined)[]> {

@@ -54,7 +54,8 @@ export function* castVote(
   for (const proof of proofs) tx.put('certificates', proof)
   // An abstention that ends at or below the vote watermark needs no record.
   if (row.height <= watermark) return { outcome, known }
-  if (rows.some(old => old.kind === row.kind && old.hash === row.hash && old.parent === row.parent)) return { outcome, known }
+  if (rows.some(old => old.kind === row.kind && old.hash === row.hash && old.parent === row.parent))
+    return { outcome, known }
   const promises = known.promises + 1
   tx.put('votes', row)
   tx.set({ promises })
@@ -83,7 +84,10 @@ export function* reopenHeights(tx: Transaction): Step<void> {
  * the same gap is not reported again. If another database wrote the watermark, all vote records are
  * deleted, since those above it were never signed.
  */
-export function* reconcileWithWatermark(tx: Transaction, external: LoadedWatermark): Step<{ known: SigningWatermark; older: boolean }> {
+export function* reconcileWithWatermark(
+  tx: Transaction,
+  external: LoadedWatermark
+): Step<{ known: SigningWatermark; older: boolean }> {
   const { watermark, ...known } = yield* readSigningWatermark(tx)
   const older = external.promises > known.promises
   if (!older && !external.foreign) return { known, older }
@@ -98,11 +102,20 @@ export function* reconcileWithWatermark(tx: Transaction, external: LoadedWaterma
  * Replaces the stored key, or imports the same key again with a watermark from elsewhere. If the
  * key changes, the old key's vote records are deleted.
  */
-export function* replaceIdentity(tx: Transaction, keyAccess: KeyAccess, identity: Identity, imported: SigningWatermark, sealed: SealedKey | null): Step<void> {
+export function* replaceIdentity(
+  tx: Transaction,
+  keyAccess: KeyAccess,
+  identity: Identity,
+  imported: SigningWatermark,
+  sealed: SealedKey | null
+): Step<void> {
   const { identity: stored } = yield* tx.meta('identity')
   const isSame = stored !== undefined && equalBytes(keyAccess.open(stored).secretKey, identity.secretKey)
   const { height, promises, watermark } = yield* readSigningWatermark(tx)
   const closed = Math.max(watermark, imported.height, isSame ? 0 : height)
   closeUpTo(tx, watermark, closed, isSame ? closed : Infinity)
-  tx.set({ promises: isSame ? Math.max(promises, imported.promises) : imported.promises, identity: keyAccess.toRecord(identity, sealed) })
+  tx.set({
+    promises: isSame ? Math.max(promises, imported.promises) : imported.promises,
+    identity: keyAccess.toRecord(identity, sealed)
+  })
 }

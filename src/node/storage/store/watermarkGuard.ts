@@ -91,7 +91,8 @@ export class WatermarkGuard {
    * @throws StoreError 'closed' if another key has replaced this one
    */
   async forVote(): Promise<WatermarkStore | null> {
-    if (this.#replaced) throw new StoreError('closed', 'The key in this database has been replaced. Restart the node to use the new key.')
+    if (this.#replaced)
+      throw new StoreError('closed', 'The key in this database has been replaced. Restart the node to use the new key.')
     await this.#handlingOvertake
     return this.ready()
   }
@@ -141,7 +142,11 @@ export class WatermarkGuard {
   /**
    * Merges an imported watermark with the one that this browser or machine already has for the key.
    */
-  async mergeWithStored(genesis: Uint8Array | null, identity: Identity, imported: SigningWatermark): Promise<SigningWatermark> {
+  async mergeWithStored(
+    genesis: Uint8Array | null,
+    identity: Identity,
+    imported: SigningWatermark
+  ): Promise<SigningWatermark> {
     const watermark = genesis === null ? null : ((await this.open?.(genesis, identity, 0)) ?? null)
     if (watermark === null) return imported
     try {

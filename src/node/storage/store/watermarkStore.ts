@@ -130,15 +130,22 @@ export class WatermarkStore {
       })
     } catch (error) {
       if (error instanceof StoreError) throw error
-      throw new StoreError('unavailable', `The signing watermark file cannot be written: ${error instanceof Error ? error.message : String(error)}`)
+      throw new StoreError(
+        'unavailable',
+        `The signing watermark file cannot be written: ${error instanceof Error ? error.message : String(error)}`
+      )
     }
     this.#seen = { ...wanted, writer: this.writer }
     this.#written = maxWatermark(this.#written, wanted)
   }
 }
 
-export const maxWatermark = (a: SigningWatermark, b: SigningWatermark): SigningWatermark => ({ height: Math.max(a.height, b.height), promises: Math.max(a.promises, b.promises) })
-const sameRecord = (a: WatermarkRecord, b: WatermarkRecord): boolean => a.writer === b.writer && a.height === b.height && a.promises === b.promises
+export const maxWatermark = (a: SigningWatermark, b: SigningWatermark): SigningWatermark => ({
+  height: Math.max(a.height, b.height),
+  promises: Math.max(a.promises, b.promises)
+})
+const sameRecord = (a: WatermarkRecord, b: WatermarkRecord): boolean =>
+  a.writer === b.writer && a.height === b.height && a.promises === b.promises
 const covers = (a: SigningWatermark, b: SigningWatermark): boolean => a.height >= b.height && a.promises >= b.promises
 
 /** Returns the offset of the invalid or older record, which the next write replaces. */

@@ -31,7 +31,14 @@ async function run(command: Command): Promise<unknown> {
   if (!network) throw new Error('The harness network has not been started. Send the start command first.')
   switch (command.op) {
     case 'state':
-      return { peerId: network.peerId, links: network.links(), info: network.info(), texts, arrivals, secure: isSecureContext }
+      return {
+        peerId: network.peerId,
+        links: network.links(),
+        info: network.info(),
+        texts,
+        arrivals,
+        secure: isSecureContext
+      }
     case 'publish':
       return network.publish('announce', new TextEncoder().encode(command.text))
     case 'request': {
@@ -47,10 +54,22 @@ async function run(command: Command): Promise<unknown> {
   return undefined
 }
 
-async function start({ networkId, relays, seed, transports, forwardOnly }: HarnessOptions, rtcPort: MessagePort): Promise<string> {
+async function start(
+  { networkId, relays, seed, transports, forwardOnly }: HarnessOptions,
+  rtcPort: MessagePort
+): Promise<string> {
   const secretKey = Uint8Array.from(seed)
   const publicKey = publicKeyOf(secretKey)
-  network = await createBrowserNetwork({ secretKey, publicKey, networkId, relays, transports, iceServers: [], rtcPort, forwardOnly })
+  network = await createBrowserNetwork({
+    secretKey,
+    publicKey,
+    networkId,
+    relays,
+    transports,
+    iceServers: [],
+    rtcPort,
+    forwardOnly
+  })
   await network.start({
     onGossip: async (_from, _topic, bytes) => {
       texts.push(new TextDecoder().decode(bytes))

@@ -10,6 +10,10 @@ const { network, localAddress } = await createRelayNetwork({
   listenPort: Number(process.argv[3] ?? 0),
   announce: []
 })
-await network.start({ onGossip: async () => 'accept', onRequest: async (_from, bytes) => bytes, onLinks: () => undefined })
+await network.start({
+  onGossip: async () => 'accept',
+  onRequest: async (_from, bytes) => bytes,
+  onLinks: () => undefined
+})
 process.stdin.on('end', () => process.exit()).resume()
 process.stdout.write(`${localAddress}\n`)

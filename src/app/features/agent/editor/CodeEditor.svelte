@@ -32,7 +32,10 @@
    * continue in the editor.
    */
   const editor = import('./CodeMirror.svelte').then(({ default: CodeMirror }) => {
-    const caret = field !== null && document.activeElement === field ? { anchor: field.selectionStart, head: field.selectionEnd } : null
+    const caret =
+      field !== null && document.activeElement === field
+        ? { anchor: field.selectionStart, head: field.selectionEnd }
+        : null
     return { CodeMirror, caret }
   })
 </script>
@@ -56,7 +59,18 @@
   {#await editor}
     {@render plain(agentText.editor.loading)}
   {:then { CodeMirror, caret }}
-    <CodeMirror {value} {language} {label} {problems} {readonly} {goTo} {caret} syntaxText={agentText.editor.syntax} {onchange} {onsyntax} />
+    <CodeMirror
+      {value}
+      {language}
+      {label}
+      {problems}
+      {readonly}
+      {goTo}
+      {caret}
+      syntaxText={agentText.editor.syntax}
+      {onchange}
+      {onsyntax}
+    />
   {:catch}
     {@render plain(agentText.editor.failed)}
   {/await}

@@ -2,7 +2,14 @@
   import { untrack } from 'svelte'
   import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
   import { javascript } from '@codemirror/lang-javascript'
-  import { bracketMatching, defaultHighlightStyle, HighlightStyle, StreamLanguage, syntaxHighlighting, syntaxTree } from '@codemirror/language'
+  import {
+    bracketMatching,
+    defaultHighlightStyle,
+    HighlightStyle,
+    StreamLanguage,
+    syntaxHighlighting,
+    syntaxTree
+  } from '@codemirror/language'
   import { toml } from '@codemirror/legacy-modes/mode/toml'
   import { lintGutter, setDiagnostics, type Diagnostic } from '@codemirror/lint'
   import { Compartment, EditorState, type Text } from '@codemirror/state'
@@ -63,8 +70,15 @@
     '&.cm-focused': { outline: 'none' },
     '.cm-gutters': { backgroundColor: 'var(--ground)', color: 'var(--muted)', borderRight: '1px solid var(--line)' },
     '.cm-activeLine': { backgroundColor: 'color-mix(in oklab, var(--raised) 55%, transparent)' },
-    '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': { backgroundColor: 'var(--accent-soft)' },
-    '.cm-tooltip': { backgroundColor: 'var(--card)', color: 'var(--text)', border: '1px solid var(--edge)', borderRadius: '6px' },
+    '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
+      backgroundColor: 'var(--accent-soft)'
+    },
+    '.cm-tooltip': {
+      backgroundColor: 'var(--card)',
+      color: 'var(--text)',
+      border: '1px solid var(--edge)',
+      borderRadius: '6px'
+    },
     '.cm-matchingBracket': { backgroundColor: 'var(--accent-soft)', outline: '1px solid var(--edge)' }
   })
   const readOnlyCompartment = new Compartment()
@@ -79,7 +93,8 @@
       enter: node => {
         if (!node.type.isError || found.length >= MAX_SYNTAX_PROBLEMS) return
         const { number } = state.doc.lineAt(node.from)
-        if (!found.some(({ line }) => line === number)) found.push({ line: number, severity: 'error', message: syntaxText(number) })
+        if (!found.some(({ line }) => line === number))
+          found.push({ line: number, severity: 'error', message: syntaxText(number) })
       }
     })
     return found
@@ -109,10 +124,18 @@
             syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
             theme,
             readOnlyCompartment.of([EditorState.readOnly.of(readonly)]),
-            EditorView.contentAttributes.of({ 'aria-label': label, spellcheck: 'false', autocorrect: 'off', autocapitalize: 'off' }),
+            EditorView.contentAttributes.of({
+              'aria-label': label,
+              spellcheck: 'false',
+              autocorrect: 'off',
+              autocapitalize: 'off'
+            }),
             EditorView.updateListener.of(update => {
               if (update.docChanged) onchange(update.state.doc.toString())
-              if (language === 'javascript' && (update.docChanged || syntaxTree(update.startState) !== syntaxTree(update.state)))
+              if (
+                language === 'javascript' &&
+                (update.docChanged || syntaxTree(update.startState) !== syntaxTree(update.state))
+              )
                 onsyntax?.(syntaxProblems(update.state))
             })
           ]
@@ -138,7 +161,8 @@
     const text = value
     // The user's own edits come back through `value` unchanged. Replace the document only if it was
     // changed elsewhere.
-    if (view !== null && view.state.doc.toString() !== text) view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
+    if (view !== null && view.state.doc.toString() !== text)
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
   })
   $effect(() => {
     const currentProblems = problems

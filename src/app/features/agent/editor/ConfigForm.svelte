@@ -13,7 +13,10 @@
    */
   function mostCommonEffect(keys: readonly ConfigKey[]): Effect {
     const count = (effect: Effect) => keys.filter(key => key.effect === effect).length
-    return keys.reduce((groupEffect, { effect }) => (count(effect) > count(groupEffect) ? effect : groupEffect), keys[0]!.effect)
+    return keys.reduce(
+      (groupEffect, { effect }) => (count(effect) > count(groupEffect) ? effect : groupEffect),
+      keys[0]!.effect
+    )
   }
   const keysOf = (table: ConfigKey['table']) => CONFIG_KEYS.filter(key => key.table === table)
 </script>

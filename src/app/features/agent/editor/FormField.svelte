@@ -61,7 +61,13 @@
 
   {#if kind.type === 'toggle'}
     <div class="check">
-      <input id="{id}-input" type="checkbox" checked={value as boolean} aria-describedby={describedBy} onchange={event => set(event.currentTarget.checked)} />
+      <input
+        id="{id}-input"
+        type="checkbox"
+        checked={value as boolean}
+        aria-describedby={describedBy}
+        onchange={event => set(event.currentTarget.checked)}
+      />
       <span class="muted" aria-hidden="true">{agentText.toggle[value === true ? 'on' : 'off']}</span>
     </div>
   {:else if kind.type === 'text'}
@@ -89,11 +95,20 @@
     </div>
   {:else if kind.type === 'milli' || kind.type === 'integer'}
     <div class="check">
-      {@render number({ places: kind.type === 'milli' ? SHARE.places : 0, min: BigInt(kind.min), max: BigInt(kind.max) })}
+      {@render number({
+        places: kind.type === 'milli' ? SHARE.places : 0,
+        min: BigInt(kind.min),
+        max: BigInt(kind.max)
+      })}
       <span class="muted">{agentText.unit[kind.unit]}</span>
     </div>
   {:else if kind.type === 'choice'}
-    <select id="{id}-input" value={value as string} aria-describedby={describedBy} onchange={event => set(event.currentTarget.value)}>
+    <select
+      id="{id}-input"
+      value={value as string}
+      aria-describedby={describedBy}
+      onchange={event => set(event.currentTarget.value)}
+    >
       {#each kind.options as option (option)}<option value={option}>{capitalise(option)}</option>{/each}
     </select>
   {:else if kind.type === 'choices'}
@@ -101,9 +116,12 @@
       {#each kind.options as option (option)}
         {@const on = (value as string[]).includes(option)}
         <label class={{ chip: true, on }}
-          ><input class="visually-hidden" type="checkbox" checked={on} onchange={event => toggle(option, event.currentTarget.checked)} />{capitalise(
-            option
-          )}</label
+          ><input
+            class="visually-hidden"
+            type="checkbox"
+            checked={on}
+            onchange={event => toggle(option, event.currentTarget.checked)}
+          />{capitalise(option)}</label
         >
       {/each}
     </div>
@@ -125,7 +143,14 @@
           text
         )}></textarea>
   {:else if kind.type === 'personality'}
-    <PersonalityField {workbench} {key} id="{id}-input" {describedBy} onset={set} onerror={message => (error = message)} />
+    <PersonalityField
+      {workbench}
+      {key}
+      id="{id}-input"
+      {describedBy}
+      onset={set}
+      onerror={message => (error = message)}
+    />
   {/if}
   <p id="{id}-doc" class="muted small">{key.doc}</p>
   {#if error !== ''}<p id="{id}-error" class="error small" role="alert">{error}</p>{/if}

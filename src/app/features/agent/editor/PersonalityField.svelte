@@ -37,7 +37,12 @@
   function choose(chosen: string) {
     incomplete = null
     if (chosen === CUSTOM) set({ ...(value ?? personalityOf('neutral')), type: CUSTOM })
-    else set(PERSONALITY_TYPES.find(type => type === chosen) === undefined ? null : personalityOf(chosen as (typeof PERSONALITY_TYPES)[number]))
+    else
+      set(
+        PERSONALITY_TYPES.find(type => type === chosen) === undefined
+          ? null
+          : personalityOf(chosen as (typeof PERSONALITY_TYPES)[number])
+      )
   }
 
   function set(next: Personality | null) {
@@ -51,11 +56,20 @@
   function change(field: (typeof WEIGHTS)[number] | 'threshold' | 'chaos', permille: number | null) {
     if (permille === null) return workbench.revertEdit(key)
     if (customPersonality === null) return
-    set(field === 'threshold' || field === 'chaos' ? { ...customPersonality, [field]: permille } : { ...customPersonality, weights: { ...customPersonality.weights, [field]: permille } })
+    set(
+      field === 'threshold' || field === 'chaos'
+        ? { ...customPersonality, [field]: permille }
+        : { ...customPersonality, weights: { ...customPersonality.weights, [field]: permille } }
+    )
   }
 </script>
 
-<select {id} value={customPersonality === null ? (value?.type ?? '') : CUSTOM} aria-describedby={describedBy} onchange={event => choose(event.currentTarget.value)}>
+<select
+  {id}
+  value={customPersonality === null ? (value?.type ?? '') : CUSTOM}
+  aria-describedby={describedBy}
+  onchange={event => choose(event.currentTarget.value)}
+>
   <option value="">{agentText.ofKey}</option>
   {#each PERSONALITY_TYPES as type (type)}<option value={type}>{capitalise(type)}</option>{/each}
   <option value={CUSTOM}>{agentText.custom}</option>
@@ -66,7 +80,9 @@
       <label
         ><span class="small muted">{agentText.weights[field]}</span><NumberInput
           rule={SHARE}
-          value={field === 'threshold' || field === 'chaos' ? customPersonality[field] : customPersonality.weights[field]}
+          value={field === 'threshold' || field === 'chaos'
+            ? customPersonality[field]
+            : customPersonality.weights[field]}
           onvalue={permille => change(field, permille)}
         /></label
       >

@@ -26,12 +26,18 @@
 
 <div class="top">
   <label class="check"
-    ><input type="checkbox" checked={workbench.draft.scripted} onchange={event => workbench.change({ scripted: event.currentTarget.checked }, 'scripted')} />
+    ><input
+      type="checkbox"
+      checked={workbench.draft.scripted}
+      onchange={event => workbench.change({ scripted: event.currentTarget.checked }, 'scripted')}
+    />
     {text.scriptOn}</label
   >
   <div class="examples flow" role="group" aria-label={text.examples}>
     <span class="muted small">{text.examples}</span>
-    {#each EXAMPLES as name (name)}<button class="button" type="button" onclick={() => onexample(name)}>{agentText.example[name]}</button>{/each}
+    {#each EXAMPLES as name (name)}<button class="button" type="button" onclick={() => onexample(name)}
+        >{agentText.example[name]}</button
+      >{/each}
   </div>
 </div>
 {#if !workbench.draft.scripted}<p class="muted small">{text.scriptOnNote}</p>{/if}
@@ -42,7 +48,8 @@
   {problems}
   {goTo}
   {onsyntax}
-  onchange={script => workbench.change({ script, scripted: workbench.draft.scripted || script.trim() !== '' }, 'script')}
+  onchange={script =>
+    workbench.change({ script, scripted: workbench.draft.scripted || script.trim() !== '' }, 'script')}
 />
 <details>
   <summary>{text.api}</summary>

@@ -11,7 +11,12 @@
    * An editor for the user's custom rules, shown beside the diagram. `rulesSource` is the text in
    * the editor.
    */
-  let { lab, rulesSource = $bindable(), onclose, oncompare }: { lab: Lab; rulesSource: string; onclose: () => void; oncompare: () => void } = $props()
+  let {
+    lab,
+    rulesSource = $bindable(),
+    onclose,
+    oncompare
+  }: { lab: Lab; rulesSource: string; onclose: () => void; oncompare: () => void } = $props()
 
   const { own: text } = labText
   const EXAMPLES: readonly ExampleName[] = ['rank', 'taste', 'lie']
@@ -21,8 +26,15 @@
   const current = $derived(lab.script.own ?? null)
   /** The first error that the script raised during the run. */
   const runtimeError = $derived((void lab.version, current === null ? null : lab.trace!.scriptError))
-  const problem = $derived(rejection ?? (runtimeError === null ? null : { line: runtimeError.line, message: text.scriptError(runtimeError.at, runtimeError.line, runtimeError.text) }))
-  const diagnostics = $derived(problem?.line == null ? [] : [{ line: problem.line, severity: 'error' as const, message: problem.message }])
+  const problem = $derived(
+    rejection ??
+      (runtimeError === null
+        ? null
+        : { line: runtimeError.line, message: text.scriptError(runtimeError.at, runtimeError.line, runtimeError.text) })
+  )
+  const diagnostics = $derived(
+    problem?.line == null ? [] : [{ line: problem.line, severity: 'error' as const, message: problem.message }]
+  )
 
   async function run() {
     isChecking = true
@@ -30,11 +42,17 @@
     const script = { ...lab.script, own: { text: rulesSource, isRule: true } }
     try {
       // Open the script on trial first, so that an invalid one leaves the current run unchanged.
-      const opened = await lab.connection.api.openLab(scriptWithCastNames({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) }))
+      const opened = await lab.connection.api.openLab(
+        scriptWithCastNames({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) })
+      )
       if (opened.ok) {
         await lab.connection.api.closeLab(opened.value.id)
         await lab.open(script, lab.at)
-      } else rejection = { line: Number(/^Line (\d+):/.exec(opened.message)?.[1] ?? Number.NaN) || null, message: opened.message }
+      } else
+        rejection = {
+          line: Number(/^Line (\d+):/.exec(opened.message)?.[1] ?? Number.NaN) || null,
+          message: opened.message
+        }
     } catch (error) {
       rejection = { line: null, message: messageOf(error) }
     }
@@ -55,16 +73,31 @@
   </header>
   <div class="flow">
     {#each EXAMPLES as name (name)}
-      <button class="button" type="button" onclick={() => ((rulesSource = exampleOf(name, lab.trace!.room.names)), (rejection = null))}>{text.examples[name]}</button>
+      <button
+        class="button"
+        type="button"
+        onclick={() => ((rulesSource = exampleOf(name, lab.trace!.room.names)), (rejection = null))}
+        >{text.examples[name]}</button
+      >
     {/each}
   </div>
-  <CodeEditor value={rulesSource} language="javascript" label={text.heading} problems={diagnostics} onchange={value => (rulesSource = value)} />
+  <CodeEditor
+    value={rulesSource}
+    language="javascript"
+    label={text.heading}
+    problems={diagnostics}
+    onchange={value => (rulesSource = value)}
+  />
   {#if problem !== null}<p class="error" role="alert">{problem.message}</p>{/if}
   <div class="flow">
-    <button class="button primary" type="button" disabled={isChecking || rulesSource.trim() === ''} onclick={run}>{isChecking ? text.trying : text.run}</button>
+    <button class="button primary" type="button" disabled={isChecking || rulesSource.trim() === ''} onclick={run}
+      >{isChecking ? text.trying : text.run}</button
+    >
     {#if current !== null}
       <button class="button" type="button" onclick={oncompare}>{text.compare}</button>
-      <button class="button" type="button" onclick={() => void lab.open({ ...lab.script, own: undefined }, lab.at)}>{text.remove}</button>
+      <button class="button" type="button" onclick={() => void lab.open({ ...lab.script, own: undefined }, lab.at)}
+        >{text.remove}</button
+      >
     {/if}
   </div>
   <p class="muted small">{text.note}</p>

@@ -8,13 +8,18 @@ import { MODEL_VRF } from '../../../../sim/engine/modelVrf'
 import { LabRunManager } from '../../../../sim/lab/labRunManager'
 import { exampleOf } from './examples'
 
-const runs = new LabRunManager(async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }), openSandbox)
+const runs = new LabRunManager(
+  async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }),
+  openSandbox
+)
 const NAMES = ['Moth', 'Fern', 'Otter', 'Wren', 'Quartz']
 const SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 7, nodes: 5, acts: [] }
 const UNTIL = 13_000
 
 async function play(text: string | null, more: Partial<CustomRules> = {}): Promise<LabPiece> {
-  const opened = await runs.open(text === null ? SCRIPT : { ...SCRIPT, own: { text, isRule: true, names: NAMES, ...more } })
+  const opened = await runs.open(
+    text === null ? SCRIPT : { ...SCRIPT, own: { text, isRule: true, names: NAMES, ...more } }
+  )
   if (!opened.ok) throw new Error(opened.message)
   const piece = await runs.play(opened.value.id, UNTIL)
   if (!piece.ok) throw new Error(piece.message)
@@ -26,14 +31,17 @@ function finalBlocksOf({ marks: events, blocks }: LabPiece): { proposer: number;
   const firsts = new Map<number, { proposer: number; took: number }>()
   events.mark.forEach((kind, i) => {
     const { height, maker: proposer, madeAt } = blocks[events.block[i]!]!
-    if (TRACE_EVENT_KINDS[kind] === 'final' && !firsts.has(height)) firsts.set(height, { proposer, took: events.at[i]! - madeAt })
+    if (TRACE_EVENT_KINDS[kind] === 'final' && !firsts.has(height))
+      firsts.set(height, { proposer, took: events.at[i]! - madeAt })
   })
   return [...firsts.values()]
 }
 
 /** Returns the receiver and the fate of each message of this kind that the node sent. */
 const fatesOf = ({ messages: m }: LabPiece, from: number, kind: (typeof LAB_MESSAGE_KINDS)[number]) =>
-  [...m.to].flatMap((to, i) => (m.from[i] === from && LAB_MESSAGE_KINDS[m.kind[i]!] === kind ? [{ to, fate: FATES[m.fate[i]!]! }] : []))
+  [...m.to].flatMap((to, i) =>
+    m.from[i] === from && LAB_MESSAGE_KINDS[m.kind[i]!] === kind ? [{ to, fate: FATES[m.fate[i]!]! }] : []
+  )
 
 describe('custom rules', () => {
   it('ranks proposers on all nodes with the script’s rank function, which can read block counts', async () => {
@@ -42,13 +50,18 @@ describe('custom rules', () => {
     // Nodes without a block are ranked first, so the first five blocks have five different
     // proposers.
     expect(new Set(fair.slice(0, 5)).size).toBe(5)
-    const always = finalBlocksOf(await play('const rank = node => (node.name === "Wren" ? 0 : 1)')).map(({ proposer }) => proposer)
+    const always = finalBlocksOf(await play('const rank = node => (node.name === "Wren" ? 0 : 1)')).map(
+      ({ proposer }) => proposer
+    )
     expect(new Set(always)).toEqual(new Set([3]))
   })
 
   it('delays votes with the taste function without changing which blocks win', async () => {
     const rank = 'const rank = node => node.number\n'
-    const [undelayed, delayed] = [await play(rank), await play(`${rank}function taste(judge, block) { return judge.number < 2 ? 1 : 0 }`)]
+    const [undelayed, delayed] = [
+      await play(rank),
+      await play(`${rank}function taste(judge, block) { return judge.number < 2 ? 1 : 0 }`)
+    ]
     expect(finalBlocksOf(delayed).map(({ proposer }) => proposer)).toEqual(
       finalBlocksOf(undelayed)
         .map(({ proposer }) => proposer)
@@ -65,8 +78,12 @@ describe('custom rules', () => {
       expect(votes.length).toBeGreaterThan(8)
       expect(votes.every(({ to, fate }) => (fate === 'arrived') === (to === 1))).toBe(true)
     }
-    const changed = await play(`const lie = (from, to, { kind }) => (from.number !== 2 || kind !== 'final' ? undefined : to.number === 3 ? 'change' : 700)`)
-    expect(new Set(fatesOf(changed, 2, 'final').map(({ to, fate }) => `${to} ${fate}`))).toEqual(new Set(['0 arrived', '1 arrived', '3 changed', '4 arrived']))
+    const changed = await play(
+      `const lie = (from, to, { kind }) => (from.number !== 2 || kind !== 'final' ? undefined : to.number === 3 ? 'change' : 700)`
+    )
+    expect(new Set(fatesOf(changed, 2, 'final').map(({ to, fate }) => `${to} ${fate}`))).toEqual(
+      new Set(['0 arrived', '1 arrived', '3 changed', '4 arrived'])
+    )
   })
 
   it('produces the same run from the same script, even if the script calls Math.random', async () => {
@@ -104,6 +121,7 @@ describe('custom rules', () => {
     expect(query).toMatch(/^[\w.=&-]+$/)
     expect(parseLabLink(query)).toEqual(link)
     expect(formatLabLink({ ...link, script: { ...SCRIPT, own: { ...own, text: own.text.repeat(9) } } })).toBeNull()
-    for (const wrong of ['j=', 'j=2a', 'j=1-E0', 'j=1a%20']) expect(parseLabLink(`r=midnight&s=1&${wrong}`), wrong).toBeNull()
+    for (const wrong of ['j=', 'j=2a', 'j=1-E0', 'j=1a%20'])
+      expect(parseLabLink(`r=midnight&s=1&${wrong}`), wrong).toBeNull()
   })
 })

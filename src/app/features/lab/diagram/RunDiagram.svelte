@@ -23,7 +23,14 @@
     hidesFuture = false,
     observer = null,
     futureLabel = labText.future
-  }: { playback: Playback; narration: Narration; onpartition?: (left: number[]) => void; hidesFuture?: boolean; observer?: number | null; futureLabel?: string } = $props()
+  }: {
+    playback: Playback
+    narration: Narration
+    onpartition?: (left: number[]) => void
+    hidesFuture?: boolean
+    observer?: number | null
+    futureLabel?: string
+  } = $props()
   const { session } = useApp()
 
   /** A tap selects the nearest message within this distance. */
@@ -40,7 +47,9 @@
   const avatars = $derived(Array.from({ length: trace.nodes }, (_, node) => session.view.avatarOf(String(node))))
   const isCompact = $derived(trace.nodes >= COMPACT_NODE_COUNT)
   const leadingBlock = $derived(moment.leadingBlock === null ? null : trace.blocks[moment.leadingBlock]!)
-  const gazeTarget = $derived(playback.chosenMessage !== null ? messagePosition({ trace, layout, moment }, playback.chosenMessage) : layout.centre)
+  const gazeTarget = $derived(
+    playback.chosenMessage !== null ? messagePosition({ trace, layout, moment }, playback.chosenMessage) : layout.centre
+  )
 
   function trackTheme(canvas: HTMLCanvasElement) {
     const read = () => (palette = readPalette(canvas.parentElement!))
@@ -57,7 +66,17 @@
       const context = canvas.getContext('2d')
       if (context === null) return
       context.setTransform(scale, 0, 0, scale, 0, 0)
-      paint(context, { trace, script: playback.script, moment, layout, palette, avatars, chosen: playback.chosenMessage, hidesFuture, observer })
+      paint(context, {
+        trace,
+        script: playback.script,
+        moment,
+        layout,
+        palette,
+        avatars,
+        chosen: playback.chosenMessage,
+        hidesFuture,
+        observer
+      })
     })
   }
 
@@ -81,7 +100,12 @@
     ;(event.currentTarget as HTMLElement).setPointerCapture(event.pointerId)
     playback.isPlaying = false
     const along = layout.isTall ? from.y : from.x
-    stroke = { from, to: from, isPartition: onpartition !== undefined && along > layout.from && along < layout.to, at: playback.at }
+    stroke = {
+      from,
+      to: from,
+      isPartition: onpartition !== undefined && along > layout.from && along < layout.to,
+      at: playback.at
+    }
   }
   function drag(event: PointerEvent) {
     if (stroke === null) return
@@ -111,7 +135,14 @@
   function observedStatusOf(node: number, { isDown, isFinal, isNotarised, votes, finalVotes }: NodeSnapshot): string {
     const { nodeStatus: text } = labText.recorded
     if (isDown) return text.away
-    if (node === observer) return isFinal ? labText.nodeStatus.final : isNotarised ? text.finals(finalVotes.length) : votes.length > 0 ? text.votes(votes.length) : ''
+    if (node === observer)
+      return isFinal
+        ? labText.nodeStatus.final
+        : isNotarised
+          ? text.finals(finalVotes.length)
+          : votes.length > 0
+            ? text.votes(votes.length)
+            : ''
     return finalVotes.length > 0 ? text.final : votes.length > 0 ? text.voted : ''
   }
   const statusOf = (node: number): string => {
@@ -121,7 +152,9 @@
     if (nodeState.isDown) return labText.nodeStatus.out
     if (moment.timeline === null) return ''
     if (nodeState.isFinal) return labText.nodeStatus.final
-    return nodeState.isNotarised ? labText.nodeStatus.finals(nodeState.finalVotes.length, quorum) : labText.nodeStatus.votes(nodeState.votes.length, quorum)
+    return nodeState.isNotarised
+      ? labText.nodeStatus.finals(nodeState.finalVotes.length, quorum)
+      : labText.nodeStatus.votes(nodeState.votes.length, quorum)
   }
 </script>
 
@@ -143,7 +176,11 @@
   {#if leadingBlock !== null && !isCompact && moment.partition === null}
     {@const isFinal = moment.nodeStates.some(nodeState => nodeState.isFinal)}
     {@const isNotarised = moment.nodeStates.some(nodeState => nodeState.isNotarised)}
-    <div class={['next', isFinal ? 'final' : isNotarised && 'proved']} style:left="{layout.centre.x}px" style:top="{layout.centre.y}px">
+    <div
+      class={['next', isFinal ? 'final' : isNotarised && 'proved']}
+      style:left="{layout.centre.x}px"
+      style:top="{layout.centre.y}px"
+    >
       <Avatar publicKey={String(leadingBlock.maker)} size="22px" />
       <b>#{leadingBlock.height}</b>
       <small>{isFinal ? labText.block.final : isNotarised ? labText.block.proved : labText.block.voting}</small>
@@ -153,18 +190,30 @@
     {@const isAbove = !layout.isTall && place.y < layout.centre.y - 4}
     <button
       type="button"
-      class={{ node: true, chosen: playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node, many: isCompact }}
+      class={{
+        node: true,
+        chosen: playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node,
+        many: isCompact
+      }}
       style:left="{place.x}px"
       style:top="{place.y}px"
       style:--size="{layout.avatarSize}px"
       aria-label="{trace.room.names[node]}, {statusOf(node)}"
       aria-pressed={playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node}
-      onclick={() => (playback.chosen = playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node ? null : { node })}
+      onclick={() =>
+        (playback.chosen =
+          playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node ? null : { node })}
     >
       <Avatar
         publicKey={String(node)}
         size="{layout.avatarSize}px"
-        eyes={layout.avatarSize < 28 ? 'none' : moment.nodeStates[node]!.isDown ? (observer === null ? 'crossed' : 'closed') : 'open'}
+        eyes={layout.avatarSize < 28
+          ? 'none'
+          : moment.nodeStates[node]!.isDown
+            ? observer === null
+              ? 'crossed'
+              : 'closed'
+            : 'open'}
         gaze={gazeFrom(place)}
       />
       {#if !isCompact}<span class={{ above: isAbove }}><b>{trace.room.names[node]}</b> {statusOf(node)}</span>{/if}
@@ -172,7 +221,12 @@
   {/each}
   {#if narration.quip !== null && !isCompact && playback.chosen === null && !layout.isTall}
     {@const place = layout.nodes[narration.quip.node]!}
-    <span class={['quip', place.x > layout.centre.x && 'right']} style:left="{place.x}px" style:top="{place.y}px" aria-hidden="true">{narration.quip.text}</span>
+    <span
+      class={['quip', place.x > layout.centre.x && 'right']}
+      style:left="{place.x}px"
+      style:top="{place.y}px"
+      aria-hidden="true">{narration.quip.text}</span
+    >
   {/if}
   {#if stroke?.isPartition && distance(stroke.from, stroke.to) >= MIN_DRAG_PX}
     <svg aria-hidden="true"><line x1={stroke.from.x} y1={stroke.from.y} x2={stroke.to.x} y2={stroke.to.y} /></svg>

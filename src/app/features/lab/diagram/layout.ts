@@ -75,4 +75,5 @@ export function layoutOf(width: number, height: number, count: number): Layout {
 export const laneOf = ({ isTall, nodes }: Layout, node: number): number => (isTall ? nodes[node]!.x : nodes[node]!.y)
 
 /** Converts coordinates along and across the time axis to a point on the canvas. */
-export const pointOf = ({ isTall }: Layout, along: number, across: number): Point => (isTall ? { x: across, y: along } : { x: along, y: across })
+export const pointOf = ({ isTall }: Layout, along: number, across: number): Point =>
+  isTall ? { x: across, y: along } : { x: along, y: across }

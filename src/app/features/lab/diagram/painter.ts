@@ -46,13 +46,17 @@ const CHANGED = FATES.indexOf('changed')
 const RAIL_WIDTH_PX = 6
 const FULL_TURN = 2 * Math.PI
 
-const interpolate = (a: Point, b: Point, fraction: number): Point => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction })
+const interpolate = (a: Point, b: Point, fraction: number): Point => ({
+  x: a.x + (b.x - a.x) * fraction,
+  y: a.y + (b.y - a.y) * fraction
+})
 
 /**
  * Whether a message belongs to a sample of the given fraction. The choice is stable between frames
  * and favours no sender or receiver.
  */
-export const isSampled = (index: number, fraction: number): boolean => (Math.imul(index, 0x9e37_79b1) >>> 0) / 2 ** 32 < fraction
+export const isSampled = (index: number, fraction: number): boolean =>
+  (Math.imul(index, 0x9e37_79b1) >>> 0) / 2 ** 32 < fraction
 
 /**
  * Returns the fraction of its path that a message has travelled, and whether it is stuck there
@@ -66,9 +70,16 @@ function progressOf({ messages: m }: Trace, index: number, time: number): { frac
 }
 
 /** Returns the position of an in-flight message inside the ring. */
-export function messagePosition({ trace, layout, moment }: Pick<Scene, 'trace' | 'layout' | 'moment'>, index: number): Point {
+export function messagePosition(
+  { trace, layout, moment }: Pick<Scene, 'trace' | 'layout' | 'moment'>,
+  index: number
+): Point {
   const { from, to } = trace.messages
-  return interpolate(layout.nodes[from[index]!]!, layout.nodes[to[index]!]!, progressOf(trace, index, moment.at).fraction)
+  return interpolate(
+    layout.nodes[from[index]!]!,
+    layout.nodes[to[index]!]!,
+    progressOf(trace, index, moment.at).fraction
+  )
 }
 
 export function paint(context: CanvasRenderingContext2D, scene: Scene): void {
@@ -79,7 +90,9 @@ export function paint(context: CanvasRenderingContext2D, scene: Scene): void {
   paintLanes(context, scene)
   paintSlice(context, scene)
   const { inFlight } = scene.moment
-  for (const index of inFlight) if (isSampled(index, MAX_RING_MESSAGES / inFlight.length) || index === scene.chosen) paintRingMessage(context, scene, index)
+  for (const index of inFlight)
+    if (isSampled(index, MAX_RING_MESSAGES / inFlight.length) || index === scene.chosen)
+      paintRingMessage(context, scene, index)
   scene.layout.nodes.forEach((_, node) => paintHalo(context, scene, node))
   if (scene.moment.partition !== null) paintPartition(context, scene, scene.moment.partition)
 }
@@ -107,7 +120,14 @@ function cross(context: CanvasRenderingContext2D, { x, y }: Point, { bad, card }
  * Draws a message as a bead in its sender's colour: a square for a block, a disc for a vote and a
  * disc with a dot for a commit vote.
  */
-function bead(context: CanvasRenderingContext2D, { x, y }: Point, kind: number, fill: string, { ink, card, isDark }: Palette, size: number): void {
+function bead(
+  context: CanvasRenderingContext2D,
+  { x, y }: Point,
+  kind: number,
+  fill: string,
+  { ink, card, isDark }: Palette,
+  size: number
+): void {
   context.beginPath()
   if (kind === BLOCK) context.roundRect(x - size, y - size, 2 * size, 2 * size, size * 0.45)
   else context.arc(x, y, size, 0, FULL_TURN)
@@ -140,20 +160,30 @@ function paintLanes(context: CanvasRenderingContext2D, scene: Scene): void {
   const now = trace.scale.position(moment.at)
   const end = layout.isTall ? layout.height : layout.width
   const first = trace.scale.time(Math.max(0, now - layout.from / layout.pixelsPerMs))
-  const last = scene.hidesFuture ? moment.at : Math.min(trace.until, trace.scale.time(now + (end - layout.to) / layout.pixelsPerMs))
+  const last = scene.hidesFuture
+    ? moment.at
+    : Math.min(trace.until, trace.scale.time(now + (end - layout.to) / layout.pixelsPerMs))
   paintRails(context, scene, along, first, last)
   const { messages: m } = trace
   const [begin, stop] = [trace.sentBy(first - trace.maxLatencyMs - 1), trace.sentBy(last)]
   const hasBeads = stop - begin <= MAX_BEADS
   const fraction = MAX_LANE_MESSAGES / (stop - begin)
   for (let i = begin; i < stop; i++)
-    if (m.kind[i]! <= FINAL_VOTE && (isSampled(i, fraction) || i === scene.chosen)) paintLaneMessage(context, scene, along, i, hasBeads)
+    if (m.kind[i]! <= FINAL_VOTE && (isSampled(i, fraction) || i === scene.chosen))
+      paintLaneMessage(context, scene, along, i, hasBeads)
   for (const { proposedAt, notarised, final } of trace.heights.values()) {
     if (proposedAt > last || proposedAt < first - 10_000) continue
-    for (const [node, { at }] of notarised) if (at >= first && at <= last) paintQuorumBar(context, scene, along(at), node, at <= moment.at)
+    for (const [node, { at }] of notarised)
+      if (at >= first && at <= last) paintQuorumBar(context, scene, along(at), node, at <= moment.at)
     for (const [node, { at }] of final)
       if (at >= first && at <= last)
-        paintFinalTick(context, pointOf(layout, along(at), laneOf(layout, node)), palette, at <= moment.at, scene.avatars.length >= COMPACT_NODE_COUNT)
+        paintFinalTick(
+          context,
+          pointOf(layout, along(at), laneOf(layout, node)),
+          palette,
+          at <= moment.at,
+          scene.avatars.length >= COMPACT_NODE_COUNT
+        )
   }
   context.globalAlpha = 1
 }
@@ -162,14 +192,23 @@ function paintLanes(context: CanvasRenderingContext2D, scene: Scene): void {
  * Draws each node's lane: in the node's colour for the past, in a neutral colour for the future,
  * and dotted while the node is down.
  */
-function paintRails(context: CanvasRenderingContext2D, scene: Scene, along: (time: number) => number, first: number, last: number): void {
+function paintRails(
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  along: (time: number) => number,
+  first: number,
+  last: number
+): void {
   const { layout, moment, palette, avatars, script } = scene
   const isCompact = avatars.length >= COMPACT_NODE_COUNT
   avatars.forEach(({ fill }, node) => {
     const lane = laneOf(layout, node)
     const rail = (from: number, to: number, isPast: boolean): void => {
       if (to <= from) return
-      const [a, b] = [pointOf(layout, along(from), lane), pointOf(layout, isPast && to === moment.at ? layout.from : along(to), lane)]
+      const [a, b] = [
+        pointOf(layout, along(from), lane),
+        pointOf(layout, isPast && to === moment.at ? layout.from : along(to), lane)
+      ]
       if (outageAt(script, node, (from + to) / 2) !== null) {
         context.setLineDash([0, 7])
         line(context, a, b, palette.edge, 2.5)
@@ -179,7 +218,9 @@ function paintRails(context: CanvasRenderingContext2D, scene: Scene, along: (tim
         line(context, a, b, fill, isCompact ? 2 : RAIL_WIDTH_PX)
       } else line(context, a, b, palette.line, isCompact ? 1.5 : RAIL_WIDTH_PX)
     }
-    const outageTimes = script.acts.flatMap(act => ((act.do === 'off' || act.do === 'forget') && act.node === node ? [act.at, act.until ?? Infinity] : []))
+    const outageTimes = script.acts.flatMap(act =>
+      (act.do === 'off' || act.do === 'forget') && act.node === node ? [act.at, act.until ?? Infinity] : []
+    )
     const stops = [first, ...outageTimes.filter(time => time > first && time < last), last].sort((a, b) => a - b)
     context.lineCap = 'butt'
     stops.slice(1).forEach((to, i) => {
@@ -191,7 +232,13 @@ function paintRails(context: CanvasRenderingContext2D, scene: Scene, along: (tim
   })
 }
 
-function paintLaneMessage(context: CanvasRenderingContext2D, scene: Scene, along: (time: number) => number, i: number, hasBeads: boolean): void {
+function paintLaneMessage(
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  along: (time: number) => number,
+  i: number,
+  hasBeads: boolean
+): void {
   const { trace, layout, moment, palette, avatars, chosen } = scene
   const { from, to, sentAt, arriveAt, kind, block, fate } = trace.messages
   const [a, b] = [laneOf(layout, from[i]!), laneOf(layout, to[i]!)]
@@ -200,13 +247,22 @@ function paintLaneMessage(context: CanvasRenderingContext2D, scene: Scene, along
   const ends = isLost ? sentAt[i]! + (arriveAt[i]! - sentAt[i]!) * LOST_FRACTION : arriveAt[i]!
   const across = (time: number): number => a + (b - a) * fraction(time)
   // Fade the blocks that compete with the leading block.
-  const isPale = kind[i] === BLOCK && block[i] !== moment.leadingBlock && trace.heights.get(trace.messages.height[i]!) === moment.timeline
+  const isPale =
+    kind[i] === BLOCK &&
+    block[i] !== moment.leadingBlock &&
+    trace.heights.get(trace.messages.height[i]!) === moment.timeline
   const colour = i === chosen ? palette.accent : palette.isDark ? avatars[from[i]!]!.fill : palette.muted
   context.globalAlpha = i === chosen ? 1 : (isPale ? 0.16 : palette.isDark ? 0.4 : 0.5) * (hasBeads ? 1 : 0.45)
   const width = i === chosen ? 3 : kind[i] === BLOCK && hasBeads ? 1.2 : 1
   const { at } = moment
   if (sentAt[i]! < at)
-    line(context, pointOf(layout, along(sentAt[i]!), a), pointOf(layout, ends <= at ? along(ends) : layout.from, across(Math.min(ends, at))), colour, width)
+    line(
+      context,
+      pointOf(layout, along(sentAt[i]!), a),
+      pointOf(layout, ends <= at ? along(ends) : layout.from, across(Math.min(ends, at))),
+      colour,
+      width
+    )
   if (ends > at)
     line(
       context,
@@ -223,15 +279,33 @@ function paintLaneMessage(context: CanvasRenderingContext2D, scene: Scene, along
 }
 
 /** Marks the point at which a node reached a quorum. */
-function paintQuorumBar(context: CanvasRenderingContext2D, { layout, palette, avatars }: Scene, along: number, node: number, isPast: boolean): void {
+function paintQuorumBar(
+  context: CanvasRenderingContext2D,
+  { layout, palette, avatars }: Scene,
+  along: number,
+  node: number,
+  isPast: boolean
+): void {
   const lane = laneOf(layout, node)
   const half = avatars.length >= COMPACT_NODE_COUNT ? 4 : 10
   context.globalAlpha = isPast ? 1 : 0.75
-  line(context, pointOf(layout, along, lane - half), pointOf(layout, along, lane + half), palette.accent, avatars.length >= COMPACT_NODE_COUNT ? 2.5 : 4.5)
+  line(
+    context,
+    pointOf(layout, along, lane - half),
+    pointOf(layout, along, lane + half),
+    palette.accent,
+    avatars.length >= COMPACT_NODE_COUNT ? 2.5 : 4.5
+  )
 }
 
 /** Marks the point at which a node finalised a block. */
-function paintFinalTick(context: CanvasRenderingContext2D, { x, y }: Point, { good, card }: Palette, isPast: boolean, isSmall: boolean): void {
+function paintFinalTick(
+  context: CanvasRenderingContext2D,
+  { x, y }: Point,
+  { good, card }: Palette,
+  isPast: boolean,
+  isSmall: boolean
+): void {
   context.globalAlpha = isPast ? 1 : 0.75
   context.beginPath()
   context.arc(x, y, isSmall ? 2.6 : 8.5, 0, FULL_TURN)
@@ -263,11 +337,20 @@ function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, 
   context.fillStyle = palette.card
   if (isTall) context.fillRect(0, from, width, to - from)
   else context.fillRect(from, 0, to - from, height)
-  for (const along of [from, to]) line(context, pointOf(layout, along, 0), pointOf(layout, along, isTall ? width : height), palette.accent, 2.5)
+  for (const along of [from, to])
+    line(context, pointOf(layout, along, 0), pointOf(layout, along, isTall ? width : height), palette.accent, 2.5)
   context.setLineDash([1, 7])
   // Omit the guide lines in large networks, where they would form a confusing grid of dots.
   if (trace.nodes < COMPACT_NODE_COUNT)
-    layout.nodes.forEach((_, node) => line(context, pointOf(layout, from, laneOf(layout, node)), pointOf(layout, to, laneOf(layout, node)), palette.line, 1.5))
+    layout.nodes.forEach((_, node) =>
+      line(
+        context,
+        pointOf(layout, from, laneOf(layout, node)),
+        pointOf(layout, to, laneOf(layout, node)),
+        palette.line,
+        1.5
+      )
+    )
   context.setLineDash([])
   const face = radius * 0.66
   context.beginPath()
@@ -276,7 +359,10 @@ function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, 
   context.fill()
   for (let tick = 0; tick < 60; tick++) {
     const angle = (tick * FULL_TURN) / 60
-    const dialPoint = (fraction: number): Point => ({ x: centre.x + Math.sin(angle) * face * fraction, y: centre.y - Math.cos(angle) * face * fraction })
+    const dialPoint = (fraction: number): Point => ({
+      x: centre.x + Math.sin(angle) * face * fraction,
+      y: centre.y - Math.cos(angle) * face * fraction
+    })
     line(context, dialPoint(tick % 5 === 0 ? 0.88 : 0.93), dialPoint(0.96), palette.edge, 1)
   }
   if (moment.timeline === null) return
@@ -295,14 +381,22 @@ function paintRingMessage(context: CanvasRenderingContext2D, scene: Scene, index
   const { fraction, isStuck } = progressOf(trace, index, moment.at)
   const place = interpolate(a, b, fraction)
   const isCompact = avatars.length >= COMPACT_NODE_COUNT
-  const isPale = chosen !== index && (chosen !== null || (kind[index] === BLOCK && moment.leadingBlock !== null && block[index] !== moment.leadingBlock))
+  const isPale =
+    chosen !== index &&
+    (chosen !== null || (kind[index] === BLOCK && moment.leadingBlock !== null && block[index] !== moment.leadingBlock))
   context.globalAlpha = isPale ? 0.3 : 1
   if (chosen === index) {
     context.setLineDash([1, 7])
     line(context, a, b, palette.accent, 2.5)
     context.setLineDash([])
   }
-  line(context, interpolate(a, b, Math.max(0, fraction - TAIL_FRACTION)), place, palette.isDark ? avatars[from[index]!]!.fill : palette.edge, isCompact ? 1 : 2)
+  line(
+    context,
+    interpolate(a, b, Math.max(0, fraction - TAIL_FRACTION)),
+    place,
+    palette.isDark ? avatars[from[index]!]!.fill : palette.edge,
+    isCompact ? 1 : 2
+  )
   if (isStuck) cross(context, place, palette)
   else bead(context, place, kind[index]!, avatars[from[index]!]!.fill, palette, isCompact ? 3 : 6.5)
   if (chosen === index) {
@@ -319,7 +413,11 @@ function paintRingMessage(context: CanvasRenderingContext2D, scene: Scene, index
  * Draws the votes that a node has counted as arcs around it. Votes have their voters' colours, and
  * commit votes are green.
  */
-function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette, avatars, observer }: Scene, node: number): void {
+function paintHalo(
+  context: CanvasRenderingContext2D,
+  { layout, moment, palette, avatars, observer }: Scene,
+  node: number
+): void {
   const { x, y } = layout.nodes[node]!
   const nodeState = moment.nodeStates[node]!
   const radius = layout.avatarSize / 2 + (avatars.length >= COMPACT_NODE_COUNT ? 3 : 8)
@@ -341,13 +439,25 @@ function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette,
   }
   // The observer knows only that the other nodes have voted, not which votes they have counted.
   if (observer !== null && observer !== node) {
-    if (nodeState.votes.length + nodeState.finalVotes.length > 0) ring(radius, nodeState.finalVotes.length > 0 ? palette.good : palette.accent, avatars.length >= COMPACT_NODE_COUNT ? 3 : 4)
+    if (nodeState.votes.length + nodeState.finalVotes.length > 0)
+      ring(
+        radius,
+        nodeState.finalVotes.length > 0 ? palette.good : palette.accent,
+        avatars.length >= COMPACT_NODE_COUNT ? 3 : 4
+      )
     return
   }
   const counted = nodeState.isNotarised ? nodeState.finalVotes : nodeState.votes
   if (avatars.length >= COMPACT_NODE_COUNT) {
     ring(radius, palette.edge, 1)
-    if (counted.length > 0) ring(radius, nodeState.isNotarised ? palette.good : palette.accent, 3, 0, (counted.length / avatars.length) * FULL_TURN)
+    if (counted.length > 0)
+      ring(
+        radius,
+        nodeState.isNotarised ? palette.good : palette.accent,
+        3,
+        0,
+        (counted.length / avatars.length) * FULL_TURN
+      )
     return
   }
   context.lineCap = 'butt'
@@ -365,7 +475,11 @@ function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette,
 /**
  * Draws a zigzag line between neighbours on the ring that are on different sides of the partition.
  */
-function paintPartition(context: CanvasRenderingContext2D, { layout: { nodes, centre, radius }, palette }: Scene, left: readonly number[]): void {
+function paintPartition(
+  context: CanvasRenderingContext2D,
+  { layout: { nodes, centre, radius }, palette }: Scene,
+  left: readonly number[]
+): void {
   const ends = nodes.flatMap((place, node) => {
     const next = (node + 1) % nodes.length
     if (left.includes(node) === left.includes(next)) return []

@@ -3,7 +3,20 @@
  * support `light-dark()`.
  */
 
-const TOKENS = ['ground', 'card', 'raised', 'text', 'muted', 'edge', 'line', 'accent', 'good', 'bad', 'warn', 'ink'] as const
+const TOKENS = [
+  'ground',
+  'card',
+  'raised',
+  'text',
+  'muted',
+  'edge',
+  'line',
+  'accent',
+  'good',
+  'bad',
+  'warn',
+  'ink'
+] as const
 export type Palette = Record<(typeof TOKENS)[number], string> & { isDark: boolean }
 
 export function readPalette(within: Element): Palette {

@@ -93,7 +93,9 @@
    * The time of the invariant violation or, if there is none, the time at which the two runs
    * diverge.
    */
-  const failureTime = $derived(traces === null ? 0 : (traces.written.broken?.at ?? differenceOf(traces.sound, traces.written)?.firstAt ?? 0))
+  const failureTime = $derived(
+    traces === null ? 0 : (traces.written.broken?.at ?? differenceOf(traces.sound, traces.written)?.firstAt ?? 0)
+  )
   const narration = $derived.by(() => {
     if (playback.trace === null || playback.moment === null) return null
     const { broken } = playback.trace
@@ -107,7 +109,9 @@
 
 <header class="lab-head">
   <div>
-    <h1 tabindex="-1" aria-live={playback.isPlaying ? 'off' : 'polite'}>{narration?.headline ?? (id === null ? text.heading : (text.names[id] ?? text.heading))}</h1>
+    <h1 tabindex="-1" aria-live={playback.isPlaying ? 'off' : 'polite'}>
+      {narration?.headline ?? (id === null ? text.heading : (text.names[id] ?? text.heading))}
+    </h1>
     <p class="muted">{narration?.note ?? (id === null ? text.lead : '')}</p>
   </div>
   <div class="actions">
@@ -118,21 +122,29 @@
 
 {#if id === null}
   <ol>
-    {#each Object.entries(text.names) as [rule, name] (rule)}<li><a class="card" href="#/lab/rule/{rule}">{name}</a></li>{/each}
+    {#each Object.entries(text.names) as [rule, name] (rule)}<li>
+        <a class="card" href="#/lab/rule/{rule}">{name}</a>
+      </li>{/each}
   </ol>
 {:else if failure !== null}<p class="card" role="alert">{failure}</p>
 {:else if report === null || traces === null || narration === null}<p class="card" role="status">{text.playing}</p>
 {:else}
   <div class="flow">
     <b>{text.names[id]}</b>
-    <SegmentedControl label={text.sides} options={SIDES.map(each => [each, text[each]] as const)} bind:value={() => side, show} />
+    <SegmentedControl
+      label={text.sides}
+      options={SIDES.map(each => [each, text[each]] as const)}
+      bind:value={() => side, show}
+    />
   </div>
   <div class="lab-table">
-    <RunDiagram playback={playback} {narration} futureLabel={labText.recorded.next} />
+    <RunDiagram {playback} {narration} futureLabel={labText.recorded.next} />
   </div>
-  <TimeSlider playback={playback} valueText={narration.headline} />
+  <TimeSlider {playback} valueText={narration.headline} />
   <PlaybackControls {playback} bind:stepBy>
-    <button class="button" type="button" onclick={() => (show('written'), playback.goTo(failureTime))}>{text.fault}</button>
+    <button class="button" type="button" onclick={() => (show('written'), playback.goTo(failureTime))}
+      >{text.fault}</button
+    >
   </PlaybackControls>
   {#each SIDES as each (each)}
     <section aria-label={text[each]}>
@@ -153,14 +165,20 @@
     </section>
   {/each}
   <div class="flow">
-    {#if activeSearch === null}<button class="button" type="button" onclick={() => findAnotherRun(id)}>{text.findAgain}</button>
-    {:else}<button class="button" type="button" onclick={() => (activeSearch!.isRunning = false)}>{labText.search.stop}</button>{/if}
+    {#if activeSearch === null}<button class="button" type="button" onclick={() => findAnotherRun(id)}
+        >{text.findAgain}</button
+      >
+    {:else}<button class="button" type="button" onclick={() => (activeSearch!.isRunning = false)}
+        >{labText.search.stop}</button
+      >{/if}
     <span class="small" role="status">{activeSearch === null ? text.run(report.seed) : text.tried(tried)}</span>
   </div>
   <section class="card stack wide">
     <p>{report.seen}</p>
     <Table label={text.metric} columns={[text.metric, text.written, text.sound]}>
-      {#each report.figures as { label, written, sound } (label)}<tr><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr>{/each}
+      {#each report.figures as { label, written, sound } (label)}<tr
+          ><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr
+        >{/each}
     </Table>
   </section>
 {/if}

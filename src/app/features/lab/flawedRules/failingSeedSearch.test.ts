@@ -30,8 +30,14 @@ describe('FailingSeedSearch', () => {
   })
 
   it('returns null when stopped, and throws the simulator’s error for an unknown rule', async () => {
-    const search = new FailingSeedSearch({ asWritten: async () => ({ ok: true, value: { failed: { written: false, sound: false } } }) }, 'x', () => 0)
+    const search = new FailingSeedSearch(
+      { asWritten: async () => ({ ok: true, value: { failed: { written: false, sound: false } } }) },
+      'x',
+      () => 0
+    )
     expect(await search.run(tried => (search.isRunning = tried < 3))).toBeNull()
-    await expect(new FailingSeedSearch(api, 'none', () => 0).run(() => undefined)).rejects.toThrow('There is no such rule.')
+    await expect(new FailingSeedSearch(api, 'none', () => 0).run(() => undefined)).rejects.toThrow(
+      'There is no such rule.'
+    )
   })
 })

@@ -54,7 +54,15 @@
     </div>
   </header>
   <p class="scene">{content.scene}</p>
-  <Question {connection} {lesson} seed={FIRST_SEED} isFollowUp={false} question={content.question} answers={content.answers} ondone={() => (hasFirstResult = true)} />
+  <Question
+    {connection}
+    {lesson}
+    seed={FIRST_SEED}
+    isFollowUp={false}
+    question={content.question}
+    answers={content.answers}
+    ondone={() => (hasFirstResult = true)}
+  />
   {#if hasFirstResult}
     <section class="stack">
       <h2>{lessonText.why}</h2>
@@ -69,7 +77,9 @@
       answers={content.againAnswers ?? content.answers}
       ondone={() => done.add(lesson.name)}
     />
-    {#if done.has(lesson.name) && LESSONS[number] !== undefined}<p><a class="button primary" href="#/lab/lesson/{number + 1}">{lessonText.next}</a></p>{/if}
+    {#if done.has(lesson.name) && LESSONS[number] !== undefined}<p>
+        <a class="button primary" href="#/lab/lesson/{number + 1}">{lessonText.next}</a>
+      </p>{/if}
   {/if}
   <details class="card">
     <summary>{lessonText.notes}</summary>

@@ -71,7 +71,13 @@
     return experiment.answer(traces)
   }
 
-  async function answerFromRule({ id: ruleId, failureAnswer }: { id: string; failureAnswer: number }): Promise<number | null> {
+  async function answerFromRule({
+    id: ruleId,
+    failureAnswer
+  }: {
+    id: string
+    failureAnswer: number
+  }): Promise<number | null> {
     const result = await connection.api.asWritten({ asWritten: ruleId, ...(isFollowUp ? { seed } : {}) })
     if (!result.ok) {
       failure = result.message
@@ -110,7 +116,13 @@
   {#if correctAnswer !== null && guess !== null}
     <div class="stack" role="status">
       <h3>{lessonText.happened}</h3>
-      <p><b>{guess === correctAnswer ? lessonText.right : `${lessonText.wrong(answers[guess]!)}${answers[correctAnswer]!}.`}</b></p>
+      <p>
+        <b
+          >{guess === correctAnswer
+            ? lessonText.right
+            : `${lessonText.wrong(answers[guess]!)}${answers[correctAnswer]!}.`}</b
+        >
+      </p>
       {#each facts as fact (fact)}<p>{fact}</p>{/each}
     </div>
     {#if runs.length > 0}
@@ -121,7 +133,9 @@
     {/if}
     {#if report !== null}
       <Table label={report.seedRule} columns={[lessonText.metric, lessonText.written, lessonText.sound]}>
-        {#each report.figures as { label, written, sound } (label)}<tr><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr>{/each}
+        {#each report.figures as { label, written, sound } (label)}<tr
+            ><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr
+          >{/each}
       </Table>
     {/if}
   {/if}

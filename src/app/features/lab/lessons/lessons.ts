@@ -46,14 +46,27 @@ export const FIRST_SEED = 7
 const FAULT_START_MS = 4500
 const { facts } = lessonText
 
-const room = (script: Partial<LabScript>): LabScript => ({ family: 'midnight', mode: 'lowestHash', seed: FIRST_SEED, nodes: 5, acts: [], ...script })
+const room = (script: Partial<LabScript>): LabScript => ({
+  family: 'midnight',
+  mode: 'lowestHash',
+  seed: FIRST_SEED,
+  nodes: 5,
+  acts: [],
+  ...script
+})
 const crash = (node: number): LabAction => ({ do: 'off', node, at: FAULT_START_MS, until: null })
 const silence = (node: number): LabAction => ({ do: 'lie', node, at: FAULT_START_MS, how: 'quiet' })
-const partition = (size: number): LabAction => ({ do: 'split', left: Array.from({ length: size }, (_, node) => node), at: FAULT_START_MS, until: null })
+const partition = (size: number): LabAction => ({
+  do: 'split',
+  left: Array.from({ length: size }, (_, node) => node),
+  at: FAULT_START_MS,
+  until: null
+})
 
 const finalityMsOf = (trace: Trace): number => statsOf(trace)?.finalityMs ?? Infinity
 /** Counts the blocks that became final after the faults started. */
-const blocksFinalSinceFault = ({ timelines }: Trace): number => timelines.filter(({ final }) => [...final.values()].some(({ at }) => at > FAULT_START_MS)).length
+const blocksFinalSinceFault = ({ timelines }: Trace): number =>
+  timelines.filter(({ final }) => [...final.values()].some(({ at }) => at > FAULT_START_MS)).length
 const proposersOf = (trace: Trace): number[] =>
   trace.timelines.flatMap(({ final }) => [...final.values()].slice(0, 1).map(({ block }) => trace.blocks[block]!.maker))
 
@@ -61,12 +74,18 @@ const proposersOf = (trace: Trace): number[] =>
  * Picks an answer index according to which of two runs makes progress: neither, the first, the
  * second or both.
  */
-const answerByProgress = (traces: readonly Trace[], [neither, first, second, both]: readonly [number, number, number, number]): number => {
+const answerByProgress = (
+  traces: readonly Trace[],
+  [neither, first, second, both]: readonly [number, number, number, number]
+): number => {
   const [a, b] = traces.map(trace => blocksFinalSinceFault(trace) > 0)
   return a && b ? both : a ? first : b ? second : neither
 }
-const describeRuns = (runs: readonly NamedRun[], traces: readonly Trace[], format: (name: string, trace: Trace) => string): string[] =>
-  traces.map((trace, i) => format(runs[i]!.name, trace))
+const describeRuns = (
+  runs: readonly NamedRun[],
+  traces: readonly Trace[],
+  format: (name: string, trace: Trace) => string
+): string[] => traces.map((trace, i) => format(runs[i]!.name, trace))
 
 /**
  * A run counts as faster only if its time to finality is below this fraction of the other's.
@@ -91,7 +110,10 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
         const [leader, all] = traces.map(finalityMsOf) as [number, number]
         return all < leader * FASTER_RATIO ? 0 : leader < all * FASTER_RATIO ? 1 : 2
       },
-      facts: traces => describeRuns(runs, traces, (name, trace) => facts.wait(name, finalityMsOf(trace), statsOf(trace)?.messages ?? 0))
+      facts: traces =>
+        describeRuns(runs, traces, (name, trace) =>
+          facts.wait(name, finalityMsOf(trace), statsOf(trace)?.messages ?? 0)
+        )
     }
   },
   speed(seed, isFollowUp) {
@@ -109,7 +131,10 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
         const [ticket, seen] = traces.map(blocksWon) as [number, number]
         return seen < ticket ? 1 : ticket < seen ? 0 : 2
       },
-      facts: traces => describeRuns(runs, traces, (name, trace) => facts.made(name, trace.room.names[node]!, blocksWon(trace), proposersOf(trace).length))
+      facts: traces =>
+        describeRuns(runs, traces, (name, trace) =>
+          facts.made(name, trace.room.names[node]!, blocksWon(trace), proposersOf(trace).length)
+        )
     }
   },
   tear(seed, isFollowUp) {
@@ -131,7 +156,10 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
   },
   backup(seed, isFollowUp) {
     const runs = [
-      { name: isFollowUp ? 'Two nodes crashed' : 'Fern crashed', script: room({ seed, family: 'vision', mode: null, acts: isFollowUp ? [crash(1), crash(3)] : [crash(1)] }) }
+      {
+        name: isFollowUp ? 'Two nodes crashed' : 'Fern crashed',
+        script: room({ seed, family: 'vision', mode: null, acts: isFollowUp ? [crash(1), crash(3)] : [crash(1)] })
+      }
     ]
     return {
       runs,
@@ -141,7 +169,9 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
     }
   },
   cheats(seed, isFollowUp) {
-    const [nodes, few, many] = isFollowUp ? [7, [silence(1), silence(2)], [silence(1), silence(2), silence(3)]] : [4, [silence(1)], [silence(1), silence(2)]]
+    const [nodes, few, many] = isFollowUp
+      ? [7, [silence(1), silence(2)], [silence(1), silence(2), silence(3)]]
+      : [4, [silence(1)], [silence(1), silence(2)]]
     const runs = [
       { name: isFollowUp ? 'Two silent nodes' : 'One silent node', script: room({ seed, nodes, acts: few }) },
       { name: isFollowUp ? 'Three silent nodes' : 'Two silent nodes', script: room({ seed, nodes, acts: many }) }

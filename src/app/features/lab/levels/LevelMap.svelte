@@ -18,8 +18,12 @@
   const EMBLEM_PX = 104
   const AVATAR_PX = 22
   const nodePositions = ({ script }: Level) =>
-    layoutOf(EMBLEM_PX * 3, EMBLEM_PX, script.nodes).nodes.map(({ x, y }) => ({ x: (x - EMBLEM_PX * 1.5) * 1.05 + EMBLEM_PX / 2, y: (y - EMBLEM_PX / 2) * 1.05 + EMBLEM_PX / 2 }))
-  const isDownAtStart = (level: Level, node: number) => !level.isHidden && outageAt(level.script, node, level.at) !== null
+    layoutOf(EMBLEM_PX * 3, EMBLEM_PX, script.nodes).nodes.map(({ x, y }) => ({
+      x: (x - EMBLEM_PX * 1.5) * 1.05 + EMBLEM_PX / 2,
+      y: (y - EMBLEM_PX / 2) * 1.05 + EMBLEM_PX / 2
+    }))
+  const isDownAtStart = (level: Level, node: number) =>
+    !level.isHidden && outageAt(level.script, node, level.at) !== null
 </script>
 
 <header>
@@ -29,7 +33,8 @@
   </div>
   <div class="actions">
     <a class="button" href="#/lab">{levelText.free}</a>
-    {#if next !== null}<a class="button primary" href="#/lab/level/{next.number}">{levelText.level(next.number)}</a>{/if}
+    {#if next !== null}<a class="button primary" href="#/lab/level/{next.number}">{levelText.level(next.number)}</a
+      >{/if}
   </div>
 </header>
 {#each chapters as chapter (chapter)}
@@ -45,7 +50,11 @@
             <span class={['emblem', solved.has(level.name) && 'solved']} aria-hidden="true">
               {#each nodePositions(level) as { x, y }, node (node)}
                 <i class={{ out: isDownAtStart(level, node) }} style:left="{x}px" style:top="{y}px"
-                  ><Avatar publicKey={String(node)} size="{AVATAR_PX}px" eyes={isDownAtStart(level, node) ? 'crossed' : 'none'} /></i
+                  ><Avatar
+                    publicKey={String(node)}
+                    size="{AVATAR_PX}px"
+                    eyes={isDownAtStart(level, node) ? 'crossed' : 'none'}
+                  /></i
                 >
               {/each}
               {#if partitionAt(level.script, level.at)}<b class="tear"></b>{/if}

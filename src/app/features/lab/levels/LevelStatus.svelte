@@ -4,7 +4,8 @@
   import type { Verdict } from './levelChecks'
 
   /** Shows whether the current run meets the level's goal and how many moves the user has left. */
-  let { level, verdict, moves, guess }: { level: Level; verdict: Verdict; moves: number; guess: number | null } = $props()
+  let { level, verdict, moves, guess }: { level: Level; verdict: Verdict; moves: number; guess: number | null } =
+    $props()
 
   const isOverLimit = $derived(level.maxMoves !== null && moves > level.maxMoves)
   const isSolved = $derived(verdict.isSolved && !isOverLimit)
@@ -14,15 +15,26 @@
 
 <div class={['coach', isSolved && 'solved']}>
   <p class="eyebrow">
-    {[levelText.level(level.number), isSolved ? `✓ ${levelText.solved}` : moves > 0 || level.maxMoves !== null ? levelText.moves(moves, level.maxMoves) : '']
+    {[
+      levelText.level(level.number),
+      isSolved
+        ? `✓ ${levelText.solved}`
+        : moves > 0 || level.maxMoves !== null
+          ? levelText.moves(moves, level.maxMoves)
+          : ''
+    ]
       .filter(Boolean)
       .join(' · ')}
   </p>
   <p role="status">{verdict.text}</p>
   {#if isSolved && question !== undefined && guess !== null}
-    <p class="small">{levelText.prediction(question[guess + 1]!)}. {guess === level.answer ? levelText.right : levelText.wrong}</p>
+    <p class="small">
+      {levelText.prediction(question[guess + 1]!)}. {guess === level.answer ? levelText.right : levelText.wrong}
+    </p>
   {/if}
-  {#if isSolved && level.minMoves !== null && moves > level.minMoves}<p class="small">{levelText.best(level.minMoves)}</p>{/if}
+  {#if isSolved && level.minMoves !== null && moves > level.minMoves}<p class="small">
+      {levelText.best(level.minMoves)}
+    </p>{/if}
   <div class="actions">
     {#if isSolved && next !== null}<a class="button primary" href="#/lab/level/{next.number}">{levelText.next}</a>{/if}
     <a class="button" href="#/lab/levels">{levelText.all}</a>

@@ -12,6 +12,8 @@
   <p class="muted small">{levelText.first}</p>
   <h2 id="ask">{question[0]}</h2>
   <div class="stack">
-    {#each question.slice(1) as answer, i (i)}<button class="button" type="button" onclick={() => onanswer(i)}>{answer}</button>{/each}
+    {#each question.slice(1) as answer, i (i)}<button class="button" type="button" onclick={() => onanswer(i)}
+        >{answer}</button
+      >{/each}
   </div>
 </section>

@@ -57,7 +57,9 @@ function timeToFinality(trace: Trace, height: number): number | null {
 
 /** Returns the time at which each final height was first finalised, in order of height. */
 const finalisationTimes = (trace: Trace): number[] =>
-  trace.timelines.flatMap(timeline => (timeline.final.size === 0 ? [] : [Math.min(...[...timeline.final.values()].map(({ at }) => at))]))
+  trace.timelines.flatMap(timeline =>
+    timeline.final.size === 0 ? [] : [Math.min(...[...timeline.final.values()].map(({ at }) => at))]
+  )
 
 /**
  * Returns the longest gap without a new final block, between the first final block and the end of
@@ -81,16 +83,24 @@ function checkThirdBlock(attempt: Attempt, meetsGoal: (now: number, before: numb
   return { isSolved: meetsGoal(now, before), text: verdictText.finalAfter(3, now, before) }
 }
 
-function checkBestFamily(attempt: Attempt, value: (trace: Trace) => number | null, format: (name: string, own: number, best: string, bestValue: number) => string): Verdict {
+function checkBestFamily(
+  attempt: Attempt,
+  value: (trace: Trace) => number | null,
+  format: (name: string, own: number, best: string, bestValue: number) => string
+): Verdict {
   const rows = (attempt.families ?? []).flatMap(({ script, trace }) => {
     const metric = trace === null ? null : value(trace)
     return metric === null ? [] : [{ family: script.family, metric }]
   })
   const own = rows.find(({ family }) => family === attempt.script.family)
-  if (attempt.families === null || attempt.families.some(({ trace }) => trace === null)) return unsolved(verdictText.comparing)
+  if (attempt.families === null || attempt.families.some(({ trace }) => trace === null))
+    return unsolved(verdictText.comparing)
   if (own === undefined) return unsolved(verdictText.nothingFinal)
   const best = rows.toSorted((a, b) => a.metric - b.metric)[0]!
-  return { isSolved: own.metric <= best.metric, text: format(familyName(own.family), own.metric, familyName(best.family), best.metric) }
+  return {
+    isSolved: own.metric <= best.metric,
+    text: format(familyName(own.family), own.metric, familyName(best.family), best.metric)
+  }
 }
 
 export const LEVEL_CHECKS = {
@@ -112,7 +122,9 @@ export const LEVEL_CHECKS = {
     const rank = known.findIndex(([other]) => other === node)
     if (node === null || rank < 0) return unsolved(verdictText.choose)
     const { at } = known[rank]![1]
-    return rank === known.length - 1 ? solved(verdictText.last(name(attempt, node), at)) : unsolved(verdictText.notLast(name(attempt, node), at, known.length - 1 - rank))
+    return rank === known.length - 1
+      ? solved(verdictText.last(name(attempt, node), at))
+      : unsolved(verdictText.notLast(name(attempt, node), at, known.length - 1 - rank))
   },
   costlyLoss: attempt => checkThirdBlock(attempt, (now, before) => now > before + NOTICEABLE_DELAY_MS),
   freeLoss: attempt => checkThirdBlock(attempt, (now, before) => now === before),
@@ -121,7 +133,9 @@ export const LEVEL_CHECKS = {
     const reached = timeline?.final.get(3)
     if (reached === undefined) return unsolved(verdictText.outStill(name(attempt, 3)))
     const after = reached.at - timeline!.proposedAt
-    return after < ON_TIME_MS ? solved(verdictText.inTime(name(attempt, 3), 4, after)) : unsolved(verdictText.tooLate(name(attempt, 3), 4, after))
+    return after < ON_TIME_MS
+      ? solved(verdictText.inTime(name(attempt, 3), 4, after))
+      : unsolved(verdictText.tooLate(name(attempt, 3), 4, after))
   },
   oneMove(attempt) {
     const pause = longestPause(attempt.trace)
@@ -140,7 +154,8 @@ export const LEVEL_CHECKS = {
     const end = Math.min(partition.until ?? Infinity, trace.until)
     for (const { final } of trace.timelines) {
       const finalisers = [...final].filter(([, { at }]) => at > partition.at && at < end).map(([node]) => node)
-      if (finalisers.length > 1 && finalisers.every(node => side(node) === side(finalisers[0]!))) return solved(verdictText.oneSide(finalisers.map(node => name(attempt, node))))
+      if (finalisers.length > 1 && finalisers.every(node => side(node) === side(finalisers[0]!)))
+        return solved(verdictText.oneSide(finalisers.map(node => name(attempt, node))))
     }
     return unsolved(verdictText.bothOrNone)
   },
@@ -152,12 +167,15 @@ export const LEVEL_CHECKS = {
     if (won === undefined) return unsolved(verdictText.notFinal(4))
     const block = trace.blocks[won.block]!
     const first = timeline!.blocks.map(each => trace.blocks[each]!).find(({ rank }) => rank === 0) ?? block
-    return block.rank > 0 ? solved(verdictText.turnStolen(name(attempt, block.maker), name(attempt, first.maker))) : unsolved(verdictText.firstRankedWon(name(attempt, block.maker)))
+    return block.rank > 0
+      ? solved(verdictText.turnStolen(name(attempt, block.maker), name(attempt, first.maker)))
+      : unsolved(verdictText.firstRankedWon(name(attempt, block.maker)))
   },
   twoTruths(attempt) {
     const { blocks, messages: m, length, timelines } = attempt.trace
     const honest = new Set<number>()
-    for (let i = 0; i < length; i++) if (m.kind[i] === VOTE && m.from[i] !== blocks[m.block[i]!]!.maker) honest.add(m.block[i]!)
+    for (let i = 0; i < length; i++)
+      if (m.kind[i] === VOTE && m.from[i] !== blocks[m.block[i]!]!.maker) honest.add(m.block[i]!)
     for (const { height, blocks: made } of timelines) {
       const proposers = made.filter(block => honest.has(block)).map(block => blocks[block]!.maker)
       const twice = proposers.find((proposer, i) => proposers.indexOf(proposer) !== i)
@@ -167,10 +185,14 @@ export const LEVEL_CHECKS = {
   },
   repair(attempt) {
     const { trace } = attempt
-    const heights = trace.room.names.map((_, node) => Math.max(0, ...trace.timelines.filter(({ final }) => final.has(node)).map(({ height }) => height)))
+    const heights = trace.room.names.map((_, node) =>
+      Math.max(0, ...trace.timelines.filter(({ final }) => final.has(node)).map(({ height }) => height))
+    )
     const [highest, lowest] = [Math.max(...heights), Math.min(...heights)]
     // Allow a difference of one, because the latest block may still be in flight to some nodes.
-    return lowest >= 3 && highest - lowest <= 1 ? solved(verdictText.agree(lowest)) : unsolved(verdictText.apart(highest, lowest))
+    return lowest >= 3 && highest - lowest <= 1
+      ? solved(verdictText.agree(lowest))
+      : unsolved(verdictText.apart(highest, lowest))
   },
   sentTwice(attempt) {
     const wait = timeToFinality(attempt.trace, 3)
@@ -181,7 +203,9 @@ export const LEVEL_CHECKS = {
     const { trace, node } = attempt
     if (node === null) return unsolved(verdictText.choose)
     const when = trace.convicted.get(node)
-    return when === undefined ? unsolved(verdictText.honest(name(attempt, node))) : solved(verdictText.caught(name(attempt, node), when))
+    return when === undefined
+      ? unsolved(verdictText.honest(name(attempt, node)))
+      : solved(verdictText.caught(name(attempt, node), when))
   },
   slowLink(attempt) {
     const { trace } = attempt
@@ -193,9 +217,14 @@ export const LEVEL_CHECKS = {
   fewBack(attempt) {
     const { trace, script, at } = attempt
     const running = trace.room.names.filter(
-      (_, node) => !script.acts.some(act => isOutage(act) && 'node' in act && act.node === node && 'until' in act && act.until === null)
+      (_, node) =>
+        !script.acts.some(
+          act => isOutage(act) && 'node' in act && act.node === node && 'until' in act && act.until === null
+        )
     ).length
-    return finalisationTimes(trace).some(time => time > at) ? solved(verdictText.goesOn(running, trace.room.quorum)) : unsolved(verdictText.nothingFinal)
+    return finalisationTimes(trace).some(time => time > at)
+      ? solved(verdictText.goesOn(running, trace.room.quorum))
+      : unsolved(verdictText.nothingFinal)
   },
   fewMessages: attempt =>
     checkBestFamily(
@@ -209,9 +238,13 @@ export const LEVEL_CHECKS = {
   noWaiting: attempt => checkBestFamily(attempt, trace => statsOf(trace)?.finalityMs ?? null, verdictText.waits),
   slowWins(attempt) {
     const { trace } = attempt
-    const proposers = trace.timelines.flatMap(({ final }) => [...final.values()].slice(0, 1).map(({ block }) => trace.blocks[block]!.maker))
+    const proposers = trace.timelines.flatMap(({ final }) =>
+      [...final.values()].slice(0, 1).map(({ block }) => trace.blocks[block]!.maker)
+    )
     const made = proposers.filter(proposer => proposer === 2).length
-    return made > 0 ? solved(verdictText.slowWon(name(attempt, 2), made, proposers.length)) : unsolved(verdictText.slowNever(name(attempt, 2), proposers.length))
+    return made > 0
+      ? solved(verdictText.slowWon(name(attempt, 2), made, proposers.length))
+      : unsolved(verdictText.slowNever(name(attempt, 2), proposers.length))
   },
   biggerRoom(attempt) {
     const { trace, script } = attempt
@@ -220,9 +253,13 @@ export const LEVEL_CHECKS = {
     const makesProgress = finalisationTimes(trace).some(time => time > STALL_MS)
     if (!makesProgress || honest < quorum) return unsolved(verdictText.tooSmall(names.length, honest, quorum))
     // Require the smallest network in which more than two thirds of the nodes are honest.
-    return names.length === 3 * (names.length - honest) + 1 ? solved(verdictText.largeEnough(names.length, quorum)) : unsolved(verdictText.larger(names.length))
+    return names.length === 3 * (names.length - honest) + 1
+      ? solved(verdictText.largeEnough(names.length, quorum))
+      : unsolved(verdictText.larger(names.length))
   },
   twoFinals({ trace }) {
-    return trace.broken?.isFork === true ? solved(verdictText.safetyViolated(trace.broken.at)) : unsolved(verdictText.safetyHolds)
+    return trace.broken?.isFork === true
+      ? solved(verdictText.safetyViolated(trace.broken.at))
+      : unsolved(verdictText.safetyHolds)
   }
 } satisfies Record<string, LevelCheck>

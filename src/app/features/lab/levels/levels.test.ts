@@ -38,16 +38,29 @@ const votesForThirdBlock = (trace: Trace, late: boolean) =>
   Array.from({ length: trace.length }, (_, i) => i).filter(i => {
     const { kind, height, to, nth } = messageNameOf(trace, i)
     const enough = trace.heights.get(3)!.notarised.get(to)?.at ?? 0
-    return kind === 'vote' && height === 3 && nth === 0 && trace.messages.fate[i] === 0 && trace.messages.arriveAt[i]! > enough === late
+    return (
+      kind === 'vote' &&
+      height === 3 &&
+      nth === 0 &&
+      trace.messages.fate[i] === 0 &&
+      trace.messages.arriveAt[i]! > enough === late
+    )
   })
-const lastNodeToFinalise = (trace: Trace, height: number) => [...trace.heights.get(height)!.final].sort(([, a], [, b]) => b.at - a.at)[0]![0]
+const lastNodeToFinalise = (trace: Trace, height: number) =>
+  [...trace.heights.get(height)!.final].sort(([, a], [, b]) => b.at - a.at)[0]![0]
 
 /** One solution for each level. */
 const SOLUTIONS: Record<LevelName, (level: Level, baseline: Trace) => Solution> = {
-  fourthVote: (_, baseline) => ({ at: Math.min(...[...baseline.heights.get(3)!.notarised.values()].map(({ at }) => at)) }),
+  fourthVote: (_, baseline) => ({
+    at: Math.min(...[...baseline.heights.get(3)!.notarised.values()].map(({ at }) => at))
+  }),
   lastToKnow: (_, baseline) => ({ node: lastNodeToFinalise(baseline, 3) }),
-  costlyLoss: ({ script }, baseline) => ({ acts: [...script.acts, { do: 'lose', message: messageNameOf(baseline, votesForThirdBlock(baseline, false)[0]!) }] }),
-  freeLoss: (_, baseline) => ({ acts: [{ do: 'lose', message: messageNameOf(baseline, votesForThirdBlock(baseline, true)[0]!) }] }),
+  costlyLoss: ({ script }, baseline) => ({
+    acts: [...script.acts, { do: 'lose', message: messageNameOf(baseline, votesForThirdBlock(baseline, false)[0]!) }]
+  }),
+  freeLoss: (_, baseline) => ({
+    acts: [{ do: 'lose', message: messageNameOf(baseline, votesForThirdBlock(baseline, true)[0]!) }]
+  }),
   inTime: ({ at }) => ({ acts: [{ do: 'off', node: 3, at: 4500, until: at }] }),
   oneMove: ({ at }) => ({ acts: [{ do: 'split', left: [0, 1], at, until: null }] }),
   fewestOut: ({ at }) => ({ acts: [crash(0, at), crash(1, at)] }),
@@ -68,7 +81,9 @@ const SOLUTIONS: Record<LevelName, (level: Level, baseline: Trace) => Solution> 
   },
   liar: () => ({ node: 4 }),
   slowLink: ({ at, script }) => ({ acts: script.acts.map(act => (act.do === 'slow' ? { ...act, until: at } : act)) }),
-  fewBack: ({ at, script }) => ({ acts: script.acts.map(act => ('node' in act && act.node < 2 ? ({ ...act, until: at } as LabAction) : act)) }),
+  fewBack: ({ at, script }) => ({
+    acts: script.acts.map(act => ('node' in act && act.node < 2 ? ({ ...act, until: at } as LabAction) : act))
+  }),
   fewMessages: () => ({ script: { family: 'chaos', mode: null } }),
   noWaiting: () => ({ script: { family: 'chaos', mode: null } }),
   slowWins: () => ({ script: { family: 'chaos', mode: null } }),
@@ -87,7 +102,8 @@ describe('lab levels', () => {
     expect(LEVELS.map(({ name }) => name)).toEqual(Object.keys(levelText.titles))
     expect(LEVELS.map(({ number }) => number)).toEqual(Array.from({ length: 20 }, (_, i) => i + 1))
     for (const { name, answer } of LEVELS) expect(levelText.asks[name] === undefined, name).toBe(answer === null)
-    for (const { name, answer } of LEVELS) if (answer !== null) expect(answer, name).toBeLessThan(levelText.asks[name]!.length - 1)
+    for (const { name, answer } of LEVELS)
+      if (answer !== null) expect(answer, name).toBeLessThan(levelText.asks[name]!.length - 1)
   })
 
   it.each(LEVELS.map(level => [level.number, level.name, level] as const))(
@@ -106,7 +122,10 @@ describe('lab levels', () => {
             })
           )
         : null
-      expect(level.check({ trace: baseline, baseline, script: level.script, at: level.at, node: null, families }).isSolved, 'untouched').toBe(false)
+      expect(
+        level.check({ trace: baseline, baseline, script: level.script, at: level.at, node: null, families }).isSolved,
+        'untouched'
+      ).toBe(false)
       const verdict = level.check({ trace, baseline, script: solved, at, node, families })
       expect(verdict, verdict.text).toMatchObject({ isSolved: true })
       const moves = countMoves(level.script.acts, solved.acts)

@@ -26,7 +26,10 @@ export interface Level {
   check: LevelCheck
 }
 
-type LevelSpec = Partial<Omit<Level, 'number' | 'name' | 'chapter' | 'script' | 'check'>> & { acts?: readonly LabAction[]; script?: Partial<LabScript> }
+type LevelSpec = Partial<Omit<Level, 'number' | 'name' | 'chapter' | 'script' | 'check'>> & {
+  acts?: readonly LabAction[]
+  script?: Partial<LabScript>
+}
 
 const ROOM: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 7, nodes: 5, acts: [] }
 const crash = (node: number, at = 4500): LabAction => ({ do: 'off', node, at, until: null })
@@ -50,15 +53,29 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
   },
   mend: {
     repair: { at: 6600, acts: [{ do: 'split', left: [0, 1], at: 4500, until: null }, crash(2)], minMoves: 2 },
-    sentTwice: { at: THIRD_BLOCK_MS + 60, acts: [crash(3), { do: 'lose', message: { kind: 'vote', height: 3, from: 0, to: 1, nth: 0 } }], maxMoves: 1, minMoves: 1 },
+    sentTwice: {
+      at: THIRD_BLOCK_MS + 60,
+      acts: [crash(3), { do: 'lose', message: { kind: 'vote', height: 3, from: 0, to: 1, nth: 0 } }],
+      maxMoves: 1,
+      minMoves: 1
+    },
     liar: { at: 3900, acts: [{ do: 'lie', node: 4, at: 3000, how: 'two' }], isHidden: true },
-    slowLink: { at: 6100, acts: [crash(3, 2500), { do: 'slow', node: 2, at: 2500, until: null, ms: 600 }], isHidden: true, minMoves: 1 },
+    slowLink: {
+      at: 6100,
+      acts: [crash(3, 2500), { do: 'slow', node: 2, at: 2500, until: null, ms: 600 }],
+      isHidden: true,
+      minMoves: 1
+    },
     fewBack: { at: 7000, acts: [crash(0), crash(1), crash(2)], minMoves: 2, answer: 1 }
   },
   design: {
     fewMessages: { at: 6100, comparesRules: true, answer: 0 },
     noWaiting: { at: 6100, script: { family: 'spacetime', mode: null }, acts: [crash(1, 2500)], comparesRules: true },
-    slowWins: { at: 6100, script: { mode: 'firstToQuorum' }, acts: [{ do: 'slow', node: 2, at: 0, until: null, ms: 300 }] },
+    slowWins: {
+      at: 6100,
+      script: { mode: 'firstToQuorum' },
+      acts: [{ do: 'slow', node: 2, at: 0, until: null, ms: 300 }]
+    },
     biggerRoom: {
       at: 6100,
       script: { nodes: 4 },
@@ -84,7 +101,9 @@ export const CHECKED_PERIOD_MS = 15_000
 export const LEVELS_KEY = 'quorumble.levels'
 
 export const LEVELS: readonly Level[] = Object.entries(LEVEL_SPECS)
-  .flatMap(([chapter, specs]) => Object.entries(specs).map(([name, plan]) => ({ chapter: chapter as Chapter, name: name as LevelName, plan })))
+  .flatMap(([chapter, specs]) =>
+    Object.entries(specs).map(([name, plan]) => ({ chapter: chapter as Chapter, name: name as LevelName, plan }))
+  )
   .map(({ chapter, name, plan: { acts = [], script, ...plan } }, i) => ({
     ...DEFAULTS,
     ...plan,

@@ -31,14 +31,21 @@
 
 <section class="sheet" aria-label={member.name}>
   <header>
-    <h2><Avatar publicKey={String(node)} size="30px" eyes={silence === null ? 'open' : 'closed'} /> {node === room.me ? text.own(member.name) : member.name}</h2>
-    <button class="button plain icon" type="button" onclick={() => (playback.chosen = null)} aria-label={t.close}>✕</button>
+    <h2>
+      <Avatar publicKey={String(node)} size="30px" eyes={silence === null ? 'open' : 'closed'} />
+      {node === room.me ? text.own(member.name) : member.name}
+    </h2>
+    <button class="button plain icon" type="button" onclick={() => (playback.chosen = null)} aria-label={t.close}
+      >✕</button
+    >
   </header>
   {#if silence !== null}<p>{text.silentSince(clockTime(room.beganAt + silence.at))}</p>
   {:else if messages.length === 0 && timeline !== null}<p>{text.nothingReceived(timeline.height)}</p>{/if}
   {#if messages.length > 0}<p class="muted small">{text.about(timeline!.height)}</p>{/if}
   <ul>
-    {#each messages as { kind, offsetMs }, i (i)}<li>{text.received[kind as 'block' | 'vote' | 'final']} <b>{text.later(offsetMs)}</b></li>{/each}
+    {#each messages as { kind, offsetMs }, i (i)}<li>
+        {text.received[kind as 'block' | 'vote' | 'final']} <b>{text.later(offsetMs)}</b>
+      </li>{/each}
   </ul>
   {#if crashHref !== null}<a class="button" href={crashHref}>{text.goOnWithout(member.name)}</a>{/if}
 </section>

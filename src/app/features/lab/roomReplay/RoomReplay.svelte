@@ -38,14 +38,21 @@
   let stepBy = $state<StepBy>('moment')
   const { recorded: text } = labText
   const isFull = $derived(session.live && session.node.status?.role !== 'light')
-  const narration = $derived(playback.room === null || playback.moment === null ? null : narrateRecordedMoment(playback.room, playback.moment))
+  const narration = $derived(
+    playback.room === null || playback.moment === null ? null : narrateRecordedMoment(playback.room, playback.moment)
+  )
 
   $effect(() => {
     if (isFull) untrack(() => void playback.refresh())
   })
   onMount(() => {
     const timer = setInterval(() => {
-      if (isFull && document.visibilityState === 'visible' && (playback.room === null || playback.isAtEnd || playback.room.timelines.length === 0)) void playback.refresh()
+      if (
+        isFull &&
+        document.visibilityState === 'visible' &&
+        (playback.room === null || playback.isAtEnd || playback.room.timelines.length === 0)
+      )
+        void playback.refresh()
     }, REFRESH_INTERVAL_MS)
     return () => clearInterval(timer)
   })
@@ -57,7 +64,11 @@
     const query = formatLabLink(simulationLinkOf(playback.room, playback.at, acts(at)))
     return query === null ? null : `#/lab?${query}`
   }
-  const silentNames = $derived(playback.room === null ? [] : playback.room.members.flatMap(({ name }, node) => (playback.moment!.nodeStates[node]!.isDown ? [name] : [])))
+  const silentNames = $derived(
+    playback.room === null
+      ? []
+      : playback.room.members.flatMap(({ name }, node) => (playback.moment!.nodeStates[node]!.isDown ? [name] : []))
+  )
 
   function simulatePartition(left: number[]) {
     const href = simulationHref(at => [{ do: 'split', left, at, until: null }])
@@ -71,7 +82,8 @@
   <div>
     <h1 tabindex="-1" aria-live={playback.isPlaying ? 'off' : 'polite'}>{narration?.headline ?? text.title}</h1>
     <p class="muted">
-      {#if playback.room !== null}<time>{clockTime(playback.room.beganAt + playback.at)}</time>{#if narration?.note}&nbsp;·{/if}{/if}
+      {#if playback.room !== null}<time>{clockTime(playback.room.beganAt + playback.at)}</time
+        >{#if narration?.note}&nbsp;·{/if}{/if}
       {narration?.note ?? ''}
     </p>
   </div>
@@ -84,20 +96,33 @@
 {#if !isFull}
   <section class="card stack"><NodeNeeded needsNode={text.needsNode} needsFull={text.needsFull} /></section>
 {:else if playback.failure !== null}<p class="card" role="alert">{playback.failure}</p>
-{:else if playback.room === null || playback.moment === null || narration === null}<p class="card" role="status">{text.loading}</p>
+{:else if playback.room === null || playback.moment === null || narration === null}<p class="card" role="status">
+    {text.loading}
+  </p>
 {:else}
   <AvatarProvider joinIndices={playback.room.members.map(({ joinIndex }) => joinIndex)}>
     <div class="lab-table">
-      <RunDiagram playback={playback} {narration} observer={playback.room.me} futureLabel={text.next} onpartition={simulatePartition} />
+      <RunDiagram
+        {playback}
+        {narration}
+        observer={playback.room.me}
+        futureLabel={text.next}
+        onpartition={simulatePartition}
+      />
       {#if playback.chosen !== null}
         {@const node = 'node' in playback.chosen ? playback.chosen.node : playback.chosen.message.from}
-        <RecordedNodeSheet {playback} {node} crashHref={node === playback.room.me ? null : simulationHref(at => [{ do: 'off', node, at, until: null }])} />
+        <RecordedNodeSheet
+          {playback}
+          {node}
+          crashHref={node === playback.room.me ? null : simulationHref(at => [{ do: 'off', node, at, until: null }])}
+        />
       {/if}
     </div>
-    <TimeSlider playback={playback} valueText={narration.headline} />
+    <TimeSlider {playback} valueText={narration.headline} />
   </AvatarProvider>
   <PlaybackControls {playback} bind:stepBy>
-    <button class="button" type="button" disabled={playback.isAtEnd} onclick={() => playback.toEnd()}>{text.now}</button>
+    <button class="button" type="button" disabled={playback.isAtEnd} onclick={() => playback.toEnd()}>{text.now}</button
+    >
     {#if simulationHref() !== null}<a class="button" href={simulationHref()}>{text.goOn}</a>{/if}
   </PlaybackControls>
   <RunOverview

@@ -9,7 +9,10 @@ const { recorded: text } = labText
 /** A round that lasts longer than this many block intervals is described as stalled. */
 const STALL_INTERVALS = 1.5
 
-export function narrateRecordedMoment({ trace, me, members }: RecordedRoom, { at, timeline, leadingBlock, nodeStates }: Moment): Narration {
+export function narrateRecordedMoment(
+  { trace, me, members }: RecordedRoom,
+  { at, timeline, leadingBlock, nodeStates }: Moment
+): Narration {
   if (timeline === null) return { headline: text.nothing, note: text.nothingNote, quip: null }
   const { height } = timeline
   const own = nodeStates[me]!
@@ -28,10 +31,18 @@ export function narrateRecordedMoment({ trace, me, members }: RecordedRoom, { at
   }
   const elapsedMs = at - timeline.proposedAt
   if (elapsedMs > STALL_INTERVALS * trace.room.intervalMs)
-    return { headline: text.stands(height), note: note(text.standsFor(elapsedMs), silent.length === 0 ? '' : text.silent(silent)), quip: null }
+    return {
+      headline: text.stands(height),
+      note: note(text.standsFor(elapsedMs), silent.length === 0 ? '' : text.silent(silent)),
+      quip: null
+    }
   if (own.isNotarised) return { headline: text.proved(proposer, height), note: text.provedNote, quip: null }
   if (own.votes.length > 0)
-    return { headline: text.votes(own.votes.length, proposer, height), note: missing.length === 0 ? text.all : text.missing(missing), quip: null }
+    return {
+      headline: text.votes(own.votes.length, proposer, height),
+      note: missing.length === 0 ? text.all : text.missing(missing),
+      quip: null
+    }
   const received = own.blocks.map(block => trace.blocks[block]!).sort((a, b) => a.rank - b.rank)
   const first = members[(received[0] ?? trace.blocks[timeline.blocks[0]!]!).maker]!.name
   return received.length > 1

@@ -15,7 +15,9 @@ const RULES = { family: 'midnight', mode: 'lowestHash', intervalMs: INTERVAL }
 const key = (node: number) => String(node).repeat(64)
 const hash = (height: number) => height.toString(16).padStart(8, '0').repeat(8)
 /** The last agent has joined but is not a validator yet. */
-const agents = NAMES.map((name, node) => ({ publicKey: key(node), name, mine: node === 1, validator: node < 4 }) as AgentView)
+const agents = NAMES.map(
+  (name, node) => ({ publicKey: key(node), name, mine: node === 1, validator: node < 4 }) as AgentView
+)
 
 /** A block proposed by Ash, as recorded by Moth. The votes arrive 10 ms apart. */
 function block(height: number, voters: readonly number[], isFinal = voters.length > 2): ReceivedBlock {
@@ -37,11 +39,19 @@ function block(height: number, voters: readonly number[], isFinal = voters.lengt
 function room(blocks: ReceivedBlock[], until: number) {
   return buildRecordedRoom({ from: FROM, until: FROM + until, blocks }, membersOf(agents, blocks), key(1), RULES)
 }
-const narrate = (recorded: ReturnType<typeof room>, time: number) => narrateRecordedMoment(recorded, recordedMomentAt(recorded, time))
+const narrate = (recorded: ReturnType<typeof room>, time: number) =>
+  narrateRecordedMoment(recorded, recordedMomentAt(recorded, time))
 
 const ALL = [0, 1, 2, 3]
 /** Wren is silent from the fourth block onwards, and the last block has only two of four votes. */
-const blocks = [block(101, ALL), block(102, ALL), block(103, ALL), block(104, [0, 1, 2]), block(105, [0, 1, 2]), block(106, [0, 1])]
+const blocks = [
+  block(101, ALL),
+  block(102, ALL),
+  block(103, ALL),
+  block(104, [0, 1, 2]),
+  block(105, [0, 1, 2]),
+  block(106, [0, 1])
+]
 
 describe('room replay', () => {
   const recorded = room(blocks, 8 * INTERVAL)
@@ -58,17 +68,31 @@ describe('room replay', () => {
     const { timeline, nodeStates } = recordedMomentAt(recorded, at)
     expect(timeline!.height).toBe(101)
     expect(nodeStates.map(({ votes }) => votes)).toEqual([[0], [0, 1], [], []])
-    expect(recordedMomentAt(recorded, INTERVAL + 45).nodeStates.map(({ isNotarised }) => isNotarised)).toEqual([false, true, false, false])
+    expect(recordedMomentAt(recorded, INTERVAL + 45).nodeStates.map(({ isNotarised }) => isNotarised)).toEqual([
+      false,
+      true,
+      false,
+      false
+    ])
     expect(recordedMomentAt(recorded, 2 * INTERVAL - 100).nodeStates[1]!.isFinal).toBe(true)
   })
 
   it('narrates each phase of a recorded round', () => {
     expect(narrate(recorded, 0).headline).toBe('Nothing has been heard yet.')
     expect(narrate(recorded, INTERVAL + 1).headline).toBe('Ash’s block #101 is here.')
-    expect(narrate(recorded, INTERVAL + 35)).toMatchObject({ headline: 'Ash’s block #101 has 2 votes.', note: 'Not heard yet: Fern and Wren.' })
-    expect(narrate(recorded, 2 * INTERVAL - 1)).toMatchObject({ headline: 'Ash’s block #101 is final.', note: '0.08 s after it came. Everybody has voted.' })
+    expect(narrate(recorded, INTERVAL + 35)).toMatchObject({
+      headline: 'Ash’s block #101 has 2 votes.',
+      note: 'Not heard yet: Fern and Wren.'
+    })
+    expect(narrate(recorded, 2 * INTERVAL - 1)).toMatchObject({
+      headline: 'Ash’s block #101 is final.',
+      note: '0.08 s after it came. Everybody has voted.'
+    })
     expect(narrate(recorded, 5 * INTERVAL - 1).note).toBe('0.08 s after it came. Without a vote of Wren.')
-    expect(narrate(recorded, 8 * INTERVAL)).toMatchObject({ headline: 'Nobody can decide #106.', note: 'For 10.0 s by now. Not heard: Fern and Wren.' })
+    expect(narrate(recorded, 8 * INTERVAL)).toMatchObject({
+      headline: 'Nobody can decide #106.',
+      note: 'For 10.0 s by now. Not heard: Fern and Wren.'
+    })
   })
 
   it('shows a node as silent from the first round without a message from it', () => {
@@ -81,20 +105,41 @@ describe('room replay', () => {
   it('continues as a simulation with the same members, rules and interval, with silent nodes crashed', async () => {
     const link = simulationLinkOf(recorded, 5 * INTERVAL)
     expect(link.cast).toEqual({ names: NAMES.slice(0, 4), places: [0, 1, 2, 3] })
-    expect(link.script).toMatchObject({ family: 'midnight', mode: 'lowestHash', nodes: 4, pace: INTERVAL, acts: [{ do: 'off', node: 3, at: 0, until: null }] })
+    expect(link.script).toMatchObject({
+      family: 'midnight',
+      mode: 'lowestHash',
+      nodes: 4,
+      pace: INTERVAL,
+      acts: [{ do: 'off', node: 3, at: 0, until: null }]
+    })
     expect(parseLabLink(formatLabLink(link)!)).toEqual(link)
-    const runs = new LabRunManager(async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }))
+    const runs = new LabRunManager(async () => ({
+      fastVerify: null,
+      trustOwn: true,
+      vrf: MODEL_VRF,
+      cache: new VerificationCache()
+    }))
     const opened = await runs.open(link.script)
     if (!opened.ok) throw new Error(opened.message)
     const piece = await runs.play(opened.value.id, 4 * INTERVAL)
     if (!piece.ok) throw new Error(piece.message)
     const finals = [...piece.value.marks.mark].flatMap((event, i) => (event === 1 ? [piece.value.marks.node[i]!] : []))
     expect(new Set(finals)).toEqual(new Set([0, 1, 2]))
-    expect(piece.value.blocks.filter(({ height }) => height === 2).every(({ madeAt }) => madeAt >= 2 * INTERVAL)).toBe(true)
+    expect(piece.value.blocks.filter(({ height }) => height === 2).every(({ madeAt }) => madeAt >= 2 * INTERVAL)).toBe(
+      true
+    )
   })
 
   it('pads a one-node room to the lab’s minimum size, with a distinct avatar for each node', () => {
-    const alone = buildRecordedRoom({ from: FROM, until: FROM + 1, blocks: [] }, membersOf([agents[1]!], []), key(1), RULES)
-    expect(simulationLinkOf(alone, 0)).toMatchObject({ script: { nodes: 3 }, cast: { names: ['Moth', '', ''], places: [0, 1, 2] } })
+    const alone = buildRecordedRoom(
+      { from: FROM, until: FROM + 1, blocks: [] },
+      membersOf([agents[1]!], []),
+      key(1),
+      RULES
+    )
+    expect(simulationLinkOf(alone, 0)).toMatchObject({
+      script: { nodes: 3 },
+      cast: { names: ['Moth', '', ''], places: [0, 1, 2] }
+    })
   })
 })

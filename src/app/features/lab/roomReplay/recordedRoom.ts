@@ -1,5 +1,12 @@
 /** Converts the messages that this tab's node recorded in the last few minutes into a lab trace. */
-import { LAB_MESSAGE_KINDS, MIN_LAB_NODES, MIN_PACE_MS, TRACE_EVENT_KINDS, MAX_LAB_NODES, MAX_PACE_MS } from '../../../../bridge/lab'
+import {
+  LAB_MESSAGE_KINDS,
+  MIN_LAB_NODES,
+  MIN_PACE_MS,
+  TRACE_EVENT_KINDS,
+  MAX_LAB_NODES,
+  MAX_PACE_MS
+} from '../../../../bridge/lab'
 import type { LabAction, LabBlock, LabPiece, LabScript } from '../../../../bridge/lab'
 import type { LabLink } from '../../../../bridge/labLink'
 import type { ReceivedBlock, ArrivalHistory } from '../../../../bridge/arrivalHistory'
@@ -56,13 +63,20 @@ export interface RecordedRoom {
  * node.
  */
 export function membersOf(agents: readonly AgentView[], blocks: readonly ReceivedBlock[]): Member[] {
-  const activeKeys = new Set(blocks.flatMap(({ proposer, votes, finalVotes }) => [proposer, ...[...votes, ...finalVotes].map(({ voter }) => voter)]))
+  const activeKeys = new Set(
+    blocks.flatMap(({ proposer, votes, finalVotes }) => [
+      proposer,
+      ...[...votes, ...finalVotes].map(({ voter }) => voter)
+    ])
+  )
   const all = agents.flatMap(({ publicKey, name, mine, validator }, joinIndex) =>
     mine || validator || activeKeys.has(publicKey) ? [{ publicKey, name, joinIndex, mine }] : []
   )
   // The ring has space for a limited number of nodes, and this tab's node is always included.
   const others = all.filter(({ mine }) => !mine).slice(0, MAX_LAB_NODES - 1)
-  return all.filter(member => member.mine || others.includes(member)).map(({ publicKey, name, joinIndex }) => ({ publicKey, name, joinIndex }))
+  return all
+    .filter(member => member.mine || others.includes(member))
+    .map(({ publicKey, name, joinIndex }) => ({ publicKey, name, joinIndex }))
 }
 
 interface MessageRow {
@@ -73,13 +87,21 @@ interface MessageRow {
   at: number
 }
 
-const median = (values: readonly number[]): number | null => values.toSorted((a, b) => a - b)[values.length >> 1] ?? null
+const median = (values: readonly number[]): number | null =>
+  values.toSorted((a, b) => a - b)[values.length >> 1] ?? null
 
-export function buildRecordedRoom({ from, until, blocks }: ArrivalHistory, members: readonly Member[], ownKey: Hex, rules: CurrentRules): RecordedRoom {
+export function buildRecordedRoom(
+  { from, until, blocks }: ArrivalHistory,
+  members: readonly Member[],
+  ownKey: Hex,
+  rules: CurrentRules
+): RecordedRoom {
   const nodeIndex = new Map(members.map(({ publicKey }, i) => [publicKey, i]))
   const me = nodeIndex.get(ownKey)!
   // Skip blocks whose proposer is unknown or not a member, and blocks from before the recording.
-  const shown = blocks.filter(({ proposer, at }) => proposer !== null && nodeIndex.has(proposer) && at >= from).sort((a, b) => a.at - b.at)
+  const shown = blocks
+    .filter(({ proposer, at }) => proposer !== null && nodeIndex.has(proposer) && at >= from)
+    .sort((a, b) => a.at - b.at)
   const rows = shown.flatMap(({ height, proposer, at, votes, finalVotes }, block): MessageRow[] => [
     { kind: 'block', height, block, from: nodeIndex.get(proposer!)!, at },
     ...(['vote', 'final'] as const).flatMap(kind =>
@@ -88,14 +110,21 @@ export function buildRecordedRoom({ from, until, blocks }: ArrivalHistory, membe
       )
     )
   ])
-  const took = median(shown.flatMap(({ at, finalAt }) => (finalAt === null || finalAt === at ? [] : [finalAt - at]))) ?? BLOCK_LENGTH
+  const took =
+    median(shown.flatMap(({ at, finalAt }) => (finalAt === null || finalAt === at ? [] : [finalAt - at]))) ??
+    BLOCK_LENGTH
   const busyScale = Math.max(BUSY_SCALE_LIMITS.min, Math.min(BUSY_SCALE_LIMITS.max, BLOCK_LENGTH / took))
   const wayMs = Math.round(FLIGHT_LENGTH / busyScale)
   const names = members.map(({ name }) => name)
   const quorum = Math.floor((2 * members.length) / 3) + 1
   const { intervalMs, family, mode } = rules
   const trace = new Trace({ rules: { family, mode }, families: [], names, quorum, intervalMs, wayMs }, 0, busyScale)
-  trace.add({ ...columnsOf(shown, rows, nodeIndex, { me, from, wayMs }), until: until - from, digest: '', broken: null })
+  trace.add({
+    ...columnsOf(shown, rows, nodeIndex, { me, from, wayMs }),
+    until: until - from,
+    digest: '',
+    broken: null
+  })
   const acts = silentPeriods(rows, members.length, me, until, intervalMs).map(act => ({
     ...act,
     at: act.at - from,
@@ -139,7 +168,13 @@ function columnsOf(
       block: Uint32Array.from(events, ({ block }) => block),
       at: Uint32Array.from(events, ({ at }) => at)
     },
-    blocks: shown.map(({ hash, height, proposer, rank, at }): LabBlock => ({ hash, height, rank, maker: nodeIndex.get(proposer)!, madeAt: at - from }))
+    blocks: shown.map(({ hash, height, proposer, rank, at }): LabBlock => ({
+      hash,
+      height,
+      rank,
+      maker: nodeIndex.get(proposer)!,
+      madeAt: at - from
+    }))
   }
 }
 
@@ -198,7 +233,11 @@ export function recordedMomentAt({ trace, script, me, timelines }: RecordedRoom,
   const ownVoteOnly = (votes: readonly number[], node: number): number[] => (votes.includes(node) ? [node] : [])
   return {
     ...moment,
-    nodeStates: moment.nodeStates.map((nodeState, node) => (node === me ? nodeState : { ...nodeState, votes: ownVoteOnly(own.votes, node), finalVotes: ownVoteOnly(own.finalVotes, node) }))
+    nodeStates: moment.nodeStates.map((nodeState, node) =>
+      node === me
+        ? nodeState
+        : { ...nodeState, votes: ownVoteOnly(own.votes, node), finalVotes: ownVoteOnly(own.finalVotes, node) }
+    )
   }
 }
 
@@ -206,17 +245,34 @@ export function recordedMomentAt({ trace, script, me, timelines }: RecordedRoom,
  * Builds a link to a simulation with the same members, rules and block interval, in which the nodes
  * that were silent at `time` have crashed. The simulation starts a new chain.
  */
-export function simulationLinkOf({ members, script, trace, timelines }: RecordedRoom, time: number, acts: readonly LabAction[] = []): LabLink {
+export function simulationLinkOf(
+  { members, script, trace, timelines }: RecordedRoom,
+  time: number,
+  acts: readonly LabAction[] = []
+): LabLink {
   const pace = Math.max(MIN_PACE_MS, Math.min(MAX_PACE_MS, trace.room.intervalMs))
-  const out = script.acts.flatMap(act => ('until' in act && 'node' in act && act.at <= time && (act.until === null || time < act.until) ? [act.node] : []))
+  const out = script.acts.flatMap(act =>
+    'until' in act && 'node' in act && act.at <= time && (act.until === null || time < act.until) ? [act.node] : []
+  )
   const away = out.map((node): LabAction => ({ do: 'off', node, at: 0, until: null }))
   const nodes = Math.max(MIN_LAB_NODES, members.length)
   const hash = trace.blocks[currentTimeline(timelines, time)?.blocks[0] ?? 0]?.hash ?? '7'
   // Nodes added to reach the lab's minimum size get the next unused avatars.
-  const places = Array.from({ length: nodes }, (_, node) => members[node]?.joinIndex ?? Math.max(...members.map(({ joinIndex }) => joinIndex)) + 1 + node - members.length)
+  const places = Array.from(
+    { length: nodes },
+    (_, node) =>
+      members[node]?.joinIndex ?? Math.max(...members.map(({ joinIndex }) => joinIndex)) + 1 + node - members.length
+  )
   const names = Array.from({ length: nodes }, (_, node) => members[node]?.name ?? '')
   return {
-    script: { family: script.family, mode: script.mode, seed: Number.parseInt(hash.slice(0, 8), 16), nodes, pace, acts: [...away, ...acts] },
+    script: {
+      family: script.family,
+      mode: script.mode,
+      seed: Number.parseInt(hash.slice(0, 8), 16),
+      nodes,
+      pace,
+      acts: [...away, ...acts]
+    },
     // Open the run while the votes for block 3 are in flight.
     at: Math.round(3 * pace + 120),
     cast: { names, places }

@@ -22,7 +22,11 @@
     if (search.isRunning && search.tried === 0) return text.begun
     return search.tried === 0 ? '' : text.tried(search.tried)
   })
-  const start = () => search.start(scriptWithCastNames({ script: lab.script, ...(lab.cast === null ? {} : { cast: lab.cast }) }), Math.min(byzantineCount, maxByzantine))
+  const start = () =>
+    search.start(
+      scriptWithCastNames({ script: lab.script, ...(lab.cast === null ? {} : { cast: lab.cast }) }),
+      Math.min(byzantineCount, maxByzantine)
+    )
 
   async function show() {
     const { script, at } = search.found!
@@ -36,7 +40,9 @@
     {#if isOpen && !search.isRunning}
       <label for="{id}-cheats">{text.byzantineCount}</label>
       <select id="{id}-cheats" bind:value={byzantineCount}>
-        {#each Array.from({ length: maxByzantine + 1 }, (_, i) => i) as count (count)}<option value={count}>{count}</option>{/each}
+        {#each Array.from({ length: maxByzantine + 1 }, (_, i) => i) as count (count)}<option value={count}
+            >{count}</option
+          >{/each}
       </select>
       <button class="button" type="button" onclick={start}>{text.start}</button>
     {/if}

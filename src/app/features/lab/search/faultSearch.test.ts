@@ -9,7 +9,12 @@ import { Random } from '../../../../sim/engine/random'
 import { BackgroundSearch } from './backgroundSearch.svelte'
 import { FaultSearch } from './faultSearch'
 
-const runs = new LabRunManager(async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }))
+const runs = new LabRunManager(async () => ({
+  fastVerify: null,
+  trustOwn: true,
+  vrf: MODEL_VRF,
+  cache: new VerificationCache()
+}))
 const api = {
   openLab: async (script: LabScript) => runs.open(script),
   playLab: async (id: number, until: number) => runs.play(id, until),
@@ -33,7 +38,10 @@ describe('fault search', () => {
   it('finds no failure when fewer than a third of the nodes are Byzantine', async () => {
     for (const byzantineCount of [0, 1]) {
       const faultSearch = search(byzantineCount, 5 + byzantineCount)
-      expect(await faultSearch.run(tried => (faultSearch.isRunning = tried < 12)), `${byzantineCount} Byzantine nodes`).toBeNull()
+      expect(
+        await faultSearch.run(tried => (faultSearch.isRunning = tried < 12)),
+        `${byzantineCount} Byzantine nodes`
+      ).toBeNull()
     }
   }, 120_000)
 
@@ -49,10 +57,20 @@ describe('fault search', () => {
     const firstSearch = background.start({ ...ROOM, pace: 60_000 }, 2)
     expect([background.isRunning, isOpen]).toEqual([true, true])
     await firstSearch
-    expect([background.isRunning, isOpen, background.found?.what, background.found?.script.pace]).toEqual([false, false, 'fork', undefined])
+    expect([background.isRunning, isOpen, background.found?.what, background.found?.script.pace]).toEqual([
+      false,
+      false,
+      'fork',
+      undefined
+    ])
     const secondSearch = background.start(ROOM, 0)
     crashWorker('The worker has ended.')
     await secondSearch
-    expect([background.isRunning, isOpen, background.found, background.failure]).toEqual([false, false, null, 'The worker has ended.'])
+    expect([background.isRunning, isOpen, background.found, background.failure]).toEqual([
+      false,
+      false,
+      null,
+      'The worker has ended.'
+    ])
   }, 120_000)
 })

@@ -33,11 +33,17 @@ export interface SearchResult {
 /** Returns a random integer from 0 up to, but not including, `below`. */
 export type RandomInt = (below: number) => number
 
-export const secureRandomInt: RandomInt = below => Math.floor((crypto.getRandomValues(new Uint32Array(1))[0]! / 2 ** 32) * below)
+export const secureRandomInt: RandomInt = below =>
+  Math.floor((crypto.getRandomValues(new Uint32Array(1))[0]! / 2 ** 32) * below)
 
 /** @param byzantineCount how many nodes equivocate; these are the highest-numbered nodes */
 function randomFaults({ nodes }: LabScript, byzantineCount: number, randomInt: RandomInt): LabAction[] {
-  const equivocations = Array.from({ length: byzantineCount }, (_, i): LabAction => ({ do: 'lie', node: nodes - 1 - i, at: FAULTS_START_MS, how: 'two' }))
+  const equivocations = Array.from({ length: byzantineCount }, (_, i): LabAction => ({
+    do: 'lie',
+    node: nodes - 1 - i,
+    at: FAULTS_START_MS,
+    how: 'two'
+  }))
   const others = Array.from({ length: 1 + randomInt(MAX_RANDOM_FAULTS) }, (): LabAction => {
     const at = FAULTS_START_MS + randomInt(FAULTS_END_MS - FAULTS_START_MS - 500)
     const until = at + 100 + randomInt(FAULTS_END_MS - at - 100)
@@ -45,7 +51,15 @@ function randomFaults({ nodes }: LabScript, byzantineCount: number, randomInt: R
     // Data loss is left out, because a node that forgets its votes could act as one more Byzantine
     // node.
     const kinds: LabAction[] = [
-      { do: 'split', left: [...new Set(Array.from({ length: 1 + randomInt(nodes - 1) }, () => randomInt(nodes)))].slice(0, nodes - 1), at, until },
+      {
+        do: 'split',
+        left: [...new Set(Array.from({ length: 1 + randomInt(nodes - 1) }, () => randomInt(nodes)))].slice(
+          0,
+          nodes - 1
+        ),
+        at,
+        until
+      },
       { do: 'off', node, at, until },
       { do: 'slow', node, at, until, ms: SLOW_MS }
     ]
@@ -57,7 +71,9 @@ function randomFaults({ nodes }: LabScript, byzantineCount: number, randomInt: R
 /** Returns the failure in a completed run, or null. */
 function failureIn({ broken, timelines }: Trace): Omit<SearchResult, 'script'> | null {
   if (broken !== null) return { what: broken.isFork ? 'fork' : 'stall', at: broken.at }
-  return timelines.some(({ final }) => [...final.values()].some(({ at }) => at > RECOVERED_BY_MS)) ? null : { what: 'stall', at: RECOVERED_BY_MS }
+  return timelines.some(({ final }) => [...final.values()].some(({ at }) => at > RECOVERED_BY_MS))
+    ? null
+    : { what: 'stall', at: RECOVERED_BY_MS }
 }
 
 export class FaultSearch {
@@ -82,7 +98,11 @@ export class FaultSearch {
    */
   async run(onProgress: (tried: number) => void): Promise<SearchResult | null> {
     for (let tried = 1; this.isRunning; tried++) {
-      const script = { ...this.script, seed: this.randomInt(0xffff), acts: randomFaults(this.script, this.byzantineCount, this.randomInt) }
+      const script = {
+        ...this.script,
+        seed: this.randomInt(0xffff),
+        acts: randomFaults(this.script, this.byzantineCount, this.randomInt)
+      }
       const failure = await this.#failureOf(script)
       onProgress(tried)
       if (failure !== null) return this.#shrink({ script, ...failure })

@@ -40,7 +40,24 @@ export const PALETTE = [
   ['sand', '#ecdfc4']
 ] as const
 
-export const [INK, PAPER, NIGHT, INDIGO, PERIWINKLE, TEAL, MINT, FOREST, LIME, LEMON, AMBER, ORANGE, RED, ROSE, VIOLET, SAND] = PALETTE.map((_, i) => i) as [
+export const [
+  INK,
+  PAPER,
+  NIGHT,
+  INDIGO,
+  PERIWINKLE,
+  TEAL,
+  MINT,
+  FOREST,
+  LIME,
+  LEMON,
+  AMBER,
+  ORANGE,
+  RED,
+  ROSE,
+  VIOLET,
+  SAND
+] = PALETTE.map((_, i) => i) as [
   number,
   number,
   number,
@@ -61,18 +78,32 @@ export const [INK, PAPER, NIGHT, INDIGO, PERIWINKLE, TEAL, MINT, FOREST, LIME, L
 
 export const colourOf = (index: number): string => PALETTE[index]?.[1] ?? PALETTE[0][1]
 
-export const fill = (d: string, ink: Ink, opacity?: number): Shape => (opacity === undefined ? { d, fill: ink } : { d, fill: ink, opacity })
-export const line = (d: string, ink: Ink, width: number, opacity?: number): Shape => ({ d, stroke: ink, width, ...(opacity === undefined ? {} : { opacity }) })
+export const fill = (d: string, ink: Ink, opacity?: number): Shape =>
+  opacity === undefined ? { d, fill: ink } : { d, fill: ink, opacity }
+export const line = (d: string, ink: Ink, width: number, opacity?: number): Shape => ({
+  d,
+  stroke: ink,
+  width,
+  ...(opacity === undefined ? {} : { opacity })
+})
 /** Returns a filled shape with an outline. */
-export const inked = (d: string, ink: Ink, outline: Ink, width: number): Shape => ({ d, fill: ink, stroke: outline, width })
+export const inked = (d: string, ink: Ink, outline: Ink, width: number): Shape => ({
+  d,
+  fill: ink,
+  stroke: outline,
+  width
+})
 
 export const rect = (x: number, y: number, w: number, h: number, r = 0): string =>
   r === 0
     ? `M${x} ${y}h${w}v${h}h${-w}Z`
     : `M${x + r} ${y}h${w - 2 * r}a${r} ${r} 0 0 1 ${r} ${r}v${h - 2 * r}a${r} ${r} 0 0 1 ${-r} ${r}h${-(w - 2 * r)}a${r} ${r} 0 0 1 ${-r} ${-r}v${-(h - 2 * r)}a${r} ${r} 0 0 1 ${r} ${-r}Z`
-export const circle = (x: number, y: number, r: number): string => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`
-export const ellipse = (x: number, y: number, rx: number, ry: number): string => `M${x - rx} ${y}a${rx} ${ry} 0 1 0 ${2 * rx} 0a${rx} ${ry} 0 1 0 ${-2 * rx} 0Z`
-export const polygon = (...points: readonly (readonly [number, number])[]): string => `M${points.map(point => point.join(' ')).join('L')}Z`
+export const circle = (x: number, y: number, r: number): string =>
+  `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`
+export const ellipse = (x: number, y: number, rx: number, ry: number): string =>
+  `M${x - rx} ${y}a${rx} ${ry} 0 1 0 ${2 * rx} 0a${rx} ${ry} 0 1 0 ${-2 * rx} 0Z`
+export const polygon = (...points: readonly (readonly [number, number])[]): string =>
+  `M${points.map(point => point.join(' ')).join('L')}Z`
 
 /** Joins several paths into one, so that they share a single fill or stroke. */
 export const joinPaths = (...paths: string[]): string => paths.join('')
@@ -88,9 +119,16 @@ const BODIES = {
   circle: (x: number, y: number, r: number) => circle(x, y, r),
   square: (x: number, y: number, r: number) => rect(x - r * 0.9, y - r * 0.9, r * 1.8, r * 1.8, r * 0.22),
   triangle: (x: number, y: number, r: number) => `M${x} ${y - r * 1.1}L${x + r * 1.12} ${y + r * 0.9}H${x - r * 1.12}Z`,
-  diamond: (x: number, y: number, r: number) => polygon([x, y - r * 1.15], [x + r * 1.1, y], [x, y + r * 1.15], [x - r * 1.1, y]),
+  diamond: (x: number, y: number, r: number) =>
+    polygon([x, y - r * 1.15], [x + r * 1.1, y], [x, y + r * 1.15], [x - r * 1.1, y]),
   pentagon: (x: number, y: number, r: number) =>
-    polygon([x, y - r * 1.1], [x + r * 1.08, y - r * 0.28], [x + r * 0.68, y + r * 0.95], [x - r * 0.68, y + r * 0.95], [x - r * 1.08, y - r * 0.28])
+    polygon(
+      [x, y - r * 1.1],
+      [x + r * 1.08, y - r * 0.28],
+      [x + r * 0.68, y + r * 0.95],
+      [x - r * 0.68, y + r * 0.95],
+      [x - r * 1.08, y - r * 0.28]
+    )
 }
 export type Body = keyof typeof BODIES
 export type Mood = 'happy' | 'flat' | 'sad' | 'awe' | 'asleep' | 'sly'
@@ -118,18 +156,42 @@ export function creature(body: Body, x: number, y: number, r: number, ink: Ink, 
   const eye = r * 0.22
   const eyeY = y - r * 0.1
   const [left, right] = [x - r * 0.34, x + r * 0.34]
-  const legs = line(`M${x - r * 0.4} ${y + r * 0.8}v${r * 0.5}h${-r * 0.16}M${x + r * 0.4} ${y + r * 0.8}v${r * 0.5}h${r * 0.16}`, INK, r * 0.13)
+  const legs = line(
+    `M${x - r * 0.4} ${y + r * 0.8}v${r * 0.5}h${-r * 0.16}M${x + r * 0.4} ${y + r * 0.8}v${r * 0.5}h${r * 0.16}`,
+    INK,
+    r * 0.13
+  )
   const trunk = inked(BODIES[body](x, y, r), ink, INK, r * 0.11)
   if (mood === 'asleep') {
-    const lids = line(`M${left - eye} ${eyeY}q${eye} ${eye * 1.2} ${2 * eye} 0M${right - eye} ${eyeY}q${eye} ${eye * 1.2} ${2 * eye} 0`, INK, r * 0.1)
+    const lids = line(
+      `M${left - eye} ${eyeY}q${eye} ${eye * 1.2} ${2 * eye} 0M${right - eye} ${eyeY}q${eye} ${eye * 1.2} ${2 * eye} 0`,
+      INK,
+      r * 0.1
+    )
     return [legs, trunk, lids, mouth(x, y + r * 0.32, r, mood)]
   }
-  const eyeDots = fill(joinPaths(circle(left + gaze * eye * 0.45, eyeY, eye * 0.5), circle(right + gaze * eye * 0.45, eyeY, eye * 0.5)), INK)
+  const eyeDots = fill(
+    joinPaths(circle(left + gaze * eye * 0.45, eyeY, eye * 0.5), circle(right + gaze * eye * 0.45, eyeY, eye * 0.5)),
+    INK
+  )
   const brows =
     mood === 'sly'
-      ? [line(`M${left - eye} ${eyeY - eye * 1.7}l${2 * eye} ${eye * 0.8}M${right + eye} ${eyeY - eye * 1.7}l${-2 * eye} ${eye * 0.8}`, INK, r * 0.1)]
+      ? [
+          line(
+            `M${left - eye} ${eyeY - eye * 1.7}l${2 * eye} ${eye * 0.8}M${right + eye} ${eyeY - eye * 1.7}l${-2 * eye} ${eye * 0.8}`,
+            INK,
+            r * 0.1
+          )
+        ]
       : []
-  return [legs, trunk, inked(joinPaths(circle(left, eyeY, eye), circle(right, eyeY, eye)), PAPER, INK, r * 0.06), eyeDots, ...brows, mouth(x, y + r * 0.32, r, mood)]
+  return [
+    legs,
+    trunk,
+    inked(joinPaths(circle(left, eyeY, eye), circle(right, eyeY, eye)), PAPER, INK, r * 0.06),
+    eyeDots,
+    ...brows,
+    mouth(x, y + r * 0.32, r, mood)
+  ]
 }
 
 /** Draws a block as an isometric cube. */

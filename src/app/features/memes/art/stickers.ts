@@ -2,7 +2,22 @@
  * The stickers, each drawn in a square of 100 units. `tint` stands for the colour chosen for the
  * layer. Sticker IDs are stored on the chain, so an ID must never be reused.
  */
-import { AMBER, circle, ellipse, fill, INK, inked, LEMON, line, joinPaths, PAPER, polygon, RED, rect, ROSE } from './shapes'
+import {
+  AMBER,
+  circle,
+  ellipse,
+  fill,
+  INK,
+  inked,
+  LEMON,
+  line,
+  joinPaths,
+  PAPER,
+  polygon,
+  RED,
+  rect,
+  ROSE
+} from './shapes'
 import type { Shape } from './shapes'
 
 export interface Sticker {
@@ -16,8 +31,18 @@ export interface Sticker {
 const OUTLINE_WIDTH = 4
 
 export const STICKERS: readonly Sticker[] = [
-  { id: 1, name: 'check', colour: 5, shapes: [inked(circle(50, 50, 42), 'tint', INK, OUTLINE_WIDTH), line('M29 52l15 15 28-33', PAPER, 10)] },
-  { id: 2, name: 'cross', colour: 12, shapes: [inked(circle(50, 50, 42), 'tint', INK, OUTLINE_WIDTH), line('M34 34l32 32M66 34L34 66', PAPER, 10)] },
+  {
+    id: 1,
+    name: 'check',
+    colour: 5,
+    shapes: [inked(circle(50, 50, 42), 'tint', INK, OUTLINE_WIDTH), line('M29 52l15 15 28-33', PAPER, 10)]
+  },
+  {
+    id: 2,
+    name: 'cross',
+    colour: 12,
+    shapes: [inked(circle(50, 50, 42), 'tint', INK, OUTLINE_WIDTH), line('M34 34l32 32M66 34L34 66', PAPER, 10)]
+  },
   {
     id: 3,
     name: 'crown',
@@ -28,7 +53,12 @@ export const STICKERS: readonly Sticker[] = [
       line('M13 82H87', INK, 7)
     ]
   },
-  { id: 4, name: 'star', colour: 9, shapes: [inked('M50 6l13 29 31 3-23 21 7 31-28-16-28 16 7-31L6 38l31-3Z', 'tint', INK, OUTLINE_WIDTH)] },
+  {
+    id: 4,
+    name: 'star',
+    colour: 9,
+    shapes: [inked('M50 6l13 29 31 3-23 21 7 31-28-16-28 16 7-31L6 38l31-3Z', 'tint', INK, OUTLINE_WIDTH)]
+  },
   {
     id: 5,
     name: 'flame',
@@ -42,9 +72,17 @@ export const STICKERS: readonly Sticker[] = [
     id: 6,
     name: 'heart',
     colour: 12,
-    shapes: [inked('M50 88Q8 58 8 34 8 13 28 13q14 0 22 15 8-15 22-15 20 0 20 21 0 24-42 54Z', 'tint', INK, OUTLINE_WIDTH), line('M22 32q2-8 9-9', PAPER, 5)]
+    shapes: [
+      inked('M50 88Q8 58 8 34 8 13 28 13q14 0 22 15 8-15 22-15 20 0 20 21 0 24-42 54Z', 'tint', INK, OUTLINE_WIDTH),
+      line('M22 32q2-8 9-9', PAPER, 5)
+    ]
   },
-  { id: 7, name: 'lightning', colour: 9, shapes: [inked('M58 5L18 56h26l-8 39 46-57H54Z', 'tint', INK, OUTLINE_WIDTH)] },
+  {
+    id: 7,
+    name: 'lightning',
+    colour: 9,
+    shapes: [inked('M58 5L18 56h26l-8 39 46-57H54Z', 'tint', INK, OUTLINE_WIDTH)]
+  },
   {
     id: 8,
     name: 'block',
@@ -57,7 +95,12 @@ export const STICKERS: readonly Sticker[] = [
       fill(polygon([10, 30], [50, 50], [50, 92], [10, 72]), INK, 0.12)
     ]
   },
-  { id: 9, name: 'clock', colour: 1, shapes: [inked(circle(50, 50, 42), 'tint', INK, 7), line('M50 50V22M50 50l17 10', INK, 6)] },
+  {
+    id: 9,
+    name: 'clock',
+    colour: 1,
+    shapes: [inked(circle(50, 50, 42), 'tint', INK, 7), line('M50 50V22M50 50l17 10', INK, 6)]
+  },
   {
     id: 10,
     name: 'key',
@@ -69,12 +112,23 @@ export const STICKERS: readonly Sticker[] = [
       inked(circle(28, 50, 8), PAPER, INK, OUTLINE_WIDTH)
     ]
   },
-  { id: 11, name: 'shield', colour: 3, shapes: [inked('M50 6l36 12v28q0 34-36 48Q14 80 14 46V18Z', 'tint', INK, OUTLINE_WIDTH), line('M33 48l13 13 22-25', PAPER, 8)] },
+  {
+    id: 11,
+    name: 'shield',
+    colour: 3,
+    shapes: [
+      inked('M50 6l36 12v28q0 34-36 48Q14 80 14 46V18Z', 'tint', INK, OUTLINE_WIDTH),
+      line('M33 48l13 13 22-25', PAPER, 8)
+    ]
+  },
   {
     id: 12,
     name: 'eyes',
     colour: 0,
-    shapes: [inked(joinPaths(ellipse(30, 50, 20, 28), ellipse(70, 50, 20, 28)), PAPER, INK, OUTLINE_WIDTH), fill(joinPaths(circle(36, 56, 9), circle(76, 56, 9)), 'tint')]
+    shapes: [
+      inked(joinPaths(ellipse(30, 50, 20, 28), ellipse(70, 50, 20, 28)), PAPER, INK, OUTLINE_WIDTH),
+      fill(joinPaths(circle(36, 56, 9), circle(76, 56, 9)), 'tint')
+    ]
   },
   {
     id: 13,
@@ -89,16 +143,30 @@ export const STICKERS: readonly Sticker[] = [
     id: 14,
     name: 'sunglasses',
     colour: 0,
-    shapes: [line('M4 34h92', INK, 7), fill('M8 34h38v14q-2 20-19 20T8 48ZM54 34h38v14q-2 20-19 20T54 48Z', 'tint'), line('M16 42l8-4M62 42l8-4', PAPER, 4)]
+    shapes: [
+      line('M4 34h92', INK, 7),
+      fill('M8 34h38v14q-2 20-19 20T8 48ZM54 34h38v14q-2 20-19 20T54 48Z', 'tint'),
+      line('M16 42l8-4M62 42l8-4', PAPER, 4)
+    ]
   },
-  { id: 15, name: 'speech', colour: 1, shapes: [inked('M10 12h80q6 0 6 6v42q0 6-6 6H46L24 90l4-24H10q-6 0-6-6V18q0-6 6-6Z', 'tint', INK, OUTLINE_WIDTH)] },
+  {
+    id: 15,
+    name: 'speech',
+    colour: 1,
+    shapes: [inked('M10 12h80q6 0 6 6v42q0 6-6 6H46L24 90l4-24H10q-6 0-6-6V18q0-6 6-6Z', 'tint', INK, OUTLINE_WIDTH)]
+  },
   { id: 16, name: 'arrow', colour: 12, shapes: [inked('M6 38h48V16l40 34-40 34V62H6Z', 'tint', INK, OUTLINE_WIDTH)] },
   {
     id: 17,
     name: 'moth',
     colour: 10,
     shapes: [
-      inked('M50 34Q24 4 8 18q-6 30 22 40-16 6-14 22 24 12 34-16 10 28 34 16 2-16-14-22 28-10 22-40Q76 4 50 34Z', 'tint', INK, OUTLINE_WIDTH),
+      inked(
+        'M50 34Q24 4 8 18q-6 30 22 40-16 6-14 22 24 12 34-16 10 28 34 16 2-16-14-22 28-10 22-40Q76 4 50 34Z',
+        'tint',
+        INK,
+        OUTLINE_WIDTH
+      ),
       fill(joinPaths(circle(26, 34, 6), circle(74, 34, 6)), AMBER),
       fill(joinPaths(circle(26, 34, 3), circle(74, 34, 3)), INK),
       fill(rect(46, 30, 8, 44, 4), INK),

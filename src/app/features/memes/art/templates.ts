@@ -53,8 +53,22 @@ export interface Template {
   readonly shapes: readonly Shape[]
 }
 
-const outlined = (x: number, y: number, size: number, hint: string): Slot => ({ x, y, size, colour: PAPER, style: 'outlined', hint })
-const bold = (x: number, y: number, size: number, hint: string, colour = INK): Slot => ({ x, y, size, colour, style: 'bold', hint })
+const outlined = (x: number, y: number, size: number, hint: string): Slot => ({
+  x,
+  y,
+  size,
+  colour: PAPER,
+  style: 'outlined',
+  hint
+})
+const bold = (x: number, y: number, size: number, hint: string, colour = INK): Slot => ({
+  x,
+  y,
+  size,
+  colour,
+  style: 'bold',
+  hint
+})
 
 const ground = (ink: number): Shape => fill(rect(0, 0, 1000, 1000), ink)
 const STARS = joinPaths(
@@ -81,7 +95,10 @@ const midnight: Template = {
   id: 1,
   name: 'Clock at midnight',
   scene: 'a big clock over a sleeping town, both hands on twelve',
-  slots: [outlined(500, 120, 88, 'When the clock says midnight'), outlined(500, 890, 88, 'and so does everybody’s block')],
+  slots: [
+    outlined(500, 120, 88, 'When the clock says midnight'),
+    outlined(500, 890, 88, 'and so does everybody’s block')
+  ],
   shapes: [
     ground(NIGHT),
     fill(circle(500, 490, 420), INDIGO, 0.35),
@@ -113,7 +130,11 @@ const fork: Template = {
   id: 2,
   name: 'Two doors',
   scene: 'a node stands in front of two doors of different colours',
-  slots: [bold(245, 122, 50, 'the valid block'), bold(755, 122, 50, 'the first block'), outlined(500, 930, 80, 'my node at 00:00:01')],
+  slots: [
+    bold(245, 122, 50, 'the valid block'),
+    bold(755, 122, 50, 'the first block'),
+    outlined(500, 930, 80, 'my node at 00:00:01')
+  ],
   shapes: [
     ground(SAND),
     fill(rect(0, 680, 1000, 320), AMBER),
@@ -133,7 +154,11 @@ const byzantine: Template = {
   id: 3,
   name: 'Byzantine node',
   scene: 'one sly node tells two listeners two different things',
-  slots: [bold(245, 200, 48, 'my only\nblock is #7a'), bold(755, 200, 48, 'my only\nblock is #7b'), outlined(500, 930, 80, 'evidence: filed')],
+  slots: [
+    bold(245, 200, 48, 'my only\nblock is #7a'),
+    bold(755, 200, 48, 'my only\nblock is #7b'),
+    outlined(500, 930, 80, 'evidence: filed')
+  ],
   shapes: [
     ground(VIOLET),
     fill('M0 700Q500 580 1000 700V1000H0Z', INDIGO),
@@ -184,7 +209,12 @@ const plot: Template = {
     fill('M0 600H1000V1000H0Z', LIME),
     fill(polygon([330, 600], [670, 600], [1000, 1000], [0, 1000]), AMBER),
     line('M370 600L120 1000M435 600L370 1000M500 600V1000M565 600L630 1000M630 600L880 1000', ORANGE, 16),
-    fill(joinPaths(...[660, 730, 820, 930].flatMap((y, i) => [-1, 0, 1].map(k => circle(500 + k * (50 + i * 34), y, 10 + i * 4)))), FOREST),
+    fill(
+      joinPaths(
+        ...[660, 730, 820, 930].flatMap((y, i) => [-1, 0, 1].map(k => circle(500 + k * (50 + i * 34), y, 10 + i * 4)))
+      ),
+      FOREST
+    ),
     line('M0 560H1000M0 600H1000', SAND, 14),
     fill(joinPaths(...Array.from({ length: 9 }, (_, i) => rect(20 + i * 118, 525, 22, 110, 6))), SAND),
     fill(rect(475, 430, 50, 210), ORANGE),
@@ -193,7 +223,9 @@ const plot: Template = {
   ]
 }
 
-const squares = Array.from({ length: 20 }, (_, i) => i).flatMap(i => [0, 1].filter(k => (i + k) % 2 === 0).map(k => rect(i * 50, 250 + k * 50, 50, 50)))
+const squares = Array.from({ length: 20 }, (_, i) => i).flatMap(i =>
+  [0, 1].filter(k => (i + k) % 2 === 0).map(k => rect(i * 50, 250 + k * 50, 50, 50))
+)
 const finish: Template = {
   id: 6,
   name: 'Finish line',
@@ -302,6 +334,17 @@ const bridge: Template = {
   ]
 }
 
-export const TEMPLATES: readonly Template[] = [midnight, fork, byzantine, quorum, plot, finish, stale, asleep, queue, bridge]
+export const TEMPLATES: readonly Template[] = [
+  midnight,
+  fork,
+  byzantine,
+  quorum,
+  plot,
+  finish,
+  stale,
+  asleep,
+  queue,
+  bridge
+]
 
 export const templateOf = (id: number): Template | null => TEMPLATES.find(template => template.id === id) ?? null

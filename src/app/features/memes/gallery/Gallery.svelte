@@ -35,7 +35,11 @@
 
   /** Restores the loaded pages when the user navigates back from a meme. */
   const { screenState } = router
-  const restored = { memes: [], next: null, withAutomatic: false, ...screenState } as { memes: MemeView[]; next: number | null; withAutomatic: boolean }
+  const restored = { memes: [], next: null, withAutomatic: false, ...screenState } as {
+    memes: MemeView[]
+    next: number | null
+    withAutomatic: boolean
+  }
   let memes = $state.raw<MemeView[]>(restored.memes)
   let total = $state(-1)
   let next = $state<number | null>(restored.next)
@@ -48,7 +52,11 @@
   const hiddenByTeacher = $derived(memes.filter(({ id }) => classModeration.hidden.includes(id)).length)
   const shown = $derived(withAutomatic ? unhidden : unhidden.filter(({ automatic }) => !automatic))
   const hasAutomatic = $derived(unhidden.some(({ automatic }) => automatic))
-  const rows = $derived(Array.from({ length: Math.ceil(shown.length / columns) }, (_, row) => shown.slice(row * columns, (row + 1) * columns)))
+  const rows = $derived(
+    Array.from({ length: Math.ceil(shown.length / columns) }, (_, row) =>
+      shown.slice(row * columns, (row + 1) * columns)
+    )
+  )
   const version = $derived(session.node.social?.memes.version)
   $effect(() => void Object.assign(screenState, { memes, next, withAutomatic }))
 
@@ -101,12 +109,15 @@
   <div class="head">
     <p class="muted" data-testid="meme-count">{total >= 0 ? text.count(total) : failure === '' ? text.fetching : ''}</p>
     {#if hasAutomatic}
-      <button class="button" type="button" aria-pressed={withAutomatic} onclick={() => (withAutomatic = !withAutomatic)}>{text.withAutomatic}</button>
+      <button class="button" type="button" aria-pressed={withAutomatic} onclick={() => (withAutomatic = !withAutomatic)}
+        >{text.withAutomatic}</button
+      >
     {/if}
     {#if hiddenByTeacher > 0}<p class="small muted">{text.hiddenByTeacher(hiddenByTeacher)}</p>{/if}
     {#if memes.length > unhidden.length + hiddenByTeacher}
       <p class="small muted">
-        {text.hidden(memes.length - unhidden.length - hiddenByTeacher)} <button class="button" type="button" onclick={() => hidden.showAll()}>{text.showHidden}</button>
+        {text.hidden(memes.length - unhidden.length - hiddenByTeacher)}
+        <button class="button" type="button" onclick={() => hidden.showAll()}>{text.showHidden}</button>
       </p>
     {/if}
   </div>
@@ -129,7 +140,9 @@
     {/if}
   </div>
   {#if next !== null && emptyPages >= MAX_EMPTY_PAGES}
-    <p><button class="button" type="button" onclick={() => ((emptyPages = 0), void loadMore())}>{text.loadOlder}</button></p>
+    <p>
+      <button class="button" type="button" onclick={() => ((emptyPages = 0), void loadMore())}>{text.loadOlder}</button>
+    </p>
   {:else if next !== null}
     {#key next}<LoadMoreSentinel onvisible={loadMore} text={text.older} />{/key}
   {/if}

@@ -27,7 +27,9 @@
   <summary>{text.heading}</summary>
   <div class="card stack">
     <p class="small muted">{text.lead}</p>
-    {#if hidden.memes.length + hidden.creators.length > 0}<p><CopyButton text={hidden.list} what={text.what} label={text.copy} /></p>{/if}
+    {#if hidden.memes.length + hidden.creators.length > 0}<p>
+        <CopyButton text={hidden.list} what={text.what} label={text.copy} />
+      </p>{/if}
     <form
       class="stack"
       onsubmit={event => {

@@ -3,7 +3,9 @@
   let { onvisible, text }: { onvisible: () => void; text: string } = $props()
 
   function watch(element: HTMLElement) {
-    const observer = new IntersectionObserver(entries => entries.some(entry => entry.isIntersecting) && onvisible(), { rootMargin: '600px' })
+    const observer = new IntersectionObserver(entries => entries.some(entry => entry.isIntersecting) && onvisible(), {
+      rootMargin: '600px'
+    })
     observer.observe(element)
     return () => observer.disconnect()
   }

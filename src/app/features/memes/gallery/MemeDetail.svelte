@@ -54,7 +54,12 @@
   {@const meme = result.value}
   <article class="card">
     <div class="picture stack">
-      {#if meme.content}{#key meme.id}<MemeImage id={meme.id} content={meme.content} caption={meme.caption} use="page" />{/key}
+      {#if meme.content}{#key meme.id}<MemeImage
+            id={meme.id}
+            content={meme.content}
+            caption={meme.caption}
+            use="page"
+          />{/key}
         <p class="small muted">{describeMeme(meme.content)}</p>
       {:else}<p class="muted">{text.gone}</p>{/if}
     </div>
@@ -67,7 +72,10 @@
       </p>
       <p>
         <code>{shortHash(meme.id, 20)}</code>
-        <CopyButton text={meme.id} what={memeText.publish.id} />{#if meme.final}<ProofLink subject={`meme/${meme.id}`} what={text.proofOf} />{/if}
+        <CopyButton text={meme.id} what={memeText.publish.id} />{#if meme.final}<ProofLink
+            subject={`meme/${meme.id}`}
+            what={text.proofOf}
+          />{/if}
       </p>
       <Reactions {meme} />
       {#if meme.suggestion && meme.myReaction === null}<p class="small muted">
@@ -75,7 +83,9 @@
         </p>{/if}
       {#if meme.quality}
         <QualityBars quality={meme.quality} />
-        <p class="muted">{text.influence} <strong>{meme.influence}</strong> · {text.virality} <strong>{meme.virality}</strong></p>
+        <p class="muted">
+          {text.influence} <strong>{meme.influence}</strong> · {text.virality} <strong>{meme.virality}</strong>
+        </p>
       {/if}
       {#if meme.tags.length > 0}<p class="muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</p>{/if}
       {@render memeLinks(text.remixOf, meme.references)}

@@ -23,7 +23,8 @@ const FORMAT = 'quorumble-hide-list-1'
 const MAX_LIST_CHARS = 80_000
 const KEY_PATTERN = /^[0-9a-f]{64}$/
 
-const stringsOf = (value: unknown): string[] => (Array.isArray(value) ? value.filter(each => typeof each === 'string').slice(-MAX_ENTRIES) : [])
+const stringsOf = (value: unknown): string[] =>
+  Array.isArray(value) ? value.filter(each => typeof each === 'string').slice(-MAX_ENTRIES) : []
 
 function parseList(text: string): { memes: string[]; creators: string[] } | null {
   if (text.length > MAX_LIST_CHARS) return null
@@ -57,7 +58,9 @@ export class HiddenMemes {
   }
 
   has(meme: { id: string; creator: string }): boolean {
-    return this.memes.includes(meme.id) || this.creators.includes(meme.creator) || classModeration.hidden.includes(meme.id)
+    return (
+      this.memes.includes(meme.id) || this.creators.includes(meme.creator) || classModeration.hidden.includes(meme.id)
+    )
   }
 
   hide(id: string): void {
@@ -79,7 +82,12 @@ export class HiddenMemes {
    */
   importList(text: string): Result<number> {
     const list = parseList(text)
-    if (list === null) return { ok: false, code: 'bad-list', message: 'This is not a list of hidden memes. Paste the whole text exactly as it was copied.' }
+    if (list === null)
+      return {
+        ok: false,
+        code: 'bad-list',
+        message: 'This is not a list of hidden memes. Paste the whole text exactly as it was copied.'
+      }
     const countBefore = this.memes.length + this.creators.length
     this.#save([...new Set([...this.memes, ...list.memes])], [...new Set([...this.creators, ...list.creators])])
     return { ok: true, value: this.memes.length + this.creators.length - countBefore }

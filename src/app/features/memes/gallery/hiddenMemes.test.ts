@@ -22,8 +22,14 @@ describe('sharing a list of hidden memes', () => {
     ['text that is not JSON', '<script>'],
     ['JSON in another format', '{"quorumble":"key"}'],
     ['null', 'null'],
-    ['a list with entries that are not hex keys', JSON.stringify({ format: 'quorumble-hide-list-1', memes: ['<img src=x>'], creators: [] })],
-    ['an oversized list', JSON.stringify({ format: 'quorumble-hide-list-1', memes: [key('a').repeat(2000)], creators: [] })]
+    [
+      'a list with entries that are not hex keys',
+      JSON.stringify({ format: 'quorumble-hide-list-1', memes: ['<img src=x>'], creators: [] })
+    ],
+    [
+      'an oversized list',
+      JSON.stringify({ format: 'quorumble-hide-list-1', memes: [key('a').repeat(2000)], creators: [] })
+    ]
   ])('rejects %s and leaves the current list unchanged', (_, text) => {
     const hidden = new HiddenMemes(null)
     hidden.hide(key('a'))

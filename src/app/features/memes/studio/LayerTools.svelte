@@ -19,16 +19,26 @@
     ['right', '→', { x: NUDGE_UNITS }]
   ] as const
   const bounds = $derived(LAYER_SIZE_RANGES[layer.kind])
-  const change = (to: Parameters<StudioState['changeLayer']>[1], gesture: string) => studio.changeLayer(studio.selected, to, `${gesture} ${studio.selected}`)
+  const change = (to: Parameters<StudioState['changeLayer']>[1], gesture: string) =>
+    studio.changeLayer(studio.selected, to, `${gesture} ${studio.selected}`)
 </script>
 
 <div class="stack wide">
   {#if layer.kind === 'text'}
     <div>
       <label for="{id}-text">{text.text}</label>
-      <textarea id="{id}-text" rows="2" maxlength="160" value={layer.text} oninput={event => change({ text: event.currentTarget.value }, 'type')}></textarea>
+      <textarea
+        id="{id}-text"
+        rows="2"
+        maxlength="160"
+        value={layer.text}
+        oninput={event => change({ text: event.currentTarget.value }, 'type')}></textarea>
     </div>
-    <SegmentedControl label={text.style} options={STYLES} bind:value={() => layer.style, style => change({ style }, `style ${style}`)} />
+    <SegmentedControl
+      label={text.style}
+      options={STYLES}
+      bind:value={() => layer.style, style => change({ style }, `style ${style}`)}
+    />
   {/if}
   <div class="sliders">
     <label for="{id}-size">{text.size} <span class="muted">{layer.size}</span></label>

@@ -29,7 +29,13 @@
   <p class="muted small">{text.lead}</p>
   <label class="button">
     {text.choose}
-    <input class="visually-hidden" type="file" accept="image/png,image/jpeg,image/webp,image/gif" onchange={open} disabled={busy} />
+    <input
+      class="visually-hidden"
+      type="file"
+      accept="image/png,image/jpeg,image/webp,image/gif"
+      onchange={open}
+      disabled={busy}
+    />
   </label>
   {#if studio.backdrop}
     <p>{text.facts(studio.backdrop.bitmap.width, studio.backdrop.bitmap.height, studio.backdrop.bytes)}</p>

@@ -42,7 +42,10 @@
 
   const toCanvasPoint = (event: PointerEvent): [number, number] => {
     const box = canvas.getBoundingClientRect()
-    return [((event.clientX - box.left) / box.width) * CANVAS_UNITS, ((event.clientY - box.top) / box.height) * CANVAS_UNITS]
+    return [
+      ((event.clientX - box.left) / box.width) * CANVAS_UNITS,
+      ((event.clientY - box.top) / box.height) * CANVAS_UNITS
+    ]
   }
 
   function beginGesture(index: number) {
@@ -75,7 +78,8 @@
     const { start, index, name } = gesture
     const [a, b] = [...fingers.keys()].map(id => [gesture!.fingers.get(id), fingers.get(id)] as const)
     if (!a?.[0] || !a[1]) return
-    if (!b?.[0] || !b[1]) return studio.changeLayer(index, { x: start.x + a[1][0] - a[0][0], y: start.y + a[1][1] - a[0][1] }, name)
+    if (!b?.[0] || !b[1])
+      return studio.changeLayer(index, { x: start.x + a[1][0] - a[0][0], y: start.y + a[1][1] - a[0][1] }, name)
     const [before, after] = [measurePinch(a[0], b[0]), measurePinch(a[1], b[1])]
     studio.changeLayer(
       index,
@@ -90,7 +94,12 @@
   }
 
   function measurePinch([ax, ay]: [number, number], [bx, by]: [number, number]) {
-    return { x: (ax + bx) / 2, y: (ay + by) / 2, length: Math.hypot(bx - ax, by - ay), angle: (Math.atan2(by - ay, bx - ax) * 180) / Math.PI }
+    return {
+      x: (ax + bx) / 2,
+      y: (ay + by) / 2,
+      length: Math.hypot(bx - ax, by - ay),
+      angle: (Math.atan2(by - ay, bx - ax) * 180) / Math.PI
+    }
   }
 
   function onPointerUp(event: PointerEvent) {
@@ -163,8 +172,21 @@
   })
 </script>
 
-<div class={['frame', studio.drawing && 'drawing']} bind:clientWidth={width} role="img" aria-label="{memeText.studio.canvas}. {describeMeme(studio.content)}">
-  <canvas bind:this={canvas} width={side} height={side} onpointerdown={onPointerDown} onpointermove={onPointerMove} onpointerup={onPointerUp} onpointercancel={onPointerUp}></canvas>
+<div
+  class={['frame', studio.drawing && 'drawing']}
+  bind:clientWidth={width}
+  role="img"
+  aria-label="{memeText.studio.canvas}. {describeMeme(studio.content)}"
+>
+  <canvas
+    bind:this={canvas}
+    width={side}
+    height={side}
+    onpointerdown={onPointerDown}
+    onpointermove={onPointerMove}
+    onpointerup={onPointerUp}
+    onpointercancel={onPointerUp}
+  ></canvas>
 </div>
 
 <style>

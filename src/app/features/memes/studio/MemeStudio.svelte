@@ -68,7 +68,8 @@
     void session.tab
       .ask(api => api.meme(parent))
       .then(({ ok, ...result }) => {
-        if (ok && 'value' in result && result.value.content) studio.remix(result.value.content, parent, result.value.tags)
+        if (ok && 'value' in result && result.value.content)
+          studio.remix(result.value.content, parent, result.value.tags)
       })
   })
   $effect(() => () => studio.flush())
@@ -100,7 +101,8 @@
   }
 
   function onkey(event: KeyboardEvent) {
-    if (!(event.ctrlKey || event.metaKey) || event.altKey || (event.target as HTMLElement).closest('input, textarea')) return
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || (event.target as HTMLElement).closest('input, textarea'))
+      return
     const key = event.key.toLowerCase()
     if (key !== 'z' && key !== 'y') return
     event.preventDefault()
@@ -135,15 +137,25 @@
         bind:value={() => studio.draft.kind, kind => studio.setKind(kind)}
       />
       <span class="grow"></span>
-      <button class="button plain icon" type="button" onclick={() => studio.undo()} disabled={!studio.canUndo} title={text.undo}
-        ><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 6 4 11l5 5M4 11h10a6 6 0 0 1 0 12" transform="translate(0 -2)" /></svg><span
-          class="visually-hidden">{text.undo}</span
-        ></button
+      <button
+        class="button plain icon"
+        type="button"
+        onclick={() => studio.undo()}
+        disabled={!studio.canUndo}
+        title={text.undo}
+        ><svg viewBox="0 0 24 24" aria-hidden="true"
+          ><path d="M9 6 4 11l5 5M4 11h10a6 6 0 0 1 0 12" transform="translate(0 -2)" /></svg
+        ><span class="visually-hidden">{text.undo}</span></button
       >
-      <button class="button plain icon" type="button" onclick={() => studio.redo()} disabled={!studio.canRedo} title={text.redo}
-        ><svg viewBox="0 0 24 24" aria-hidden="true"><path d="m15 6 5 5-5 5M20 11H10a6 6 0 0 0 0 12" transform="translate(0 -2)" /></svg><span
-          class="visually-hidden">{text.redo}</span
-        ></button
+      <button
+        class="button plain icon"
+        type="button"
+        onclick={() => studio.redo()}
+        disabled={!studio.canRedo}
+        title={text.redo}
+        ><svg viewBox="0 0 24 24" aria-hidden="true"
+          ><path d="m15 6 5 5-5 5M20 11H10a6 6 0 0 0 0 12" transform="translate(0 -2)" /></svg
+        ><span class="visually-hidden">{text.redo}</span></button
       >
     </div>
     <MemeCanvas {studio} />
@@ -152,7 +164,8 @@
         class="button primary"
         type="button"
         onclick={() => publish(false)}
-        disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}>{memeText.publish.now}</button
+        disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
+        >{memeText.publish.now}</button
       >
       {#if session.full || !session.live}
         <button
@@ -160,7 +173,8 @@
           type="button"
           onclick={() => publish(true)}
           title={memeText.publish.attachHint}
-          disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}>{memeText.publish.attach}</button
+          disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
+          >{memeText.publish.attach}</button
         >
       {/if}
       <button class="button plain" type="button" onclick={savePng}>{text.save}</button>

@@ -12,7 +12,14 @@
   <legend>{label}</legend>
   {#each PALETTE as [colour, hex], i (colour)}
     <label style:background={hex} style:color={colourOf(contrastingColour(i))} title={colour}>
-      <input class="visually-hidden" type="radio" {name} checked={value === i} onchange={() => onpick(i)} aria-label={colour} />
+      <input
+        class="visually-hidden"
+        type="radio"
+        {name}
+        checked={value === i}
+        onchange={() => onpick(i)}
+        aria-label={colour}
+      />
       {#if value === i}<span aria-hidden="true">✓</span>{/if}
     </label>
   {/each}

@@ -39,7 +39,9 @@
   }
   const toggle = (key: string) => {
     const { targets } = studio.draft
-    studio.change({ targets: targets.includes(key) ? targets.filter(each => each !== key) : [...targets, key].slice(0, MAX_TARGETS) })
+    studio.change({
+      targets: targets.includes(key) ? targets.filter(each => each !== key) : [...targets, key].slice(0, MAX_TARGETS)
+    })
   }
 </script>
 
@@ -53,17 +55,24 @@
     <dl>
       <div>
         <dt>{text.size}</dt>
-        <dd data-testid="recipe-size">{inspected ? text.sizeValue(inspected.sizeBytes, inspected.maxBytes) : text.checking}</dd>
+        <dd data-testid="recipe-size">
+          {inspected ? text.sizeValue(inspected.sizeBytes, inspected.maxBytes) : text.checking}
+        </dd>
       </div>
       <div>
         <dt>{text.id}</dt>
         <dd>
-          {#if inspected}<code data-testid="recipe-id">{shortHash(inspected.id, 12)}</code><CopyButton text={inspected.id} what={text.id} />{:else}{text.checking}{/if}
+          {#if inspected}<code data-testid="recipe-id">{shortHash(inspected.id, 12)}</code><CopyButton
+              text={inspected.id}
+              what={text.id}
+            />{:else}{text.checking}{/if}
         </dd>
       </div>
     </dl>
     {#if inspected}
-      {#if inspected.quality}<QualityBars quality={inspected.quality} />{:else}<p class="muted">{text.ratedLater}</p>{/if}
+      {#if inspected.quality}<QualityBars quality={inspected.quality} />{:else}<p class="muted">
+          {text.ratedLater}
+        </p>{/if}
       {#if inspected.published}<p>{text.published} <a href={memeHref(inspected.id)}>{text.seeIt}</a></p>{/if}
     {/if}
   {/if}
@@ -72,7 +81,9 @@
   {#if studio.draft.parent !== null}
     <p class="flow">
       <a href={memeHref(studio.draft.parent)}>{text.remixOf(shortHash(studio.draft.parent))}</a>
-      <button class="button plain" type="button" onclick={() => studio.change({ parent: null })}>{text.dropRemix}</button>
+      <button class="button plain" type="button" onclick={() => studio.change({ parent: null })}
+        >{text.dropRemix}</button
+      >
     </p>
   {/if}
   <div>
@@ -109,7 +120,9 @@
   </form>
   {#if others.length > 0}
     <fieldset>
-      <legend>{text.targets} <span class="muted">{studio.draft.targets.length === 0 ? text.everybody : ''}</span></legend>
+      <legend
+        >{text.targets} <span class="muted">{studio.draft.targets.length === 0 ? text.everybody : ''}</span></legend
+      >
       <div class="chips actions">
         {#each others as agent (agent.publicKey)}<button
             class="button"

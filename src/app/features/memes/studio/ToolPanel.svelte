@@ -51,14 +51,26 @@
         </button>
       </li>
     </ul>
-    {#if studio.picture.template === 0}<PalettePicker label={text.ground} value={studio.picture.ground} onpick={ground => studio.setGround(ground)} />{/if}
+    {#if studio.picture.template === 0}<PalettePicker
+        label={text.ground}
+        value={studio.picture.ground}
+        onpick={ground => studio.setGround(ground)}
+      />{/if}
   {:else if tool === 'text'}
-    <button class="button" type="button" onclick={() => studio.addText()} disabled={studio.isFull}>{text.addText}</button>
+    <button class="button" type="button" onclick={() => studio.addText()} disabled={studio.isFull}
+      >{text.addText}</button
+    >
   {:else if tool === 'sticker'}
     <ul class="stickers">
       {#each STICKERS as sticker (sticker.id)}
         <li>
-          <button type="button" onclick={() => studio.addSticker(sticker.id)} disabled={studio.isFull} aria-label={sticker.name} title={sticker.name}>
+          <button
+            type="button"
+            onclick={() => studio.addSticker(sticker.id)}
+            disabled={studio.isFull}
+            aria-label={sticker.name}
+            title={sticker.name}
+          >
             <ArtPreview shapes={sticker.shapes} units={100} tint={sticker.colour} />
           </button>
         </li>
@@ -66,8 +78,11 @@
     </ul>
   {:else if tool === 'draw'}
     <p class="muted small">{text.draw}</p>
-    <button class="button" type="button" aria-pressed={studio.drawing} onclick={() => (studio.drawing = !studio.drawing)}
-      >{studio.drawing ? text.stopDrawing : text.startDrawing}</button
+    <button
+      class="button"
+      type="button"
+      aria-pressed={studio.drawing}
+      onclick={() => (studio.drawing = !studio.drawing)}>{studio.drawing ? text.stopDrawing : text.startDrawing}</button
     >
     <label for="{id}-width">{text.penWidth} <span class="muted">{studio.pen.size}</span></label>
     <input
@@ -78,7 +93,11 @@
       value={studio.pen.size}
       oninput={event => (studio.pen = { ...studio.pen, size: event.currentTarget.valueAsNumber })}
     />
-    <PalettePicker label={text.colour} value={studio.pen.colour} onpick={colour => (studio.pen = { ...studio.pen, colour })} />
+    <PalettePicker
+      label={text.colour}
+      value={studio.pen.colour}
+      onpick={colour => (studio.pen = { ...studio.pen, colour })}
+    />
   {:else}
     <LocalPicturePicker {studio} />
   {/if}

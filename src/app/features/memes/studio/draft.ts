@@ -25,7 +25,8 @@ const STYLES: readonly TextStyle[] = ['bold', 'outlined', 'mono', 'plate']
 
 const isInteger = (value: unknown): value is number => Number.isInteger(value)
 const isText = (value: unknown): value is string => typeof value === 'string' && value.length <= 4096
-const isTextList = (value: unknown): value is string[] => Array.isArray(value) && value.length <= 8 && value.every(isText)
+const isTextList = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.length <= 8 && value.every(isText)
 
 function isLayer(value: unknown): value is MemeLayer {
   if (typeof value !== 'object' || value === null) return false
@@ -33,7 +34,13 @@ function isLayer(value: unknown): value is MemeLayer {
   if (![layer.x, layer.y, layer.size, layer.turn, layer.colour].every(isInteger)) return false
   if (layer.kind === 'text') return isText(layer.text) && STYLES.some(style => style === layer.style)
   if (layer.kind === 'sticker') return isInteger(layer.sticker)
-  return layer.kind === 'stroke' && Array.isArray(layer.steps) && layer.steps.length > 0 && layer.steps.length % 2 === 0 && layer.steps.every(isInteger)
+  return (
+    layer.kind === 'stroke' &&
+    Array.isArray(layer.steps) &&
+    layer.steps.length > 0 &&
+    layer.steps.length % 2 === 0 &&
+    layer.steps.every(isInteger)
+  )
 }
 
 function isPicture(value: unknown): value is MemePicture {
@@ -50,8 +57,14 @@ function isPicture(value: unknown): value is MemePicture {
 /** Returns the saved draft, or null if there is none or it is malformed. */
 export function readDraft(storage: Storage | null): Draft | null {
   const raw = loadJson(storage, STORAGE_KEY) as Partial<Draft> | null
-  if (raw === null || !isPicture(raw.picture) || !(raw.kind === 'picture' || raw.kind === 'text' || raw.kind === 'ascii')) return null
-  if (![raw.text, raw.ascii, raw.caption].every(isText) || !isTextList(raw.tags) || !isTextList(raw.targets)) return null
+  if (
+    raw === null ||
+    !isPicture(raw.picture) ||
+    !(raw.kind === 'picture' || raw.kind === 'text' || raw.kind === 'ascii')
+  )
+    return null
+  if (![raw.text, raw.ascii, raw.caption].every(isText) || !isTextList(raw.tags) || !isTextList(raw.targets))
+    return null
   return raw.parent === null || isText(raw.parent) ? (raw as Draft) : null
 }
 

@@ -2,21 +2,56 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { MemePicture } from '../../../../bridge/memes'
 import { MAX_LAYER_BYTES, MAX_LAYERS } from '../../../../core/limits'
-import { CANVAS, LAYER_SIZES, LAYER_STICKER, LAYER_STROKE, LAYER_TEXT, LAYER_TEXT_RULE, ORIGIN, PALETTE_SIZE, STROKE_STEP } from '../../../../core/social/memeRecipe'
+import {
+  CANVAS,
+  LAYER_SIZES,
+  LAYER_STICKER,
+  LAYER_STROKE,
+  LAYER_TEXT,
+  LAYER_TEXT_RULE,
+  ORIGIN,
+  PALETTE_SIZE,
+  STROKE_STEP
+} from '../../../../core/social/memeRecipe'
 import { checkMemeText } from '../../../../core/social/memeText'
 import { PALETTE } from '../art/shapes'
 import { STICKERS } from '../art/stickers'
 import { TEMPLATES, templateOf } from '../art/templates'
-import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, reorderLayer, LAYER_SIZE_RANGES, strokeFromPoints } from './pictureEdits'
+import {
+  addLayer,
+  applyTemplate,
+  changeLayer,
+  LAYERS_MAX,
+  reorderLayer,
+  LAYER_SIZE_RANGES,
+  strokeFromPoints
+} from './pictureEdits'
 import { strokePointsOf, GRID_STEP_UNITS, CANVAS_UNITS } from '../memePainter'
 
 const EMPTY: MemePicture = { template: 0, ground: 1, layers: [] }
-const sticker = (x: number): MemePicture['layers'][number] => ({ kind: 'sticker', x, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 })
+const sticker = (x: number): MemePicture['layers'][number] => ({
+  kind: 'sticker',
+  x,
+  y: 0,
+  size: 100,
+  turn: 0,
+  colour: 0,
+  sticker: 1
+})
 
 describe('studio limits and artwork', () => {
   it('uses the same limits as the recipe encoding', () => {
-    expect({ UNITS: CANVAS_UNITS, STEP: GRID_STEP_UNITS, LAYERS_MAX, colours: PALETTE.length }).toEqual({ UNITS: CANVAS, STEP: STROKE_STEP, LAYERS_MAX: MAX_LAYERS, colours: PALETTE_SIZE })
-    expect(LAYER_SIZE_RANGES).toEqual({ text: LAYER_SIZES[LAYER_TEXT], sticker: LAYER_SIZES[LAYER_STICKER], stroke: LAYER_SIZES[LAYER_STROKE] })
+    expect({ UNITS: CANVAS_UNITS, STEP: GRID_STEP_UNITS, LAYERS_MAX, colours: PALETTE.length }).toEqual({
+      UNITS: CANVAS,
+      STEP: STROKE_STEP,
+      LAYERS_MAX: MAX_LAYERS,
+      colours: PALETTE_SIZE
+    })
+    expect(LAYER_SIZE_RANGES).toEqual({
+      text: LAYER_SIZES[LAYER_TEXT],
+      sticker: LAYER_SIZES[LAYER_STICKER],
+      stroke: LAYER_SIZES[LAYER_STROKE]
+    })
   })
 
   it('offers at least eight templates and twelve stickers, all with unique IDs', () => {
@@ -74,12 +109,17 @@ describe('picture edits', () => {
     const changed = applyTemplate(initial, second, first)
     expect(changed.layers).toHaveLength(second.slots.length + 1)
     const edited = changeLayer(initial, 0, { text: 'mine' })
-    expect(applyTemplate(edited, second, first).layers.map(layer => (layer.kind === 'text' ? layer.text : layer.kind))).toEqual(['mine', 'sticker'])
+    expect(
+      applyTemplate(edited, second, first).layers.map(layer => (layer.kind === 'text' ? layer.text : layer.kind))
+    ).toEqual(['mine', 'sticker'])
   })
 })
 
 describe('freehand strokes', () => {
-  const point = fc.tuple(fc.double({ min: -400, max: 1400, noNaN: true }), fc.double({ min: -400, max: 1400, noNaN: true }))
+  const point = fc.tuple(
+    fc.double({ min: -400, max: 1400, noNaN: true }),
+    fc.double({ min: -400, max: 1400, noNaN: true })
+  )
 
   it('encodes a line as signed bytes that fit in one layer and end within one grid step of its last point', () => {
     fc.assert(

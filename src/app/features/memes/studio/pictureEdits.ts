@@ -14,7 +14,10 @@ const MAX_OVERHANG_UNITS = 500
  * The minimum and maximum size of each kind of layer. Must match `LAYER_SIZES` in
  * core/social/memeRecipe.ts.
  */
-export const LAYER_SIZE_RANGES = { text: [24, 400], sticker: [40, 1000], stroke: [4, 120] } as const satisfies Record<MemeLayer['kind'], readonly [number, number]>
+export const LAYER_SIZE_RANGES = { text: [24, 400], sticker: [40, 1000], stroke: [4, 120] } as const satisfies Record<
+  MemeLayer['kind'],
+  readonly [number, number]
+>
 /**
  * The most points in one stroke. Each takes two bytes, and together they must fit in
  * `MAX_LAYER_BYTES`.
@@ -75,12 +78,27 @@ export function reorderLayer(picture: MemePicture, index: number, direction: 1 |
  * texts and keeps every other layer. The new template's placeholders are added only if no text
  * layer remains.
  */
-export function applyTemplate(picture: MemePicture, template: Template | null, previousTemplate: Template | null): MemePicture {
+export function applyTemplate(
+  picture: MemePicture,
+  template: Template | null,
+  previousTemplate: Template | null
+): MemePicture {
   const untouched = new Set((previousTemplate?.slots ?? []).map(slot => `${slot.x}/${slot.y}/${slot.hint}`))
-  const retained = picture.layers.filter(layer => !(layer.kind === 'text' && untouched.has(`${layer.x}/${layer.y}/${layer.text}`)))
+  const retained = picture.layers.filter(
+    layer => !(layer.kind === 'text' && untouched.has(`${layer.x}/${layer.y}/${layer.text}`))
+  )
   const texts: MemeLayer[] = retained.some(({ kind }) => kind === 'text')
     ? []
-    : (template?.slots ?? []).map(({ x, y, size, colour, style, hint }) => ({ kind: 'text', x, y, size, turn: 0, colour, text: hint, style }))
+    : (template?.slots ?? []).map(({ x, y, size, colour, style, hint }) => ({
+        kind: 'text',
+        x,
+        y,
+        size,
+        turn: 0,
+        colour,
+        text: hint,
+        style
+      }))
   return { ...picture, template: template?.id ?? 0, layers: [...texts, ...retained].slice(0, LAYERS_MAX) }
 }
 
@@ -91,10 +109,17 @@ export function applyTemplate(picture: MemePicture, template: Template | null, p
  * @param points The pointer positions, in canvas units.
  * @returns Null if `points` is empty. A single point becomes a dot.
  */
-export function strokeFromPoints(points: readonly (readonly [number, number])[], size: number, colour: number): Extract<MemeLayer, { kind: 'stroke' }> | null {
+export function strokeFromPoints(
+  points: readonly (readonly [number, number])[],
+  size: number,
+  colour: number
+): Extract<MemeLayer, { kind: 'stroke' }> | null {
   const first = points[0]
   if (!first) return null
-  const [x, y] = [clamp(first[0], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS), clamp(first[1], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS)]
+  const [x, y] = [
+    clamp(first[0], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS),
+    clamp(first[1], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS)
+  ]
   const steps: number[] = []
   let [atX, atY] = [0, 0]
   for (const [px, py] of simplifyPath(points)) {
@@ -110,7 +135,15 @@ export function strokeFromPoints(points: readonly (readonly [number, number])[],
     }
   }
   if (steps.length === 0) steps.push(1, 0)
-  return { kind: 'stroke', x, y, size: clamp(size, ...LAYER_SIZE_RANGES.stroke), turn: 0, colour, steps: steps.slice(0, 2 * MAX_STROKE_POINTS) }
+  return {
+    kind: 'stroke',
+    x,
+    y,
+    size: clamp(size, ...LAYER_SIZE_RANGES.stroke),
+    turn: 0,
+    colour,
+    steps: steps.slice(0, 2 * MAX_STROKE_POINTS)
+  }
 }
 
 /**
@@ -127,7 +160,10 @@ function simplifyPath(points: readonly (readonly [number, number])[]): (readonly
     let [farthest, distance] = [-1, GRID_STEP_UNITS]
     for (let i = from + 1; i < to; i++) {
       const [px, py] = points[i]!
-      const deviation = length === 0 ? Math.hypot(px - ax, py - ay) : Math.abs((bx - ax) * (ay - py) - (ax - px) * (direction - ay)) / length
+      const deviation =
+        length === 0
+          ? Math.hypot(px - ax, py - ay)
+          : Math.abs((bx - ax) * (ay - py) - (ax - px) * (direction - ay)) / length
       if (deviation > distance) [farthest, distance] = [i, deviation]
     }
     if (farthest < 0) continue

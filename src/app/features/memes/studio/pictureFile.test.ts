@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { FILE_BYTES_MAX, backgroundFor, openPicture, checkPictureFile, pictureSize } from './pictureFile'
 
 const bytesOf = (...parts: (string | number[])[]) => {
-  const bytes = parts.flatMap(part => (typeof part === 'string' ? Array.from({ length: part.length }, (_, i) => part.charCodeAt(i)) : part))
+  const bytes = parts.flatMap(part =>
+    typeof part === 'string' ? Array.from({ length: part.length }, (_, i) => part.charCodeAt(i)) : part
+  )
   return Uint8Array.from([...bytes, ...new Array<number>(Math.max(0, 64 - bytes.length)).fill(0)])
 }
 const u32 = (n: number) => [n >>> 24, (n >>> 16) & 255, (n >>> 8) & 255, n & 255]
@@ -12,13 +14,23 @@ const le24 = (n: number) => [n & 255, (n >>> 8) & 255, n >>> 16]
 
 const png = (w: number, h: number) => bytesOf([0x89], 'PNG\r\n', [0x1a], '\n', u32(13), 'IHDR', u32(w), u32(h))
 const gif = (w: number, h: number) => bytesOf('GIF89a', le16(w), le16(h))
-const jpeg = (w: number, h: number) => bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16), new Array<number>(14).fill(0), [0xff, 0xc2], u16(17), [8], u16(h), u16(w))
-const webpX = (w: number, h: number) => bytesOf('RIFF', u32(0), 'WEBPVP8X', u32(10), [0, 0, 0, 0], le24(w - 1), le24(h - 1))
+const jpeg = (w: number, h: number) =>
+  bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16), new Array<number>(14).fill(0), [0xff, 0xc2], u16(17), [8], u16(h), u16(w))
+const webpX = (w: number, h: number) =>
+  bytesOf('RIFF', u32(0), 'WEBPVP8X', u32(10), [0, 0, 0, 0], le24(w - 1), le24(h - 1))
 const webpLossless = (w: number, h: number) => {
   const bits = (w - 1) | ((h - 1) << 14)
-  return bytesOf('RIFF', u32(0), 'WEBPVP8L', u32(10), [0x2f], [bits & 255, (bits >>> 8) & 255, (bits >>> 16) & 255, bits >>> 24])
+  return bytesOf(
+    'RIFF',
+    u32(0),
+    'WEBPVP8L',
+    u32(10),
+    [0x2f],
+    [bits & 255, (bits >>> 8) & 255, (bits >>> 16) & 255, bits >>> 24]
+  )
 }
-const webpLossy = (w: number, h: number) => bytesOf('RIFF', u32(0), 'WEBPVP8 ', u32(10), [0, 0, 0, 0x9d, 0x01, 0x2a], le16(w), le16(h))
+const webpLossy = (w: number, h: number) =>
+  bytesOf('RIFF', u32(0), 'WEBPVP8 ', u32(10), [0, 0, 0, 0x9d, 0x01, 0x2a], le16(w), le16(h))
 
 describe('checking a picture file’s header before decoding', () => {
   it.each([
@@ -43,7 +55,9 @@ describe('checking a picture file’s header before decoding', () => {
     ['a PNG as large as a photograph', png(8000, 6000)],
     ['a very wide PNG that is one pixel high', png(20_000, 1)],
     ['a PNG whose pixel count overflows 32 bits', png(0xffff_ffff, 0xffff_ffff)]
-  ])('rejects a picture with too many pixels: %s', (_, head) => expect(checkPictureFile(1000, head)).toBe('too-many-pixels'))
+  ])('rejects a picture with too many pixels: %s', (_, head) =>
+    expect(checkPictureFile(1000, head)).toBe('too-many-pixels')
+  )
 
   it.each([
     ['an SVG', bytesOf('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"></svg>')],
@@ -62,14 +76,20 @@ describe('checking a picture file’s header before decoding', () => {
     [8064, 6048],
     [9248, 6936],
     [16_382, 3628]
-  ])('accepts a phone photograph of %i × %i', (width, height) => expect(checkPictureFile(20_000_000, jpeg(width, height))).toBeNull())
+  ])('accepts a phone photograph of %i × %i', (width, height) =>
+    expect(checkPictureFile(20_000_000, jpeg(width, height))).toBeNull()
+  )
 
   it('reports a file that cannot be read', async () => {
-    const offline = { size: 1000, slice: () => ({ arrayBuffer: () => Promise.reject(new DOMException('gone', 'NotReadableError')) }) }
+    const offline = {
+      size: 1000,
+      slice: () => ({ arrayBuffer: () => Promise.reject(new DOMException('gone', 'NotReadableError')) })
+    }
     expect(await openPicture(offline)).toBe('cannot-decode')
   })
 
-  it('rejects a file that exceeds the size limit', () => expect(checkPictureFile(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
+  it('rejects a file that exceeds the size limit', () =>
+    expect(checkPictureFile(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
 })
 
 it('chooses a background on which a transparent drawing is visible', () => {

@@ -29,7 +29,12 @@ const HEADER_BYTES = 512 * 1024
 const QUALITIES = [0.9, 0.8, 0.65, 0.5, 0.35] as const
 const SIDES = [ENCODED_SIDE, 768, 512] as const
 
-export type PictureError = 'not-a-picture' | 'too-large-file' | 'too-many-pixels' | 'cannot-decode' | 'too-large-encoded'
+export type PictureError =
+  | 'not-a-picture'
+  | 'too-large-file'
+  | 'too-many-pixels'
+  | 'cannot-decode'
+  | 'too-large-encoded'
 
 export interface PictureSize {
   type: 'png' | 'jpeg' | 'webp' | 'gif'
@@ -37,7 +42,8 @@ export interface PictureSize {
   height: number
 }
 
-const ascii = (bytes: Uint8Array, at: number, length: number): string => String.fromCharCode(...bytes.subarray(at, at + length))
+const ascii = (bytes: Uint8Array, at: number, length: number): string =>
+  String.fromCharCode(...bytes.subarray(at, at + length))
 
 /**
  * Finds a JPEG's dimensions by skipping from segment to segment. They are in the first segment with
@@ -62,12 +68,19 @@ function jpegSize(bytes: Uint8Array, view: DataView): PictureSize | null {
 
 function webpSize(bytes: Uint8Array, view: DataView): PictureSize | null {
   const kind = ascii(bytes, 12, 4)
-  if (kind === 'VP8X') return { type: 'webp', width: 1 + (view.getUint32(24, true) & 0xffffff), height: 1 + (view.getUint32(26, true) >>> 8) }
+  if (kind === 'VP8X')
+    return {
+      type: 'webp',
+      width: 1 + (view.getUint32(24, true) & 0xffffff),
+      height: 1 + (view.getUint32(26, true) >>> 8)
+    }
   if (kind === 'VP8L') {
     const bits = view.getUint32(21, true)
     return { type: 'webp', width: 1 + (bits & 0x3fff), height: 1 + ((bits >>> 14) & 0x3fff) }
   }
-  return kind === 'VP8 ' ? { type: 'webp', width: view.getUint16(26, true) & 0x3fff, height: view.getUint16(28, true) & 0x3fff } : null
+  return kind === 'VP8 '
+    ? { type: 'webp', width: view.getUint16(26, true) & 0x3fff, height: view.getUint16(28, true) & 0x3fff }
+    : null
 }
 
 /**
@@ -79,7 +92,8 @@ export function pictureSize(bytes: Uint8Array): PictureSize | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   if (ascii(bytes, 0, 8) === '\x89PNG\r\n\x1a\n' && ascii(bytes, 12, 4) === 'IHDR')
     return { type: 'png', width: view.getUint32(16), height: view.getUint32(20) }
-  if (/^GIF8[79]a$/.test(ascii(bytes, 0, 6))) return { type: 'gif', width: view.getUint16(6, true), height: view.getUint16(8, true) }
+  if (/^GIF8[79]a$/.test(ascii(bytes, 0, 6)))
+    return { type: 'gif', width: view.getUint16(6, true), height: view.getUint16(8, true) }
   if (bytes[0] === 0xff && bytes[1] === 0xd8) return jpegSize(bytes, view)
   if (ascii(bytes, 0, 4) === 'RIFF' && ascii(bytes, 8, 4) === 'WEBP') return webpSize(bytes, view)
   return null
@@ -96,7 +110,9 @@ export function checkPictureFile(fileBytes: number, head: Uint8Array): PictureEr
   const size = pictureSize(head)
   if (size === null || size.width === 0 || size.height === 0) return 'not-a-picture'
   const maxPixels = size.type === 'jpeg' ? JPEG_PIXELS_MAX : PIXELS_MAX
-  return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > maxPixels ? 'too-many-pixels' : null
+  return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > maxPixels
+    ? 'too-many-pixels'
+    : null
 }
 
 export interface LocalPicture {

@@ -94,7 +94,8 @@ export class StudioState {
    * @param typed The text being typed, if any, which is used to detect the end of a word.
    */
   change(change: Partial<Draft>, gesture = '', typed = change.caption ?? change.text ?? change.ascii ?? ''): void {
-    if (gesture === '' || gesture !== this.#gesture) this.#undoStack = [...this.#undoStack, this.draft].slice(-MAX_UNDO_STEPS)
+    if (gesture === '' || gesture !== this.#gesture)
+      this.#undoStack = [...this.#undoStack, this.draft].slice(-MAX_UNDO_STEPS)
     this.#gesture = gesture
     this.#redoStack = []
     this.#setDraft({ ...this.draft, ...change })
@@ -203,7 +204,15 @@ export class StudioState {
   /** Adds a sticker, slightly offset from the previous one so that both stay visible. */
   addSticker(id: number): boolean {
     const shift = (this.picture.layers.length % 6) * 40
-    return this.add({ kind: 'sticker', x: 420 + shift, y: 460 + shift, size: 240, turn: 0, colour: (stickerOf(id) ?? STICKERS[0]!).colour, sticker: id })
+    return this.add({
+      kind: 'sticker',
+      x: 420 + shift,
+      y: 460 + shift,
+      size: 240,
+      turn: 0,
+      colour: (stickerOf(id) ?? STICKERS[0]!).colour,
+      sticker: id
+    })
   }
 
   changeLayer(index: number, change: LayerChange, gesture = ''): void {
@@ -218,7 +227,11 @@ export class StudioState {
     const layer = this.picture.layers[index]
     if (!layer) return
     const { x = 0, y = 0, size = 0, turn = 0 } = by
-    this.changeLayer(index, { x: layer.x + x, y: layer.y + y, size: layer.size + size, turn: layer.turn + turn }, `nudge ${index}`)
+    this.changeLayer(
+      index,
+      { x: layer.x + x, y: layer.y + y, size: layer.size + size, turn: layer.turn + turn },
+      `nudge ${index}`
+    )
   }
 
   remove(index: number): void {
@@ -237,7 +250,9 @@ export class StudioState {
   remix(content: MemeContentView, parent: string, tags: readonly string[]): void {
     this.selected = -1
     this.change({
-      ...(content.format === 'picture' ? { kind: 'picture', picture: content.picture } : { kind: content.format, [content.format]: content.text }),
+      ...(content.format === 'picture'
+        ? { kind: 'picture', picture: content.picture }
+        : { kind: content.format, [content.format]: content.text }),
       parent,
       tags: [...tags],
       caption: ''

@@ -69,6 +69,12 @@ describe('StudioState', () => {
   it('starts a remix from the original meme’s content and references the original', () => {
     const studio = new StudioState(null)
     studio.remix({ format: 'text', text: 'hello' }, 'ab'.repeat(32), ['fork'])
-    expect(studio.memeDraft).toEqual({ content: { format: 'text', text: 'hello' }, caption: '', tags: ['fork'], targets: [], references: ['ab'.repeat(32)] })
+    expect(studio.memeDraft).toEqual({
+      content: { format: 'text', text: 'hello' },
+      caption: '',
+      tags: ['fork'],
+      targets: [],
+      references: ['ab'.repeat(32)]
+    })
   })
 })

@@ -30,7 +30,8 @@ function transactionsAt(height: number, network: TestNetwork): Transaction[] {
   const late = signerAt(4)
   const payload = encode(ProducerPayload, { on: 1 })
   if (height === 2) return [compose.register(networkId, late, 'Ørsted')]
-  if (height === 3) return [signTransaction(networkId, { kind: TX_PRODUCER, sender: late.publicKey, nonce: 1, fee: 0n, payload }, late)]
+  if (height === 3)
+    return [signTransaction(networkId, { kind: TX_PRODUCER, sender: late.publicKey, nonce: 1, fee: 0n, payload }, late)]
   if (height === 4) return [compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 1234n, 5n)]
   if (height === 12) return [compose.leave(networkId, signers[3]!, 0)]
   return []
@@ -44,7 +45,9 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
     rankSeed: toHex(parent.state!.chain.previousSeed),
     memoryBefore: toHex(parent.state!.memory),
     memoryAfter: toHex(entry.state!.memory),
-    ranking: family.ranking(parent.state!).map(({ publicKey, ticket }) => ({ publicKey: toHex(publicKey), ticket: toHex(ticket) })),
+    ranking: family
+      .ranking(parent.state!)
+      .map(({ publicKey, ticket }) => ({ publicKey: toHex(publicKey), ticket: toHex(ticket) })),
     missed: family.missed(parent.state!, header).map(toHex),
     timestamp: header.timestamp,
     proposer: toHex(header.proposer),
@@ -58,7 +61,11 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
   }
 }
 
-function chain(founders: number, heights: number, transactions: (height: number, network: TestNetwork) => Transaction[]): object {
+function chain(
+  founders: number,
+  heights: number,
+  transactions: (height: number, network: TestNetwork) => Transaction[]
+): object {
   const network = createNetwork(founders, { config: playgroundConfig(chaos.defaultConfig(0)), heartbeatTtl: 1000 })
   const agents = network.signers.map(({ publicKey }) => toHex(publicKey))
   // The agent that registers during the run also proposes later, so its signer is needed.
@@ -66,7 +73,10 @@ function chain(founders: number, heights: number, transactions: (height: number,
   let parent = network.tree.final
   const blocks: object[] = []
   for (let height = 1; height <= heights; height++) {
-    const made = makeBlock(network, parent, { rank: founders > 1 && height % 4 === 0 ? 2 : 0, transactions: transactions(height, network) })
+    const made = makeBlock(network, parent, {
+      rank: founders > 1 && height % 4 === 0 ? 2 : 0,
+      transactions: transactions(height, network)
+    })
     const entry = addBlock(network.tree, made)
     network.tree.adoptState(entry, made.state!)
     blocks.push(blockVector(entry, parent, network))
@@ -95,7 +105,15 @@ const SITUATIONS: readonly Partial<EvaluationFacts>[] = [
     drama: 2,
     seen: { approve: 2, reject: 3 }
   },
-  { technical: 400, social: 350, acceptance: 100, standing: 'rival', mood: 'frustrated', slightAge: 20, seen: { approve: 9, reject: 0 } },
+  {
+    technical: 400,
+    social: 350,
+    acceptance: 100,
+    standing: 'rival',
+    mood: 'frustrated',
+    slightAge: 20,
+    seen: { approve: 9, reject: 0 }
+  },
   { equivocated: true, mood: 'excited', standing: 'ally' },
   { technical: 0, social: 0, meme: 0, drama: 0, acceptance: 0, own: true }
 ]
@@ -110,7 +128,11 @@ function judgements(): object[] {
         type: personality.type,
         judge: toHex(whim.judge),
         block: toHex(whim.block),
-        facts: { ...facts, fees: String(facts.fees), offers: facts.offers.map(({ amount, paid }) => ({ amount: String(amount), paid })) },
+        facts: {
+          ...facts,
+          fees: String(facts.fees),
+          offers: facts.offers.map(({ amount, paid }) => ({ amount: String(amount), paid }))
+        },
         whim: whimOf(personality.chaos, whim),
         ...evaluateBlock(personality, facts, whim)
       }
@@ -135,7 +157,8 @@ function opinion(): object {
 /** @returns JSON-serialisable data, with hashes and keys in hex and amounts in decimal */
 export function chaosVectors(): object {
   return {
-    about: 'Golden vectors of chaos. Made by src/core/families/chaos/testing/vectors.ts; vectors.test.ts beside it compares and recomputes.',
+    about:
+      'Golden vectors of chaos. Made by src/core/families/chaos/testing/vectors.ts; vectors.test.ts beside it compares and recomputes.',
     chain: chain(4, VECTOR_HEIGHTS, transactionsAt),
     alone: chain(1, 3, () => []),
     judgements: judgements(),

@@ -19,7 +19,13 @@ function plotSeed(number: number): Uint8Array {
 }
 
 /** Returns a registered plot whose root is correct. */
-export function plotOf(owner: Uint8Array, number: number, leaves: number, registeredAt = 0, leafFunction = LEAF_FUNCTION): Plot {
+export function plotOf(
+  owner: Uint8Array,
+  number: number,
+  leaves: number,
+  registeredAt = 0,
+  leafFunction = LEAF_FUNCTION
+): Plot {
   const seed = plotSeed(number)
   return { owner, seed, leaves, leafFunction, root: plotRoot(owner, seed, leaves, leafFunction), registeredAt }
 }
@@ -30,7 +36,9 @@ export function plotOf(owner: Uint8Array, number: number, leaves: number, regist
  */
 export function createSpaceNetwork(leaves: readonly number[], parameters: Partial<Genesis> = {}): TestNetwork {
   const leafFunction = leafFunctionFor((parameters.schemaVersion ?? 0) >= PAGE_RULES)
-  const plots = leaves.flatMap((count, i) => (count === 0 ? [] : [plotOf(signerAt(i).publicKey, i, count, 0, leafFunction)]))
+  const plots = leaves.flatMap((count, i) =>
+    count === 0 ? [] : [plotOf(signerAt(i).publicKey, i, count, 0, leafFunction)]
+  )
   return createNetwork(leaves.length, { config: spacetime.defaultConfig(0), plots, ...parameters })
 }
 

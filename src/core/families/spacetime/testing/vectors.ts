@@ -26,7 +26,17 @@ function turnsOn(network: TestNetwork, parent: BlockEntry): object[] {
     const claim = turn === null ? null : decodeSpaceClaim(turn.claim)
     if (turn === null || claim === null) return []
     const { plot, leaf, window, score, siblings } = claim
-    return [{ proposer: toHex(publicKey), rank: turn.rank, plot, leaf, window, score: toHex(score), siblings: siblings.map(toHex) }]
+    return [
+      {
+        proposer: toHex(publicKey),
+        rank: turn.rank,
+        plot,
+        leaf,
+        window,
+        score: toHex(score),
+        siblings: siblings.map(toHex)
+      }
+    ]
   })
 }
 
@@ -65,7 +75,12 @@ function chainVector(leaves: readonly number[], heights: number): object {
     networkId: toHex(network.networkId),
     genesisTime: network.genesis.time,
     genesisSeed: toHex(network.tree.final.header.seed),
-    plots: network.genesis.plots.map(({ owner, seed, leaves: count, root }) => ({ owner: toHex(owner), seed: toHex(seed), leaves: count, root: toHex(root) })),
+    plots: network.genesis.plots.map(({ owner, seed, leaves: count, root }) => ({
+      owner: toHex(owner),
+      seed: toHex(seed),
+      leaves: count,
+      root: toHex(root)
+    })),
     blocks
   }
 }
@@ -109,7 +124,8 @@ const TARGETS: readonly (readonly [bigint, number])[] = [
 /** @returns JSON-serialisable data, with bytes in hex and large integers in decimal */
 export function spacetimeVectors(): object {
   return {
-    about: 'Golden vectors of spacetime. Made by src/core/families/spacetime/testing/vectors.ts; vectors.test.ts beside the rules compares.',
+    about:
+      'Golden vectors of spacetime. Made by src/core/families/spacetime/testing/vectors.ts; vectors.test.ts beside the rules compares.',
     chain: chainVector([8, 16, 32], VECTOR_HEIGHTS),
     single: chainVector([2], SINGLE_HEIGHTS),
     retargets: RETARGETS.map(([difficulty, expectedMs, actualMs]) => ({
@@ -124,6 +140,10 @@ export function spacetimeVectors(): object {
       window,
       place: scorePositionPermille(score, leaves, window)
     })),
-    targets: TARGETS.map(([difficulty, window]) => ({ difficulty: difficulty.toString(), window, target: targetOf(difficulty, window).toString() }))
+    targets: TARGETS.map(([difficulty, window]) => ({
+      difficulty: difficulty.toString(),
+      window,
+      target: targetOf(difficulty, window).toString()
+    }))
   }
 }
