@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { storedCheckpointHeight } from '../../node/runtime/blocks/checkpointLabels'
+import { storedCheckpointHeight } from '../../node/runtime/blocks/storedCheckpoint'
 import { chainView } from '../../node/views/nodeViews'
 import { defaultRoom } from '../testing/defaultRoom'
 

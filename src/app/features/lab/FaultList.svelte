@@ -27,7 +27,7 @@
    * The input format for virtual time: seconds with three decimals, up to the lab's limit of one
    * hour.
    */
-  const SECONDS = { places: 3, min: 0n, most: 3_600_000n }
+  const SECONDS = { places: 3, min: 0n, max: 3_600_000n }
   /** The index of the fault whose timing form is open. */
   let editedIndex = $state<number | null>(null)
   /**

@@ -21,7 +21,7 @@ import { blockDetail } from '../../views/blockDetail'
 import { blockCheck, checkLocalWitness, witnessRequest } from '../../views/blockCheckView'
 import { apiFailure } from '../../transactions/rejectionMessages'
 import { hashesWithPrefix, toBlockId } from '../../full/blockId'
-import { storedCheckpointHeight } from './checkpointLabels'
+import { storedCheckpointHeight } from './storedCheckpoint'
 import {
   badBlockId,
   findInTree,

@@ -1,0 +1,36 @@
+/**
+ * Finds the final blocks that a checkpoint finalised: those from the checkpointed block down to the
+ * nearest finalisation certificate. The checkpoint itself is a transaction in a later block.
+ */
+import { fromHex } from '../../core/encoding/bytes'
+import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
+import { decode } from '../../core/encoding/codec'
+import { ReanchorPayload, Transaction } from '../../core/schema'
+import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import type { Stored } from '../ports'
+
+export function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {
+  return transactions.flatMap(({ kind, payload }) => {
+    const checkpoint = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
+    return checkpoint?.ok === true ? [checkpoint.value.height] : []
+  })
+}
+
+/** Sets `checkpointHeight` on the final blocks of a tree that was rebuilt from the store. */
+export function restoreCheckpointLabels(tree: BlockTree, { certificates, final }: Stored): void {
+  const certified = new Set(certificates.filter(({ kind }) => kind === 'finalise').map(({ hash }) => hash))
+  const bytes = final.anchor === undefined ? null : fromHex(final.anchor)
+  const pending = bytes === null ? null : decode(Transaction, bytes)
+  const checkpoints = new Set(checkpointHeightsIn(pending?.ok === true ? [pending.value] : []))
+  let covering: number | null = null
+  for (
+    let entry: BlockEntry | undefined = tree.final;
+    entry !== undefined && entry.height > 0;
+    entry = tree.get(entry.parent)
+  ) {
+    if (certified.has(entry.hash)) covering = null
+    else if (checkpoints.has(entry.height)) covering = entry.height
+    if (covering !== null) entry.checkpointHeight = covering
+    for (const height of checkpointHeightsIn(entry.transactions ?? [])) checkpoints.add(height)
+  }
+}
