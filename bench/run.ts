@@ -37,7 +37,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   block,
   state,
   sync,
-  blockCountDelta: growth,
+  growth,
   idle: idleServer,
   codec,
   memes,
