@@ -75,7 +75,7 @@ describe('the network in real tabs', () => {
     const config = {
       configFile: false,
       root: join(root, HARNESS),
-      baseline: './',
+      base: './',
       logLevel: 'error',
       worker: { format: 'es' }
     } as const

@@ -55,7 +55,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   classroom: {
     call: ['data', 'src/bridge/classroom.ts', 'ClassCall'],
     reply: ['data', 'src/bridge/classroom.ts', 'ClassReply'],
-    change: ['data', 'src/bridge/classroom.ts', 'ClassUpdate'],
+    news: ['data', 'src/bridge/classroom.ts', 'ClassUpdate'],
     channel: ['data', 'src/bridge/classroom.ts', 'ClassChannelMessage'],
     student: ['data', 'src/bridge/classroom.ts', 'StudentMessage'],
     signed: ['data', 'src/bridge/classroom.ts', 'SignedPayload'],

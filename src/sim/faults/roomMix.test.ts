@@ -82,7 +82,7 @@ describe('room mix faults', () => {
     for (const node of [3, 4]) room.sim.crash(node, null)
     for (let step = 0; step < 100 && room.sim.nodes[0].online; step++) room.pass(0.2)
     expect([room.sim.nodes[0].online, room.checkpoints]).toEqual([false, []])
-    expect(room.blockCountDelta(0, 20)).toBeGreaterThan(0)
+    expect(room.growth(0, 20)).toBeGreaterThan(0)
     expect(room.sim.nodes[0].life).toBe(1)
   })
 

@@ -17,7 +17,7 @@ function partitionedRoom() {
 it('only the larger side finalises while every member stays on its side', () => {
   const { room } = partitionedRoom()
   const stalledAt = room.height(6)
-  expect(room.blockCountDelta(0, 220)).toBeGreaterThan(40)
+  expect(room.growth(0, 220)).toBeGreaterThan(40)
   expect(room.height(6)).toBe(stalledAt)
 })
 

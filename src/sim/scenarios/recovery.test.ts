@@ -27,7 +27,7 @@ describe('a server that is partitioned from the majority', () => {
     const room = votingRoom(7)
     const partition = room.sim.partition([0, 1])
     room.pass(10)
-    expect(room.blockCountDelta(0, 140)).toBe(0)
+    expect(room.growth(0, 140)).toBe(0)
     expect(pauseAt(room, 0).missing).toHaveLength(5)
     expect(pauseAt(room, 2)).toBeNull()
     room.sim.heal(partition)
@@ -42,10 +42,10 @@ describe('a server that is partitioned from the majority', () => {
     room.pass(20)
     room.leave(range(1, 4))
     room.join([0, 5])
-    expect(room.blockCountDelta(0, 150)).toBe(0)
+    expect(room.growth(0, 150)).toBe(0)
     expect(pauseAt(room, 0).newcomers).toBe(1)
     room.join(range(1, 4))
-    expect(room.blockCountDelta(0, 40)).toBeGreaterThan(15)
+    expect(room.growth(0, 40)).toBeGreaterThan(15)
     expect(room.checkpoints).toEqual([])
   })
 
@@ -106,7 +106,7 @@ describe('recovery modes', () => {
     const room = votingRoom(count, { recovery })
     for (const node of range(count - vanishing, count - 1)) room.sim.crash(node, null)
     room.pass(12)
-    expect(room.blockCountDelta(0, 20) > 0).toBe(recovers)
+    expect(room.growth(0, 20) > 0).toBe(recovers)
     expect(pauseAt(room, 0) === null).toBe(recovers)
   })
 
@@ -132,7 +132,7 @@ describe('recovery modes', () => {
       )
       room.pass(15)
       room.sim.partition([0, ...range(members - byzantine, members - 1)])
-      expect(room.blockCountDelta(1, 30)).toBeGreaterThan(5)
+      expect(room.growth(1, 30)).toBeGreaterThan(5)
       expect(room.checkpoints).toEqual([])
     }
   )
@@ -148,7 +148,7 @@ describe('recovery modes', () => {
     room.pass(24)
     for (const node of [2, 3, 4]) room.sim.crash(node, null)
     room.pass(12)
-    expect(room.blockCountDelta(0, 10)).toBeGreaterThan(2)
+    expect(room.growth(0, 10)).toBeGreaterThan(2)
   })
 })
 
@@ -166,7 +166,7 @@ describe('a restarted authority', () => {
     room.sim.crash(0, 1000, 'kept')
     room.pass(1.5)
     room.sim.give(0, { type: 'gossip', from: '1', message: goodbye })
-    expect(room.blockCountDelta(2, 30)).toBeGreaterThan(5)
+    expect(room.growth(2, 30)).toBeGreaterThan(5)
     expect(room.checkpoints).toEqual([])
   })
 
@@ -210,7 +210,7 @@ describe('a room whose server has stopped', () => {
     room.pass(10)
     room.leave([4], 3000)
     room.pass(10)
-    expect(room.blockCountDelta(1, 20)).toBeGreaterThan(5)
+    expect(room.growth(1, 20)).toBeGreaterThan(5)
   })
 
   it('continues when the server stopped just after a recovery', () => {
@@ -222,7 +222,7 @@ describe('a room whose server has stopped', () => {
     room.sim.heal(partition)
     room.pass(20)
     expect(room.checkpoints).toHaveLength(1)
-    expect(room.blockCountDelta(1, 20)).toBeGreaterThan(5)
+    expect(room.growth(1, 20)).toBeGreaterThan(5)
   })
 })
 

@@ -56,7 +56,7 @@ export function defaultRoom(
     pass,
     join: (visitors: readonly number[]): void => visitors.forEach(node => sim.restart(node)),
     /** Runs for `seconds` and returns the number of blocks that the node finalised in that time. */
-    blockCountDelta(node: number, seconds: number): number {
+    growth(node: number, seconds: number): number {
       const before = height(node)
       pass(seconds)
       return height(node) - before
