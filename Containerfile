@@ -1,3 +1,4 @@
+# Builds and runs the Quorumble server (see docs/SERVER.md):
 # podman build --format docker -t quorumble .
 # podman run -p 8080:8080 -v quorumble:/data quorumble
 FROM node:24-slim AS build
@@ -14,5 +15,5 @@ USER node
 VOLUME /data
 EXPOSE 8080
 HEALTHCHECK --start-period=10s CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT}/healthz`).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
-# Node itself is the first process, so that it hears SIGTERM.
+# Starts Node directly as PID 1, without a shell or npm, so that it receives SIGTERM.
 ENTRYPOINT ["/opt/quorumble/bin/quorumble"]

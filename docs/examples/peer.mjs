@@ -1,4 +1,5 @@
-// A script that is a peer: node peer.mjs http://127.0.0.1:8080
+// Joins a room as a full node, sends a transfer to the room's authority and leaves.
+// Usage: node peer.mjs http://127.0.0.1:8080
 import { startNode } from 'quorumble'
 
 const node = await startNode({ join: process.argv[2], name: 'Robo' })

@@ -1,4 +1,5 @@
 #!/bin/sh
-# Chromium without the right to put itself before other programs. Started by root it takes that right for its drawing threads, and the server of a specification then waits
-# for seconds on two busy processors; no user's browser can do that. The path of the browser comes in ORDINARY_CHROMIUM.
+# Starts the Chromium at $ORDINARY_CHROMIUM without CAP_SYS_NICE, like an ordinary user's browser.
+# When run as root, Chromium raises the priority of its rendering threads, which can starve the test
+# server for seconds on two busy cores.
 exec setpriv --inh-caps=-sys_nice --bounding-set=-sys_nice "$ORDINARY_CHROMIUM" "$@"
