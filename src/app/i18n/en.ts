@@ -1,8 +1,6 @@
 /**
  * The English text of the app shell and the Live screen, and helpers shared by all text files.
  * Messages that contain a value are functions. A translation must have the type `Messages`.
- *
- * Text that a node produces, such as status reasons and events, is defined in the node's code.
  */
 import type { Transport } from '../../bridge/views'
 import type { StartStep } from '../session/node/tabNode.svelte'
@@ -202,6 +200,7 @@ export const en = {
   loadingScreen: 'Loading this screen.',
   failed: 'That did not work',
   screenFailed: 'This part of the page could not be loaded.',
+  fileFailed: (file: string, status: number) => `Could not load ${file} (HTTP ${status}).`,
   publicKey: 'Public key',
   inLine: 'Proposer ranking',
   transport: {

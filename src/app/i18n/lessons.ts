@@ -180,6 +180,21 @@ const lessons = {
 export type LessonName = keyof typeof lessons
 
 export const lessonText = {
+  runNames: {
+    withLeader: 'With a leader',
+    allPropose: 'All nodes propose',
+    smallestTicket: 'Smallest ticket',
+    firstSeen: 'First to be seen',
+    twoAndFive: 'Two and five',
+    threeAndFour: 'Three and four',
+    twoAndThree: 'Two and three',
+    oneAndFour: 'One and four',
+    oneCrashed: 'Fern crashed',
+    twoCrashed: 'Two nodes crashed',
+    oneSilent: 'One silent node',
+    twoSilent: 'Two silent nodes',
+    threeSilent: 'Three silent nodes'
+  },
   heading: 'Twelve lessons',
   lead: 'Each lesson takes about ten minutes. You predict what will happen, run a simulation and compare your prediction with its result.',
   lessons: lessons as Record<LessonName, LessonContent>,

@@ -45,6 +45,7 @@ export const proofText = {
     state: (path: string) => `${path} has the value shown below`
   },
   value: 'What is proved',
+  agentBalance: (name: string | null, amount: string) => `${name ?? 'This agent'} has ${amount}`,
   ladder: 'From the value to the first block',
   back: 'Step back',
   next: 'Next step',

@@ -22,6 +22,7 @@ import type { SpaceView, SpaceCommand } from '../../bridge/space'
 import type { BlockDetail, Hex, MiningStatus, Status, Update } from '../../bridge/views'
 import { importNode } from './node/replaceNode'
 import type { Session } from './session.svelte'
+import { consoleHelp } from '../i18n/consoleHelp'
 
 export interface QuorumbleConsole {
   /** Returns the same JSON as `GET /api/status`, or null while this tab is not a node. */
@@ -109,48 +110,6 @@ export interface QuorumbleConsole {
   help(): string
 }
 
-const HELP = `quorumble.status()            the node's status, as GET /api/status; null while this tab is not a node
-quorumble.mining()            the next proposer and the outcomes of this node's turns, as GET /api/mining/status
-quorumble.space()             this agent's plots; { kind: 'make', bytes: 67108864 } creates one; also { kind: 'pause' },
-                              { kind: 'resume' | 'check' | 'remove', plot: '<name>' }
-quorumble.block(128)          a block, by height, hash or hash prefix
-quorumble.audit(128)          the state changes that the block made, step by step
-quorumble.checkBlock(128)     re-execute the block on a witness, without the state; also works on a light node
-quorumble.submit({ kind: 'transfer', to: '<public key>', amount: '5000' })
-                              amounts are in thousandths, so this sends 5;
-                              also { kind: 'register', name, personality }, { kind: 'leave' }, { kind: 'heartbeat' }, { kind: 'produce', on },
-                              { kind: 'deposit', amount }, { kind: 'withdraw', amount }, { kind: 'profile', status, personality },
-                              { kind: 'interact', to, what: 'support' | 'oppose' | 'offer', amount }, { kind: 'poll', question, options },
-                              { kind: 'answer', option }, { kind: 'dispute', member, first, second }, { kind: 'dispute-divergent', first, second },
-                              { kind: 'dispute-claim', claim },
-                              { kind: 'judge', conflict, choice: 'keepFirst' | 'keepSecond' | 'void' }; for the room's authority only:
-                              { kind: 'configure', family, mode, blockIntervalMs, slotMs, parameters }, { kind: 'invite', publicKey, name },
-                              { kind: 'reanchor' }; memes and alliances: { kind: 'meme', draft, attach }, { kind: 'react', meme, reaction },
-                              { kind: 'propose-alliance', members, purpose, label, terms }, { kind: 'accept-alliance', alliance },
-                              { kind: 'decline-alliance', alliance }, { kind: 'break-alliance', alliance }
-quorumble.prove('agent/<public key>')
-                              a proof file for a value; also 'head', 'block/<height>', 'transaction/<block hash>/<index>', 'state/agents/treasury'
-quorumble.checkProof(text)    verify a proof file; needs no node or network
-quorumble.setRole('light')    store no blocks and verify signatures only; setRole('full') switches back
-quorumble.memes()             on-chain memes, newest first; memes(next) returns the following page
-quorumble.meme(id)            one meme, by id
-quorumble.subscribe(fn)       call fn with every update; returns a function that unsubscribes
-quorumble.log()               the most recent lines of the node's log
-quorumble.cut(['12D3Koo…'])   drop all traffic to and from these peers; cut([]) heals the partition
-quorumble.simulate({ family: 'vision', seed: 1, nodes: 50, virtualSeconds: 60 })
-                              run a simulation at full speed; other options: mode, byzantine, faults, blockIntervalMs
-quorumble.simulate({ asWritten: 'revote-without-lock' })
-                              compare a flawed rule with the sound rule; other options: family, seed
-quorumble.exportNode({ withKey: true, passphrase: '…' })
-                              export the whole node as bytes; quorumble.importNode(bytes, '…') imports it in any browser
-quorumble.exportKey()         export only the key, as text; quorumble.importKey(text) imports it
-quorumble.changePassphrase(null, '…')
-                              protect the key on this device with a passphrase; ('…', null) removes the passphrase
-quorumble.unlock('…')         start the node with a passphrase-protected key
-quorumble.prune()             delete the blocks below the newest snapshot
-quorumble.restart()           stop the node and start it again
-quorumble.join()              start a node in this tab, like the join button`
-
 export function createConsoleApi(session: Session): QuorumbleConsole {
   const { tab, backend } = session
   const status = () => tab.query(api => api.status())
@@ -196,6 +155,6 @@ export function createConsoleApi(session: Session): QuorumbleConsole {
       await tab.join()
       return status()
     },
-    help: () => HELP
+    help: () => consoleHelp
   } satisfies QuorumbleConsole)
 }

@@ -5,6 +5,7 @@
  */
 import type { PageClock } from '../shell/pageClock.svelte'
 import type { Session } from './session.svelte'
+import { sessionText } from '../i18n/session'
 
 /**
  * Limits on events and log lines: enough to show what led to a problem, yet short enough to paste
@@ -32,7 +33,7 @@ export async function buildDiagnosticReport(session: Session, clock: PageClock):
     links: peers.map(p => `${p.transport} ${p.peerId} final ${p.finalHeight ?? '?'} ${p.cut ? 'cut' : ''}`.trim())
   }
   return [
-    'Quorumble diagnostic report (contains no secret keys)',
+    sessionText.reportTitle,
     JSON.stringify(facts, null, 2),
     ...events.slice(-MAX_REPORT_EVENTS).map(e => `${new Date(e.at).toISOString()} ${e.kind}: ${e.text}`),
     ...log.slice(-MAX_REPORT_LOG_LINES).map(l => `${new Date(l.at).toISOString()} ${l.level} ${l.scope}: ${l.text}`)

@@ -1,3 +1,5 @@
+import { pageLoadText } from '../i18n/pageLoad'
+
 /** How long the first attempt may take before another one starts. Each retry gets twice as long. */
 const FIRST_TIMEOUT_MS = 15_000
 /**
@@ -29,5 +31,5 @@ export async function fetchWithRetry(url: string): Promise<void> {
     if (outcome === 'cached') return
     if (outcome === 'missing') break
   }
-  throw new Error('Part of this page failed to load. Reload it; your key and your chain are kept.')
+  throw new Error(pageLoadText.failed)
 }

@@ -77,7 +77,7 @@
 
   const fetchText = async (file: string): Promise<string> => {
     const response = await fetch(new URL(`agents/${file}`, document.baseURI))
-    if (!response.ok) throw new Error(`Could not load ${file} (HTTP ${response.status}).`)
+    if (!response.ok) throw new Error(t.fileFailed(file, response.status))
     return response.text()
   }
 

@@ -9,6 +9,7 @@
   import { connectionLostText } from './boardText'
   import TeacherScreen from './TeacherScreen.svelte'
   import RewindSlider from './RewindSlider.svelte'
+  import { t } from '../../i18n'
 
   /**
    * The class pages that run without a node: the projector view (`#/class`), the teacher's screen
@@ -54,7 +55,7 @@
   )
 </script>
 
-<svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.letters}` : ''} · Quorumble</title></svelte:head>
+<svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.letters}` : ''} · {t.title}</title></svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
 {:else if shownBoard}
@@ -70,7 +71,7 @@
       {view === 'past' ? c.noPast : client?.error === 'teacher' ? c.notTeacher : client?.error ? c.noServer : c.loading}
     </p>
     <div class="actions">
-      <a class="button" href="#/">Quorumble</a>
+      <a class="button" href="#/">{t.title}</a>
       {#if view === 'wall' && client?.error}<ClassCodeForm />{/if}
     </div>
   </main>

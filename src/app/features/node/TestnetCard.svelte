@@ -36,7 +36,7 @@
   async function runPreset(node: ExtraNode, name: PresetName) {
     try {
       const response = await fetch(new URL(`agents/${name}.toml`, document.baseURI))
-      if (!response.ok) throw new Error(`Could not load ${name}.toml (HTTP ${response.status}).`)
+      if (!response.ok) throw new Error(t.fileFailed(`${name}.toml`, response.status))
       const result = await extras.run(node, { toml: await response.text(), script: null }, name)
       if (!result.ok) announcer.announceNow(result.message)
     } catch (error) {

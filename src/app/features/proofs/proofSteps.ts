@@ -3,6 +3,7 @@
  * with the proof file.
  */
 import type { ProofReport, ProofStep } from '../../../core/proofs/checkProofFile'
+import { proofText } from '../../i18n/proof'
 
 export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'sets' | 'signatures' | 'link' | 'trust'
 
@@ -121,7 +122,7 @@ export function agentSentence(report: ProofReport, amount: (thousandths: string)
   const { proved } = report
   if (proved === null || !/^agents\/records\/\d+$/.test(proved.path)) return null
   const { name, balance } = proved.value as { name: string; balance: string }
-  return `${decodeName(name) ?? 'This agent'} has ${amount(balance)}`
+  return proofText.agentBalance(decodeName(name), amount(balance))
 }
 
 /**

@@ -1,10 +1,11 @@
 import type { NodeApi, Result } from '../../../bridge/api'
 import type { NodeState } from '../nodeState.svelte'
+import { sessionText } from '../../i18n/session'
 
 export const NOT_A_NODE: Result<never> = {
   ok: false,
   code: 'not-a-node',
-  message: 'This tab is not a node yet. Press “Take part” first.'
+  message: sessionText.notANode
 }
 
 /**

@@ -20,6 +20,7 @@ import { RunningAgent } from './runningAgent.svelte'
 import { SocialWatch } from './socialWatch'
 import { ServerWatch } from './serverWatch.svelte'
 import { extraNodeStartOptions, networkOptions } from './startOptions'
+import { sessionText } from '../../i18n/session'
 
 /** In the `simulation` phase, no node is running or starting. */
 export type Phase = 'simulation' | 'starting' | 'live' | 'failed'
@@ -389,7 +390,7 @@ export class TabNode implements NodeClient {
     this.#connection = connection
     this.view = new NodeState()
     connection.onFailure(message =>
-      this.#fail(generation, { code: 'worker-failed', message: `The node's worker stopped: ${message}` })
+      this.#fail(generation, { code: 'worker-failed', message: sessionText.workerStopped(message) })
     )
     return connection.api
   }

@@ -44,7 +44,7 @@ export interface Lesson {
 export const FIRST_SEED = 7
 /** Faults start at this time, after two blocks have been proposed. */
 const FAULT_START_MS = 4500
-const { facts } = lessonText
+const { facts, runNames } = lessonText
 
 const room = (script: Partial<LabScript>): LabScript => ({
   family: 'midnight',
@@ -100,8 +100,8 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
   leader(seed, isFollowUp) {
     const [nodes, acts] = isFollowUp ? [7, [crash(1), crash(4)]] : [4, [crash(1)]]
     const runs = [
-      { name: 'With a leader', script: room({ seed, nodes, acts, mode: 'leader' }) },
-      { name: 'All nodes propose', script: room({ seed, nodes, acts }) }
+      { name: runNames.withLeader, script: room({ seed, nodes, acts, mode: 'leader' }) },
+      { name: runNames.allPropose, script: room({ seed, nodes, acts }) }
     ]
     return {
       runs,
@@ -120,8 +120,8 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
     const node = isFollowUp ? 3 : 2
     const acts: LabAction[] = [{ do: 'slow', node, at: 0, until: null, ms: 400 }]
     const runs = [
-      { name: 'Smallest ticket', script: room({ seed, acts }) },
-      { name: 'First to be seen', script: room({ seed, acts, mode: 'firstToQuorum' }) }
+      { name: runNames.smallestTicket, script: room({ seed, acts }) },
+      { name: runNames.firstSeen, script: room({ seed, acts, mode: 'firstToQuorum' }) }
     ]
     const blocksWon = (trace: Trace): number => proposersOf(trace).filter(proposer => proposer === node).length
     return {
@@ -140,12 +140,12 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
   tear(seed, isFollowUp) {
     const runs = isFollowUp
       ? [
-          { name: 'Two and five', script: room({ seed, nodes: 7, acts: [partition(2)] }) },
-          { name: 'Three and four', script: room({ seed, nodes: 7, acts: [partition(3)] }) }
+          { name: runNames.twoAndFive, script: room({ seed, nodes: 7, acts: [partition(2)] }) },
+          { name: runNames.threeAndFour, script: room({ seed, nodes: 7, acts: [partition(3)] }) }
         ]
       : [
-          { name: 'Two and three', script: room({ seed, acts: [partition(2)] }) },
-          { name: 'One and four', script: room({ seed, acts: [partition(1)] }) }
+          { name: runNames.twoAndThree, script: room({ seed, acts: [partition(2)] }) },
+          { name: runNames.oneAndFour, script: room({ seed, acts: [partition(1)] }) }
         ]
     return {
       runs,
@@ -157,7 +157,7 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
   backup(seed, isFollowUp) {
     const runs = [
       {
-        name: isFollowUp ? 'Two nodes crashed' : 'Fern crashed',
+        name: isFollowUp ? runNames.twoCrashed : runNames.oneCrashed,
         script: room({ seed, family: 'vision', mode: null, acts: isFollowUp ? [crash(1), crash(3)] : [crash(1)] })
       }
     ]
@@ -173,8 +173,8 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
       ? [7, [silence(1), silence(2)], [silence(1), silence(2), silence(3)]]
       : [4, [silence(1)], [silence(1), silence(2)]]
     const runs = [
-      { name: isFollowUp ? 'Two silent nodes' : 'One silent node', script: room({ seed, nodes, acts: few }) },
-      { name: isFollowUp ? 'Three silent nodes' : 'Two silent nodes', script: room({ seed, nodes, acts: many }) }
+      { name: isFollowUp ? runNames.twoSilent : runNames.oneSilent, script: room({ seed, nodes, acts: few }) },
+      { name: isFollowUp ? runNames.threeSilent : runNames.twoSilent, script: room({ seed, nodes, acts: many }) }
     ]
     return {
       runs,

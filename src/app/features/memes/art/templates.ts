@@ -32,8 +32,12 @@ import {
   VIOLET
 } from './shapes'
 import type { Shape } from './shapes'
+import { templateText } from '../../../i18n/memeTemplates'
 
-/** The position and style of a text in a template. `hint` is its placeholder text. */
+/**
+ * The position and style of a text in a template. `hint` is its initial text, which becomes part of
+ * the published meme unless the author replaces it.
+ */
 export interface Slot {
   readonly x: number
   readonly y: number
@@ -93,8 +97,7 @@ const ticks = Array.from({ length: 12 }, (_, i) => {
 
 const midnight: Template = {
   id: 1,
-  name: 'Clock at midnight',
-  scene: 'a big clock over a sleeping town, both hands on twelve',
+  ...templateText.midnight,
   slots: [
     outlined(500, 120, 88, 'When the clock says midnight'),
     outlined(500, 890, 88, 'and so does everybody’s block')
@@ -128,8 +131,7 @@ const midnight: Template = {
 
 const fork: Template = {
   id: 2,
-  name: 'Two doors',
-  scene: 'a node stands in front of two doors of different colours',
+  ...templateText.fork,
   slots: [
     bold(245, 122, 50, 'the valid block'),
     bold(755, 122, 50, 'the first block'),
@@ -152,8 +154,7 @@ const fork: Template = {
 
 const byzantine: Template = {
   id: 3,
-  name: 'Byzantine node',
-  scene: 'one sly node tells two listeners two different things',
+  ...templateText.byzantine,
   slots: [
     bold(245, 200, 48, 'my only\nblock is #7a'),
     bold(755, 200, 48, 'my only\nblock is #7b'),
@@ -178,8 +179,7 @@ const chairPosition = (i: number, count: number): [number, number] => {
 const CHAIRS = Array.from({ length: 7 }, (_, i) => chairPosition(i, 7))
 const quorum: Template = {
   id: 4,
-  name: 'Quorum table',
-  scene: 'a round table with seven chairs, and two of them are empty',
+  ...templateText.quorum,
   slots: [bold(500, 465, 54, 'five of seven'), bold(500, 590, 54, 'that is a quorum')],
   shapes: [
     ground(TEAL),
@@ -199,8 +199,7 @@ const quorum: Template = {
 
 const plot: Template = {
   id: 5,
-  name: 'Plot of land',
-  scene: 'a ploughed field with a fence and an empty sign',
+  ...templateText.plot,
   slots: [bold(500, 340, 54, '8 MB of finest leaves'), outlined(500, 930, 80, 'still no proof')],
   shapes: [
     ground(PERIWINKLE),
@@ -228,8 +227,7 @@ const squares = Array.from({ length: 20 }, (_, i) => i).flatMap(i =>
 )
 const finish: Template = {
   id: 6,
-  name: 'Finish line',
-  scene: 'three nodes run under a chequered banner, one is ahead by a nose',
+  ...templateText.finish,
   slots: [outlined(500, 130, 88, 'first by one hash'), outlined(500, 920, 72, 'winners write history')],
   shapes: [
     ground(PERIWINKLE),
@@ -250,8 +248,7 @@ const finish: Template = {
 
 const stale: Template = {
   id: 7,
-  name: 'Stale block',
-  scene: 'a lonely block drifts out to sea, away from an island with a chain of blocks',
+  ...templateText.stale,
   slots: [outlined(500, 120, 88, 'notarised by nobody'), outlined(500, 900, 88, 'loved by its maker')],
   shapes: [
     ground(ROSE),
@@ -273,8 +270,7 @@ const stale: Template = {
 
 const asleep: Template = {
   id: 8,
-  name: 'Sleeping tab',
-  scene: 'a node sleeps in a browser window that serves as its bed',
+  ...templateText.asleep,
   slots: [outlined(500, 110, 84, 'laptop lid: closed'), bold(500, 910, 76, '41 blocks behind', PAPER)],
   shapes: [
     ground(NIGHT),
@@ -294,8 +290,7 @@ const asleep: Template = {
 
 const queue: Template = {
   id: 9,
-  name: 'The line',
-  scene: 'four nodes stand in line before a counter, the first in a beam of light',
+  ...templateText.queue,
   slots: [bold(250, 200, 58, 'Next block'), outlined(500, 920, 72, 'third, bringing snacks')],
   shapes: [
     ground(LEMON),
@@ -315,8 +310,7 @@ const queue: Template = {
 
 const bridge: Template = {
   id: 10,
-  name: 'Broken bridge',
-  scene: 'a bridge has broken in the middle, nodes stand on either side and look across',
+  ...templateText.bridge,
   slots: [outlined(500, 120, 84, 'both sides: we are the majority'), outlined(500, 910, 84, '3 of 7 and 4 of 7')],
   shapes: [
     ground(MINT),

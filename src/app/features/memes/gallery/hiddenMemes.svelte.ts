@@ -7,6 +7,7 @@ import type { Result } from '../../../../bridge/api'
 import { extractPastedJson } from '../../../../core/encoding/pastedText'
 import { loadJson, saveJson, onStorageChange } from '../../../session/browserStorage'
 import { classModeration } from '../classModeration.svelte'
+import { hiddenMemesText } from '../../../i18n/hiddenMemes'
 
 const STORAGE_KEY = 'quorumble.hidden-memes'
 /**
@@ -86,7 +87,7 @@ export class HiddenMemes {
       return {
         ok: false,
         code: 'bad-list',
-        message: 'This is not a list of hidden memes. Paste the whole text exactly as it was copied.'
+        message: hiddenMemesText.badList
       }
     const countBefore = this.memes.length + this.creators.length
     this.#save([...new Set([...this.memes, ...list.memes])], [...new Set([...this.creators, ...list.creators])])
