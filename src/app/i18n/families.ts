@@ -16,8 +16,8 @@ export interface FamilyText {
   /** One sentence that explains how the winning proposer is chosen. */
   rule: string
   /**
-   * Follows "Five nodes." in the first screen's heading, and names the family on the teacher's
-   * screen.
+   * Follows "Five nodes." in the first screen's heading, and the family's name in the teacher's
+   * list of families.
    */
   question: string
   /** The countdown's label before the round starts and while it runs. */
@@ -173,4 +173,10 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       }
     }
   }
+}
+
+/** A family's entry in the teacher's list: its name, then the question that it answers. */
+export function familyOption(family: string): string {
+  const text = FAMILIES[family]
+  return text ? `${text.name}: ${text.question}` : family
 }

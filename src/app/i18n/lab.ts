@@ -39,14 +39,14 @@ export const labText = {
     missing: (votes: number, needed: number) =>
       `A quorum is ${number(needed)} votes. ${capital(number(needed - votes))} ${needed - votes === 1 ? 'is' : 'are'} missing.`,
     arrives: (name: string, ms: number) => `${possessive(name)} vote arrives in ${shortDuration(ms)}.`,
-    nothing: 'No messages are in transit, so the nodes will soon ask each other for the missing votes.',
+    nothing: 'No messages in transit. Nodes will soon request votes again.',
     proved: (node: string, needed: number) => `${node} has a quorum of ${number(needed)}. The commit vote begins.`,
     provedNote: (needed: number) =>
-      `The block is now notarised. It becomes final with ${number(needed)} commit votes in this second phase.`,
+      `Notarised: ${number(needed)} commit votes will make it final.`,
     someFinal: (proposer: string, knowing: number, here: number) =>
       `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
     someNote:
-      'The other nodes will finalise it when the commit votes reach them. No other block can win at this height.',
+      'The rest finalise it when the commit votes arrive. No other block can win now.',
     final: (proposer: string) => `${possessive(proposer)} block is final on every running node.`,
     partitioned: 'Network partition: neither side has a quorum.',
     partitionedWithQuorum: 'Network partition: one side still has a quorum.',
@@ -217,7 +217,7 @@ export const labText = {
     title: 'The last few minutes in this room',
     link: 'Your room',
     loading: 'Loading the messages that your node recorded …',
-    nothing: 'Your node has not recorded any messages yet.',
+    nothing: 'No messages recorded yet.',
     nothingNote: 'The replay starts with the next block.',
     here: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has arrived.`,
     several: (blocks: number, height: number) =>
@@ -226,7 +226,7 @@ export const labText = {
     votes: (votes: number, proposer: string, height: number) =>
       `${possessive(proposer)} block #${height} has ${plural(votes, 'vote')}.`,
     proved: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has a quorum.`,
-    provedNote: 'The block is notarised. The second phase, the commit vote, now begins.',
+    provedNote: 'The commit vote now begins.',
     final: (proposer: string, height: number) => `${possessive(proposer)} block #${height} is final.`,
     after: (ms: number) => `It was finalised ${seconds(ms)} after it arrived.`,
     stands: (height: number) => `Block #${height} has no quorum.`,

@@ -2,7 +2,7 @@
   import type { ExperimentName, TeacherCommand } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
   import { classText as c } from '../../i18n/classroom'
-  import { FAMILIES } from '../../i18n/families'
+  import { FAMILIES, familyOption } from '../../i18n/families'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
   import { isLoopbackAddress, connectionLostText, resultText } from './boardText'
@@ -240,9 +240,9 @@
         <label
           >{c.family}
           <select bind:value={family}
-            ><option value="">{FAMILIES[board.family]?.question ?? board.family}</option
-            >{#each Object.entries(FAMILIES).filter(([name]) => name !== board.family) as [name, familyInfo] (name)}<option
-                value={name}>{familyInfo.question}</option
+            ><option value="">{familyOption(board.family)}</option
+            >{#each Object.keys(FAMILIES).filter(name => name !== board.family) as name (name)}<option
+                value={name}>{familyOption(name)}</option
               >{/each}</select
           ></label
         >
