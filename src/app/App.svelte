@@ -185,7 +185,7 @@
     <LoadFailureNotice />
   {/if}
   {#if divergence}
-    {#await LAZY_COMPONENTS.returning() then { default: Returning }}<Returning why={divergence} />{/await}
+    {#await LAZY_COMPONENTS.rejoinCard() then { default: RejoinCard }}<RejoinCard why={divergence} />{/await}
   {/if}
   {#if session.tab.resubmission !== null}
     {#await import('./features/room/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}

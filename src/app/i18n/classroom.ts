@@ -223,7 +223,7 @@ export const classText = {
   can: 'You control the experiments, and students can see what you do. You cannot use their votes, keys or balances.',
 
   // ------------------------------------------------------------------------------------ class code
-  letters: {
+  codeForm: {
     open: 'I have a six-letter class code',
     label: 'Class code or address from the projector',
     go: 'Go to the class',

@@ -41,12 +41,10 @@ export const labText = {
     arrives: (name: string, ms: number) => `${possessive(name)} vote arrives in ${shortDuration(ms)}.`,
     nothing: 'No messages in transit. Nodes will soon request votes again.',
     proved: (node: string, needed: number) => `${node} has a quorum of ${number(needed)}. The commit vote begins.`,
-    provedNote: (needed: number) =>
-      `Notarised: ${number(needed)} commit votes will make it final.`,
+    provedNote: (needed: number) => `Notarised: ${number(needed)} commit votes will make it final.`,
     someFinal: (proposer: string, knowing: number, here: number) =>
       `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
-    someNote:
-      'The rest finalise it when the commit votes arrive. No other block can win now.',
+    someNote: 'The rest finalise it when the commit votes arrive. No other block can win now.',
     final: (proposer: string) => `${possessive(proposer)} block is final on every running node.`,
     partitioned: 'Network partition: neither side has a quorum.',
     partitionedWithQuorum: 'Network partition: one side still has a quorum.',

@@ -9,5 +9,8 @@ export const templateText = {
   stale: { name: 'Stale block', scene: 'a lonely block drifts out to sea, away from an island with a chain of blocks' },
   asleep: { name: 'Sleeping tab', scene: 'a node sleeps in a browser window that serves as its bed' },
   queue: { name: 'The line', scene: 'four nodes stand in line before a counter, the first in a beam of light' },
-  bridge: { name: 'Broken bridge', scene: 'a bridge has broken in the middle, nodes stand on either side and look across' }
+  bridge: {
+    name: 'Broken bridge',
+    scene: 'a bridge has broken in the middle, nodes stand on either side and look across'
+  }
 }

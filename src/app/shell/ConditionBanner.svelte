@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { conditionText as text } from '../i18n/conditions'
-  import { pauseText } from '../i18n/pause'
+  import { conditionText as text } from '../i18n/problemBanner'
+  import { pauseText } from '../i18n/pausedRoom'
   import { whyText } from '../i18n/why'
   import { useApp } from './appContext'
   import { absentAuthority, presentAndMissing } from '../features/room/governance'

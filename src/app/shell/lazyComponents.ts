@@ -3,10 +3,10 @@
  */
 export const LAZY_COMPONENTS = {
   blockPicture: () => import('../features/live/BlockPicture.svelte'),
-  actions: () => import('../features/live/LiveActions.svelte'),
-  door: () => import('../features/classroom/JoinClassForm.svelte'),
-  letters: () => import('../features/classroom/ClassCodeForm.svelte'),
+  liveActions: () => import('../features/live/LiveActions.svelte'),
+  joinClassForm: () => import('../features/classroom/JoinClassForm.svelte'),
+  classCodeForm: () => import('../features/classroom/ClassCodeForm.svelte'),
   nodeDialog: () => import('../features/live/NodeDialog.svelte'),
   notices: () => import('./Notices.svelte'),
-  returning: () => import('../features/room/RejoinCard.svelte')
+  rejoinCard: () => import('../features/room/RejoinCard.svelte')
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { AgentView, Candidate, EventView, NodeInfoView, PeerView, Status, StorageView } from '../../bridge/views'
-import { conditionText } from '../i18n/conditions'
+import { conditionText } from '../i18n/problemBanner'
 import { MAX_ROOM_RELAYS } from './routes'
 import { FakeNetwork } from '../testing/fakeBackend'
 import { displayStatus } from '../features/chain/blockStatus'

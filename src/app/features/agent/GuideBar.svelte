@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { guideText } from '../../i18n/guide'
+  import { guideText } from '../../i18n/agentGuide'
   import { useApp } from '../../shell/appContext'
   import { GUIDE_STEPS, type GuideStep } from './guideProgress'
   import { blockHref, parseRoute } from '../../shell/routes'

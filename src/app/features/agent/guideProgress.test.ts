@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '../../../bridge/api'
-import { guideText } from '../../i18n/guide'
+import { guideText } from '../../i18n/agentGuide'
 import { Guide } from './guideState.svelte'
 import { advance, currentStep, INITIAL_PROGRESS, GUIDE_STEPS, trackIntent, parseProgress, skip } from './guideProgress'
 import type { GuideFacts } from './guideProgress'

@@ -2,7 +2,7 @@
   import type { Result } from '../../../bridge/api'
   import type { AuditChange, AuditStep, BlockAudit } from '../../../bridge/audit'
   import { useApp } from '../../shell/appContext'
-  import { audit as text } from '../../i18n/audit'
+  import { audit as text } from '../../i18n/auditTrail'
   import AgentLabel from '../../ui/AgentLabel.svelte'
 
   interface Props {

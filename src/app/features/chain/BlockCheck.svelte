@@ -2,7 +2,7 @@
   import type { Result } from '../../../bridge/api'
   import type { BlockCheck } from '../../../bridge/audit'
   import { useApp } from '../../shell/appContext'
-  import { check as text } from '../../i18n/check'
+  import { check as text } from '../../i18n/blockCheck'
   import { byteSize } from '../../ui/format'
   import Field from '../../ui/Field.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'

@@ -7,7 +7,7 @@
    * A form that opens a class from any copy of the page, given the six-letter code or the address
    * on the projector.
    */
-  const t = classText.letters
+  const t = classText.codeForm
   let isOpen = $state(false)
   let typed = $state('')
   let statusMessage = $state('')

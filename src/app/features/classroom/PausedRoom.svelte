@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pauseText } from '../../i18n/pause'
+  import { pauseText } from '../../i18n/pausedRoom'
   import { pauseDetail } from './boardText'
 
   interface Props {

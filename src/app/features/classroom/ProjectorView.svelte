@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '../../../bridge/classroom'
   import { classText as c } from '../../i18n/classroom'
-  import { pauseText } from '../../i18n/pause'
+  import { pauseText } from '../../i18n/pausedRoom'
   import ClassChain from './ClassChain.svelte'
   import PartitionView from './PartitionView.svelte'
   import StudentGrid from './StudentGrid.svelte'

@@ -2,7 +2,7 @@
   import { onDestroy } from 'svelte'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
-  import { pauseText } from '../../i18n/pause'
+  import { pauseText } from '../../i18n/pausedRoom'
   import { classModeration } from '../memes/classModeration.svelte'
   import { eraseAgent } from '../../session/node/replaceNode'
   import { avatarAt } from '../../ui/avatars/avatars'

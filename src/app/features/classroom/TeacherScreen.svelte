@@ -241,8 +241,8 @@
           >{c.family}
           <select bind:value={family}
             ><option value="">{familyOption(board.family)}</option
-            >{#each Object.keys(FAMILIES).filter(name => name !== board.family) as name (name)}<option
-                value={name}>{familyOption(name)}</option
+            >{#each Object.keys(FAMILIES).filter(name => name !== board.family) as name (name)}<option value={name}
+                >{familyOption(name)}</option
               >{/each}</select
           ></label
         >

@@ -4,7 +4,7 @@
  */
 import type { ClassBoard, Outcome, ClassStudent } from '../../../bridge/classroom'
 import { classText as c } from '../../i18n/classroom'
-import { pauseText } from '../../i18n/pause'
+import { pauseText } from '../../i18n/pausedRoom'
 
 /** A gap between final blocks is noticeable when it exceeds the usual gap by this factor. */
 const NOTICEABLE_DELAY_FACTOR = 2.2

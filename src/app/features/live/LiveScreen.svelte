@@ -52,7 +52,7 @@
     {/if}
   {/snippet}
   {#snippet actions()}
-    {#if session.live}{#await LAZY_COMPONENTS.actions() then { default: LiveActions }}<LiveActions
+    {#if session.live}{#await LAZY_COMPONENTS.liveActions() then { default: LiveActions }}<LiveActions
           {nodes}
         />{/await}{:else}<JoinPanel />{/if}
   {/snippet}
@@ -69,7 +69,7 @@
     {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}
         >{t.now.guide}</a
       >{/if}
-    {#await LAZY_COMPONENTS.letters() then { default: ClassCodeEntry }}<ClassCodeEntry />{/await}
+    {#await LAZY_COMPONENTS.classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
   </div>
 {/if}
 <EventFeed {view} wallClock={session.live} />

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { checkpointText } from '../../i18n/checkpoint'
-  import { forkText } from '../../i18n/fork'
+  import { forkText } from '../../i18n/forkAlarm'
   import { proofLinkText } from '../../i18n/proofLink'
-  import { roleText } from '../../i18n/role'
+  import { roleText } from '../../i18n/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { formatAmount } from '../../ui/formatAmount'
   import { saveFile } from '../../ui/saveFile'

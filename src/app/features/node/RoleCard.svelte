@@ -1,6 +1,6 @@
 <script lang="ts">
   import { keyLockText } from '../../i18n/keyLock'
-  import { roleText } from '../../i18n/role'
+  import { roleText } from '../../i18n/nodeRole'
   import { useApp } from '../../shell/appContext'
 
   /** Shows whether this tab is a full node or a light node, and lets the user switch. */

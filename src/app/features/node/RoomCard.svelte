@@ -1,8 +1,8 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { stepsText } from '../../i18n/firstSteps'
-  import { pauseText } from '../../i18n/pause'
-  import { roomText } from '../../i18n/room'
+  import { pauseText } from '../../i18n/pausedRoom'
+  import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
   import { familyName, familyText, rulesName } from '../../ui/familyText'
   import { shortHash } from '../../ui/format'

@@ -2,7 +2,7 @@
   import { cleanPastedHex } from '../../../core/encoding/pastedText'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
-  import { roomText } from '../../i18n/room'
+  import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
   import { shortHash } from '../../ui/format'
   import Dialog from '../../ui/Dialog.svelte'

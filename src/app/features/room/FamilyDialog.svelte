@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FamilyRules } from '../../../bridge/views'
   import { t } from '../../i18n'
-  import { roomText } from '../../i18n/room'
+  import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
   import { familyName, familyText, sameRules } from '../../ui/familyText'
   import { changeProgress, scheduledHeight, estimateSlowdown, type SentChange } from './governance'

@@ -38,7 +38,7 @@
 
 {#if session.tab.phase === 'simulation'}
   <div class="join">
-    {#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm />{/await}
+    {#await LAZY_COMPONENTS.joinClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
     <button class="button primary big" type="button" onclick={() => session.tab.join()}>{t.now.join}</button>
     <button class="button plain" type="button" onclick={joinAsLightNode}>{t.now.watch}</button>
   </div>
@@ -72,7 +72,7 @@
   <section class="card failed stack wide" aria-label={t.start.failed}>
     <h2>{t.start.failed}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
-    {#if session.tab.failure.code === 'bad-name'}{#await LAZY_COMPONENTS.door() then { default: JoinClassForm }}<JoinClassForm
+    {#if session.tab.failure.code === 'bad-name'}{#await LAZY_COMPONENTS.joinClassForm() then { default: JoinClassForm }}<JoinClassForm
         />{/await}{/if}
     <div class="actions">
       {#if session.tab.failure.code === 'outdated'}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { returningText as r } from '../../i18n/returning'
+  import { returningText as r } from '../../i18n/rejoin'
   import type { LoadFailureCause } from '../../shell/loadFailure'
   import { useApp } from '../../shell/appContext'
   import { saveFile } from '../../ui/saveFile'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { resubmissionText as text } from '../../i18n/returning'
+  import { resubmissionText as text } from '../../i18n/rejoin'
   import { useApp } from '../../shell/appContext'
 
   /** Progress and outcome of resubmitting the transfers of a discarded history. */

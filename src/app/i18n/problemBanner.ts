@@ -3,7 +3,7 @@ import type { SyncingView } from '../../bridge/views'
 import { byteSize, duration } from '../ui/format'
 import type { Remedy } from '../shell/remedies'
 import { plural } from './en'
-import { pauseText } from './pause'
+import { pauseText } from './pausedRoom'
 
 /** Formats a clock offset in whole minutes, or in whole hours from 90 minutes upwards. */
 const formatClockOffset = (ms: number): string =>
