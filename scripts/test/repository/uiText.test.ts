@@ -1,0 +1,37 @@
+/** Checks that the page's text is defined in the catalogue, src/app/i18n. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { describe, expect, it } from 'vitest'
+import { textInComponent, textInScript } from './uiText'
+
+const app = fileURLToPath(new URL('../../../src/app', import.meta.url))
+
+/** These files hold code examples and the captions that become part of a published meme. */
+const DATA_FILES = ['features/lab/customRules/examples.ts', 'features/memes/art/templates.ts']
+
+describe('UI text', () => {
+  it('is defined only in the catalogue', () => {
+    const files = readdirSync(app, { recursive: true, encoding: 'utf8' })
+      .map(path => path.replaceAll(sep, '/'))
+      .filter(path => /\.(ts|svelte)$/.test(path) && !/^(i18n|testing)\/|\.test\./.test(path))
+      .filter(path => !DATA_FILES.includes(path))
+    const found = files.flatMap(path => {
+      const find = path.endsWith('.svelte') ? textInComponent : textInScript
+      return find(readFileSync(join(app, path), 'utf8')).map(text => `${path}: ${text}`)
+    })
+    expect(files).toContain('App.svelte')
+    expect(found, 'Move this text to src/app/i18n').toEqual([])
+  }, 60_000)
+
+  it('is found in string and template literals, but not in errors or class lists', () => {
+    const source = "f('Try again', `${n} blocks are final.`, 'card stack wide', new Error('The id is missing.'))"
+    expect(textInScript(source)).toEqual(["'Try again'", '`${n} blocks are final.`'])
+  })
+
+  it('is found in the script, markup, labels and expressions of a component', () => {
+    const source = `<script lang="ts">const a: string = 'Not yet'</script>
+      <p class="small muted" title="close">Save {a ? 'No peers' : t.peers}</p>`
+    expect(textInComponent(source)).toEqual(["'Not yet'", 'close', 'Save', "'No peers'"])
+  })
+})
