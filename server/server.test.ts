@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { StartError } from './cli/options'
+import { StartError } from './cli/startError'
 import { startServer } from './server'
 import type { OpenNode } from './server'
 import { isTeacher } from './classroom/teacherSecret'
@@ -29,7 +29,7 @@ const options = (parts: { newNetwork?: boolean; port?: number } = {}) => ({
   invited: [],
   transfer: null,
   record: null,
-  relive: null,
+  replay: null,
   passphrase: null,
   openKey: false
 })

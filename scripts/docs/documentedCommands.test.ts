@@ -15,7 +15,7 @@ import type { ScriptView } from '../../src/agent/script/view'
 import type { Status } from '../../src/bridge/views'
 import { findFreePort } from '../../src/platform/server/freePort'
 import { openSandbox } from '../../src/platform/sandbox/quickjs'
-import { readOptions } from '../../server/cli/options'
+import { readOptions, SERVER_FLAGS } from '../../server/cli/options'
 import { programFile } from '../build/testPrograms.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -327,6 +327,7 @@ function commandsIn(page: string): DocumentedCommand[] {
 /** Returns true if the file declares the flag for `parseArgs` or checks for it directly. */
 const acceptsFlag = (file: string, flag: string): boolean => {
   const name = flag.replace(/^no-/, '')
+  if (file === OPTION_FILES.start) return name in SERVER_FLAGS
   return new RegExp(`(^|[\\s{,])'?${name}'?: \\{ type:|'--${name}'`, 'm').test(read(file))
 }
 

@@ -3,10 +3,11 @@
  * browser.
  */
 import { basename, join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { parseConfig } from '../../src/agent/config/toml'
 import type { AgentProgram } from '../../src/agent/config/config'
-import { trimmedEnv, StartError } from './options'
+import { formatFlags, HELP_FLAG, readFlags } from './flags'
+import type { Environment, FlagTable } from './flags'
+import { StartError } from './startError'
 import { openPeer } from '../node/peer'
 import { readTextFile } from './textFile'
 
@@ -14,14 +15,28 @@ import { readTextFile } from './textFile'
 const TOML_FILE = /\.toml(?:\.txt)?$/i
 const SCRIPT_FILE = /\.m?js(?:\.txt)?$/i
 
+const DEFAULT_SERVER = 'http://127.0.0.1:8080'
+
+const AGENT_FLAGS = {
+  join: {
+    value: '<address>',
+    env: 'QUORUMBLE_JOIN',
+    help: `server address or invitation link (default: ${DEFAULT_SERVER})`
+  },
+  name: { value: '<name>', help: 'name of a new agent (default: the name in the TOML file, or a generated one)' },
+  data: {
+    value: '<folder>',
+    env: 'QUORUMBLE_DATA',
+    help: 'folder for the key and chain (default: a folder named after the file)'
+  },
+  help: HELP_FLAG
+} as const satisfies FlagTable
+
 export const AGENT_HELP = `Runs an agent without a browser. It joins a server's room, proposes blocks and follows its TOML and script files.
 
   quorumble agent [file.toml] [file.js] [options]     (options can also be set by the environment variables below)
 
-  --join <address>              QUORUMBLE_JOIN        server address or invitation link (default: http://127.0.0.1:8080)
-  --name <name>                                       name of a new agent (default: the name in the TOML file, or a generated one)
-  --data <folder>               QUORUMBLE_DATA        folder for the key and chain (default: a folder named after the file)
-  --help                        show this help`
+${formatFlags(AGENT_FLAGS)}`
 
 export interface AgentOptions {
   join: string
@@ -38,12 +53,14 @@ export interface AgentOptions {
  */
 export async function readAgentOptions(
   args: readonly string[],
-  env: Readonly<Record<string, string | undefined>>,
+  env: Environment,
   home: string
 ): Promise<AgentOptions | null> {
-  const { values, positionals } = readArgs(args)
-  const { QUORUMBLE_DATA, QUORUMBLE_JOIN } = trimmedEnv(env)
-  if (values.help) return null
+  const { flags, positionals } = readFlags(AGENT_FLAGS, args, env, {
+    helpCommand: 'quorumble agent --help',
+    allowPositionals: true
+  })
+  if (flags.help) return null
   const [tomlFile, ...moreToml] = positionals.filter(file => TOML_FILE.test(file))
   const [scriptFile, ...moreScripts] = positionals.filter(file => SCRIPT_FILE.test(file))
   const unexpected = [
@@ -62,24 +79,10 @@ export async function readAgentOptions(
   }
   const folderName = basename(tomlFile ?? scriptFile ?? 'agent').replace(/\.\w+(?:\.txt)?$/, '')
   return {
-    join: (values.join ?? QUORUMBLE_JOIN) || 'http://127.0.0.1:8080',
-    name: values.name ?? config?.name ?? null,
-    dataDirectory: (values.data ?? QUORUMBLE_DATA) || join(home, 'agents', folderName),
+    join: flags.join || DEFAULT_SERVER,
+    name: flags.name ?? config?.name ?? null,
+    dataDirectory: flags.data || join(home, 'agents', folderName),
     program: { toml, script: scriptFile === undefined ? null : await readTextFile(scriptFile) }
-  }
-}
-
-function readArgs(args: readonly string[]) {
-  const options = {
-    join: { type: 'string' },
-    name: { type: 'string' },
-    data: { type: 'string' },
-    help: { type: 'boolean', short: 'h' }
-  } as const
-  try {
-    return parseArgs({ args: [...args], allowPositionals: true, options })
-  } catch (error) {
-    throw new StartError(`${(error as Error).message.split('. ')[0]}. Run "quorumble agent --help" for the options.`)
   }
 }
 

@@ -4,7 +4,7 @@
  * accepts the same options as `npm start`.
  */
 import '../../src/platform/server/polyfills'
-import { StartError } from './options'
+import { StartError } from './startError'
 import { exitOnStartError, onShutdown, run } from './run'
 import { DIST } from '../server'
 import { userFolder } from './userFolder'

@@ -1,7 +1,7 @@
 /** The `quorumble page <folder>` command, which copies the built page for static hosting. */
 import { cp, readdir, readFile, stat } from 'node:fs/promises'
 import { join, relative } from 'node:path'
-import { StartError } from './options'
+import { StartError } from './startError'
 
 /** Recognises the index.html of an earlier copy. */
 const QUORUMBLE_TITLE = /<title>Quorumble/

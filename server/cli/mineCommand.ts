@@ -1,16 +1,22 @@
 /** Parses the command line of `quorumble mine`. */
-import { parseArgs } from 'node:util'
 import type { ScanName } from '../../src/bridge/space'
 import { SCAN_MODES } from '../../src/node/plots/sampling'
-import { readPlot, StartError } from './options'
+import { formatFlags, HELP_FLAG, readFlags } from './flags'
+import type { FlagTable } from './flags'
+import { readPlot } from './options'
+import { StartError } from './startError'
+
+const MINE_FLAGS = {
+  plot: { value: '<MiB>', help: 'total plot size, from 1 to 7680 MiB; missing plots are created at start-up' },
+  scan: { value: '<mode>', help: 'how much of a plot to read per block: whole (default), sample, filter or adaptive' },
+  help: HELP_FLAG
+} as const satisfies FlagTable
 
 export const MINE_HELP = `Runs a miner without a browser. It stores plots on disk and uses them to propose blocks in proof-of-space rooms.
 
   quorumble mine <settings.json> [options]
 
-  --plot <MiB>                  total plot size, from 1 to 7680 MiB; missing plots are created at start-up
-  --scan <mode>                 how much of a plot to read per block: whole (default), sample, filter or adaptive
-  --help                        show this help
+${formatFlags(MINE_FLAGS)}
 
 Required settings: PlotDirectory, PlotMetadataPath, NodeAddress, NodePort, PrivateKeyPath and NetworkId.
 Optional settings, with their defaults: MaxConcurrentProofs (1), ProofGenerationTimeoutSeconds (60),
@@ -25,14 +31,19 @@ export interface MineOptions {
 
 /** @returns null if --help was given */
 export function readMineOptions(args: readonly string[]): MineOptions | null {
-  const { values, positionals } = readArgs(args)
-  if (values.help) return null
+  const { flags, positionals } = readFlags(
+    MINE_FLAGS,
+    args,
+    {},
+    { helpCommand: 'quorumble mine --help', allowPositionals: true }
+  )
+  if (flags.help) return null
   const [file, ...more] = positionals
   if (file === undefined || more.length > 0)
     throw new StartError(
       'Give exactly one settings file: quorumble mine <settings.json>. Run "quorumble mine --help" for its format.'
     )
-  return { file, plotBytes: readPlot(values.plot), scan: readScan(values.scan) }
+  return { file, plotBytes: readPlot(flags.plot), scan: readScan(flags.scan ?? 'whole') }
 }
 
 function readScan(text: string): ScanName {
@@ -40,20 +51,4 @@ function readScan(text: string): ScanName {
   if (scan === undefined)
     throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCAN_MODES.join(', ')}.`)
   return scan
-}
-
-function readArgs(args: readonly string[]) {
-  try {
-    return parseArgs({
-      args: [...args],
-      allowPositionals: true,
-      options: {
-        plot: { type: 'string' },
-        scan: { type: 'string', default: 'whole' },
-        help: { type: 'boolean', short: 'h' }
-      }
-    })
-  } catch (error) {
-    throw new StartError(`${(error as Error).message.split('. ')[0]}. Run "quorumble mine --help" for the options.`)
-  }
 }

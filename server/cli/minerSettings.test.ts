@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readMinerSettings } from './minerSettings'
 import { retryWithBackoff } from './miner'
-import { StartError } from './options'
+import { StartError } from './startError'
 
 const REQUIRED = {
   PlotDirectory: './plots',

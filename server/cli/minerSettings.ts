@@ -3,7 +3,7 @@
  * from the original design of the spacetime miner.
  */
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
-import { StartError } from './options'
+import { StartError } from './startError'
 
 export interface MinerSettings {
   /** The folder that holds the plots. */

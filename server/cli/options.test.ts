@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { createGenesis, minLeakHeights } from '../../src/core/chain/genesis'
 import { MAX_LEAK_HEIGHTS } from '../../src/core/limits'
-import { HELP, LEAK_HEIGHTS, readOptions, StartError } from './options'
+import { HELP, LEAK_HEIGHTS, readOptions } from './options'
+import { StartError } from './startError'
 
 describe('readOptions', () => {
   it('has working defaults for all options', () => {
@@ -27,7 +28,7 @@ describe('readOptions', () => {
       reanchor: false,
       invited: [],
       record: null,
-      relive: null,
+      replay: null,
       transfer: null,
       passphrase: null,
       openKey: false
@@ -40,6 +41,19 @@ describe('readOptions', () => {
     expect(readOptions(['--no-carry-on'], {})).toMatchObject({ carriesOn: false })
     expect(readOptions([], { QUORUMBLE_CARRY_ON: '0' })).toMatchObject({ carriesOn: false })
     expect(readOptions(['--carry-on'], { QUORUMBLE_CARRY_ON: '0' })).toMatchObject({ carriesOn: true })
+  })
+
+  it('accepts --relive as an alias of --replay, and lists only --replay in the help', () => {
+    for (const flag of ['--replay', '--relive'])
+      expect(readOptions([flag, 'run.jsonl'], {})).toMatchObject({ replay: 'run.jsonl' })
+    expect(HELP).toContain('--replay <file>')
+    expect(HELP).not.toContain('--relive')
+  })
+
+  it('lists each flag in the help with its environment variable', () => {
+    expect(HELP).toMatch(/^ {2}--port <number> +PORT +TCP port/m)
+    expect(HELP).toMatch(/^ {2}--new-network +QUORUMBLE_NEW_NETWORK=1 /m)
+    expect(HELP).toMatch(/^ {2}--no-carry-on +QUORUMBLE_CARRY_ON=0 /m)
   })
 
   it('parses the plot size and rejects invalid sizes', () => {
@@ -115,7 +129,7 @@ describe('readOptions', () => {
       reanchor: false,
       invited: [],
       record: null,
-      relive: null,
+      replay: null,
       transfer: null,
       passphrase: null,
       openKey: false
@@ -136,7 +150,7 @@ describe('readOptions', () => {
         reanchor: false,
         invited: [],
         record: null,
-        relive: null,
+        replay: null,
         transfer: null,
         passphrase: null,
         openKey: false
@@ -149,7 +163,7 @@ describe('readOptions', () => {
     expect(readOptions([], { QUORUMBLE_LEAK: '56' })).toMatchObject({ leakAfter: 56 })
     const genesis = createGenesis({ name: 'x', time: 1, salt: new Uint8Array(32), founders: [] })
     expect(LEAK_HEIGHTS).toEqual({ min: minLeakHeights(genesis), max: MAX_LEAK_HEIGHTS })
-    expect(HELP).toMatch(/--leak[\s\S]*can fork the chain/)
+    expect(HELP.replace(/\s+/g, ' ')).toMatch(/--leak.*can fork the chain/)
   })
 
   it('parses guests by public key with an optional name', () => {
@@ -182,7 +196,7 @@ describe('readOptions', () => {
   })
 
   it('returns null for --help without validating other options', () => {
-    expect(readOptions(['--help'], { PORT: 'nonsense' })).toBeNull()
+    expect(readOptions(['--help'], { PORT: 'nonsense', QUORUMBLE_CARRY_ON: 'nonsense' })).toBeNull()
   })
 
   it.each([

@@ -3,12 +3,14 @@
  * each error states the cause and the remedy.
  */
 import { readFileSync, statSync } from 'node:fs'
-import { parseArgs } from 'node:util'
 import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
 import { RECOVERY_MODES } from '../../src/core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../src/core/consensus/recoveryMode'
 import { MAX_AGENT_SPACE_BYTES, PLOT_BYTES } from '../../src/core/limits'
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
+import { formatFlags, HELP_FLAG, readFlags } from './flags'
+import type { Environment, FlagTable } from './flags'
+import { StartError } from './startError'
 
 export interface ServerOptions {
   host: string
@@ -75,7 +77,7 @@ export interface ServerOptions {
   /** The file in which the node's inputs are recorded. */
   record: string | null
   /** A recording to replay instead of running the server. */
-  relive: string | null
+  replay: string | null
   /**
    * The passphrase that encrypts the node's key, in the store and in exported files, or null for
    * none. There is no flag for it, because other users of the machine can see flags.
@@ -94,12 +96,6 @@ export const MEMBERSHIP_NAMES = ['open', 'invited', 'stake', 'space'] as const
 export type Membership = (typeof MEMBERSHIP_NAMES)[number]
 const ROLES = ['archive', 'full'] as const
 type Role = (typeof ROLES)[number]
-
-/**
- * An error caused by the operator's input or the environment. It is printed as one line without a
- * stack trace, and the process exits with code 1.
- */
-export class StartError extends Error {}
 
 /** The highest TCP port number. */
 const MAX_PORT = 65_535
@@ -123,79 +119,129 @@ const ANCHOR_AFTER_S = { min: 10, max: 86_400 }
  */
 export const LEAK_HEIGHTS = { min: 24, max: 56 }
 
-const FLAGS = {
-  port: { type: 'string' },
-  host: { type: 'string' },
-  data: { type: 'string' },
-  'new-network': { type: 'boolean' },
-  reopen: { type: 'string' },
-  'auto-new-room': { type: 'boolean' },
-  'block-interval': { type: 'string' },
-  join: { type: 'string' },
-  family: { type: 'string' },
-  membership: { type: 'string' },
-  authority: { type: 'string' },
-  invite: { type: 'string' },
-  leak: { type: 'string' },
-  'carry-on': { type: 'boolean' },
-  'anchor-after': { type: 'string' },
-  recovery: { type: 'string' },
-  plot: { type: 'string' },
-  role: { type: 'string' },
-  're-anchor': { type: 'boolean' },
-  export: { type: 'string' },
-  import: { type: 'string' },
-  'with-key': { type: 'boolean' },
-  'open-key': { type: 'boolean' },
-  record: { type: 'string' },
-  relive: { type: 'string' },
-  help: { type: 'boolean', short: 'h' }
-} as const
-
 /** The default data folder when the server runs from a source checkout. */
 export const DEFAULT_DATA_DIRECTORY = './data'
+
+export const SERVER_FLAGS = {
+  port: { value: '<number>', env: 'PORT', help: 'TCP port (default: 8080)' },
+  host: {
+    value: '<address>',
+    env: 'HOST',
+    help: 'address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network'
+  },
+  data: {
+    value: '<folder>',
+    env: 'QUORUMBLE_DATA',
+    help: `folder for keys and blocks (default: ${DEFAULT_DATA_DIRECTORY})`
+  },
+  'new-network': { env: 'QUORUMBLE_NEW_NETWORK', help: 'set the current room aside and create a new one' },
+  reopen: { value: '<folder name>', help: 'set the current room aside and return to one that was set aside earlier' },
+  'auto-new-room': {
+    negated: true,
+    env: 'QUORUMBLE_AUTO_NEW_ROOM',
+    help:
+      'keep a paused room; by default the server starts a new one when the pause has lasted two minutes, ' +
+      'no class is running and a newcomer is waiting'
+  },
+  join: {
+    value: '<address>',
+    env: 'QUORUMBLE_JOIN',
+    help: 'join the room of another server, for example http://192.168.0.7:8080'
+  },
+  'block-interval': {
+    value: '<ms>',
+    env: 'QUORUMBLE_BLOCK_INTERVAL',
+    help: 'time between blocks; applies to a new room, or together with --family'
+  },
+  family: {
+    value: '<name[:mode]>',
+    env: 'QUORUMBLE_FAMILY',
+    help:
+      'chaos, midnight, spacetime or vision; an existing room switches to it. ' +
+      'Parameters may follow: --family vision,backups=3,jitterMaxMs=200'
+  },
+  membership: {
+    value: '<kind>',
+    env: 'QUORUMBLE_MEMBERSHIP',
+    help: 'who may vote in a new room: open, invited, stake or space'
+  },
+  authority: {
+    value: '<public key>',
+    env: 'QUORUMBLE_AUTHORITY',
+    help: 'the key that may reconfigure a new room (default: this server)'
+  },
+  invite: {
+    value: '<key[=name],...>',
+    help:
+      'invite these agents, if membership is by invitation and this server is the authority. ' +
+      "An agent's Node screen shows its key"
+  },
+  leak: {
+    value: '<heights>',
+    env: 'QUORUMBLE_LEAK',
+    help:
+      `create a room without an authority. After this many heights (${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}) ` +
+      'without a final block, those present vote alone if they hold more than half of the weight. ' +
+      'One member on both sides of a partition, even an honest one, can fork the chain'
+  },
+  'carry-on': {
+    negated: true,
+    env: 'QUORUMBLE_CARRY_ON',
+    help:
+      'stay compatible with earlier releases: a new room does not continue automatically when validators leave, ' +
+      'and an existing room keeps its older rules'
+  },
+  recovery: {
+    value: '<mode>',
+    env: 'QUORUMBLE_RECOVERY',
+    help:
+      'automatic recovery: none, proven or crash-safe. The default is crash-safe in open rooms and proven in ' +
+      'others; only a stricter mode can be chosen'
+  },
+  'anchor-after': {
+    value: '<seconds|off>',
+    env: 'QUORUMBLE_ANCHOR_AFTER',
+    help: 'force a restart after this long without a quorum (default: off). This can discard final blocks'
+  },
+  plot: {
+    value: '<MiB>',
+    env: 'QUORUMBLE_PLOT',
+    help: 'store 1 to 7680 MiB of plots in the data folder, for proof-of-space families'
+  },
+  role: {
+    value: '<archive|full>',
+    env: 'QUORUMBLE_ROLE',
+    help: 'archive (default) keeps all blocks; full prunes those below its oldest snapshot'
+  },
+  're-anchor': {
+    help:
+      'force a paused room to restart with those present. ' +
+      'History is kept, but blocks finalised elsewhere would be lost'
+  },
+  export: { value: '<file>', help: 'export the node to a file and exit' },
+  'with-key': { help: "include the node's key in the file that --export writes" },
+  import: { value: '<file>', help: 'verify an exported node, import it and exit' },
+  record: {
+    value: '<file>',
+    env: 'QUORUMBLE_RECORD',
+    help: 'record all inputs of this node to a file; the key is not included'
+  },
+  replay: { value: '<file>', help: 'replay a recording with the key in the data folder, compare every step and exit' },
+  // An alias of --replay that earlier releases offered.
+  relive: { value: '<file>' },
+  'open-key': { help: 'remove the passphrase and store the key unencrypted' },
+  help: HELP_FLAG
+} as const satisfies FlagTable
 
 export const HELP = `Quorumble server: serves the page, relays messages between tabs, and runs a node that stores all blocks.
 
   npm start -- [options]        (options can also be set by the environment variables below)
 
-  --port <number>               PORT                       TCP port (default: 8080)
-  --host <address>              HOST                       address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network
-  --data <folder>               QUORUMBLE_DATA             folder for keys and blocks (default: ${DEFAULT_DATA_DIRECTORY})
-  --new-network                 QUORUMBLE_NEW_NETWORK=1    set the current room aside and create a new one
-  --reopen <folder name>                                   set the current room aside and return to one that was set aside earlier
-  --no-auto-new-room            QUORUMBLE_AUTO_NEW_ROOM=0  keep a paused room; by default the server starts a new one when the pause has
-                                                           lasted two minutes, no class is running and a newcomer is waiting
-  --join <address>              QUORUMBLE_JOIN             join the room of another server, for example http://192.168.0.7:8080
-  --block-interval <ms>         QUORUMBLE_BLOCK_INTERVAL   time between blocks; applies to a new room, or together with --family
-  --family <name[:mode]>        QUORUMBLE_FAMILY           chaos, midnight, spacetime or vision; an existing room switches to it.
-                                                           Parameters may follow: --family vision,backups=3,jitterMaxMs=200
-  --membership <kind>           QUORUMBLE_MEMBERSHIP       who may vote in a new room: open, invited, stake or space
-  --authority <public key>      QUORUMBLE_AUTHORITY        the key that may reconfigure a new room (default: this server)
-  --invite <key[=name],...>                                invite these agents, if membership is by invitation and this server is the authority.
-                                                           An agent's Node screen shows its key
-  --leak <heights>              QUORUMBLE_LEAK             create a room without an authority. After this many heights (24 to 56) without
-                                                           a final block, those present vote alone if they hold more than half of the weight.
-                                                           One member on both sides of a partition, even an honest one, can fork the chain
-  --no-carry-on                 QUORUMBLE_CARRY_ON=0       stay compatible with earlier releases: a new room does not continue automatically
-                                                           when validators leave, and an existing room keeps its older rules
-  --recovery <mode>             QUORUMBLE_RECOVERY         automatic recovery: none, proven or crash-safe. The default is crash-safe in open
-                                                           rooms and proven in others; only a stricter mode can be chosen
-  --anchor-after <seconds|off>  QUORUMBLE_ANCHOR_AFTER     force a restart after this long without a quorum (default: off).
-                                                           This can discard final blocks
-  --plot <MiB>                  QUORUMBLE_PLOT             store 1 to 7680 MiB of plots in the data folder, for proof-of-space families
-  --role <archive|full>         QUORUMBLE_ROLE             archive (default) keeps all blocks; full prunes those below its oldest snapshot
-  --re-anchor                                              force a paused room to restart with those present. History is kept, but blocks
-                                                           finalised elsewhere would be lost
-  --export <file>                                          export the node to a file and exit; add --with-key to include its key
-  --import <file>                                          verify an exported node, import it and exit
-  --record <file>               QUORUMBLE_RECORD           record all inputs of this node to a file; the key is not included
-  --relive <file>                                          replay a recording with the key in the data folder, compare every step and exit
-  --open-key                                               remove the passphrase and store the key unencrypted
-                                QUORUMBLE_PASSPHRASE       encrypts the key in the data folder (from this start on) and in exported files
-                                QUORUMBLE_PASSPHRASE_FILE  a file whose first line is the passphrase
-  --version                     print the version
-  --help                        show this help`
+${formatFlags(SERVER_FLAGS, [
+  ['--version', '', 'print the version'],
+  ['', 'QUORUMBLE_PASSPHRASE', 'encrypts the key in the data folder (from this start on) and in exported files'],
+  ['', 'QUORUMBLE_PASSPHRASE_FILE', 'a file whose first line is the passphrase']
+])}`
 
 /**
  * @param args the arguments after the executable and the script
@@ -205,36 +251,36 @@ export const HELP = `Quorumble server: serves the page, relays messages between 
  */
 export function readOptions(
   args: readonly string[],
-  environment: Readonly<Record<string, string | undefined>>,
+  environment: Environment,
   dataDirectory: string = DEFAULT_DATA_DIRECTORY
 ): ServerOptions | null {
   const env = trimmedEnv(environment)
   rejectFlagsConsumedByNpm(env)
-  const flags = readFlags(args)
+  const { flags } = readFlags(SERVER_FLAGS, args, env, { helpCommand: 'npm start -- --help', allowNegative: true })
   if (flags.help) return null
-  const interval = flags['block-interval'] ?? env.QUORUMBLE_BLOCK_INTERVAL
+  const interval = flags['block-interval']
   const options: ServerOptions = {
-    host: readHost(flags.host ?? env.HOST),
-    port: readPort(flags.port ?? env.PORT),
-    dataDirectory: (flags.data ?? env.QUORUMBLE_DATA) || dataDirectory,
-    newNetwork: flags['new-network'] ?? readBooleanEnv('QUORUMBLE_NEW_NETWORK', env) ?? false,
+    host: readHost(flags.host),
+    port: readPort(flags.port),
+    dataDirectory: flags.data || dataDirectory,
+    newNetwork: flags['new-network'] ?? false,
     reopen: flags.reopen ?? null,
-    autoNewRoom: flags['auto-new-room'] ?? readBooleanEnv('QUORUMBLE_AUTO_NEW_ROOM', env) ?? true,
+    autoNewRoom: flags['auto-new-room'] ?? true,
     blockIntervalMs: interval ? readInterval(interval) : null,
-    family: readFamily(flags.family ?? env.QUORUMBLE_FAMILY),
-    join: (flags.join ?? env.QUORUMBLE_JOIN) || null,
-    membership: readMembership(flags.membership ?? env.QUORUMBLE_MEMBERSHIP),
-    authority: readAuthority(flags.authority ?? env.QUORUMBLE_AUTHORITY),
+    family: readFamily(flags.family),
+    join: flags.join || null,
+    membership: readMembership(flags.membership),
+    authority: readAuthority(flags.authority),
     invited: readInvited(flags.invite),
-    leakAfter: readLeak(flags.leak ?? env.QUORUMBLE_LEAK, flags.authority ?? env.QUORUMBLE_AUTHORITY),
-    carriesOn: flags['carry-on'] ?? readBooleanEnv('QUORUMBLE_CARRY_ON', env) ?? true,
-    anchorAfterMs: readAnchorAfter(flags['anchor-after'] ?? env.QUORUMBLE_ANCHOR_AFTER),
-    recovery: readRecovery(flags.recovery ?? env.QUORUMBLE_RECOVERY),
-    plotBytes: readPlot(flags.plot ?? env.QUORUMBLE_PLOT),
-    role: readRole(flags.role ?? env.QUORUMBLE_ROLE),
+    leakAfter: readLeak(flags.leak, flags.authority),
+    carriesOn: flags['carry-on'] ?? true,
+    anchorAfterMs: readAnchorAfter(flags['anchor-after']),
+    recovery: readRecovery(flags.recovery),
+    plotBytes: readPlot(flags.plot),
+    role: readRole(flags.role),
     reanchor: flags['re-anchor'] ?? false,
-    record: (flags.record ?? env.QUORUMBLE_RECORD) || null,
-    relive: flags.relive ?? null,
+    record: flags.record || null,
+    replay: flags.replay ?? flags.relive ?? null,
     transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false),
     ...readPassphrase(env),
     openKey: flags['open-key'] ?? false
@@ -268,9 +314,7 @@ function readRecovery(text: string | undefined): RecoveryMode | undefined {
  * Returns the environment with trimmed values, because `set PORT=9000 && npm start` on Windows sets
  * "9000 ". The passphrase is not trimmed.
  */
-export function trimmedEnv(
-  env: Readonly<Record<string, string | undefined>>
-): Readonly<Record<string, string | undefined>> {
+function trimmedEnv(env: Environment): Environment {
   // Use a proxy instead of a copy to preserve the case-insensitive lookup of variables on Windows.
   return new Proxy(env, {
     get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim())
@@ -278,24 +322,12 @@ export function trimmedEnv(
 }
 
 /**
- * Parses a boolean variable in any common spelling.
- * @returns null if the variable is unset or empty
- */
-function readBooleanEnv(name: string, env: Readonly<Record<string, string | undefined>>): boolean | null {
-  const text = env[name]?.toLowerCase()
-  if (!text) return null
-  if (['1', 'true', 'yes', 'on'].includes(text)) return true
-  if (['0', 'false', 'no', 'off'].includes(text)) return false
-  throw new StartError(`${name} is "${env[name]}". Set it to 1 for yes or 0 for no.`)
-}
-
-/**
  * Detects a command such as `npm start --new-network`, in which npm consumes the flag and the
  * server would silently start without it.
  */
-function rejectFlagsConsumedByNpm(env: Readonly<Record<string, string | undefined>>): void {
+function rejectFlagsConsumedByNpm(env: Environment): void {
   if (env.npm_lifecycle_event !== 'start') return
-  const consumed = Object.keys(FLAGS).find(name => env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined)
+  const consumed = Object.keys(SERVER_FLAGS).find(name => env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined)
   if (consumed === undefined) return
   // PowerShell strips `--` from the arguments of a script, and `npm` is a script there.
   const npm = env.PSModulePath === undefined ? 'npm' : 'npm.cmd'
@@ -330,18 +362,6 @@ function readRole(text: string | undefined): Role {
   const role = ROLES.find(each => each === (text || 'archive'))
   if (role === undefined) throw new StartError(`Unknown role "${text}". Choose one of: ${ROLES.join(', ')}.`)
   return role
-}
-
-function readFlags(args: readonly string[]) {
-  try {
-    return parseArgs({
-      args: [...args],
-      allowNegative: true,
-      options: FLAGS
-    }).values
-  } catch (error) {
-    throw new StartError(`${(error as Error).message.split('. ')[0]}. Run "npm start -- --help" for the options.`)
-  }
 }
 
 function readPort(text: string | undefined): number {
@@ -427,9 +447,7 @@ function readTransfer(
   return imported === undefined ? null : { kind: 'import', file: imported }
 }
 
-function readPassphrase(
-  env: Readonly<Record<string, string | undefined>>
-): Pick<ServerOptions, 'passphrase' | 'legacyPassphrases'> {
+function readPassphrase(env: Environment): Pick<ServerOptions, 'passphrase' | 'legacyPassphrases'> {
   const file = env.QUORUMBLE_PASSPHRASE_FILE
   if (!file) return { passphrase: env.QUORUMBLE_PASSPHRASE || null }
   if (env.QUORUMBLE_PASSPHRASE)

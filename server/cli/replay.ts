@@ -1,5 +1,5 @@
 /**
- * The `--relive` command, which replays a recording of this server on a fresh node with the same
+ * The `--replay` command, which replays a recording of this server on a fresh node with the same
  * key. A node is a pure function of its inputs, so every effect must match, including signatures
  * and blocks. A mismatch means that the code or the file has changed.
  */
@@ -9,7 +9,7 @@ import { createSyncVerifier } from '../../src/core/crypto/verifier'
 import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
 import { readLines } from '../../src/platform/server/fileLines'
 import { playBack } from '../../src/sim/engine/recording'
-import { StartError } from './options'
+import { StartError } from './startError'
 import type { ServerOptions } from './options'
 import { openStore } from '../server'
 import { freshServerIdentity, unlockServerKey } from '../node/serverKey'

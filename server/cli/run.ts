@@ -3,7 +3,8 @@
  * codes.
  */
 import { onNpmExit } from '../../scripts/build/npmExit.mjs'
-import { DEFAULT_DATA_DIRECTORY, HELP, readOptions, StartError } from './options'
+import { DEFAULT_DATA_DIRECTORY, HELP, readOptions } from './options'
+import { StartError } from './startError'
 import { startServer } from '../server'
 import type { OpenNode, RunningServer } from '../server'
 import { banner, pageUrls } from './terminal'
@@ -28,8 +29,8 @@ export async function run(openNode: OpenNode, dataDirectory: string = DEFAULT_DA
     if (args.includes('--version')) return console.log(version)
     const options = readOptions(args, process.env, dataDirectory)
     if (options === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory))
-    if (options.relive !== null)
-      return console.log(await (await import('./replay')).replayRecording(options, options.relive))
+    if (options.replay !== null)
+      return console.log(await (await import('./replay')).replayRecording(options, options.replay))
     if (options.transfer !== null) return console.log(await (await import('./exportImport')).exportOrImport(options))
     server = await startServer(options, openNode)
     const terminal = { isTTY: process.stdout.isTTY, columns: process.stdout.columns, forceQr: process.env.QR === '1' }

@@ -4,7 +4,7 @@
  */
 import { readFile, stat } from 'node:fs/promises'
 import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
-import { StartError } from './options'
+import { StartError } from './startError'
 
 /** Maximum file size. Configurations, scripts and keys are far smaller. */
 const MAX_FILE_BYTES = 1024 * 1024

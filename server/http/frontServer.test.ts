@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { FrontServer } from './frontServer'
-import { StartError } from '../cli/options'
+import { StartError } from '../cli/startError'
 import { RelayGate } from './relayGate'
 import { loadStaticFiles } from './staticFiles'
 

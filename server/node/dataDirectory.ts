@@ -1,7 +1,7 @@
 /** Defines the layout of the server's data folder, and sets rooms aside and reopens them. */
 import { readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { StartError } from '../cli/options'
+import { StartError } from '../cli/startError'
 
 /**
  * Holds each key's signing watermark. It is outside the store's folder so that it survives if the

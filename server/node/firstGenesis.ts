@@ -22,7 +22,7 @@ import type { Founder, NetworkOptions } from '../../src/core/chain/genesis'
 import type { ChainConfig, Genesis } from '../../src/core/schema'
 import { TIERS } from '../../src/core/state/stake'
 import { foundersPlot } from '../../src/node/production/foundersPlot'
-import { StartError } from '../cli/options'
+import { StartError } from '../cli/startError'
 import type { Membership, ServerOptions } from '../cli/options'
 
 const NETWORK_NAME = 'Quorumble'

@@ -2,7 +2,7 @@
 import { createWriteStream, existsSync, mkdirSync, openSync, renameSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createRecorder } from '../../src/sim/engine/recording'
-import { StartError } from '../cli/options'
+import { StartError } from '../cli/startError'
 
 /**
  * Streams lines to the file as they occur, so a killed server loses only the last few. An existing

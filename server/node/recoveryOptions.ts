@@ -3,7 +3,7 @@ import type { RoomRules } from '../../src/bridge/views'
 import { recoveryModeOf } from '../../src/core/consensus/recoveryMode'
 import type { Genesis } from '../../src/core/schema'
 import { LEAVING_RULES } from '../../src/core/state/version'
-import { StartError } from '../cli/options'
+import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options'
 
 /** @throws StartError if `--recovery` is weaker than the genesis allows */

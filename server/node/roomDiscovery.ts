@@ -5,7 +5,7 @@
 import { fromHex, toHex } from '../../src/core/encoding/bytes'
 import { decodeGenesis } from '../../src/core/chain/genesis'
 import { networkIdOf } from '../../src/core/crypto/signing'
-import { StartError } from '../cli/options'
+import { StartError } from '../cli/startError'
 
 /** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
 const REQUEST_TIMEOUT_MS = 10_000

@@ -6,7 +6,7 @@ import { getRandomValues } from 'node:crypto'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '../../src/core/crypto/seal'
 import { changePassphrase, sealKey, unlockStore } from '../../src/node/storage/keyLock'
 import type { Identity, NodeStore } from '../../src/node/ports'
-import { StartError } from '../cli/options'
+import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options'
 
 /** The name of the server's own agent. */

@@ -149,6 +149,7 @@ function typesOf(checker: ts.TypeChecker, source: ts.SourceFile, root: Root): ts
     case 'data':
     case 'api':
     case 'values':
+    case 'keys':
       return findNamed(source, root[2]).map(typeAt)
     default:
       return []
@@ -184,7 +185,8 @@ export function collectFromRoots(repository: string, add: AddName, onField?: (fi
       if (kind === 'exports')
         for (const { name } of checker.getExportsOfModule(checker.getSymbolAtLocation(source)!)) report(label, name)
       for (const type of typesOf(checker, source, root)) {
-        if (kind === 'flags' || kind === 'objects') for (const symbol of type.getProperties()) field(label, symbol)
+        if (kind === 'flags' || kind === 'keys' || kind === 'objects')
+          for (const symbol of type.getProperties()) field(label, symbol)
         else walkType(checker, type, label, kind === 'api', { field, value })
       }
       if (count === 0)
@@ -209,6 +211,10 @@ export function collectFromSources(repository: string, add: AddName): void {
       for (const name of strings) if (/^\/?quorumble[-/.]/.test(name)) add('strings', 'prefixed', name)
       for (const name of [...strings, ...nodes.filter(ts.isIdentifier).map(identifier => identifier.text)])
         if (/^QUORUMBLE_[A-Z_]+$/.test(name)) add('strings', 'environment', name)
+      // The `env` column of a table of flags.
+      for (const { name, initializer } of nodes.filter(ts.isPropertyAssignment))
+        if (ts.isIdentifier(name) && name.text === 'env' && ts.isStringLiteral(initializer))
+          add('strings', 'environment', initializer.text)
       for (const { expression, name } of nodes.filter(ts.isPropertyAccessExpression))
         if (ts.isIdentifier(expression) && expression.text === 'env' && /^[A-Z_]+$/.test(name.text))
           add('strings', 'environment', name.text)

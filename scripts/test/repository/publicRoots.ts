@@ -7,6 +7,7 @@
  * - `data`: fields and string values of a type; functions are skipped because JSON omits them.
  * - `api`: the same, plus methods with their parameters and results.
  * - `values`: only the string values of a type.
+ * - `keys`: only the top-level keys of a declaration, such as a table of flags.
  * - `objects`: fields of every object literal inside a declaration.
  * - `strings`: string and template literals inside a declaration.
  * - `json`: fields of everything that the file passes to `JSON.stringify`.
@@ -15,7 +16,7 @@
  * - `exports`: the file's exported values and types.
  */
 export type Root =
-  | readonly [kind: 'data' | 'api' | 'values' | 'objects' | 'strings', file: string, declaration: string]
+  | readonly [kind: 'data' | 'api' | 'values' | 'keys' | 'objects' | 'strings', file: string, declaration: string]
   | readonly [kind: 'json' | 'ssz' | 'flags' | 'exports', file: string]
 
 /**
@@ -32,9 +33,9 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   library: { exports: ['exports', 'server/library/library.ts'] },
   commands: {
     subcommands: ['objects', 'server/cli/command.ts', 'exitOnStartError'],
-    server: ['flags', 'server/cli/options.ts'],
-    agent: ['flags', 'server/cli/agentCommand.ts'],
-    mine: ['flags', 'server/cli/mineCommand.ts'],
+    server: ['keys', 'server/cli/options.ts', 'SERVER_FLAGS'],
+    agent: ['keys', 'server/cli/agentCommand.ts', 'AGENT_FLAGS'],
+    mine: ['keys', 'server/cli/mineCommand.ts', 'MINE_FLAGS'],
     sim: ['flags', 'src/sim/cli/main.ts']
   },
   api: {

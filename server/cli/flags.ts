@@ -1,0 +1,97 @@
+/** Derives a command's argument parser, environment lookup and help text from one table of flags. */
+import { parseArgs } from 'node:util'
+import { StartError } from './startError'
+
+export type Environment = Readonly<Record<string, string | undefined>>
+
+export interface Flag {
+  /** The placeholder for the flag's value, such as `<file>`. A flag without one is a boolean. */
+  readonly value?: string
+  readonly short?: string
+  /** The environment variable that applies when the flag is absent. */
+  readonly env?: string
+  /** Set for a boolean that is on by default, so that the help shows its `--no-` form. */
+  readonly negated?: true
+  /** A flag without a description is accepted, but not listed in the help. */
+  readonly help?: string
+}
+
+export type FlagTable = Readonly<Record<string, Flag>>
+export type FlagValues<Table extends FlagTable> = {
+  [Name in keyof Table]?: Table[Name] extends { value: string } ? string : boolean
+}
+export type HelpRow = readonly [usage: string, variable: string, description: string]
+
+export const HELP_FLAG = { short: 'h', help: 'show this help' } as const satisfies Flag
+
+/** The help wraps descriptions at this column. */
+const HELP_WIDTH = 120
+
+interface Syntax {
+  /** The command that prints the help. Error messages refer to it. */
+  helpCommand: string
+  allowPositionals?: boolean
+  allowNegative?: boolean
+}
+
+/**
+ * Parses the arguments and fills in absent flags from the environment. With --help, the environment
+ * is ignored, so that an invalid variable cannot hide the help.
+ * @throws StartError if the arguments do not match the table or a boolean variable is invalid
+ */
+export function readFlags<Table extends FlagTable>(
+  table: Table,
+  args: readonly string[],
+  env: Environment,
+  syntax: Syntax
+): { flags: FlagValues<Table>; positionals: string[] } {
+  const { values, positionals } = parse(table, args, syntax)
+  if (!values.help)
+    for (const [name, { value, env: variable }] of Object.entries(table))
+      if (variable !== undefined)
+        values[name] ??= value === undefined ? readBooleanEnv(variable, env) : env[variable]?.trim()
+  return { flags: values as FlagValues<Table>, positionals }
+}
+
+function parse(table: FlagTable, args: readonly string[], { helpCommand, ...syntax }: Syntax) {
+  const options: Record<string, { type: 'string' | 'boolean'; short?: string }> = {}
+  for (const [name, { value, short }] of Object.entries(table))
+    options[name] = { type: value === undefined ? 'boolean' : 'string', ...(short === undefined ? {} : { short }) }
+  try {
+    return parseArgs({ args: [...args], options, ...syntax })
+  } catch (error) {
+    throw new StartError(`${(error as Error).message.split('. ')[0]}. Run "${helpCommand}" for the options.`)
+  }
+}
+
+/** Accepts any common spelling. An empty variable counts as unset. */
+function readBooleanEnv(name: string, env: Environment): boolean | undefined {
+  const text = env[name]?.trim()
+  if (!text) return undefined
+  if (['1', 'true', 'yes', 'on'].includes(text.toLowerCase())) return true
+  if (['0', 'false', 'no', 'off'].includes(text.toLowerCase())) return false
+  throw new StartError(`${name} is "${text}". Set it to 1 for yes or 0 for no.`)
+}
+
+/**
+ * Formats the flags as aligned columns.
+ * @param extraRows settings that are not parsed from the table, which are listed after it
+ */
+export function formatFlags(table: FlagTable, extraRows: readonly HelpRow[] = []): string {
+  const rows = [...Object.entries(table).flatMap(([name, flag]) => helpRows(name, flag)), ...extraRows]
+  const widthOf = (column: 0 | 1): number =>
+    Math.max(...rows.map(row => (row[column] === '' ? 0 : row[column].length + 2)))
+  return rows
+    .map(([usage, variable, description]) => {
+      const start = `  ${usage.padEnd(widthOf(0))}${variable.padEnd(widthOf(1))}`
+      const lines = description.match(new RegExp(`\\S.{0,${HELP_WIDTH - start.length - 1}}(?= |$)|\\S+`, 'g')) ?? []
+      return start + lines.join(`\n${' '.repeat(start.length)}`)
+    })
+    .join('\n')
+}
+
+function helpRows(name: string, { value, env, negated, help }: Flag): HelpRow[] {
+  if (help === undefined) return []
+  if (value !== undefined) return [[`--${name} ${value}`, env ?? '', help]]
+  return [[negated ? `--no-${name}` : `--${name}`, env === undefined ? '' : `${env}=${negated ? 0 : 1}`, help]]
+}
