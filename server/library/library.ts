@@ -44,7 +44,10 @@ export interface NodeOptions {
 export interface RunningNode {
   /** Returns the same data as a server's `GET /api/status`. */
   status(): Status
-  /** Resolves as soon as the status meets the condition. Rejects if the node stops first. */
+  /**
+   * Resolves as soon as the status meets the condition. Rejects if the node stops first or has
+   * already stopped.
+   */
   until(condition: (status: Status) => boolean): Promise<Status>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   /**
@@ -83,14 +86,18 @@ export async function startNode({ join, name, data, agent }: NodeOptions): Promi
     status: () => node.status(),
     until: condition =>
       new Promise((resolve, reject) => {
+        const onStop = (): void => reject(new Error('The node has stopped.'))
+        if (stopped.signal.aborted) return onStop()
+        // Added before subscribing, because the first update may already meet the condition.
+        stopped.signal.addEventListener('abort', onStop, { once: true })
         const unsubscribe = subscribe(() => {
           const status = node.status()
           if (!condition(status)) return
+          stopped.signal.removeEventListener('abort', onStop)
           // Defer the call, because the first update may arrive before `subscribe` has returned.
           queueMicrotask(() => unsubscribe())
           resolve(status)
         })
-        stopped.signal.addEventListener('abort', () => reject(new Error('The node has stopped.')), { once: true })
       }),
     block: heightOrHash => node.block(heightOrHash),
     submit: intent => node.submit(intent),
