@@ -11,7 +11,7 @@ function buildWorker(plugin) {
   onTestFinished(() => rmSync(root, { recursive: true, force: true }))
   const files = {
     'index.html': '<script type="module" src="./page.js"></script>',
-    'page.js': "new Worker(new URL('../lib/worker.js', import.meta.url), { type: 'module' })",
+    'page.js': "new Worker(new URL('./worker.js', import.meta.url), { type: 'module' })",
     'worker.js': "import { seen } from './shared.js'; seen.add(1); import('./lazy.js')",
     'lazy.js': "import { seen } from './shared.js'; postMessage(seen.size)",
     'shared.js': 'export const seen = new Set()'

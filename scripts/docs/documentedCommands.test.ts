@@ -117,9 +117,11 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
 }
 /** Commands that use the server's data directory, and so must run after the server has stopped. */
 const AFTER_SERVER_STOPS: Record<string, Expectation> = {
-  'quorumble --export node.file --with-key': { expectedOutput: /The node is in node.file .*with its key in the open/ },
-  'npm start -- --export node.file': { expectedOutput: /The node is in node.file .*without its key/ },
-  'npm start -- --import node.file': { expectedOutput: /The node is here, up to final block/ }
+  'quorumble --export node.file --with-key': {
+    expectedOutput: /Exported the node to node.file .*with its key unencrypted/
+  },
+  'npm start -- --export node.file': { expectedOutput: /Exported the node to node.file .*without its key/ },
+  'npm start -- --import node.file': { expectedOutput: /Imported the node up to final block/ }
 }
 const SERVER_COMMAND = 'npx quorumble'
 

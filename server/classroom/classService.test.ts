@@ -141,7 +141,7 @@ describe('/api/class', () => {
     })
     expect(await post({ teacher: SECRET, do: { kind: 'begin', name: 'split' } })).toMatchObject({
       status: 409,
-      message: 'Two of the class have to be here.'
+      message: 'This experiment needs at least two students to be present.'
     })
   })
 

@@ -80,17 +80,19 @@ it('rejects an invalid or oversized file before setting any room aside', async (
   const wrong = path('wrong')
   writeFileSync(wrong, 'no node')
   await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(
-    'This is no exported node'
+    'This is not a node export'
   )
   truncateSync(wrong, 2 ** 40)
   await expect(exportOrImport(options('kept', '--import', wrong, '--new-network'))).rejects.toThrow(
     /larger than 256 MiB/
   )
   await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(
-    /longer than 64 MiB, so this is another kind of file/
+    /longer than 64 MiB\. Check that this is the right file/
   )
   writeFileSync(wrong, 'no recording\n')
-  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(`${wrong}: Line 1 is none of a recording.`)
+  await expect(replayRecording(options('kept'), wrong)).rejects.toThrow(
+    `${wrong}: Line 1 of the recording is not valid JSON.`
+  )
   await expect(replayRecording(options('kept'), path('nowhere'))).rejects.toThrow(/cannot be read \(ENOENT\)/)
   expect(readdirSync(path('kept')).filter(name => name.startsWith('node-until-'))).toEqual([])
 })

@@ -131,7 +131,7 @@ it(
         expected
       ).toBe(true)
     const log = miner.node.log.lines().flatMap(({ scope, text }) => (scope === 'mining' ? [text] : []))
-    expect(log).toContain('Registers its plot of 32768 leaves.')
+    expect(log).toContain('Registering a plot with 32768 leaves.')
     expect(log.length).toBeGreaterThan(3)
     // After a restart, the miner has the same plot and key and connects through the remaining
     // server.

@@ -38,7 +38,7 @@ describe('server key', () => {
     async () => {
       const key = await start(null)
       expect(await start('correct horse')).toBe(key)
-      await expect(start(null)).rejects.toThrow(/Lighthouse is under a passphrase.*QUORUMBLE_PASSPHRASE/)
+      await expect(start(null)).rejects.toThrow(/Lighthouse is protected by a passphrase.*QUORUMBLE_PASSPHRASE/)
       await expect(start('wrong horse')).rejects.toBeInstanceOf(StartError)
       expect(await start('correct horse')).toBe(key)
       expect(await start('correct horse', true)).toBe(key)
