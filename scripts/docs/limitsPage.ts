@@ -1,6 +1,6 @@
 /**
  * Generates docs/LIMITS.md, which lists the limits that users and peers can reach. The values and
- * reasons come from the source.
+ * descriptions come from the source.
  */
 import { ConstantReader } from './constantReader'
 
@@ -127,16 +127,7 @@ function formatBytes(bytes: number): string {
 const formatValue = (name: string, value: number): string =>
   (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
 
-/** Splits a comment of the form "what it limits: why" into two table cells. */
-function splitComment(comment: string): [what: string, why: string] | null {
-  const [, what, why] = /^(.+?): (.+)$/.exec(comment) ?? []
-  return what === undefined || why === undefined ? null : [what, why.charAt(0).toUpperCase() + why.slice(1)]
-}
-
-/**
- * @throws if a listed constant is missing from its file, or its comment does not have the form
- *   "what it limits: why"
- */
+/** @throws if a listed constant is missing from its file or has no comment */
 export function renderLimitsPage(root: string): string {
   const reader = new ConstantReader(root)
   const renderRows = (line: string): string[] => {
@@ -144,10 +135,9 @@ export function renderLimitsPage(root: string): string {
     const numbers = new Map(reader.numbersOf(file).map(number => [number.name, number]))
     return names.map(name => {
       const number = numbers.get(name)
-      const cells = splitComment(number?.comment ?? '')
-      if (number === undefined || cells === null)
-        throw new Error(`${file} must define ${name} with a comment of the form "what it limits: why".`)
-      return `| ${cells[0]} | [${formatValue(name, number.value)}](../${file}) | ${cells[1]} |`
+      if (!number?.comment) throw new Error(`${file} must define ${name} with a comment that explains the limit.`)
+      const description = number.comment.replaceAll('|', '\\|')
+      return `| [\`${name}\`](../${file}) | ${formatValue(name, number.value)} | ${description} |`
     })
   }
   const sections = SECTIONS.map(({ heading, text, limits }) =>
@@ -155,7 +145,7 @@ export function renderLimitsPage(root: string): string {
       `## ${heading}`,
       '',
       ...(text === undefined ? [] : [text, '']),
-      '| Limit | Value | Reason |',
+      '| Constant | Value | What it limits |',
       '|---|---|---|',
       ...limits.flatMap(renderRows),
       ''
@@ -163,7 +153,9 @@ export function renderLimitsPage(root: string): string {
   )
   return `# Limits
 
-This page lists the limits that a user, a peer, a class or a node's storage can reach. It is generated from the source by \`npm run catalogue -- --write\`; do not edit it. A test checks that every other numeric constant in the source also has an explanatory comment.
+This page lists the limits that a user, a peer, a class or a node's storage can reach.
+Each description is the constant's comment in the source. To change one, edit the comment and run
+\`npm run catalogue -- --write\`.
 
 ${sections.join('\n')}
 ## Data without a fixed limit

@@ -72,7 +72,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
     method: 'GET',
     path: '/api/blocks/<height or hash>',
     description:
-      'Returns a block by height, by hash, or as `final` (the latest final block). The response has the header, the transactions, the proposer ranking, and both certificates with their signatures. `checkpointHeight` is set if a recovery checkpoint finalised the block instead of a quorum.',
+      'Returns a block by height, by hash, or as `final` (the latest final block). The response has the header, the transactions, the proposer ranking, and the certificates of both voting phases with their signatures. `checkpointHeight` is set if a recovery checkpoint finalised the block instead of a quorum.',
     example: '/api/blocks/1'
   },
   {
@@ -113,14 +113,14 @@ export const ENDPOINTS: readonly Endpoint[] = [
     method: 'GET',
     path: CLASS_PATH,
     description:
-      'Returns the board of the [class](CLASS.md): who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. The pages of the students and the teacher send their messages by POST.',
+      'Returns the board of the [class](CLASS.md), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. The pages of the students and the teacher send their messages by POST.',
     example: '/api/class?wall'
   },
   {
     method: 'GET',
     path: `${CLASS_PATH}/past`,
     description:
-      'Returns the boards of the last ten minutes, oldest first and at most one per second. `?after=<at>` returns only the boards after that time.',
+      'Returns the class boards of the last ten minutes, oldest first and at most one per second. To get only newer boards, pass the `at` timestamp of the last one as `?after=<at>`.',
     example: '/api/class/past'
   },
   {
