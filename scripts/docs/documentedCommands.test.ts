@@ -112,7 +112,7 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
   'quorumble page site': { expectedOutput: /The page is in site/ },
   'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
   'npm run sim -- --as-written revote-without-lock': {
-    expectedOutput: /the failure is there, and with the sound rule gone/
+    expectedOutput: /the flawed rule fails, and the sound rule passes/
   }
 }
 /** Commands that use the server's data directory, and so must run after the server has stopped. */

@@ -53,8 +53,7 @@ const TOPIC_SCORE = {
   firstMessageDeliveriesWeight: 0.1,
   firstMessageDeliveriesDecay: COUNTER_DECAY,
   firstMessageDeliveriesCap: 20,
-  // A weight of 0 disables the next two score components, but the type still requires their other
-  // parameters.
+  /** A weight of 0 disables this and the next component, but the type requires their parameters. */
   meshMessageDeliveriesWeight: 0,
   meshMessageDeliveriesDecay: COUNTER_DECAY,
   meshMessageDeliveriesCap: 1,

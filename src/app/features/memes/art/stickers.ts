@@ -28,6 +28,7 @@ export interface Sticker {
   readonly shapes: readonly Shape[]
 }
 
+/** The stroke width of the outline around each shape of a sticker. */
 const OUTLINE_WIDTH = 4
 
 export const STICKERS: readonly Sticker[] = [
