@@ -235,11 +235,17 @@ function sameTarget(reported: string, to: string): boolean {
  * codes.
  */
 const ALLOWED_IN_PAGE = [
-  ...['config', 'lines', 'noToml', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
+  ...['config', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
   'src/agent/script/view.ts',
-  ...['bytes', 'limits', 'classLetters', 'names', 'pasted', 'result', 'taste/personalities'].map(
-    name => `src/core/${name}.ts`
-  )
+  ...[
+    'encoding/bytes',
+    'encoding/pastedText',
+    'limits',
+    'classroom/joinCode',
+    'names',
+    'result',
+    'social/personalities'
+  ].map(name => `src/core/${name}.ts`)
 ]
 
 type Modules = Map<string, ICruiseResult['modules'][number]>
