@@ -291,9 +291,9 @@ const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   [
     'networking',
     ['src/platform/libp2p/libp2pNetwork.ts'],
-    /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//
+    /^src\/(core\/(chain|consensus|state|transactions|plots|families)|node\/(runtime\/)?plots)\//
   ],
-  ['plots and proofs', ['src/node/runtime/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state))\//],
+  ['plots and proofs', ['src/node/runtime/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state|transactions))\//],
   ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]
 
