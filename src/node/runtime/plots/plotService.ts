@@ -191,7 +191,8 @@ export class PlotService implements PlotThread {
     throw new PlotError('no-plot', 'This plot belongs to a different key and can only be used with that key.')
   }
 
-  async #loadEntry(name: string, read: (handle: PlotFileHandle) => Promise<PlotFile>): Promise<PlotEntry> {
+  /** Adds a file to the list of plots. Returns the error if the file cannot be opened. */
+  async #loadEntry(name: string, read: (handle: PlotFileHandle) => Promise<PlotFile>): Promise<PlotError | null> {
     const entry: PlotEntry = {
       name,
       handle: null,
@@ -207,10 +208,11 @@ export class PlotService implements PlotThread {
     try {
       entry.handle = await this.folder.open(name)
       entry.file = await read(entry.handle)
+      return null
     } catch (error) {
       entry.errorMessage = describeError(error)
+      return error instanceof PlotError ? error : new PlotError('storage-denied', entry.errorMessage)
     }
-    return entry
   }
 
   async plots(): Promise<PlotFileView[]> {
@@ -290,11 +292,14 @@ export class PlotService implements PlotThread {
     this.#paused = false
     const known = this.#plots.get(name)
     if (known === undefined || known.file === null) {
-      const { errorMessage } = await this.#loadEntry(name, handle => PlotFile.begin(handle, plan))
-      if (errorMessage !== null) {
-        // The plot could not be started, so remove its file.
-        await this.remove(name).catch(() => undefined)
-        throw new PlotError('storage-denied', errorMessage)
+      // Some folders allow only one open handle per file.
+      await known?.handle?.close()
+      const existed = (await this.folder.names()).includes(name)
+      const error = await this.#loadEntry(name, handle => PlotFile.begin(handle, plan))
+      if (error !== null) {
+        // An existing file may be a valid plot, such as one written by a newer version.
+        if (!existed) await this.remove(name).catch(() => undefined)
+        throw error
       }
     } else known.errorMessage = null
     void this.#work()
