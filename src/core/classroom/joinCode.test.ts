@@ -42,3 +42,10 @@ it.each([
 it('returns no address for a malformed join code', () => {
   expect(['NEBOLO', 'BCDFG', 'BCDFGHJ', '', 'BCDFG8'].map(addressOfJoinCode)).toEqual([null, null, null, null, null])
 })
+
+it.each(['127.0.0.1:65536', '192.168.1.256:8080', '10.0.300.1', '9.256.0.1:8080', '126.255.255.257:3000'])(
+  'returns no join code for "%s", which has an octet or port out of range',
+  address => {
+    expect(joinCodeOfAddress(address)).toBeNull()
+  }
+)

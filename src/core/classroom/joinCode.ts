@@ -41,7 +41,9 @@ function encodeIndex(value: number): string {
  */
 export function joinCodeOfAddress(address: string): string | null {
   const [, host = '', port = '80'] = /^(\d+\.\d+\.\d+\.\d+)(?::(\d+))?$/.exec(address) ?? []
-  const ip = host.split('.').reduce((sum, byte) => 256 * sum + Number(byte), 0)
+  const octets = host.split('.').map(Number)
+  if (octets.some(octet => octet > 255) || Number(port) >= PORT_COUNT) return null
+  const ip = octets.reduce((sum, octet) => 256 * sum + octet, 0)
   if (host !== '' && ip === LOOPBACK) return encodeIndex(Number(port))
   const portIndex = PORTS.findIndex(each => each === Number(port))
   let rangeOffset = PORT_COUNT
