@@ -88,3 +88,10 @@ it('does not report an agent as having left when it stays connected as a light n
   )
   expect(feedText()).toMatch(/ is now a light node and no longer votes\.$/)
 })
+
+it('states the rank of a final block’s proposer', () => {
+  const core = new TestCluster({ verify: () => true, founders: 1, parameters: {} }).cores[0]!
+  const event = { kind: 'final', height: 9, hash: '', rank: 1, proposer: core.publicKey, transactions: 0 } as const
+  expect(new Narrator('owner').narrate(core, event, 0)).toBe('Your block #9 is final: you were ranked second.')
+  expect(new Narrator('onlooker').narrate(core, event, 0)).toMatch(/^Block #9 is final: .+ was ranked second\.$/)
+})

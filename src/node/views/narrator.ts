@@ -284,9 +284,9 @@ function describeFinalBlock(
   const self = toHex(core.publicKey)
   const final = core.tree.get(hash)?.checkpointHeight === undefined ? 'final' : 'final by checkpoint'
   if (audience === 'owner' && toHex(proposer) === self)
-    return { kind: 'won', text: `Your block #${height} is ${final}: you were ${ordinal(rank)} in line.`, ...about }
-  const text = `Block #${height} is ${final}: ${nameOf(core, proposer)} was ${ordinal(rank)} in line`
+    return { kind: 'won', text: `Your block #${height} is ${final}: you were ranked ${ordinal(rank)}.`, ...about }
+  const text = `Block #${height} is ${final}: ${nameOf(core, proposer)} was ranked ${ordinal(rank)}`
   const own = core.tree.at(height).find(entry => toHex(entry.header.proposer) === self)
   if (audience === 'onlooker' || own === undefined) return { kind: 'final', text: `${text}.`, ...about }
-  return { kind: 'lost', text: `${text}, you were ${ordinal(own.header.rank)}.`, ...about }
+  return { kind: 'lost', text: `${text}, you were ranked ${ordinal(own.header.rank)}.`, ...about }
 }
