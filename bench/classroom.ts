@@ -94,7 +94,7 @@ async function joinClass(
   try {
     await page.goto(url)
     await showTab(page)
-    await page.getByLabel('Your name on the wall').fill(name)
+    await page.getByLabel('Your name, shown to the class').fill(name)
     await page.getByRole('button', { name: /^Join as/ }).click()
     await projector.getByText(name, { exact: true }).first().waitFor({ timeout })
     recordMilestone(student, 'wall')
@@ -135,7 +135,7 @@ async function measureClass(size: number): Promise<Row[]> {
       await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
       `${server.url}/#/class`
     )
-    await projector.getByRole('heading', { name: 'Nobody is here yet.' }).waitFor()
+    await projector.getByRole('heading', { name: 'No students have joined yet.' }).waitFor()
     const students: Student[] = []
     const endsAt = performance.now() + TIMEOUT_MS
     const watched = pollMilestones(server.url, students, size, endsAt)
@@ -199,7 +199,7 @@ async function measureProjector(count: number): Promise<Row> {
     await waitFor('the class API to be ready', () => fetchStudents(server.url), Array.isArray, TIMEOUT_MS)
     for (let i = 0; i < count; i++)
       stopFunctions.push(await startFakeStudent(server.url, networkId, `Student ${i + 1}`))
-    await projector.getByRole('heading', { name: `${count} of us are here.` }).waitFor()
+    await projector.getByRole('heading', { name: `${count} students are here.` }).waitFor()
     const used = await measureCores(projectorBrowser)
     return {
       what: `projector CPU with ${count} fake students, cores`,

@@ -104,9 +104,9 @@ async function measureSeeking(page: Page, what: string): Promise<Row> {
 /** Returns the time in ms until the failing run that the search finds is displayed. */
 async function timeFaultSearch(page: Page): Promise<number> {
   const startedAt = performance.now()
-  await page.getByRole('button', { name: 'Catch it again in another run' }).click()
+  await page.getByRole('button', { name: 'Find it in another run' }).click()
   await page.waitForURL(/\/rule\/[\w-]+\/\d+$/, { timeout: TIMEOUT_MS })
-  await page.getByText(`This is run ${page.url().split('/').at(-1)}.`).waitFor({ timeout: TIMEOUT_MS })
+  await page.getByText(`This run uses seed ${page.url().split('/').at(-1)}.`).waitFor({ timeout: TIMEOUT_MS })
   return performance.now() - startedAt
 }
 
@@ -118,7 +118,7 @@ async function compareLinks(page: Page): Promise<Row> {
     await showScreen(page, `#/lab?${link}`)
     await page.getByRole('slider', { name: 'Time', exact: true }).waitFor()
     await page.getByRole('button', { name: /^Rules:/ }).click()
-    const inPage = `four words: ${await page.getByText('This run in four words').locator('b').textContent()}`
+    const inPage = `four words: ${await page.getByText('Fingerprint of this run').locator('b').textContent()}`
     const inNode = (
       await describeLinkedRun(link, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }, openSandbox)
     ).at(-1)

@@ -209,7 +209,7 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await openWhyDialog(page, '.said')
   await camera.take(page, 'why-won', 'dialog')
   await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: /^Lighthouse, here/ }).click()
+  await page.getByRole('button', { name: /^Lighthouse, online/ }).click()
   await camera.take(page, 'somebody', 'dialog form')
   await closeDialog(page)
   await submit(otherTab, {
@@ -292,7 +292,7 @@ async function captureClass(camera: Camera, browser: Browser, server: RunningSer
   await teacher.getByRole('button', { name: 'Back to normal' }).click()
   await projector.getByText('final after').waitFor({ timeout: TIMEOUT_MS })
   await teacher.getByRole('button', { name: 'Compare' }).click()
-  await projector.getByText('What you said').waitFor({ timeout: TIMEOUT_MS })
+  await projector.getByText('Your predictions').waitFor({ timeout: TIMEOUT_MS })
   await camera.take(projector, 'class-result', '.result')
   await teacher.getByRole('button', { name: 'Done' }).click()
   for (const page of [projector, teacher]) await page.context().close()
@@ -302,7 +302,7 @@ async function captureClass(camera: Camera, browser: Browser, server: RunningSer
 async function captureFailures(camera: Camera, server: RunningServer, tabs: readonly Page[]): Promise<void> {
   const [page, otherTab] = tabs as [Page, Page]
   await page.getByRole('button', { name: /^Cut me off/ }).click()
-  await page.getByText('You are on your own now.').waitFor({ timeout: TIMEOUT_MS })
+  await page.getByText('You are cut off from the other nodes.').first().waitFor({ timeout: TIMEOUT_MS })
   await waitForStatus(
     page,
     'the disconnected tab to propose tentative blocks',
