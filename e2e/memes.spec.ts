@@ -491,7 +491,6 @@ describe('hostile memes', () => {
   it.each([
     [
       'picture.svg',
-      'image/svg+xml',
       Buffer.from(
         '<svg xmlns="http://www.w3.org/2000/svg" onload="window.pwned=1"><image href="https://evil.example/x.png"/></svg>'
       ),
@@ -499,14 +498,13 @@ describe('hostile memes', () => {
     ],
     [
       'page.png',
-      'image/png',
       Buffer.from('<!doctype html><script>window.pwned=1</script>'),
       /Only PNG, JPEG, WebP and GIF files can be opened/
     ],
-    ['huge.png', 'image/png', pngBomb(20_000), /This picture is too large/],
-    ['cut.png', 'image/png', pngBomb(64).subarray(0, 50), /cannot read this picture/],
-    ['fat.png', 'image/png', Buffer.concat([pngBomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
-  ] as const)('rejects the hostile picture %s with an explanation', (name, mimeType, buffer, message) =>
+    ['huge.png', pngBomb(20_000), /This picture is too large/],
+    ['cut.png', pngBomb(64).subarray(0, 50), /cannot read this picture/],
+    ['fat.png', Buffer.concat([pngBomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
+  ] as const)('rejects the hostile picture %s with an explanation', (name, buffer, message) =>
     report(`hostile ${name}`, async () => {
       const [page] = pages as [Page, Page, Page]
       const path = join(await mkdtemp(join(tmpdir(), 'quorumble-picture-')), name)
@@ -515,7 +513,6 @@ describe('hostile memes', () => {
       await page.getByRole('radio', { name: 'Photo' }).check({ force: true })
       await page.locator('input[type=file]').setInputFiles(path)
       await page.getByRole('alert').filter({ hasText: message }).waitFor()
-      expect(mimeType).toContain('image')
       await expectNoAttack(page)
     })
   )

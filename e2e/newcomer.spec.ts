@@ -64,7 +64,7 @@ describe('a newcomer', () => {
   it('joins the room', () =>
     report('take part', async () => {
       await page.getByRole('button', { name: 'Take part' }).click()
-      await page.getByRole('heading', { level: 1, name: /^You|^Your|block/ }).waitFor()
+      await page.locator('h1.live').waitFor()
       ownName = await readOwnName(page)
       await nodeButton(page, ownName).waitFor()
       await nodeButton(page, friendName).waitFor()
