@@ -29,7 +29,7 @@ export interface TabStats {
   readonly lost: number
   /** In parts per thousand. Null until there is a first sample. */
   readonly acceptanceMilli: number | null
-  readonly fillMilli: number | null
+  readonly fillPermille: number | null
   readonly memes: number
   readonly proposed: number
   readonly formed: number
@@ -116,7 +116,7 @@ function statsOf(preset: PresetName, { metrics, social }: AgentSlice): TabStats 
     accepted: metrics.accepted,
     lost: metrics.lost,
     acceptanceMilli: metrics.acceptanceMilli,
-    fillMilli: metrics.fillTransactionsMilli,
+    fillPermille: metrics.fillTransactionsMilli,
     memes,
     proposed,
     formed: accepted,

@@ -53,7 +53,7 @@ const TAB_ROWS: readonly [string, (stats: TabStats) => string | number][] = [
     'share of decided blocks accepted',
     ({ acceptanceMilli }) => (acceptanceMilli === null ? '–' : percent(acceptanceMilli))
   ],
-  ['share of own transaction limit used', ({ fillMilli }) => (fillMilli === null ? '–' : percent(fillMilli))],
+  ['share of own transaction limit used', ({ fillPermille }) => (fillPermille === null ? '–' : percent(fillPermille))],
   ['memes made', ({ memes }) => memes],
   ['alliances proposed in the last 100 heights', ({ proposed }) => proposed],
   ['proposed alliances formed', ({ formed }) => formed],

@@ -182,13 +182,13 @@ describe('a room and its authority', () => {
       'every tab to be a validator and to propose a final block',
       async () => {
         const { finalHeight, quorum, reasonCode } = await status(founder())
-        return { finalHeight, quorum, reasonCode, makers: await countProposers(finalHeight) }
+        return { finalHeight, quorum, reasonCode, proposers: await countProposers(finalHeight) }
       },
       each =>
         each.quorum.validators === TABS &&
         each.quorum.present === TABS &&
         each.reasonCode !== 'no-quorum' &&
-        each.makers === TABS,
+        each.proposers === TABS,
       CHANGE_MS
     )
 

@@ -26,7 +26,7 @@ import { waitFor } from './support/wait'
  * enough agents that all four peers are asked for chunks.
  */
 const CHAIN = { blocks: 133, agents: 4_000, validators: 30, changes: 2, replaced: 3 }
-const FAULTS = ['holds', 'holds', 'lies', 'stalls']
+const FAULTS = ['holds', 'holds', 'corrupts', 'stalls']
 const START_MS = 60_000
 const SYNC_MS = 90_000
 
@@ -90,7 +90,7 @@ describe('state sync from four peers', () => {
           .getByText(/Downloading the state at block #\d+ from \d+ peers?: \d+ of \d+ parts verified .* left/)
           .waitFor()
         const byzantineLog = new RegExp(
-          `invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('lies')]}: chunk`
+          `invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('corrupts')]}: chunk`
         )
         const timeoutLog = new RegExp(
           `Peer ${names[FAULTS.indexOf('stalls')]} did not respond in time\\. Requesting its part of the snapshot from other peers`

@@ -45,7 +45,7 @@ export const STROKE_STEP = 4
 /**
  * The size range of each layer kind, in canvas units: letter height, sticker width or line width.
  */
-export const LAYER_SIZES: Readonly<Record<number, readonly [least: number, most: number]>> = {
+export const LAYER_SIZES: Readonly<Record<number, readonly [min: number, max: number]>> = {
   [LAYER_TEXT]: [24, 400],
   [LAYER_STICKER]: [40, 1000],
   [LAYER_STROKE]: [4, 120]

@@ -168,5 +168,5 @@ export function expireAlliance(edit: StateEdit, position: number, at: number, he
   if (alliance.until !== at || hasEnded(alliance)) return
   dissolve(edit, alliance, statusAfterDeadline(alliance))
   if (alliance.status === ALLIANCE_ACTIVE)
-    adjustMutualTrust(edit, alliance.offer.members, TRUST_DELTA.allianceKept, height)
+    adjustMutualTrust(edit, alliance.offer.members, TRUST_DELTA.allianceHonoured, height)
 }

@@ -31,7 +31,7 @@ const FAME_HALF_LIFE_BLOCKS = 32
 /** The change in trust that each kind of interaction causes. `offerPaid` is an upper limit. */
 export const TRUST_DELTA = {
   allianceFormed: 200,
-  allianceKept: 50,
+  allianceHonoured: 50,
   allianceBroken: -400,
   support: 30,
   oppose: -30,

@@ -44,7 +44,7 @@ function setUp(personality: Personality | null, config = CONFIG, signer = ONLOOK
     stalled: () => mood.stalled,
     personality: () => personality
   })
-  return { network, mempool, mood, critic: evaluator }
+  return { network, mempool, mood, evaluator }
 }
 
 const put = (network: TestNetwork, block: BlockEntry): BlockEntry => addBlock(network.tree, block)
@@ -61,7 +61,7 @@ function lastOpinion(evaluator: BlockEvaluator) {
 
 describe('BlockEvaluator', () => {
   it('evaluates a block once, produces one opinion and does not revise it', () => {
-    const { network, mempool, critic: evaluator } = setUp(INSATIABLE)
+    const { network, mempool, evaluator } = setUp(INSATIABLE)
     const entry = put(network, makeBlock(network, network.tree.final))
     expect(evaluator.delaySlotsFor(entry.header)).toBe(7)
     const opinions = evaluator.takeUnpublished()
@@ -74,7 +74,7 @@ describe('BlockEvaluator', () => {
 
   it('produces no opinion and no delay for an invalid block', () => {
     for (const type of ['lawful', 'chaotic', 'dramatic'] as const) {
-      const { network, critic: evaluator } = setUp(personalityOf(type))
+      const { network, evaluator } = setUp(personalityOf(type))
       const good = makeBlock(network, network.tree.final)
       const header: Header = { ...good.header, stateRoot: new Uint8Array(32).fill(1) }
       const hash = blockHash(network.networkId, header)
@@ -91,7 +91,7 @@ describe('BlockEvaluator', () => {
   })
 
   it('does not evaluate an unknown block or a block whose body is missing', () => {
-    const { network, critic: evaluator } = setUp(INSATIABLE)
+    const { network, evaluator } = setUp(INSATIABLE)
     const block = makeBlock(network, network.tree.final)
     expect(evaluator.delaySlotsFor(block.header)).toBeNull()
     const added = network.tree.add(block.hashBytes, block.header, block.signature, null, 0)
@@ -114,14 +114,14 @@ describe('BlockEvaluator', () => {
     expect(
       evaluator.delaySlotsFor(put(otherNetwork, makeBlock(otherNetwork, otherNetwork.tree.final)).header)
     ).toBeNull()
-    const { network, critic: withoutPersonality } = setUp(null)
+    const { network, evaluator: withoutPersonality } = setUp(null)
     expect(withoutPersonality.delaySlotsFor(put(network, makeBlock(network, network.tree.final)).header)).toBeNull()
   })
 
   it.each([0, 3, 7])(
     'caps the delay at the network’s limit of %i slots, and gives no opinion if the limit is zero',
     maxSlots => {
-      const { network, critic: evaluator } = setUp(INSATIABLE, {
+      const { network, evaluator } = setUp(INSATIABLE, {
         ...CONFIG,
         parameters: encodeParameters({ tasteSlots: maxSlots })
       })
@@ -134,7 +134,7 @@ describe('BlockEvaluator', () => {
   it('approves its own block regardless of the score', () => {
     const probe = createNetwork(4, { config: CONFIG, heartbeatTtl: 1000 })
     const proposer = proposerOf(probe, makeBlock(probe, probe.tree.final))
-    const { network, critic: evaluator } = setUp(INSATIABLE, CONFIG, proposer)
+    const { network, evaluator } = setUp(INSATIABLE, CONFIG, proposer)
     expect(evaluator.delaySlotsFor(put(network, makeBlock(network, network.tree.final)).header)).toBe(0)
     expect(evaluator.takeUnpublished()[0]).toMatchObject({ verdict: VERDICT_APPROVE })
   })
@@ -147,7 +147,7 @@ describe('BlockEvaluator scoring', () => {
       [5n, 0],
       [10n, 175]
     ] as const) {
-      const { network, critic: evaluator } = setUp(withoutChaos('greedy'))
+      const { network, evaluator } = setUp(withoutChaos('greedy'))
       const [a, b] = network.signers
       evaluator.delaySlotsFor(
         put(
@@ -162,7 +162,7 @@ describe('BlockEvaluator scoring', () => {
   })
 
   it('penalises a block for omitting pending transactions only if its parent is final', () => {
-    const { network, mempool, critic: evaluator } = setUp(withoutChaos('rational'))
+    const { network, mempool, evaluator } = setUp(withoutChaos('rational'))
     const [a, b] = network.signers
     const waiting = [0, 1, 2, 3].map(nonce => compose.transfer(network.networkId, a!, nonce, b!.publicKey, 1n))
     for (const transaction of waiting) mempool.add(transaction)
@@ -177,7 +177,7 @@ describe('BlockEvaluator scoring', () => {
   })
 
   it('penalises a block whose proposer has equivocated', () => {
-    const { network, critic: evaluator } = setUp(personalityOf('lawful'))
+    const { network, evaluator } = setUp(personalityOf('lawful'))
     const block = makeBlock(network, network.tree.final)
     evaluator.noteEquivocation(block.header.proposer)
     expect(evaluator.delaySlotsFor(put(network, block).header)).toBe(7)
@@ -185,7 +185,7 @@ describe('BlockEvaluator scoring', () => {
   })
 
   it('penalises a block whose proposer has missed a turn', () => {
-    const { network, critic: evaluator } = setUp(withoutChaos('rational'))
+    const { network, evaluator } = setUp(withoutChaos('rational'))
     const { tree } = network
     const ranking = network.rules.familyOf(tree.final.state!).ranking(tree.final.state!)
     const first = put(network, makeBlock(network, tree.final, { rank: 2 }))
@@ -201,7 +201,7 @@ describe('BlockEvaluator scoring', () => {
 
   it('favours an ally’s block only if the alliance has the supportVote term', () => {
     for (const supportVote of [0, 1]) {
-      const { network, critic: evaluator } = setUp(
+      const { network, evaluator } = setUp(
         withoutChaos('strategic'),
         CONFIG,
         createNetwork(4, { config: CONFIG }).signers[1]
@@ -235,7 +235,7 @@ describe('BlockEvaluator scoring', () => {
   })
 
   it('lowers the score while the round is stalled', () => {
-    const { network, mood, critic: evaluator } = setUp(withoutChaos('emotional'))
+    const { network, mood, evaluator } = setUp(withoutChaos('emotional'))
     mood.stalled = true
     evaluator.delaySlotsFor(put(network, makeBlock(network, network.tree.final)).header)
     expect(lastOpinion(evaluator)).toMatchObject({ score: 0, points: { mood: -100 } })
@@ -244,7 +244,7 @@ describe('BlockEvaluator scoring', () => {
 
 describe('BlockEvaluator retention', () => {
   it('drops evaluations of final heights but retains opinions while their blocks can be displayed', () => {
-    const { network, critic: evaluator } = setUp(INSATIABLE)
+    const { network, evaluator } = setUp(INSATIABLE)
     const entry = put(network, makeBlock(network, network.tree.final))
     evaluator.delaySlotsFor(entry.header)
     const [opinion] = evaluator.takeUnpublished()

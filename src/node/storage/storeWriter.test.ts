@@ -41,12 +41,12 @@ function setUp(store: NodeStore, isArchive = false) {
     await vi.waitFor(() => expect(writer.isHealthy).toBe(true))
     await writer.end()
   }
-  return { keeper: writer, said: messages, retry, timers }
+  return { writer, messages, retry, timers }
 }
 
 describe('StoreWriter', () => {
   it('does not report in-memory storage until the store confirms it', async () => {
-    const { keeper: writer } = setUp(new MemoryStore())
+    const { writer } = setUp(new MemoryStore())
     expect(writer.view(CACHE).kind).not.toBe('memory')
     await writer.measure()
     expect(writer.view(CACHE).kind).toBe('memory')
@@ -55,7 +55,7 @@ describe('StoreWriter', () => {
   it('prunes a full disk up to the newest snapshot, warns the user and loses no new block', async () => {
     const store = new MemoryStore(new MemoryDatabase(1000))
     await store.init(new Uint8Array(1))
-    const { keeper: writer, said: messages } = setUp(store)
+    const { writer, messages } = setUp(store)
     for (let height = 1; height <= 20; height++) {
       writer.commit(commit(height, height % 4 === 0 ? { snapshot: { snapshot: snapshotAt(height), chunks: [] } } : {}))
       await writer.end()
@@ -77,7 +77,7 @@ describe('StoreWriter', () => {
       get: (target, name) =>
         isFailing && name === 'commit' ? asked : (Reflect.get(target, name) as () => unknown).bind(target)
     })
-    const { keeper: writer, timers } = setUp(failingStore)
+    const { writer, timers } = setUp(failingStore)
     for (let height = 1; height <= 5; height++) {
       writer.commit(commit(height))
       await vi.waitFor(() => expect(writer.isHealthy).toBe(false))
@@ -116,7 +116,7 @@ describe('StoreWriter', () => {
       [['closed'], { ok: true }],
       [['closed', 'closed'], null]
     ] as const) {
-      const { keeper: writer, timers } = await setUpFailing('castVote', ...codes)
+      const { writer, timers } = await setUpFailing('castVote', ...codes)
       const cast = writer.castVote(row('notarise', 1), [])
       await vi.waitFor(() => expect(timers).toHaveLength(1))
       timers.splice(0)[0]!()
@@ -125,7 +125,7 @@ describe('StoreWriter', () => {
   })
 
   it('does not store a finalise vote before the batch queued ahead of it', async () => {
-    const { store, keeper: writer, timers } = await setUpFailing('commit', 'unavailable', 'unavailable')
+    const { store, writer, timers } = await setUpFailing('commit', 'unavailable', 'unavailable')
     writer.commit(commit(1))
     await vi.waitFor(() => expect(writer.isHealthy).toBe(false))
     const cast = writer.castVote(row('finalise', 2), [])
@@ -139,7 +139,7 @@ describe('StoreWriter', () => {
   const proof = { kind: 'notarise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
 
   it('R6: stores a finalise vote and its certificate in one transaction, including on a retry', async () => {
-    const { store, keeper: writer, timers } = await setUpFailing('castVote', 'unavailable')
+    const { store, writer, timers } = await setUpFailing('castVote', 'unavailable')
     writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
     const cast = writer.castVote(row('finalise', 2), [])
     await vi.waitFor(() => expect(timers).toHaveLength(1))
@@ -150,7 +150,7 @@ describe('StoreWriter', () => {
   })
 
   it('stores a certificate on its own if no finalise vote follows', async () => {
-    const { store, keeper: writer } = await setUpFailing('commit')
+    const { store, writer } = await setUpFailing('commit')
     writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
     await vi.waitFor(async () => expect(await store.certificate('notarise', 2)).toEqual(proof))
   })
@@ -180,7 +180,7 @@ describe('StoreWriter', () => {
           ? fail
           : (Reflect.get(target, name) as () => unknown).bind(target)
     })
-    const { keeper: writer, said: messages, retry, timers } = setUp(failingStore)
+    const { writer, messages, retry, timers } = setUp(failingStore)
     writer.commit(commit(1))
     writer.commit(commit(2))
     const vote = writer.castVote({ kind: 'notarise', height: 3, hash: 'aa', parent: 'bb' }, [])
@@ -215,7 +215,7 @@ describe('StoreWriter', () => {
             ? async () => ({ ...(await target.usage()), kind: 'indexeddb', usedBytes: 600, quotaBytes: 1000 })
             : (Reflect.get(target, name) as () => unknown).bind(target)
       })
-      const { keeper: writer } = setUp(store, isArchive)
+      const { writer } = setUp(store, isArchive)
       for (let height = 1; height <= 8; height++) {
         await writer.measure()
         writer.commit(commit(height, height === 5 ? { snapshot: { snapshot: snapshotAt(5), chunks: [] } } : {}))
@@ -237,7 +237,7 @@ describe('StoreWriter', () => {
         snapshot: { snapshot: { ...snapshotAt(2), chunkRoots: ['cc'] }, chunks: [chunk] }
       })
     )
-    const { keeper: writer, said: messages } = setUp(
+    const { writer, messages } = setUp(
       new Proxy<NodeStore>(store, {
         get: (target, name) =>
           name === 'findings'

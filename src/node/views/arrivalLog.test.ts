@@ -41,12 +41,12 @@ async function room() {
     })
   const nodes = await Promise.all(keys.map((_, i) => open(i)))
   log = new ArrivalLog(fromHex(nodes[0]!.networkId)!, clock.now())
-  return { clock, nodes, book: log, stop: () => Promise.all(nodes.map(node => node.stop())) }
+  return { clock, nodes, log, stop: () => Promise.all(nodes.map(node => node.stop())) }
 }
 
 describe('ArrivalLog', () => {
   it('records the proposer, the voters and the arrival times of each block, including the node’s own vote', async () => {
-    const { clock, nodes, book: log, stop } = await room()
+    const { clock, nodes, log, stop } = await room()
     await clock.runFor(25_000)
     const status = nodes[0]!.status()
     const { from, until, blocks } = log.history(0, clock.now())
@@ -66,7 +66,7 @@ describe('ArrivalLog', () => {
   })
 
   it('returns only blocks changed since the given time, with no votes from a stopped node', async () => {
-    const { clock, nodes, book: log, stop } = await room()
+    const { clock, nodes, log, stop } = await room()
     await clock.runFor(15_000)
     await nodes[3]!.stop()
     const since = clock.now() + 1

@@ -24,7 +24,7 @@ function fakeTab() {
   const runtime = { networkId: NETWORK, status: () => ({ publicKey: keys[0], finalHeight: 7 }), slices }
   return {
     cuts,
-    said: published,
+    published,
     node: { network, runtime, store: { identity: async () => ({ secretKey: new Uint8Array(32).fill(5) }) } }
   }
 }
@@ -109,7 +109,7 @@ describe('a tab in a class', () => {
   })
 
   it('delays the messages of a slow node without dropping them', async () => {
-    const { node, said: published } = fakeTab()
+    const { node, published } = fakeTab()
     await handleClassRequest(node, { follow: signedCommand({ slow: [keys[0]] }), servers })
     void node.network.publish('vote', new Uint8Array(1))
     await vi.advanceTimersByTimeAsync(2400)
