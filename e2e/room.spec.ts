@@ -93,7 +93,7 @@ describe('a room and its authority', () => {
       })
     }, first)
 
-  it('changes the family of a running chain from a dialog, and shows the change as scheduled and then in effect (PROTOCOL §8)', () =>
+  it('changes the family of a running chain from a dialog, and shows the change as scheduled and then in effect', () =>
     report('change of family', async () => {
       const page = await openPage(context, host.url)
       pages.push(page)

@@ -19,7 +19,7 @@ inline reject() {
 }
 #define REQUIRE(condition) if :: condition :: else -> reject() fi
 
-/* A trace does not say which round a node was in, so any round that explains the event will do. */
+/* A trace does not record which round a node was in, so any round that explains the event will do. */
 byte witness;
 #define FIND_PARENT(prepare, condition) \
   for (witness : 0 .. BLOCKS - 1) { prepare; if :: condition -> break :: else fi }; \

@@ -1,6 +1,6 @@
 /*
  * The rules of the rounds and of recovery. Each step is a guard (MAY_...) and an inline with its
- * effect. search.pml takes the steps in every order; conformance.pml takes them as a trace says.
+ * effect. search.pml takes the steps in every order; conformance.pml replays a recorded trace.
  *
  * A message that was sent stays available forever, and no node has to act on it. That covers
  * loss, delay, duplication, partitions and crashes. A node has no round counter: it may act in any
@@ -67,7 +67,7 @@ byte answers[HEIGHTS];          /* By the rounds that they cover. */
 byte goodbyes[HEIGHTS];         /* By their first height. */
 byte releaseNeeds[NODES];       /* 1 + the final height that a pending release requires. */
 
-/* The authority's memory, and the one row of its database that matters for releases. */
+/* The authority's memory, and the one record in its database that matters for releases. */
 bool isUnstored;
 byte released[NODES];
 byte distrustsUpTo;
@@ -177,7 +177,7 @@ inline finalise(v, b) {
   countFinalisations()
 }
 
-/* ---- Abstentions (R13): ownAbstention.ts, and beginRest in rankedRounds.ts ---- */
+/* ---- Abstentions (R13): ownAbstention.ts, and beginAbstention in rankedRounds.ts ---- */
 
 /* The node is in the round after p. A running abstention keeps its start and ends no sooner. */
 #define NEXT_FROM(v, p) \

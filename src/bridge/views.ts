@@ -22,7 +22,7 @@ export type Transport = 'webrtc' | 'websocket' | 'tab' | 'relayed'
 
 /**
  * A block's consensus status. `stale` means that a sibling became final. `tentative` means that the
- * block was built without a quorum (see "Without a quorum" in PROTOCOL.md).
+ * block was built without a quorum (see "Tentative blocks" in docs/PROTOCOL.md).
  */
 export type BlockStatus = 'tentative' | 'proposed' | 'notarised' | 'final' | 'stale'
 
@@ -523,7 +523,7 @@ export interface LightSyncView {
   /** The time from start-up until a peer proved its latest head, or null if no peer has yet. */
   newestHeadMs: number | null
   /**
-   * The trusted checkpoint, or null if trust starts at genesis (see "Light client" in PROTOCOL.md).
+   * The trusted checkpoint, or null if trust starts at genesis (see docs/LIGHT.md).
    */
   checkpoint: CheckpointTrustView | null
 }

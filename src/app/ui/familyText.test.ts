@@ -9,7 +9,7 @@ const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] })
 const all = families.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
 const lotteryRanking = [{ ticket: '03a1bc00' }] as Candidate[]
 
-describe('family text (PROTOCOL §2)', () => {
+describe('family text', () => {
   it('exists for every family and mode', () => {
     for (const { family, mode } of all) {
       expect(Object.hasOwn(t.families, family), family).toBe(true)

@@ -152,7 +152,7 @@ describe('isWellFormed', () => {
   })
 })
 
-describe('isAcceptableKey (PROTOCOL §6)', () => {
+describe('isAcceptableKey', () => {
   const encode = (y: bigint, signBit: 0 | 1) => {
     const bytes = new Uint8Array(KEY_BYTES)
     for (let i = 0; i < KEY_BYTES; i++) bytes[i] = Number((y >> BigInt(8 * i)) & 0xffn)

@@ -39,7 +39,7 @@ import type { StateIndex } from './worldState'
 
 /**
  * Target chunk size. A chunk holds as many maximum-size elements as fit into this many bytes. See
- * "Snapshots" in docs/STORAGE.md for measurements.
+ * "Snapshot chunks" in docs/FIGURES.md for measurements.
  */
 const CHUNK_BYTES = 8 * 1024
 /**

@@ -36,7 +36,7 @@ const newestCheckpoint = (core: NodeCore): Checkpoint => {
   return { height: named.value.height, hash: fromHex(named.value.hash)! }
 }
 
-describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', () => {
+describe('a trusted checkpoint in the room link', () => {
   let cluster: TestCluster
   let checkpoint: Checkpoint
 

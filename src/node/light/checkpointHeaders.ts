@@ -1,6 +1,6 @@
 /**
  * Retains the state headers of the blocks that a room link may name as its trusted checkpoint
- * (PROTOCOL "Light client").
+ * (see "Checkpoints" in docs/LIGHT.md).
  *
  * A checkpoint is a block hash, and only that block's own state header proves its validator sets.
  * All full nodes therefore retain headers at the same heights, whether or not the sets change, for

@@ -30,7 +30,7 @@ function certifiedHeader(rank: number, firstSigner: number): StateHeader {
   )
 }
 
-describe('two valid headers for different blocks at one height (PROTOCOL “Light client”)', () => {
+describe('two valid headers for different blocks at one height', () => {
   const [left, right] = [certifiedHeader(0, 0), certifiedHeader(1, 1)]
   const allEffects: LightEffect[] = []
   const core = new LightCore({ genesis, signer: signerAt(60), name: null })

@@ -31,7 +31,7 @@ function expectOnChain(cluster: TestCluster, light: TestLightNode): void {
   }
 }
 
-describe('a light node (PROTOCOL “Light client”)', () => {
+describe('a light node', () => {
   it('follows the final head, receives a balance and sends transfers without joining a validator set', () => {
     const cluster = createCluster()
     cluster.run(6000)

@@ -147,7 +147,7 @@ function gossip(
 
 const rejection = (verdict: 'ignore' | 'reject', code: string) => ({ ok: false, verdict, code })
 
-describe('gossip admission (PROTOCOL §5)', () => {
+describe('gossip admission', () => {
   it.each(NAMES)('admits a valid %s message', name => {
     const { topic, bytes } = VALID[name]
     const admitted = gossip(topic, bytes)

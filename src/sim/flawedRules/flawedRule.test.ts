@@ -24,7 +24,7 @@ const EXPECTED_VIOLATIONS: Record<string, string> = {
   'personality-approves-invalid': 'S4'
 }
 
-describe.each(FLAWED_RULES.map(rule => [rule.id, rule] as const))('flawed rule %s (PROTOCOL §3)', (_, rule) => {
+describe.each(FLAWED_RULES.map(rule => [rule.id, rule] as const))('flawed rule %s', (_, rule) => {
   it('fails with the flawed rule', () => {
     const outcome = runStoredSeed(rule, false)
     expect(outcome.failed, formatOutcome(rule, outcome).join('; ')).toBe(true)
@@ -39,7 +39,7 @@ describe.each(FLAWED_RULES.map(rule => [rule.id, rule] as const))('flawed rule %
   })
 })
 
-describe('flawed rules in shipped families (PROTOCOL §3)', () => {
+describe('flawed rules in shipped families', () => {
   const shipped = FLAWED_RULES.flatMap(rule =>
     Object.entries(rule.shipped).map(([family, seed]) => ({
       name: `${rule.id} on ${family}, seed ${seed}`,

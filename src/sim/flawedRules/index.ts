@@ -1,4 +1,4 @@
-/** All flawed rules, in the order of the table in docs/PROTOCOL.md. */
+/** All flawed rules, in the order of the table in docs/ASWRITTEN.md. */
 import type { FlawedRule } from './flawedRule'
 import { approvesInvalid, unlimitedVeto } from './chaos'
 import {

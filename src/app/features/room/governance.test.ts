@@ -13,7 +13,7 @@ import {
 const rules = { family: 'chaos', mode: 'rotation' }
 const sent = { rules, atHeight: 20 }
 
-describe('progress of a family change (PROTOCOL §8)', () => {
+describe('progress of a family change', () => {
   it('counts the blocks that the change has waited for inclusion', () => {
     expect(changeProgress(sent, null, { height: 20 })).toEqual({ kind: 'waiting', blocks: 0 })
     expect(changeProgress(sent, null, { height: 28 })).toEqual({ kind: 'waiting', blocks: 8 })
