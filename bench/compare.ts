@@ -10,7 +10,7 @@ import { FAMILIES } from '../src/core/families/registry'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { planFaults } from '../src/sim/faults/faultPlan'
 import { MODEL_VRF } from '../src/sim/engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../src/sim/engine/scenario'
+import { FAULT_FREE, createScenario } from '../src/sim/engine/scenario'
 import type { Scenario } from '../src/sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
 
@@ -65,8 +65,7 @@ interface Row {
 }
 
 function measure(family: string, mode: number, experiment: Experiment): Row {
-  const scenario: Scenario = {
-    ...STANDARD,
+  const scenario = createScenario('standard', {
     nodes: NODES,
     byzantine: 0,
     ...experiment.scenario,
@@ -78,7 +77,7 @@ function measure(family: string, mode: number, experiment: Experiment): Row {
     socialPerMinute: 0,
     virtualMs: MINUTES * 60_000,
     healAtMs: experiment.scenario.byzantine ? MINUTES * 42_000 : 0
-  }
+  })
   const delays: number[] = []
   const shares = Array.from({ length: NODES }, () => 0)
   const finalisedBy = new Map<number, Set<number>>()

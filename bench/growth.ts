@@ -5,7 +5,7 @@
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { MODEL_VRF } from '../src/sim/engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../src/sim/engine/scenario'
+import { createScenario } from '../src/sim/engine/scenario'
 import { Simulation } from '../src/sim/engine/simulation'
 import type { Report } from './report'
 
@@ -24,16 +24,14 @@ const formatKiB = (bytes: number): string => `${(bytes / 1024).toFixed(0)} KiB`
 
 export function growth(): Report {
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed: 1,
       nodes: NODES,
       byzantine: 0,
       blockIntervalMs: INTERVAL_MS,
       transfersPerMinute: TRANSFERS_PER_MINUTE,
       virtualMs: HOUR_MS * 4
-    },
+    }),
     { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, cache: new VerificationCache() }
   )
   const height = (): number => Math.min(...simulation.nodes.map(({ core }) => core.tree.final.height))

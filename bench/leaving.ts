@@ -8,7 +8,7 @@ import { MEMBERSHIP_OPEN } from '../src/core/consensus/validatorSet'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { MODEL_VRF } from '../src/sim/engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../src/sim/engine/scenario'
+import { createScenario } from '../src/sim/engine/scenario'
 import { Simulation } from '../src/sim/engine/simulation'
 import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
@@ -33,9 +33,7 @@ const platform = {
 /** @returns the virtual time until two more blocks are final, in ms */
 function measureStall(seed: number, leavers: number, withGoodbye: boolean): number {
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed,
       nodes: VISITORS + 1,
       minCommittee: 4,
@@ -44,7 +42,7 @@ function measureStall(seed: number, leavers: number, withGoodbye: boolean): numb
       transfersPerMinute: 0,
       socialPerMinute: 0,
       genesis: ([founder]) => ({ founders: [{ publicKey: founder!.publicKey, name: 'Server' }] })
-    },
+    }),
     platform
   )
   const { rounds, tree } = simulation.nodes[0]!.core

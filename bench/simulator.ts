@@ -3,7 +3,7 @@
  * sign and verify every message.
  */
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { STANDARD } from '../src/sim/engine/scenario'
+import { createScenario } from '../src/sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
 import { timeOnce } from './measure'
 import { formatNumber, formatRatio } from './report'
@@ -22,8 +22,7 @@ const START_UP_MS = 6_000
 
 /** Uses honest nodes and no faults, to measure normal operation rather than fault handling. */
 function createFaultFreeSimulation(nodes: number): Simulation {
-  const scenario = {
-    ...STANDARD,
+  const scenario = createScenario('standard', {
     seed: 1,
     nodes,
     byzantine: 0,
@@ -33,7 +32,7 @@ function createFaultFreeSimulation(nodes: number): Simulation {
     partitionMilli: 0,
     crashMilli: 0,
     freezeMilli: 0
-  }
+  })
   return new Simulation(scenario, { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign })
 }
 

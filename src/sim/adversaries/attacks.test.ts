@@ -5,7 +5,7 @@ import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/node
 import { checkPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { decodeRun, encodeRun } from '../engine/runFile'
-import { FAULT_FREE, ADVERSARY_KINDS, STANDARD } from '../engine/scenario'
+import { ADVERSARY_KINDS, createScenario } from '../engine/scenario'
 import type { AdversaryKind } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import { attackRun } from './attacks'
@@ -66,15 +66,13 @@ describe('attacks', () => {
   it('forwards gossip to a node that the author cannot reach, with few duplicates', () => {
     const heights = [true, false].map(forwardsGossip => {
       const simulation = new Simulation(
-        {
-          ...STANDARD,
-          ...FAULT_FREE,
+        createScenario('fault-free', {
           seed: 1,
           nodes: 4,
           virtualMs: 40_000,
           handsOn: forwardsGossip,
           rules: STATE_VERSION
-        },
+        }),
         platform,
         {},
         []

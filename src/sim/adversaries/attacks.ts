@@ -7,7 +7,7 @@ import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validat
 import type { Fault } from '../faults/faultPlan'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
 
 /** Byzantine nodes behave honestly until this time, so that the room has some blocks first. */
@@ -91,8 +91,7 @@ export function attackRun({
   const clones = behaviour === 'clone' ? byzantine : 0
   // These attackers join as newcomers, in addition to the `nodes` founding members.
   const newcomers = behaviour === 'upstart' || behaviour === 'claimant' ? byzantine : 0
-  const scenario: Scenario = {
-    ...STANDARD,
+  const scenario = createScenario('standard', {
     ...BASE_SCENARIO,
     ...setup.scenario,
     ...(leaks ? LEAK : {}),
@@ -104,7 +103,7 @@ export function attackRun({
     clones,
     newcomers,
     healAtMs: setup.hasPartitions === true ? virtualMs : 0
-  }
+  })
   const adversaries = Array.from({ length: byzantine + clones }, (_, i): Fault => ({
     kind: 'liar',
     node: nodes + newcomers - byzantine + i,

@@ -3,11 +3,11 @@ import { genesisState } from '../../core/chain/genesis'
 import { chunkOf, manifestOf } from '../../core/state/chunks'
 import { StateIndex } from '../../core/state/worldState'
 import { memoiseJoinState } from './memoisedJoin'
-import { STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { Simulation } from '../engine/simulation'
 
 const state = genesisState(
-  new Simulation({ ...STANDARD, seed: 1, nodes: 4, byzantine: 0 }, { fastVerify: null }).genesis,
+  new Simulation(createScenario('standard', { seed: 1, nodes: 4, byzantine: 0 }), { fastVerify: null }).genesis,
   new StateIndex()
 )
 const manifest = manifestOf(state)

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { planFaults } from '../faults/faultPlan'
 import type { Run } from '../engine/runFile'
-import { STANDARD } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { shrink } from './shrink'
 import type { RunFailure } from './shrink'
 
-const scenario: Scenario = { ...STANDARD, seed: 11, nodes: 7, byzantine: 2, liars: ['equivocate'] }
+const scenario = createScenario('standard', { seed: 11, nodes: 7, byzantine: 2, liars: ['equivocate'] })
 const run: Run = { scenario, plan: planFaults(scenario) }
 
 /** Models a bug that needs a crash followed by a partition that isolates the crashed node. */

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { planFaults } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'
 import { decodeRun, encodeRun } from './runFile'
-import { STANDARD } from './scenario'
+import { createScenario } from './scenario'
 import type { Scenario } from './scenario'
 
-const scenario: Scenario = { ...STANDARD, seed: 7, nodes: 5, byzantine: 1, mutant: MUTANTS[0]! }
+const scenario = createScenario('standard', { seed: 7, nodes: 5, byzantine: 1, mutant: MUTANTS[0]! })
 const run = { scenario, plan: planFaults(scenario) }
 const editedRun = (
   change: (file: { scenario: Record<string, unknown>; faults: unknown[] } & Record<string, unknown>) => void

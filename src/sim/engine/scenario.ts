@@ -354,3 +354,11 @@ export const BREAKS = {
 
 /** Like `BREAKS`, but the room has no authority and relies on the inactivity leak. */
 export const LEAKS = { ...BREAKS, minCommittee: 1, leakAfter: 40 } as const satisfies Partial<Scenario>
+
+/** Builds a scenario from the defaults, with either the standard fault rates or no faults. */
+export function createScenario(
+  faults: 'standard' | 'fault-free',
+  overrides: Partial<Scenario> & Pick<Scenario, 'seed' | 'nodes'>
+): Scenario {
+  return { ...STANDARD, byzantine: 0, ...(faults === 'fault-free' ? FAULT_FREE : {}), ...overrides }
+}

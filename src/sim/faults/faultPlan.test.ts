@@ -2,15 +2,15 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkPlan, describeFault, FAULT_KINDS, planFaults } from './faultPlan'
 import type { Fault } from './faultPlan'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 
-const scenario = (change: Partial<Scenario> & { seed: number }): Scenario => ({
-  ...STANDARD,
-  nodes: 4,
-  byzantine: 1,
-  ...change
-})
+const scenario = (change: Partial<Scenario> & { seed: number }): Scenario =>
+  createScenario('standard', {
+    nodes: 4,
+    byzantine: 1,
+    ...change
+  })
 
 describe('planFaults', () => {
   it('is deterministic, and produces a valid plan that survives a JSON round trip', () => {

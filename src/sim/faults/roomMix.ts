@@ -8,7 +8,7 @@ import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 
 type Range = readonly [number, number]
@@ -50,9 +50,7 @@ export function roomMixRun(options: RoomMixOptions): Run {
   const drawnNodes = Math.max(random.between(4, 7), 3 * byzantine + 1)
   const members = options.nodes ?? drawnNodes
   const isOpen = byzantine === 0
-  const room: Scenario = {
-    ...STANDARD,
-    ...FAULT_FREE,
+  const room = createScenario('fault-free', {
     ...options,
     nodes: members,
     byzantine,
@@ -66,7 +64,7 @@ export function roomMixRun(options: RoomMixOptions): Run {
     clockOffsetMs: STANDARD.clockOffsetMs,
     transfersPerMinute: 6,
     socialPerMinute: 0
-  }
+  })
   const adversaries = planAdversaries(room, random)
   // The second node of each clone is numbered after the members. The simulation clones either all
   // Byzantine nodes or none.

@@ -12,7 +12,7 @@ import type { ChainConfig, Genesis } from '../../core/schema'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { STATE_VERSION } from '../../core/state/version'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { FAULT_FREE, createScenario } from '../engine/scenario'
 import type { Mutant, Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS } from '../engine/simGenesis'
 import { Simulation } from '../engine/simulation'
@@ -97,8 +97,7 @@ export class Trial {
   constructor(setup: TrialSetup, { family: shipped, createObserver, ...platform }: TrialEnvironment) {
     const mutant: Mutant = { name: 'as-written', breaks: 'see src/sim/flawedRules', finds: [], ...setup.mutant }
     let signers: readonly Signer[] = []
-    const scenario: Scenario = {
-      ...STANDARD,
+    const scenario = createScenario('standard', {
       // Under newer rule versions, the authority would issue a recovery checkpoint and hide the
       // failure.
       rules: STATE_VERSION,
@@ -123,7 +122,7 @@ export class Trial {
         const family = setup.family(genesis.config, genesis, this.room)
         return () => family
       }
-    }
+    })
     const observer = createObserver?.(() => this.simulation) ?? {}
     this.simulation = new Simulation(
       scenario,

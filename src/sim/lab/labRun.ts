@@ -17,7 +17,7 @@ import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import type { Genesis } from '../../core/schema'
 import type { Fault } from '../faults/faultPlan'
-import { FAULT_FREE, NO_AUTHORITY, STANDARD } from '../engine/scenario'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimObserver, SimPlatform } from '../engine/simulation'
@@ -126,25 +126,25 @@ export function scenarioOfScript({
     const reason = validateAction(action, nodes)
     if (reason !== null) return fail('bad-run', `action ${i + 1}: ${reason}`)
   }
-  return ok({
-    ...STANDARD,
-    ...FAULT_FREE,
-    ...NO_AUTHORITY,
-    ...TIMING,
-    blockIntervalMs: pace,
-    // Storage latency is constant, so that all randomness depends only on message names.
-    diskMs: [3, 3],
-    rules: PINNED_RULES_VERSION,
-    family,
-    mode: modeIndex,
-    seed,
-    nodes,
-    byzantine: 0,
-    virtualMs: Infinity,
-    transfersPerMinute: 0,
-    socialPerMinute: 0,
-    plots: family === 'spacetime'
-  })
+  return ok(
+    createScenario('fault-free', {
+      ...NO_AUTHORITY,
+      ...TIMING,
+      blockIntervalMs: pace,
+      // Storage latency is constant, so that all randomness depends only on message names.
+      diskMs: [3, 3],
+      rules: PINNED_RULES_VERSION,
+      family,
+      mode: modeIndex,
+      seed,
+      nodes,
+      byzantine: 0,
+      virtualMs: Infinity,
+      transfersPerMinute: 0,
+      socialPerMinute: 0,
+      plots: family === 'spacetime'
+    })
+  )
 }
 
 /** Adds the custom `rank` and `taste` functions to a scenario, if the run uses them. */

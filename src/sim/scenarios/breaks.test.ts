@@ -9,8 +9,7 @@ import { familyModule } from '../../core/families/registry'
 import { STATE_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { BREAKS, LEAKS, STANDARD } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
+import { BREAKS, LEAKS, createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
@@ -24,8 +23,7 @@ function createRoom(
   mode = ''
 ): Simulation {
   const modeIndex = mode === '' ? 0 : familyModule(family)!.modes.indexOf(mode)
-  const scenario: Scenario = {
-    ...STANDARD,
+  const scenario = createScenario('standard', {
     ...kind,
     seed,
     nodes,
@@ -33,7 +31,7 @@ function createRoom(
     mode: modeIndex,
     virtualMs: 600_000,
     healAtMs: 420_000
-  }
+  })
   return new Simulation(scenario, platform)
 }
 
@@ -76,7 +74,14 @@ describe('groups of nodes that go offline and return', () => {
 
   it('uses the validator set of a checkpoint from the first vote after a restart (R9)', () => {
     const simulation = new Simulation(
-      { ...STANDARD, ...BREAKS, rules: STATE_VERSION, breakMilli: 0, seed: 4, nodes: 5, virtualMs: 600_000 },
+      createScenario('standard', {
+        ...BREAKS,
+        rules: STATE_VERSION,
+        breakMilli: 0,
+        seed: 4,
+        nodes: 5,
+        virtualMs: 600_000
+      }),
       platform
     )
     simulation.runUntil(at(30))

@@ -9,7 +9,7 @@ import { RULES_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { SimClock } from '../engine/simClock'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const MINUTE_MS = 60_000
@@ -23,9 +23,7 @@ it.each([
   ['chaos', 1000]
 ])('%s: a node whose clock is off by %i ms keeps proposing its blocks', (family, error) => {
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed: 5,
       rules: RULES_VERSION,
       nodes: 5,
@@ -34,7 +32,7 @@ it.each([
       clockOffsetMs: 1,
       transfersPerMinute: 0,
       socialPerMinute: 0
-    },
+    }),
     { ...PLATFORM, cache: new VerificationCache() }
   )
   simulation.nodes[3]!.clock = new SimClock(SIM_EPOCH_MS, error, 0)
@@ -57,9 +55,7 @@ it.each([
 ])('%s: keeps finalising while a majority of clocks that were off by %i ms are corrected', (family, error) => {
   const ahead: string[] = []
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed: 5,
       rules: RULES_VERSION,
       nodes: 5,
@@ -68,7 +64,7 @@ it.each([
       clockOffsetMs: 1,
       transfersPerMinute: 0,
       socialPerMinute: 0
-    },
+    }),
     { ...PLATFORM, cache: new VerificationCache() },
     // Until the correction, only a minority of clocks show the true time, so R10 violations are
     // expected.
@@ -93,16 +89,14 @@ it.each([
 it('does not let replayed messages from an offline peer set back the room time of a restarted node', () => {
   const replayer = { byzantine: 1, liars: ['replay' as const], lateLiarMilli: 0 }
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       ...replayer,
       seed: 3,
       rules: RULES_VERSION,
       nodes: 4,
       family: 'midnight',
       socialPerMinute: 0
-    },
+    }),
     PLATFORM
   )
   const honest = simulation.nodes.filter(node => simulation.isHonest(node))

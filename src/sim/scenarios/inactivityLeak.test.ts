@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest'
 import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import { Violation } from '../checkers/violation'
@@ -21,7 +21,7 @@ const LEAK_MS = LEAK_HEIGHTS * 2000
 function createRoom(change: Partial<Scenario> & { seed: number }, leakAfter = LEAK_HEIGHTS): Simulation {
   const genesis = () => ({ leakAfter, authority: new Uint8Array(32) })
   return new Simulation(
-    { ...STANDARD, ...FAULT_FREE, nodes: 7, virtualMs: 900_000, heartbeatTtl: 16, genesis, ...change },
+    createScenario('fault-free', { nodes: 7, virtualMs: 900_000, heartbeatTtl: 16, genesis, ...change }),
     platform
   )
 }

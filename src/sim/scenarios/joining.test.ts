@@ -9,7 +9,7 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { statusView } from '../../node/views/nodeViews'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
@@ -19,9 +19,7 @@ const POLL_INTERVAL_MS = 500
 /** Creates a room with a server and four visitors who register themselves. */
 function createRoom(seed: number, family: string, overrides: Partial<Scenario>): Simulation {
   return new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed,
       family,
       nodes: 5,
@@ -33,7 +31,7 @@ function createRoom(seed: number, family: string, overrides: Partial<Scenario>):
       socialPerMinute: 0,
       genesis: ([founder]) => ({ founders: [{ publicKey: founder!.publicKey, name: 'Founder' }] }),
       ...overrides
-    },
+    }),
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
   )
 }

@@ -5,14 +5,21 @@
 import { describe, expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 function createRoom(family: string, nodes: number): Simulation {
   return new Simulation(
-    { ...STANDARD, ...FAULT_FREE, seed: 1, family, nodes, heartbeatTtl: 16, transfersPerMinute: 0, socialPerMinute: 0 },
+    createScenario('fault-free', {
+      seed: 1,
+      family,
+      nodes,
+      heartbeatTtl: 16,
+      transfersPerMinute: 0,
+      socialPerMinute: 0
+    }),
     platform
   )
 }

@@ -9,7 +9,7 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { Simulation } from '../engine/simulation'
 
 const fast = createNodeFastVerifier()
@@ -20,9 +20,7 @@ const fast = createNodeFastVerifier()
  */
 function openRoom(seed: number, visitors: number) {
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed,
       nodes: visitors + 2,
       minCommittee: 4,
@@ -31,7 +29,7 @@ function openRoom(seed: number, visitors: number) {
       transfersPerMinute: 0,
       socialPerMinute: 0,
       genesis: ([founder]) => ({ founders: [{ publicKey: founder!.publicKey, name: 'Founder' }] })
-    },
+    }),
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
   )
   simulation.crash(visitors + 1, null, 'lost')
@@ -132,9 +130,7 @@ it('removes a permanently offline server from the validator set, after which thr
 
 it('with --anchor-after, restarts an abandoned room with rules version 3 for the next visitor and upgrades its rules', () => {
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed: 7,
       rules: STATE_VERSION,
       anchorAfterMs: 30_000,
@@ -144,7 +140,7 @@ it('with --anchor-after, restarts an abandoned room with rules version 3 for the
       heartbeatTtl: 16,
       transfersPerMinute: 0,
       socialPerMinute: 0
-    },
+    }),
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
   )
   const { core } = simulation.nodes[0]!

@@ -8,7 +8,7 @@ import { midnight } from '../../core/families/midnight/rules'
 import { playgroundConfig } from '../../core/chain/genesis'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
@@ -25,9 +25,7 @@ describe('changing the mode of midnight twice on a running chain', () => {
     const modes = new Map<number, number>()
     const proposers = new Map<number, Set<number>>()
     const simulation: Simulation = new Simulation(
-      {
-        ...STANDARD,
-        ...FAULT_FREE,
+      createScenario('fault-free', {
         family: 'midnight',
         mode: LEADER,
         nodes: 4,
@@ -36,7 +34,7 @@ describe('changing the mode of midnight twice on a running chain', () => {
         seed: 3,
         virtualMs: 400_000,
         blockIntervalMs: 2000
-      },
+      }),
       platform,
       {
         event(node, event) {

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { NO_AUTHORITY, STANDARD } from '../engine/scenario'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import { faultFreeScenario, finalHeights } from '../testing/runs'
 
@@ -79,7 +79,7 @@ describe('node outages', () => {
 
   it("L2: a reconnected node's transactions reach the only proposer, although that peer left its requests unanswered (seed 2117302)", () => {
     const simulation = new Simulation(
-      { ...STANDARD, seed: 2_117_302, family: 'vision', nodes: 4, byzantine: 1 },
+      createScenario('standard', { seed: 2_117_302, family: 'vision', nodes: 4, byzantine: 1 }),
       platform
     )
     simulation.run()

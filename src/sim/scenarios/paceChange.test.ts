@@ -12,7 +12,7 @@ import type { ChainConfig } from '../../core/schema'
 import { TX_CONFIGURE } from '../../core/transactions/dispatcher'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
@@ -28,7 +28,10 @@ function openRoom(scenario: Partial<Scenario>) {
     trustOwn: true,
     cache: new VerificationCache()
   }
-  const simulation = new Simulation({ ...STANDARD, seed: 9, nodes: 4, byzantine: 1, ...scenario }, platform)
+  const simulation = new Simulation(
+    createScenario('standard', { seed: 9, nodes: 4, byzantine: 1, ...scenario }),
+    platform
+  )
   const { core } = simulation.nodes[0]!
   return { simulation, core, ask: (config: ChainConfig) => simulation.submit(0, { kind: 'configure', config }) }
 }

@@ -8,23 +8,20 @@ import { toHex } from '../../core/encoding/bytes'
 import { STATE_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const NODES = 5
 
 function createRoom(seed: number): Simulation {
-  const scenario: Scenario = {
-    ...STANDARD,
-    ...FAULT_FREE,
+  const scenario = createScenario('fault-free', {
     rules: STATE_VERSION,
     seed,
     nodes: NODES,
     virtualMs: 600_000,
     heartbeatTtl: 12
-  }
+  })
   return new Simulation(scenario, platform)
 }
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
@@ -155,7 +152,7 @@ describe('recovery checkpoint', () => {
   })
 
   it('treats a sole validator that cannot vote after a key import as missing, so that the authority can recover (R6)', () => {
-    const scenario: Scenario = { ...STANDARD, ...FAULT_FREE, seed: 3, nodes: 3, virtualMs: 600_000, minCommittee: 4 }
+    const scenario = createScenario('fault-free', { seed: 3, nodes: 3, virtualMs: 600_000, minCommittee: 4 })
     const simulation = new Simulation(scenario, platform)
     simulation.runUntil(at(30))
     const [senior] = simulation.nodes[0]!.core.rounds.setAt(5)!.weights.keys()
@@ -201,7 +198,7 @@ describe('recovery checkpoint', () => {
   )
 
   it('forks the room when it is forced during a partition, which is why only an operator may force it', () => {
-    const scenario: Scenario = { ...STANDARD, ...FAULT_FREE, seed: 5, nodes: NODES, virtualMs: 600_000 }
+    const scenario = createScenario('fault-free', { seed: 5, nodes: NODES, virtualMs: 600_000 })
     const simulation = new Simulation(scenario, platform)
     simulation.runUntil(at(30))
     simulation.partition([0])

@@ -13,7 +13,7 @@ import { TX_TRANSFER } from '../../core/transactions/dispatcher'
 import type { CoreEvent } from '../../node/full/messages'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, NO_AUTHORITY, STANDARD } from '../engine/scenario'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import { transferOf } from '../../node/transactions/payloads'
 
@@ -28,16 +28,14 @@ describe('a reorganisation', () => {
     () => {
       const reorgs: { node: number; at: number; event: Extract<CoreEvent, { kind: 'reorg' }> }[] = []
       const simulation = new Simulation(
-        {
-          ...STANDARD,
-          ...FAULT_FREE,
+        createScenario('fault-free', {
           ...NO_AUTHORITY,
           seed: 5,
           nodes: 4,
           transfersPerMinute: 0,
           socialPerMinute: 0,
           virtualMs: 180_000
-        },
+        }),
         { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache },
         {
           event: (node, event, now) => {

@@ -11,7 +11,7 @@ import type { CoreEvent } from '../../node/full/messages'
 import { STATE_SYNC_FROM } from '../../node/network/stateSync'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
@@ -40,9 +40,7 @@ function setUp(
     at: 0
   }))
   const simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       seed,
       nodes: 5,
       blockIntervalMs: 500,
@@ -50,7 +48,7 @@ function setUp(
       epochLength: 8,
       transfersPerMinute: 20,
       ...scenario
-    },
+    }),
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() },
     {
       event: (node, event) => {
@@ -151,7 +149,7 @@ describe('a late joiner', () => {
 
   it('finds the few up-to-date peers after a break, although most of its peers are also behind', () => {
     const simulation = new Simulation(
-      { ...STANDARD, ...FAULT_FREE, seed: 3, nodes: 7, heartbeatTtl: 12, blockIntervalMs: 1000 },
+      createScenario('fault-free', { seed: 3, nodes: 7, heartbeatTtl: 12, blockIntervalMs: 1000 }),
       { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
     )
     const runTo = (seconds: number): void => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
@@ -183,9 +181,7 @@ describe('a late joiner', () => {
     const together = [1, 2, 3, 4]
     const events: string[] = []
     const simulation = new Simulation(
-      {
-        ...STANDARD,
-        ...FAULT_FREE,
+      createScenario('fault-free', {
         seed: 14,
         nodes: 5 + unresponsive.length,
         blockIntervalMs: 500,
@@ -194,7 +190,7 @@ describe('a late joiner', () => {
         heartbeatTtl: 16,
         membership: MEMBERSHIP_OPEN,
         genesis: ([founder]) => ({ founders: [{ publicKey: founder!.publicKey, name: 'Founder' }] })
-      },
+      }),
       { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true },
       {
         event: (node, event) => {

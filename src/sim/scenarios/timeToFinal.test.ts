@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, NO_AUTHORITY, STANDARD } from '../engine/scenario'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
@@ -46,9 +46,7 @@ function measureFinality(
   const all: FinalitySample[] = []
   const proposedAt = new Map<string, number>()
   const simulation: Simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       // An authority would soon restart the chain without the dead node.
       ...(dead ? NO_AUTHORITY : {}),
       family,
@@ -63,7 +61,7 @@ function measureFinality(
       virtualMs,
       plots: family === 'spacetime',
       ...overrides
-    },
+    }),
     { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true },
     {
       event(node, event, now) {

@@ -8,7 +8,7 @@ import type { CoreEvent } from '../../node/full/messages'
 import { miningView } from '../../node/views/miningView'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
@@ -26,16 +26,14 @@ function start(change: Partial<Scenario> = {}): {
   until: (seconds: number) => void
 } {
   const events: TimedEvent[] = []
-  const scenario = {
-    ...STANDARD,
-    ...FAULT_FREE,
+  const scenario = createScenario('fault-free', {
     family: 'vision',
     nodes: 4,
     byzantine: 0,
     seed: 5,
     virtualMs: 600_000,
     ...change
-  }
+  })
   const simulation = new Simulation(scenario, platform, {
     event: (node, event, now) => void events.push({ at: (now - SIM_EPOCH_MS) / 1000, node, event })
   })

@@ -8,7 +8,7 @@ import { FAMILIES, familyModule } from '../../core/families/registry'
 import type { NetworkOptions } from '../../core/chain/genesis'
 import { RULES_VERSION } from '../../core/state/version'
 import { foundersPlot } from '../../node/production/foundersPlot'
-import { STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 
 /**
@@ -68,8 +68,7 @@ export function demoScenario(options: SimStart): Result<Scenario> {
   // Without recovery, a 3|2 split halts both sides, as the lessons teach.
   return {
     ok: true,
-    value: {
-      ...STANDARD,
+    value: createScenario('standard', {
       recovery: 'none',
       ...faultFree,
       ...endless,
@@ -78,6 +77,6 @@ export function demoScenario(options: SimStart): Result<Scenario> {
       transfersPerMinute: 6,
       socialPerMinute: 0,
       taste: false
-    }
+    })
   }
 }

@@ -6,7 +6,7 @@ import type { SimRun } from '../../bridge/api'
 import { familyModule } from '../../core/families/registry'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { FAULT_FREE, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 
 /**
@@ -35,18 +35,19 @@ export function labScenario(run: SimRun): Result<Scenario> {
   if (!isIntegerInRange(byzantine, 0, nodes - 1)) return fail('bad-run', 'byzantine must be smaller than nodes')
   const { blockIntervalMs, slotMs } = module.defaultConfig(mode)
   const virtualMs = virtualSeconds * 1000
-  return ok({
-    ...STANDARD,
-    ...(faults ? {} : FAULT_FREE),
-    family,
-    mode,
-    seed,
-    nodes,
-    byzantine,
-    virtualMs,
-    healAtMs: faults ? Math.floor((virtualMs * FAULT_PHASE_PERMILLE) / 1000) : 0,
-    blockIntervalMs: run.blockIntervalMs ?? blockIntervalMs,
-    slotMs,
-    plots: family === 'spacetime'
-  })
+  return ok(
+    createScenario('standard', {
+      ...(faults ? {} : FAULT_FREE),
+      family,
+      mode,
+      seed,
+      nodes,
+      byzantine,
+      virtualMs,
+      healAtMs: faults ? Math.floor((virtualMs * FAULT_PHASE_PERMILLE) / 1000) : 0,
+      blockIntervalMs: run.blockIntervalMs ?? blockIntervalMs,
+      slotMs,
+      plots: family === 'spacetime'
+    })
+  )
 }

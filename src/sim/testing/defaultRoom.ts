@@ -2,7 +2,7 @@
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { Simulation } from '../engine/simulation'
 import type { SimObserver, SimPlatform } from '../engine/simulation'
@@ -21,9 +21,7 @@ export function defaultRoom(
   plan: FaultPlan = [],
   interceptor?: SimPlatform['interceptor']
 ) {
-  const scenario = {
-    ...STANDARD,
-    ...FAULT_FREE,
+  const scenario = createScenario('fault-free', {
     seed: 1,
     nodes,
     visitors: true,
@@ -31,7 +29,7 @@ export function defaultRoom(
     transfersPerMinute: 0,
     socialPerMinute: 0,
     ...changes
-  }
+  })
   const checkpoints: number[] = []
   const observer: SimObserver = {
     event(node, event) {

@@ -2,7 +2,7 @@
  * Shared helpers for simulator tests: scenarios with and without faults, and searches for invariant
  * violations.
  */
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { FAULT_FREE, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { Simulation } from '../engine/simulation'
 import type { SimPlatform } from '../engine/simulation'
@@ -12,7 +12,7 @@ type Overrides = Partial<Scenario> & { seed: number }
 
 /** Returns a scenario with four nodes, one of them Byzantine, and every kind of fault. */
 export function faultyScenario(overrides: Overrides): Scenario {
-  return { ...STANDARD, nodes: 4, byzantine: 1, virtualMs: 240_000, healAtMs: 150_000, ...overrides }
+  return createScenario('standard', { nodes: 4, byzantine: 1, virtualMs: 240_000, healAtMs: 150_000, ...overrides })
 }
 
 /** Returns a scenario with transfers but without injected faults. */

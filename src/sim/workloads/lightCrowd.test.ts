@@ -6,7 +6,7 @@ import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/node
 import { LightCrowd } from './lightCrowd'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { Random } from '../engine/random'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { FAULT_FREE, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
@@ -14,7 +14,7 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
 function crowd(change: Partial<Scenario> & { seed: number }, lights: number, byzantineServers: number[]) {
-  const simulation = new Simulation({ ...STANDARD, nodes: 4, byzantine: 0, ...change }, platform)
+  const simulation = new Simulation(createScenario('standard', { nodes: 4, byzantine: 0, ...change }), platform)
   return {
     simulation,
     crowd: new LightCrowd(
@@ -70,7 +70,7 @@ describe('light nodes in the simulator', () => {
 
   it('do not change the history of the full nodes', () => {
     const change = { seed: 4, virtualMs: 60_000, healAtMs: 40_000 }
-    const alone = new Simulation({ ...STANDARD, nodes: 4, byzantine: 0, ...change }, platform)
+    const alone = new Simulation(createScenario('standard', { nodes: 4, byzantine: 0, ...change }), platform)
     alone.runUntil(SIM_EPOCH_MS + 60_000)
     const { simulation, crowd: lights } = crowd(change, 2, [1])
     lights.runUntil(SIM_EPOCH_MS + 60_000)

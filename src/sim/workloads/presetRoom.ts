@@ -11,7 +11,7 @@ import { influenceOf } from '../../core/state/trust'
 import { MAX_MEMES } from '../../core/limits'
 import { SocialAgent } from '../../node/social/socialAgent'
 import { requesterOf, parseIntent } from '../../node/transactions/intents'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimNode, SimPlatform } from '../engine/simulation'
 
@@ -78,9 +78,7 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
   )
   const seen = new Set<number>()
   const simulation: Simulation = new Simulation(
-    {
-      ...STANDARD,
-      ...FAULT_FREE,
+    createScenario('fault-free', {
       taste: true,
       latencyMs: [10, 50],
       seed: options.seed,
@@ -92,7 +90,7 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
       socialPerMinute: 0,
       transfersPerMinute: options.transfersPerMinute,
       virtualMs: options.timeoutMs
-    },
+    }),
     platform,
     {
       event(index, event) {

@@ -16,7 +16,7 @@ import { dramaName, recentDrama } from '../../core/state/drama'
 import { influenceOf } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { CoreEvent } from '../../node/full/messages'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimPlatform } from '../engine/simulation'
@@ -83,9 +83,7 @@ export interface SocietyReport {
 
 export function societyScenario({ seed, agents, heights, society = true }: SocietyOptions): Scenario {
   const { blockIntervalMs, slotMs } = STANDARD
-  return {
-    ...STANDARD,
-    ...FAULT_FREE,
+  return createScenario('fault-free', {
     family: 'chaos',
     seed,
     nodes: agents,
@@ -95,7 +93,7 @@ export function societyScenario({ seed, agents, heights, society = true }: Socie
     blockIntervalMs,
     slotMs,
     virtualMs: heights * (blockIntervalMs + MAX_TASTE_SLOTS * slotMs)
-  }
+  })
 }
 
 /**

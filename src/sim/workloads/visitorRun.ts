@@ -1,7 +1,7 @@
 /** Builds the scenario and fault plan for a room that visitors join and leave. */
 import type { Fault } from '../faults/faultPlan'
 import type { Run } from '../engine/runFile'
-import { FAULT_FREE, STANDARD } from '../engine/scenario'
+import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { planVisits } from './visits'
 import type { HabitName } from './visits'
@@ -42,9 +42,7 @@ export function createVisitorRun({ habits, ...options }: VisitOptions): Run {
     plan.push({ kind: 'liar', node: nodes + i, lie: behaviour, at: ATTACK_START_MS })
   })
   const canLoseSupermajority = behaviours.includes('sybil') || habits.some(habit => CROWD_HABITS.includes(habit))
-  const scenario: Scenario = {
-    ...STANDARD,
-    ...FAULT_FREE,
+  const scenario = createScenario('fault-free', {
     clockOffsetMs: STANDARD.clockOffsetMs,
     transfersPerMinute: 0,
     socialPerMinute: 0,
@@ -54,7 +52,7 @@ export function createVisitorRun({ habits, ...options }: VisitOptions): Run {
     ...options,
     nodes: nodes + byzantine,
     healAtMs: virtualMs
-  }
+  })
   return { scenario, plan }
 }
 

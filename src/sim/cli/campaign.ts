@@ -1,0 +1,128 @@
+/** Turns the command-line options into a campaign: the runs for a range of seeds. */
+import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
+import { FAMILIES } from '../../core/families/registry'
+import { RULES_VERSION } from '../../core/state/version'
+import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
+import { MUTANTS } from '../checkers/mutants'
+import type { Run } from '../engine/runFile'
+import { BREAKS, LEAKS, STANDARD, createScenario } from '../engine/scenario'
+import { planFaults } from '../faults/faultPlan'
+import { roomMixRun } from '../faults/roomMix'
+import { createVisitorRun } from '../workloads/visitorRun'
+import { reject } from './flags'
+import type { Options } from './flags'
+
+/** Identifies one run of a campaign. */
+interface Job {
+  family: string
+  mode: number
+  seed: number
+}
+
+export interface Campaign {
+  /** All families run in one process, because the first seed in a process is slow. */
+  jobs: readonly Job[]
+  /** Names the families and the size of the room, for the summary line. */
+  label: string
+  /** Such runs continue after an overlong pause, to show whether the room recovers. */
+  reportsRoomStats: boolean
+  createRun(job: Job): Run
+  /** Returns the command that runs this job alone. */
+  replayCommand(job: Job): string
+}
+
+/** @throws UsageError if the options contradict each other */
+export function planCampaign(options: Options): Campaign {
+  const { attack, visitors: habits, interval, minutes, leaks, breaks } = options
+  const { nodes = 4, mutant = null, rules = RULES_VERSION, adversaries: liars = STANDARD.liars } = options
+  const { byzantine = habits === undefined ? 1 : 0, 'seed-start': firstSeed = 1 } = options
+  const plots = options.plots || options['by-space']
+  const defaultFamily = attack === undefined ? STANDARD.family : defaultFamilyFor(attack)
+  const families = options.family ?? FAMILIES.filter(({ name }) => name === defaultFamily)
+  const jobs = families.flatMap(({ name, modes }) => {
+    const mode = options.mode === undefined ? 0 : modes.indexOf(options.mode)
+    if (mode < 0) reject(`The family ${name} has no mode "${options.mode}". Choose one of: ${modes.join(', ')}.`)
+    return Array.from({ length: options.seeds }, (_, i) => ({ family: name, mode, seed: firstSeed + i }))
+  })
+
+  if (habits === undefined && byzantine >= nodes) reject('--byzantine must be smaller than --nodes.')
+  const reportsRoomStats = habits !== undefined || attack !== undefined
+  const conflictsWithVisitors = habits !== undefined && (leaks || attack !== undefined)
+  if (reportsRoomStats && (mutant !== null || interval !== undefined || breaks || plots || conflictsWithVisitors))
+    reject(
+      '--visitors can only be combined with --family, --mode, --byzantine, --adversaries, --minutes and the seed options. --attack accepts the same options except --adversaries, plus --nodes and --leaks.'
+    )
+  const needsFixedMix =
+    rules !== RULES_VERSION || plots || breaks || leaks || (mutant !== null && MUTANTS.includes(mutant))
+  const mix = options.mix ?? (needsFixedMix ? 'fixed' : 'room')
+  if (mix === 'room' && needsFixedMix)
+    reject(
+      '--mix fixed is required for older --rules, --plots, --by-space, --breaks, --leaks and all mutants except recovery mutants.'
+    )
+  if (options.export !== undefined && jobs.length > 1)
+    reject('--export writes the log of a single run. Use --seeds 1 and one family.')
+
+  const isRoomMix = mix === 'room' && !reportsRoomStats
+  const seedPicksNodes = isRoomMix && options.nodes === undefined
+  const seedPicksByzantine = isRoomMix && (options.byzantine ?? options.adversaries) === undefined
+
+  function createRun(job: Job): Run {
+    const common = { ...job, virtualMs: minutes * 60_000 }
+    if (attack !== undefined) return attackRun({ ...common, behaviour: attack, nodes, byzantine, rules, leaks })
+    if (habits !== undefined) return createVisitorRun({ ...common, byzantine, liars, rules, habits })
+    if (isRoomMix)
+      return roomMixRun({
+        ...common,
+        nodes: seedPicksNodes ? null : nodes,
+        byzantine: seedPicksByzantine ? null : byzantine,
+        liars,
+        mutant,
+        blockIntervalMs: (interval ?? 2) * 1000
+      })
+    const scenario = createScenario('standard', {
+      ...job,
+      nodes,
+      byzantine,
+      liars,
+      plots,
+      ...(options['by-space'] ? { membership: MEMBERSHIP_SPACE } : {}),
+      rules,
+      mutant,
+      ...mutant?.scenario,
+      ...(leaks ? LEAKS : breaks ? BREAKS : {}),
+      ...(interval === undefined ? {} : { blockIntervalMs: interval * 1000 }),
+      virtualMs: common.virtualMs,
+      healAtMs: minutes * 42_000
+    })
+    return { scenario, plan: planFaults(scenario) }
+  }
+
+  const formatFlags = (...names: (keyof Options)[]): string[] =>
+    names.flatMap(name => {
+      const value = name === 'mutant' ? mutant?.name : options[name]
+      if (value === undefined || value === false) return []
+      return value === true ? `--${name}` : `--${name} ${String(value)}`
+    })
+
+  return {
+    jobs,
+    reportsRoomStats,
+    createRun,
+    label: [
+      families.map(({ name }) => name).join(', '),
+      ...(options.mode === undefined ? [] : [options.mode]),
+      habits?.join(',') ?? `n=${seedPicksNodes ? '4-7' : nodes}`,
+      `f=${seedPicksByzantine ? '0-1' : byzantine}`,
+      ...(mutant === null ? [] : [`mutant ${mutant.name}`])
+    ].join(' '),
+    replayCommand: ({ family, seed }) =>
+      [
+        `npm run sim -- --family ${family}`,
+        ...formatFlags('mix', 'visitors', 'nodes', 'byzantine', 'minutes'),
+        `--seeds 1 --seed-start ${seed}`,
+        ...formatFlags('mode', 'attack', 'adversaries', 'plots', 'by-space', 'rules', 'leaks', 'breaks'),
+        ...formatFlags('interval', 'mutant', 'real-vrf'),
+        '--verbose'
+      ].join(' ')
+  }
+}
