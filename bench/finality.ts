@@ -4,7 +4,7 @@
  * finalisation), and the ratio compares the result with that minimum.
  */
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { STANDARD, createScenario } from '../src/sim/engine/scenario'
+import { STANDARD } from '../src/sim/engine/scenario'
 import type { Scenario } from '../src/sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
 import { median } from './measure'
@@ -15,7 +15,8 @@ const LATENCY_MS = 50
 const MIN_FINALITY_MS = 3 * LATENCY_MS
 const VIRTUAL_MS = 120_000
 
-const FAULT_FREE_SCENARIO: Omit<Scenario, 'nodes' | 'diskMs'> = createScenario('standard', {
+const FAULT_FREE_SCENARIO: Omit<Scenario, 'nodes' | 'diskMs'> = {
+  ...STANDARD,
   seed: 1,
   byzantine: 0,
   virtualMs: VIRTUAL_MS,
@@ -30,7 +31,7 @@ const FAULT_FREE_SCENARIO: Omit<Scenario, 'nodes' | 'diskMs'> = createScenario('
   clockOffsetMs: 0,
   clockDriftMilli: 0,
   taste: false
-})
+}
 
 /** @returns one sample, in virtual ms, for each rank 0 block and each node that finalised it */
 function measureFinalityTimes(nodes: number, diskMs: readonly [number, number]): number[] {

@@ -3,20 +3,17 @@
  * first conflicting final block.
  */
 import { describe, expect, it } from 'vitest'
-import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../../core/schema'
 import { signVote } from '../../core/crypto/signing'
 import { pauseView } from '../../node/views/pauseView'
 import { defaultRoom, range } from '../testing/defaultRoom'
-
-/** Creates a room in which a server and `count - 1` visitors are all validators. */
-function votingRoom(count: number, changes = {}, spareNodes = 0) {
-  const room = defaultRoom(count + spareNodes, changes)
-  room.join(range(1, count - 1))
-  room.pass(24)
-  expect(room.core(0).presence(room.sim.now).validators).toBe(count)
-  return room
-}
+import {
+  STUCK_HEIGHT,
+  partitionWithClones,
+  replayReleasedGoodbye,
+  restartBelowOwnVote,
+  votingRoom
+} from '../testing/recoverySchedules'
 
 const pauseAt = (room, node) => pauseView(room.core(node), room.sim.now, () => 'name')
 const expectOneChain = (room, nodes) =>
@@ -116,22 +113,7 @@ describe('recovery modes', () => {
   ])(
     'an invited room of %i tolerates %i Byzantine validators that abstain on one side and vote on the other',
     (members, byzantine) => {
-      const nodes = members + byzantine
-      const plan = range(members - byzantine, nodes - 1).map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
-      const room = defaultRoom(
-        nodes,
-        {
-          visitors: false,
-          membership: MEMBERSHIP_INVITED,
-          heartbeatTtl: 16,
-          minCommittee: 4,
-          byzantine,
-          clones: byzantine
-        },
-        plan
-      )
-      room.pass(15)
-      room.sim.partition([0, ...range(members - byzantine, members - 1)])
+      const room = partitionWithClones(members, byzantine)
       expect(room.growth(1, 30)).toBeGreaterThan(5)
       expect(room.checkpoints).toEqual([])
     }
@@ -154,52 +136,14 @@ describe('recovery modes', () => {
 
 describe('a restarted authority', () => {
   it('does not count a late copy of a goodbye that it has released', () => {
-    const room = votingRoom(4, { latencyMs: [20, 40] })
-    let goodbye = null
-    room.observer.sent = ({ from, message }) => {
-      if (from === 1 && message.reading.decoded.value.kind === 'rest') goodbye ??= message.reading.decoded.value
-    }
-    room.leave([1], 300)
-    room.pass(2)
-    expect([goodbye === null, room.core(1).rounds.abstention]).toEqual([false, null])
-    room.sim.partition([0])
-    room.sim.crash(0, 1000, 'kept')
-    room.pass(1.5)
-    room.sim.give(0, { type: 'gossip', from: '1', message: goodbye })
+    const room = replayReleasedGoodbye()
     expect(room.growth(2, 30)).toBeGreaterThan(5)
     expect(room.checkpoints).toEqual([])
   })
 
   it.each([1, 2, 3])('does not count its own abstention below a height at which it has voted (seed %i)', seed => {
-    const HEIGHT = 15
-    let isLossy = true
-    // Node 1 stays in round HEIGHT. The server votes in the next round but cannot prove it later.
-    const isLost = (to, { kind, value }) => {
-      const height =
-        (kind === 'announce' ? value.header.height : ['vote', 'certificate'].includes(kind) && value.height) || 0
-      if (!isLossy || height < HEIGHT || to > 1) return false
-      if (to === 1) return kind !== 'announce' || height > HEIGHT
-      return height === HEIGHT
-        ? kind !== 'announce' || value.header.rank === 0
-        : kind === 'vote' && value.kind === VOTE_FINALISE
-    }
-    const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
-    const room = defaultRoom(4, { seed, latencyMs: [20, 40] }, [], {
-      randomFor: () => room.sim.network.random,
-      withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= HEIGHT - 1,
-      intercept: (_from, to, { reading }) => ({
-        ...untouched,
-        random: room.sim.network.random,
-        isLost: isLost(to, reading.decoded.value)
-      })
-    })
-    room.join([1, 2, 3])
-    for (let step = 0; step < 3000 && room.height(2) <= HEIGHT; step++) room.pass(0.02)
-    room.sim.partition([0, 1])
-    isLossy = false
-    room.sim.crash(0, 1000, 'kept')
-    room.pass(30)
-    expect([room.core(0).rounds.round, room.height(2), room.checkpoints]).toEqual([HEIGHT, HEIGHT + 1, []])
+    const room = restartBelowOwnVote({ seed })
+    expect([room.core(0).rounds.round, room.height(2), room.checkpoints]).toEqual([STUCK_HEIGHT, STUCK_HEIGHT + 1, []])
   })
 })
 

@@ -1,0 +1,102 @@
+/**
+ * Fault schedules shared by the recovery tests, which show that the real rules survive them, and
+ * the mutant tests, which show that broken rules do not.
+ */
+import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import { VOTE_FINALISE } from '../../core/schema'
+import type { Scenario } from '../engine/scenario'
+import type { Fault } from '../faults/faultPlan'
+import { defaultRoom, range } from './defaultRoom'
+
+type Room = ReturnType<typeof defaultRoom>
+type Changes = Partial<Scenario>
+type Gossip = Extract<Parameters<Room['sim']['give']>[1], { type: 'gossip' }>['message']
+
+/** Creates a room in which a server and `count - 1` visitors are all validators. */
+export function votingRoom(count: number, changes: Changes = {}, spareNodes = 0): Room {
+  const room = defaultRoom(count + spareNodes, changes)
+  room.join(range(1, count - 1))
+  room.pass(24)
+  const { validators } = room.core(0).presence(room.sim.now)
+  if (validators !== count) throw new Error(`The room has ${validators} validators instead of ${count}.`)
+  return room
+}
+
+/** Partitions an invited room so that each Byzantine validator has a clone on either side. */
+export function partitionWithClones(members: number, byzantine: number, changes: Changes = {}): Room {
+  const nodes = members + byzantine
+  const plan = range(members - byzantine, nodes - 1).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
+  const room = defaultRoom(
+    nodes,
+    {
+      visitors: false,
+      membership: MEMBERSHIP_INVITED,
+      heartbeatTtl: 16,
+      minCommittee: 4,
+      byzantine,
+      clones: byzantine,
+      ...changes
+    },
+    plan
+  )
+  room.pass(15)
+  room.sim.partition([0, ...range(members - byzantine, members - 1)])
+  return room
+}
+
+/** Restarts the authority in isolation, and replays a goodbye that it had already released. */
+export function replayReleasedGoodbye(changes: Changes = {}): Room {
+  const room = votingRoom(4, { latencyMs: [20, 40], ...changes })
+  let goodbye: Gossip | undefined
+  room.observer.sent = ({
+    from,
+    message: {
+      reading: { decoded }
+    }
+  }) => {
+    if (from === 1 && decoded.ok && decoded.value.kind === 'rest') goodbye ??= decoded.value
+  }
+  room.leave([1], 300)
+  room.pass(2)
+  if (goodbye === undefined || room.core(1).rounds.abstention !== null)
+    throw new Error('Node 1 should have sent a goodbye and been released from it.')
+  room.sim.partition([0])
+  room.sim.crash(0, 1000, 'kept')
+  room.pass(1.5)
+  room.sim.give(0, { type: 'gossip', from: '1', message: goodbye })
+  return room
+}
+
+/** The round in which `restartBelowOwnVote` leaves node 1. */
+export const STUCK_HEIGHT = 15
+
+/** The authority votes in the round after `STUCK_HEIGHT`, and then restarts below that round. */
+export function restartBelowOwnVote(changes: Changes = {}): Room {
+  let isLossy = true
+  const isLost = (to: number, message: Gossip): boolean => {
+    if (message.kind !== 'announce' && message.kind !== 'vote' && message.kind !== 'certificate') return false
+    const { height } = message.kind === 'announce' ? message.value.header : message.value
+    if (!isLossy || height < STUCK_HEIGHT || to > 1) return false
+    if (to === 1) return message.kind !== 'announce' || height > STUCK_HEIGHT
+    return height === STUCK_HEIGHT
+      ? message.kind !== 'announce' || message.value.header.rank === 0
+      : message.kind === 'vote' && message.value.kind === VOTE_FINALISE
+  }
+  const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
+  const room: Room = defaultRoom(4, { latencyMs: [20, 40], ...changes }, [], {
+    randomFor: () => room.sim.network.random,
+    withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= STUCK_HEIGHT - 1,
+    intercept: (_from, to, { reading }) => ({
+      ...untouched,
+      random: room.sim.network.random,
+      isLost: reading.decoded.ok && isLost(to, reading.decoded.value)
+    })
+  })
+  room.join([1, 2, 3])
+  for (let step = 0; step < 3000 && room.height(2) <= STUCK_HEIGHT; step++) room.pass(0.02)
+  room.sim.partition([0, 1])
+  isLossy = false
+  room.sim.crash(0, 1000, 'kept')
+  room.pass(30)
+  return room
+}
