@@ -111,7 +111,7 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
   'quorumble page site': { expectedOutput: /The page is in site/ },
   'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
-  'npm run sim -- --as-written revote-without-lock': {
+  'npm run sim -- --flawed revote-without-lock': {
     expectedOutput: /the flawed rule fails, and the sound rule passes/
   }
 }
