@@ -440,7 +440,7 @@ export interface SimRunReport {
  * Flawed rules exist only in the lab and never in a live network.
  */
 export interface FlawedRuleRun {
-  /** The id of the flawed rule. docs/ASWRITTEN.md lists them all. */
+  /** The id of the flawed rule. docs/FLAWED-RULES.md lists them all. */
   asWritten: string
   /**
    * A shipped family to apply the flawed rule to, with the family's other rules in force. Defaults

@@ -1,4 +1,4 @@
-/** Formats the results of flawed rules for the terminal and for docs/ASWRITTEN.md. */
+/** Formats the results of flawed rules for the terminal and for docs/FLAWED-RULES.md. */
 import type { FlawedRule, Measure, Outcome } from './flawedRule'
 
 /**
@@ -74,7 +74,7 @@ Over ${trials.seeds} seeds the failure occurred in ${trials.flawedFailed} runs w
 }
 
 /**
- * Renders the generated part of docs/ASWRITTEN.md: a summary table and one section per rule. The
+ * Renders the generated part of docs/FLAWED-RULES.md: a summary table and one section per rule. The
  * generator script finds this part by the table's first heading.
  */
 export function renderMarkdown(measured: readonly RuleResults[]): string {

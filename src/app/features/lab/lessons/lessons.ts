@@ -27,7 +27,7 @@ export interface Experiment {
 export interface Lesson {
   name: LessonName
   /**
-   * For a lesson that compares a flawed rule with a sound one (docs/ASWRITTEN.md): the rule's id,
+   * For a lesson that compares a flawed rule with a sound one (docs/FLAWED-RULES.md): the rule's id,
    * and the index of the answer that is correct if the rule fails.
    */
   rule: { id: string; failureAnswer: number } | null
