@@ -952,12 +952,15 @@ export class Simulation {
   }
 
   /**
-   * Passes an agent's intent or producer configuration to a node. A rejected intent is returned as
-   * a failure, not thrown.
+   * Passes an intent, a producer configuration or a gossip message directly to a node. A rejected
+   * intent is returned as a failure, not thrown.
    */
   give(
     index: number,
-    input: { type: 'configure'; config: ProducerConfig } | { type: 'submit'; intent: Intent }
+    input:
+      | { type: 'configure'; config: ProducerConfig }
+      | { type: 'submit'; intent: Intent }
+      | Extract<Input, { type: 'gossip' }>
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)

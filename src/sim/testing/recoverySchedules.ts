@@ -4,13 +4,16 @@
  */
 import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../../core/schema'
+import type { MessageOf } from '../../core/encoding/wire'
+import type { GossipName, Input } from '../../node/full/messages'
 import type { Scenario } from '../engine/scenario'
 import type { Fault } from '../faults/faultPlan'
 import { defaultRoom, range } from './defaultRoom'
 
 type Room = ReturnType<typeof defaultRoom>
 type Changes = Partial<Scenario>
-type Gossip = Extract<Parameters<Room['sim']['give']>[1], { type: 'gossip' }>['message']
+type Gossip = MessageOf<GossipName>
+type AdmittedGossip = Extract<Input, { type: 'gossip' }>['message']
 
 /** Creates a room in which a server and `count - 1` visitors are all validators. */
 export function votingRoom(count: number, changes: Changes = {}, spareNodes = 0): Room {
@@ -63,7 +66,7 @@ export function replayReleasedGoodbye(changes: Changes = {}): Room {
   room.sim.partition([0])
   room.sim.crash(0, 1000, 'kept')
   room.pass(1.5)
-  room.sim.give(0, { type: 'gossip', from: '1', message: goodbye })
+  room.sim.give(0, { type: 'gossip', from: '1', message: goodbye as AdmittedGossip })
   return room
 }
 
