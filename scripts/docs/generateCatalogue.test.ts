@@ -29,7 +29,7 @@ import { createNodeFastVerifier } from '../../src/platform/crypto/nodeFast'
 import { buildCatalogue, MESSAGE_NAMES, RECORD_NAMES, TRANSACTION_NAMES } from './catalogue/buildCatalogue'
 import { buildExamples } from './catalogue/examples'
 import { isContainer, OFFSET, spansOf } from './catalogue/schemaLayout'
-import { RECORD_MEANINGS, TRANSACTION_MEANINGS } from './catalogue/meanings'
+import { RECORD_MEANINGS } from './catalogue/meanings'
 import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue'
 
 const examples = buildExamples()
@@ -72,7 +72,7 @@ describe('message catalogue', () => {
     expect(catalogue.entries.map(({ name }) => name).sort()).toEqual(
       [...MESSAGE_NAMES, ...TRANSACTION_NAMES, ...RECORD_NAMES].sort()
     )
-    const kinds = TRANSACTION_NAMES.map(name => TRANSACTION_MEANINGS[name].kind as number)
+    const kinds = TRANSACTION_NAMES.map(name => entryOf(name).number)
     expect(kinds.sort((a, b) => a - b)).toEqual(transactionKinds().map(({ kind }) => kind))
     const known = new Set([...messages, ...payloads, ...records])
     expect(exportedSchemas.filter(([, schema]) => !known.has(schema)).map(([name]) => name)).toEqual([])
@@ -203,7 +203,7 @@ describe('catalogue examples', () => {
 
   it.each(TRANSACTION_NAMES)('include a %s transaction with the right kind and valid signatures', name => {
     const transaction = examples.transactions[name]
-    expect(transaction.kind).toBe(TRANSACTION_MEANINGS[name].kind)
+    expect(transaction.kind).toBe(entryOf(name).number)
     const signed = examples.networkIds.some(network => {
       const checks = inspectTransaction(network, transaction)
       return checks.ok && checks.value.length > 0 && checks.value.every(check => verifyZip215(check))

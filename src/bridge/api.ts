@@ -6,12 +6,12 @@
  * values, so a rejected promise indicates a bug.
  */
 import type { StudentReport, SignedPayload } from './classroom'
+import type { TransactionIntent } from './intents'
 import type { LabPiece, LabRoom, LabScript } from './lab'
 import type { AgentProgram } from '../agent/config/config'
 import type { ProofReport } from '../core/proofs/checkProofFile'
 import type { BlockAudit, BlockCheck } from './audit'
-import type { AlliancePurpose, AllianceTermsView } from './alliances'
-import type { MemeDraft, MemeInspection, MemePage, MemeView, ReactionName } from './memes'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from './memes'
 import type { ArrivalHistory } from './arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceCommand } from './space'
@@ -105,70 +105,7 @@ export interface StartOptions {
   }
 }
 
-/** The built-in personalities that an agent can choose. */
-export type PersonalityName =
-  | 'lawful'
-  | 'neutral'
-  | 'chaotic'
-  | 'memetic'
-  | 'greedy'
-  | 'dramatic'
-  | 'rational'
-  | 'emotional'
-  | 'strategic'
-  | 'unset'
-
-/** A request for a transaction. The node adds the nonce, the default fee and the signature. */
-export type TransactionIntent =
-  | { kind: 'transfer'; to: Hex; amount: string; fee?: string }
-  | { kind: 'register'; name: string; personality?: PersonalityName }
-  | { kind: 'leave' }
-  | { kind: 'heartbeat' }
-  /** Opts in to or out of proposer ranking, in families where producers must opt in. */
-  | { kind: 'produce'; on: boolean }
-  | { kind: 'deposit' | 'withdraw'; amount: string }
-  /** Authority only. Adds a member to an invitation-only network. */
-  | { kind: 'invite'; publicKey: Hex; name: string }
-  /**
-   * Authority only. Changes the family or mode from the earliest possible epoch. Omitted settings
-   * take the family's defaults.
-   */
-  | {
-      kind: 'configure'
-      family: string
-      mode?: string
-      blockIntervalMs?: number
-      slotMs?: number
-      parameters?: Record<string, number>
-    }
-  /**
-   * Authority only, after the quorum is lost. Signs a recovery checkpoint on this node's chain and
-   * makes the nodes that are present the new validators.
-   */
-  | { kind: 'reanchor' }
-  /** Updates this agent's profile. Omitted fields are unchanged. */
-  | { kind: 'profile'; status?: 'active' | 'inactive' | 'maintenance'; personality?: PersonalityName }
-  /** Changes trust by supporting, opposing or paying another agent. `amount` is in thousandths. */
-  | { kind: 'interact'; to: Hex; what: 'support' | 'oppose' | 'offer'; amount?: string }
-  /** Presents evidence that a member is in two mutually exclusive alliances. */
-  | { kind: 'dispute'; member: Hex; first: Hex; second: Hex }
-  /** Presents two hex-encoded signed transactions that have the same sender and nonce. */
-  | { kind: 'dispute-divergent'; first: Hex; second: Hex }
-  /**
-   * Disputes an agent's hex-encoded signed claim about its own record. The node attaches the actual
-   * record and its proof.
-   */
-  | { kind: 'dispute-claim'; claim: Hex }
-  /** Votes on an open conflict. */
-  | { kind: 'judge'; conflict: Hex; choice: 'keepFirst' | 'keepSecond' | 'void' }
-  /** `poll` puts a question to the room and `answer` answers it. Options are numbered from 0. */
-  | { kind: 'poll'; question: string; options: string[] }
-  | { kind: 'answer'; option: number }
-  /** With `attach`, the meme is held for this agent's next block instead of being gossiped. */
-  | { kind: 'meme'; draft: MemeDraft; attach: boolean }
-  | { kind: 'react'; meme: Hex; reaction: ReactionName }
-  | { kind: 'propose-alliance'; members: Hex[]; purpose: AlliancePurpose; label: string; terms: AllianceTermsView }
-  | { kind: 'accept-alliance' | 'decline-alliance' | 'break-alliance'; alliance: Hex }
+export type { PersonalityName, TransactionIntent } from './intents'
 
 /**
  * Returned by `start` when the key is encrypted and the passphrase is missing (`needs-passphrase`)

@@ -8,6 +8,7 @@
  */
 
 import type { SocialStatus } from '../agent/social/status'
+import type { TransactionLabel } from '../core/transactions/dispatcher'
 import type { StoreUsage } from '../node/ports'
 import type { SocialView } from './alliances'
 import type { Hex } from './hex'
@@ -786,31 +787,7 @@ export interface MiningStatus {
 
 export interface TransactionView {
   id: Hex
-  kind:
-    | 'register'
-    | 'transfer'
-    | 'heartbeat'
-    | 'leave'
-    | 'evidence'
-    | 'deposit'
-    | 'withdraw'
-    | 'produce'
-    | 'plot'
-    | 'shares'
-    | 'invite'
-    | 'configure'
-    | 'reanchor'
-    | 'upgrade'
-    | 'profile'
-    | 'interact'
-    | 'dispute'
-    | 'judge'
-    | 'custom'
-    | 'meme'
-    | 'react'
-    | 'propose-alliance'
-    | 'accept-alliance'
-    | 'break-alliance'
+  kind: TransactionLabel
   /** The id of the meme that the transaction publishes or reacts to. */
   meme: Hex | null
   sender: Hex

@@ -1,6 +1,7 @@
 /**
  * Assembles the message catalogue. Names, ids, limits, types and sizes come from the production
- * tables and schemas, descriptions from meanings.ts, and example bytes from examples.ts.
+ * tables and schemas, and descriptions and examples from meanings.ts, examples.ts and
+ * transactions.ts.
  */
 import { CATALOGUE_GROUPS } from '../../../src/bridge/catalogue'
 import type { Catalogue, CatalogueEntry, CatalogueGroup } from '../../../src/bridge/catalogue'
@@ -8,16 +9,17 @@ import { toHex } from '../../../src/core/encoding/bytes'
 import { encode } from '../../../src/core/encoding/codec'
 import type { Schema } from '../../../src/core/encoding/codec'
 import { MAX_PAYLOAD_BYTES } from '../../../src/core/limits'
-import { assert } from '../../../src/core/result'
-import { transactionKinds } from '../../../src/core/transactions/dispatcher'
+import { TRANSACTION_KINDS } from '../../../src/core/transactions/dispatcher'
+import type { TransactionName } from '../../../src/core/transactions/dispatcher'
 import { MESSAGES, PROTOCOL_MAJOR } from '../../../src/core/encoding/wire'
 import type { MessageName } from '../../../src/core/encoding/wire'
 import { TOPIC_KINDS } from '../../../src/node/full/messages'
 import type { Examples } from './examples'
 import { fieldsOf, spansOf } from './schemaLayout'
 import type { EntryNames, TypeTitles } from './schemaLayout'
-import { MESSAGE_MEANINGS, RECORD_MEANINGS, TRANSACTION_MEANINGS } from './meanings'
-import type { RecordName, TransactionName } from './meanings'
+import { MESSAGE_MEANINGS, RECORD_MEANINGS } from './meanings'
+import type { RecordName } from './meanings'
+import { TRANSACTION_MEANINGS } from './transactions'
 
 /** Limits an example to a screen or two. A range of blocks would otherwise be far too long. */
 const MAX_EXAMPLE_SPANS = 64
@@ -35,7 +37,7 @@ const titleOf = (name: MessageName): string => name[0]!.toUpperCase() + name.sli
 const isGossip = (name: MessageName): boolean => MESSAGES[name].id < FIRST_REQUEST_ID
 
 export const MESSAGE_NAMES = keysOf(MESSAGES)
-export const TRANSACTION_NAMES = keysOf(TRANSACTION_MEANINGS)
+export const TRANSACTION_NAMES = keysOf(TRANSACTION_KINDS)
 export const RECORD_NAMES = keysOf(RECORD_MEANINGS)
 
 /** The named types, each with its display name and the entry that describes it. */
@@ -55,14 +57,12 @@ function exampleOf(schema: Schema<unknown>, value: unknown): CatalogueEntry['exa
   const spans = spansOf(schema, bytes, TITLES)
   return {
     size: bytes.length,
-    spans: spans
-      .slice(0, MAX_EXAMPLE_SPANS)
-      .map(({ path, type, bytes: spanBytes }) => ({
-        path,
-        type,
-        size: spanBytes.length,
-        hex: toHex(spanBytes.subarray(0, MAX_SPAN_BYTES))
-      })),
+    spans: spans.slice(0, MAX_EXAMPLE_SPANS).map(({ path, type, bytes: spanBytes }) => ({
+      path,
+      type,
+      size: spanBytes.length,
+      hex: toHex(spanBytes.subarray(0, MAX_SPAN_BYTES))
+    })),
     left: Math.max(0, spans.length - MAX_EXAMPLE_SPANS)
   }
 }
@@ -100,17 +100,14 @@ function messageEntry(name: MessageName, examples: Examples): CatalogueEntry {
   }
 }
 
-/** The payload schema of each transaction kind. */
-const PAYLOADS = new Map(transactionKinds().map(({ kind, payload }) => [kind, payload]))
-
 function transactionEntry(name: TransactionName, examples: Examples): CatalogueEntry {
-  const { kind, what, who, rules } = TRANSACTION_MEANINGS[name]
-  const payload = PAYLOADS.get(kind)
-  assert(payload !== undefined, 'every described transaction kind has a rule')
+  const { what, who, rules } = TRANSACTION_MEANINGS[name]
+  const { number, rule } = TRANSACTION_KINDS[name]
+  const payload: Schema<unknown> | null = rule.payload
   const head = {
     name,
     group: 'transactions' as const,
-    number: kind,
+    number,
     topic: null,
     what,
     who,

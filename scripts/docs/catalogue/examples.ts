@@ -8,9 +8,6 @@ import { compareBytes, fromHex, utf8 } from '../../../src/core/encoding/bytes'
 import type { BlockEntry } from '../../../src/core/chain/blockTree'
 import type { ChainRules } from '../../../src/core/chain/execute'
 import { decode } from '../../../src/core/encoding/codec'
-import { MEMBERSHIP_INVITED } from '../../../src/core/consensus/validatorSet'
-import { plotOf } from '../../../src/core/families/spacetime/testing/spaceNetwork'
-import { nameToBytes } from '../../../src/core/names'
 import { branchOf } from '../../../src/core/proofs/merkleBranch'
 import { blockHashSubject } from '../../../src/core/proofs/blockWitness'
 import { AGENTS_PATH, prove } from '../../../src/core/proofs/prove'
@@ -20,71 +17,37 @@ import type { Subject } from '../../../src/core/proofs/subject'
 import { assert } from '../../../src/core/result'
 import type { Result } from '../../../src/core/result'
 import {
-  AGENT_LEFT,
-  ConfigurePayload,
   CustomPayload,
-  DepositPayload,
-  DivergentEvidence,
-  EvidencePayload,
-  HeartbeatPayload,
-  InvitePayload,
-  PlotPayload,
   POINTS_OFFSET,
   PollAction,
   PollMemory,
-  ProducerPayload,
-  ProfilePayload,
-  ReanchorPayload,
-  SharesPayload,
-  UpgradePayload,
   ABSTENTION_BEGIN,
   ROLE_FULL,
   State,
   VERDICT_APPROVE,
-  VOTE_FINALISE,
-  VoteEvidencePayload
+  VOTE_FINALISE
 } from '../../../src/core/schema'
 import type { Announce, Block, ClashEvidence, Transaction } from '../../../src/core/schema'
-import {
-  blockHash,
-  claimBytes,
-  presenceBytes,
-  proposalBytes,
-  signOpinion,
-  signAbstention,
-  transactionId
-} from '../../../src/core/crypto/signing'
-import { PAGE_FUNCTION } from '../../../src/core/plots/leafFunctions'
-import { ALLIANCE_PURPOSES } from '../../../src/core/state/alliances'
+import { claimBytes, presenceBytes, signOpinion, signAbstention } from '../../../src/core/crypto/signing'
 import { chunkOf, manifestOf, readManifest } from '../../../src/core/state/chunks'
-import { CONFLICT_DIVERGENT, conflictAt } from '../../../src/core/state/conflicts'
-import { memeId } from '../../../src/core/state/memes'
+import { conflictAt } from '../../../src/core/state/conflicts'
 import { ledgerOf } from '../../../src/core/state/provedSpace'
-import { RULES_VERSION } from '../../../src/core/state/version'
-import { poll, POLL_ASK } from '../../../src/core/state/poll'
-import {
-  checkTransaction,
-  TX_CONFIGURE,
-  TX_DEPOSIT,
-  TX_EVIDENCE,
-  TX_HEARTBEAT,
-  TX_INVITE,
-  TX_PLOT,
-  TX_PRODUCER,
-  TX_PROFILE,
-  TX_REANCHOR,
-  TX_SHARES,
-  TX_VOTE_EVIDENCE,
-  TX_UPGRADE,
-  TX_WITHDRAW
-} from '../../../src/core/transactions/dispatcher'
 import { packWitness } from '../../../src/core/state/packedWitness'
 import { makeWitness } from '../../../src/core/state/witness'
-import { certificateFor, compose, makeBlock, signerAt, TEST_TIME, voteFor } from '../../../src/core/testing/network'
+import { certificateFor, compose, TEST_TIME, voteFor } from '../../../src/core/testing/network'
 import { Room, TERMS } from '../../../src/core/testing/room'
 import { PROTOCOL_MAJOR } from '../../../src/core/encoding/wire'
 import type { MessageName, MessageOf } from '../../../src/core/encoding/wire'
-import type { RecordName, TransactionName } from './meanings'
+import type { TransactionName } from '../../../src/core/transactions/dispatcher'
+import type { RecordName } from './meanings'
+import {
+  ZERO_BYTES,
+  accept,
+  agentTransactions,
+  divergentEvidence,
+  governanceTransactions,
+  newestAlliance
+} from './transactions'
 
 export interface Examples {
   readonly networkIds: readonly Uint8Array[]
@@ -95,24 +58,11 @@ export interface Examples {
   readonly records: Readonly<Record<RecordName, unknown>>
 }
 
-const NEWCOMER_INDEX = 20
-const RECIPE = 'the old man and the chain'
-/** A height late enough that an agent who left at the start may withdraw its deposit. */
-const WITHDRAWAL_HEIGHT = 300
 const EMPTY = new Uint8Array(0)
-const ZERO_BYTES = new Uint8Array(32)
 
 function unwrap<T>(result: Result<T>): T {
   assert(result.ok, 'the example is valid')
   return result.value
-}
-
-/** Asserts that the transaction is valid and includes it in a new block. */
-function accept(room: Room, transaction: Transaction): Transaction {
-  const rejection = room.rejectionCode(transaction)
-  assert(rejection === null, `the rules accept the example transaction (got ${rejection})`)
-  room.submit(transaction).mine()
-  return transaction
 }
 
 const toBlock = ({ header, signature, transactions }: BlockEntry): Block => ({
@@ -120,142 +70,6 @@ const toBlock = ({ header, signature, transactions }: BlockEntry): Block => ({
   signature,
   transactions: transactions!
 })
-const signedHeader = ({ header, signature }: BlockEntry) => ({ header, signature })
-const newestAlliance = (room: Room): Uint8Array =>
-  room.state.view.social.alliances.getReadonly(room.state.view.social.allianceCount - 1).toValue().id
-
-type GovernanceName = 'invite' | 'configure' | 'reanchor' | 'upgrade' | 'shares'
-
-/** Creates, in a room of six, one example of each transaction that needs no authority. */
-function agentTransactions(room: Room): Omit<Record<TransactionName, Transaction>, GovernanceName> {
-  const { networkId } = room.network
-  const newcomer = signerAt(NEWCOMER_INDEX)
-  const register = accept(room, compose.register(networkId, newcomer, 'Newcomer'))
-  const transfer = accept(room, compose.transfer(networkId, room.signers[0]!, 0, room.key(1), 5_000n, 20n))
-  const parent = room.tip
-  const heartbeat = accept(
-    room,
-    room.sign(0, TX_HEARTBEAT, HeartbeatPayload, { height: parent.height, hash: parent.hashBytes })
-  )
-  const deposit = accept(room, room.sign(0, TX_DEPOSIT, DepositPayload, { amount: 16_000n }))
-  const producer = accept(room, room.sign(1, TX_PRODUCER, ProducerPayload, { on: 0 }))
-  const plot = accept(
-    room,
-    room.sign(1, TX_PLOT, PlotPayload, {
-      seed: ZERO_BYTES.slice().fill(3),
-      leaves: 1024,
-      leafFunction: 1,
-      root: ZERO_BYTES.slice().fill(4)
-    })
-  )
-  const profile = accept(
-    room,
-    room.sign(2, TX_PROFILE, ProfilePayload, { status: 1, personality: 4, traitsHash: ZERO_BYTES })
-  )
-  const meme = accept(
-    room,
-    room.meme(1, RECIPE, { caption: utf8('after Hemingway'), tags: [utf8('sea')], targets: [room.key(2)] })
-  )
-  const react = accept(room, room.react(2, memeId(1, utf8(RECIPE)), 1))
-  const alliance = accept(
-    room,
-    room.alliance(2, [2, 3], { purpose: ALLIANCE_PURPOSES.length, label: nameToBytes('Night watch') })
-  )
-  const allianceSign = accept(room, room.join(3, newestAlliance(room)))
-  const allianceBreak = accept(room, room.leaveAlliance(3, newestAlliance(room)))
-  const social = accept(room, room.social(0, 3, 3, 9_000n))
-  const conflict = accept(room, room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, divergentEvidence(room)))
-  const conflictOpinion = accept(room, room.opinion(1, conflictAt(room.state, 0).id, 1))
-  const question = { step: POLL_ASK, question: utf8('Go on?'), options: [utf8('yes'), utf8('no')], option: 0 }
-  const custom = accept(room, room.custom(0, poll.number, PollAction, question))
-  const leave = accept(room, compose.leave(networkId, newcomer, 1))
-  const withdraw = room.sign(0, TX_WITHDRAW, DepositPayload, { amount: 16_000n })
-  const afterLeaving = room.state.edit()
-  afterLeaving.update(room.key(0), { status: AGENT_LEFT })
-  afterLeaving.decideSets(0, [[{ publicKey: room.key(1), weight: 1 }]])
-  assert(
-    checkTransaction(
-      { state: afterLeaving, height: WITHDRAWAL_HEIGHT, genesis: room.network.genesis, networkId },
-      withdraw
-    ) === null,
-    'an agent that left long ago may withdraw'
-  )
-  const { evidence, voteEvidence } = evidenceTransactions(room)
-  return {
-    ...{ register, transfer, heartbeat, leave, evidence, voteEvidence, deposit, withdraw, producer, plot, profile },
-    ...{ meme, react, alliance, allianceSign, allianceBreak, social, conflict, conflictOpinion, custom }
-  }
-}
-
-/** Makes agent 5 sign two different transactions with the same nonce. */
-function divergentEvidence(room: Room): DivergentEvidence {
-  const pair = [1n, 2n].map(amount =>
-    compose.transfer(room.network.networkId, room.signers[5]!, 0, room.key(0), amount)
-  )
-  const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
-  return { first: first!, second: second! }
-}
-
-function evidenceTransactions(room: Room): Pick<Record<TransactionName, Transaction>, 'evidence' | 'voteEvidence'> {
-  const { networkId, genesis } = room.network
-  const honest = makeBlock(room.network, room.tip)
-  const adversary = room.signers.find(({ publicKey }) => compareBytes(publicKey, honest.header.proposer) === 0)!
-  const header = { ...honest.header, timestamp: honest.header.timestamp + genesis.config.blockIntervalMs }
-  const equivocation = { header, signature: adversary.sign(proposalBytes(networkId, blockHash(networkId, header))) }
-  const [first, second] = [signedHeader(honest), equivocation].sort((a, b) =>
-    compareBytes(blockHash(networkId, a.header), blockHash(networkId, b.header))
-  )
-  const reporter = room.signers.findIndex(signer => signer !== adversary)
-  const evidence = room.sign(reporter, TX_EVIDENCE, EvidencePayload, { first: first!, second: second! })
-  assert(room.rejectionCode(evidence) === null, 'two headers for the same height and parent are valid evidence')
-  const finalise = (hash: Uint8Array) =>
-    voteFor(room.network, adversary, { height: honest.height, hashBytes: hash }, VOTE_FINALISE)
-  const [one, other] = [honest.hashBytes, blockHash(networkId, header)].sort(compareBytes).map(finalise)
-  const voteEvidence = room.sign(reporter, TX_VOTE_EVIDENCE, VoteEvidencePayload, { first: one!, second: other! })
-  assert(room.rejectionCode(voteEvidence) === null, 'two finalisation votes at the same height are valid evidence')
-  return { evidence, voteEvidence }
-}
-
-/**
- * Creates the transactions that only the authority may send, and those that need upgraded rules.
- */
-function governanceTransactions(): {
-  room: Room
-  transactions: Pick<Record<TransactionName, Transaction>, GovernanceName>
-} {
-  const plots = [plotOf(signerAt(1).publicKey, 1, 256, 0, PAGE_FUNCTION)]
-  const room = new Room(4, {
-    authority: signerAt(0).publicKey,
-    membership: MEMBERSHIP_INVITED,
-    schemaVersion: RULES_VERSION - 1,
-    plots
-  })
-  const invite = accept(
-    room,
-    room.sign(0, TX_INVITE, InvitePayload, {
-      publicKey: signerAt(NEWCOMER_INDEX).publicKey,
-      name: nameToBytes('Guest')
-    })
-  )
-  const config = { ...room.network.genesis.config, blockIntervalMs: 3000 }
-  const configure = accept(room, room.sign(0, TX_CONFIGURE, ConfigurePayload, { epoch: 9, config, approvals: [] }))
-  const { height, hashBytes } = room.tip
-  const validators = [0, 1].map(index => ({ publicKey: room.key(index), weight: 1 }))
-  const reanchor = accept(room, room.sign(0, TX_REANCHOR, ReanchorPayload, { height, hash: hashBytes, validators }))
-  const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: RULES_VERSION }))
-  // No shares have been submitted yet, so any page meets the target.
-  const pages = [3, 14].map(page => ({ plot: 0, page }))
-  const shares = accept(
-    room,
-    room.sign(1, TX_SHARES, SharesPayload, {
-      height: room.next + 1,
-      seed: room.state.chain.seed.slice(0, 8),
-      shares: pages
-    })
-  )
-  return { room, transactions: { invite, configure, reanchor, upgrade, shares } }
-}
-
 /** Builds a chain of two blocks with four founders, and one example of every message about it. */
 function messageExamples(): {
   messages: Examples['messages']

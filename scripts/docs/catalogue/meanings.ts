@@ -1,7 +1,8 @@
 /**
  * The handwritten part of the catalogue: what each entry means, who sends it and when, and which
  * rules of docs/PROTOCOL.md it relates to. The compiler checks that the message table is complete,
- * and scripts/docs/generateCatalogue.test.ts checks the other tables.
+ * and scripts/docs/generateCatalogue.test.ts checks the records. Transactions are described in
+ * transactions.ts.
  */
 import { StateHeader, PackedSets } from '../../../src/core/light/schema'
 import { Claim, StateProof } from '../../../src/core/proofs/proofSchema'
@@ -35,33 +36,6 @@ import {
   ValidatorEntry,
   ValidatorSets
 } from '../../../src/core/schema'
-import {
-  TX_ALLIANCE,
-  TX_ALLIANCE_BREAK,
-  TX_ALLIANCE_SIGN,
-  TX_CONFIGURE,
-  TX_CONFLICT,
-  TX_CONFLICT_OPINION,
-  TX_CUSTOM,
-  TX_UPGRADE,
-  TX_DEPOSIT,
-  TX_EVIDENCE,
-  TX_HEARTBEAT,
-  TX_INVITE,
-  TX_LEAVE,
-  TX_MEME,
-  TX_PLOT,
-  TX_PRODUCER,
-  TX_PROFILE,
-  TX_REACT,
-  TX_REANCHOR,
-  TX_SHARES,
-  TX_REGISTER,
-  TX_SOCIAL,
-  TX_TRANSFER,
-  TX_VOTE_EVIDENCE,
-  TX_WITHDRAW
-} from '../../../src/core/transactions/dispatcher'
 import { PackedWitness, StateWitness } from '../../../src/core/state/witnessSchema'
 import type { MessageName } from '../../../src/core/encoding/wire'
 
@@ -210,164 +184,6 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
   witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
   packedWitnessReply: { what: 'The block and its packed witness, or an error code.', who: REPLY_SENDER, rules: [] }
 }
-
-/**
- * The transaction kinds by name. `kind` is the number stored in the transaction, and the rule for
- * that kind supplies the payload schema.
- */
-export const TRANSACTION_MEANINGS = {
-  register: {
-    kind: TX_REGISTER,
-    what: 'Adds a new agent to the registry and pays it the room’s starting grant.',
-    who: 'A new agent, as its first transaction. There is no fee.',
-    rules: ['R9']
-  },
-  transfer: {
-    kind: TX_TRANSFER,
-    what: 'Sends an amount to another agent.',
-    who: 'Any agent with a sufficient balance.',
-    rules: ['S6', 'S9']
-  },
-  heartbeat: {
-    kind: TX_HEARTBEAT,
-    what: 'Shows that the sender is online and knows a recent block of this chain.',
-    who: 'Every node, automatically, three times per heartbeat lifetime.',
-    rules: ['R9']
-  },
-  leave: {
-    kind: TX_LEAVE,
-    what: 'Marks the sender as having left the room. It takes effect immediately and has no penalty.',
-    who: 'A tab that is closing, if leaving helps the remaining validators.',
-    rules: ['R9']
-  },
-  evidence: {
-    kind: TX_EVIDENCE,
-    what: 'Proves that a proposer signed two headers with the same height and parent (equivocation). The proposer is removed from the validator set and loses its deposit and half of its balance.',
-    who: 'Any node that has seen both headers.',
-    rules: ['R3']
-  },
-  voteEvidence: {
-    kind: TX_VOTE_EVIDENCE,
-    what: 'Proves that a validator signed two conflicting votes. The validator is removed from the validator set and loses its deposit and half of its balance.',
-    who: 'Any node that has seen both votes.',
-    rules: ['R5']
-  },
-  deposit: {
-    kind: TX_DEPOSIT,
-    what: 'Locks an amount as a deposit, which is lost if the agent is caught breaking the rules. In stake rooms, the deposit sets the agent’s voting weight.',
-    who: 'Any agent with a sufficient balance.',
-    rules: ['R9']
-  },
-  withdraw: {
-    kind: TX_WITHDRAW,
-    what: 'Moves an amount from the deposit back to the balance.',
-    who: 'An agent that has left, more than 256 blocks after it could last vote. Until then, evidence against it is still accepted.',
-    rules: ['R9']
-  },
-  producer: {
-    kind: TX_PRODUCER,
-    what: 'Adds the sender to the list of block proposers, or removes it.',
-    who: 'An agent in a room whose family ranks only the agents that opt in.',
-    rules: ['R1']
-  },
-  plot: {
-    kind: TX_PLOT,
-    what: 'Registers a plot, which is storage space tied to its owner’s key.',
-    who: 'A miner, once per plot.',
-    rules: ['R1']
-  },
-  invite: {
-    kind: TX_INVITE,
-    what: 'Adds a member to an invitation-only room.',
-    who: 'The room’s authority.',
-    rules: ['R9']
-  },
-  configure: {
-    kind: TX_CONFIGURE,
-    what: 'Schedules a change of family, block interval or parameters for the start of a later epoch.',
-    who: 'The authority, or any agent that has collected the signatures of a quorum.',
-    rules: ['R9']
-  },
-  reanchor: {
-    kind: TX_REANCHOR,
-    what: 'Records a recovery checkpoint, which lets the room continue without its missing validators. It names a block as final and lists the new validator set.',
-    who: 'The authority. Its node sends it automatically after validators have left, or when the operator forces a restart.',
-    rules: ['R9']
-  },
-  profile: {
-    kind: TX_PROFILE,
-    what: 'Sets the sender’s status (active, inactive or in maintenance) and personality.',
-    who: 'The agent whose profile changes.',
-    rules: []
-  },
-  meme: {
-    kind: TX_MEME,
-    what: 'Publishes a meme as a recipe of at most 4 KiB that describes how to draw it, not as pixels. The chain computes its quality score.',
-    who: 'A user in the meme studio, or an agent that adds the meme to its own next block.',
-    rules: []
-  },
-  react: {
-    kind: TX_REACT,
-    what: 'Reacts to another agent’s meme with love, like, neutral or dislike.',
-    who: 'Any agent, once per meme.',
-    rules: []
-  },
-  alliance: {
-    kind: TX_ALLIANCE,
-    what: 'Offers an alliance. Every member must sign these terms.',
-    who: 'One of the proposed members.',
-    rules: []
-  },
-  allianceSign: {
-    kind: TX_ALLIANCE_SIGN,
-    what: 'Adds a member’s signature to an alliance offer. The alliance starts when the last member signs.',
-    who: 'A member named in the offer.',
-    rules: []
-  },
-  allianceBreak: {
-    kind: TX_ALLIANCE_BREAK,
-    what: 'Ends an alliance for the penalty stated in its terms, or declines an offer at no cost.',
-    who: 'Any member.',
-    rules: []
-  },
-  social: {
-    kind: TX_SOCIAL,
-    what: 'Supports, opposes or pays another agent, which changes the trust between the two.',
-    who: 'Any agent.',
-    rules: []
-  },
-  conflict: {
-    kind: TX_CONFLICT,
-    what: 'Submits evidence of a contradiction and opens a dispute. Agents can give their opinions for 16 blocks.',
-    who: 'Any agent that has the evidence.',
-    rules: []
-  },
-  conflictOpinion: {
-    kind: TX_CONFLICT_OPINION,
-    what: 'Votes in an open conflict for the first side, the second side or neither.',
-    who: 'Any agent that is not the subject of the conflict, once.',
-    rules: []
-  },
-  custom: {
-    kind: TX_CUSTOM,
-    what: 'Performs an action of a custom transaction type that this version adds, such as a poll.',
-    who: 'Any agent that uses the custom type.',
-    rules: []
-  },
-  upgrade: {
-    kind: TX_UPGRADE,
-    what: 'Switches the network to the next version of the rules, starting with the next block.',
-    who: 'The authority.',
-    rules: []
-  },
-  shares: {
-    kind: TX_SHARES,
-    what: 'Submits shares, which are the entries of the sender’s plots that best answer a height’s challenge. They show how much space the sender stores.',
-    who: 'Every node, automatically and about once per height, in rooms where storage space selects the voters or proposers.',
-    rules: ['R9']
-  }
-} as const satisfies Record<string, Meaning & { kind: number }>
-export type TransactionName = keyof typeof TRANSACTION_MEANINGS
 
 interface RecordMeaning extends Meaning {
   readonly schema: unknown

@@ -1,4 +1,6 @@
 /** The text that `quorumble.help()` returns in the browser console. */
+import { SUBMIT_HELP } from '../../bridge/intents'
+
 export const consoleHelp = `quorumble.status()            the node's status, as GET /api/status; null while this tab is not a node
 quorumble.mining()            the next proposer and the outcomes of this node's turns, as GET /api/mining/status
 quorumble.space()             this agent's plots; { kind: 'make', bytes: 67108864 } creates one; also { kind: 'pause' },
@@ -6,18 +8,7 @@ quorumble.space()             this agent's plots; { kind: 'make', bytes: 6710886
 quorumble.block(128)          a block, by height, hash or hash prefix
 quorumble.audit(128)          the state changes that the block made, step by step
 quorumble.checkBlock(128)     re-execute the block on a witness, without the state; also works on a light node
-quorumble.submit({ kind: 'transfer', to: '<public key>', amount: '5000' })
-                              amounts are in thousandths, so this sends 5;
-                              also { kind: 'register', name, personality }, { kind: 'leave' }, { kind: 'heartbeat' }, { kind: 'produce', on },
-                              { kind: 'deposit', amount }, { kind: 'withdraw', amount }, { kind: 'profile', status, personality },
-                              { kind: 'interact', to, what: 'support' | 'oppose' | 'offer', amount }, { kind: 'poll', question, options },
-                              { kind: 'answer', option }, { kind: 'dispute', member, first, second }, { kind: 'dispute-divergent', first, second },
-                              { kind: 'dispute-claim', claim },
-                              { kind: 'judge', conflict, choice: 'keepFirst' | 'keepSecond' | 'void' }; for the room's authority only:
-                              { kind: 'configure', family, mode, blockIntervalMs, slotMs, parameters }, { kind: 'invite', publicKey, name },
-                              { kind: 'reanchor' }; memes and alliances: { kind: 'meme', draft, attach }, { kind: 'react', meme, reaction },
-                              { kind: 'propose-alliance', members, purpose, label, terms }, { kind: 'accept-alliance', alliance },
-                              { kind: 'decline-alliance', alliance }, { kind: 'break-alliance', alliance }
+${SUBMIT_HELP}
 quorumble.prove('agent/<public key>')
                               a proof file for a value; also 'head', 'block/<height>', 'transaction/<block hash>/<index>', 'state/agents/treasury'
 quorumble.checkProof(text)    verify a proof file; needs no node or network

@@ -1,5 +1,5 @@
 /**
- * Dispatches each transaction to the rule for its kind. To add a kind, add an entry to `RULES`.
+ * Dispatches each transaction to the rule for its kind. CONTRIBUTING.md explains how to add one.
  * Checks are pure, and applying cannot fail once the check has passed (see rule.ts).
  */
 import { decode } from '../encoding/codec'
@@ -53,40 +53,67 @@ export const TX_CUSTOM = 23
 export const TX_UPGRADE = 24
 export const TX_SHARES = 25
 
-const RULES = new Map<number, Rule<never>>([
-  [TX_REGISTER, register],
-  [TX_TRANSFER, transfer],
-  [TX_HEARTBEAT, heartbeat],
-  [TX_LEAVE, leave],
-  [TX_EVIDENCE, evidence],
-  [TX_VOTE_EVIDENCE, voteEvidence],
-  [TX_DEPOSIT, deposit],
-  [TX_WITHDRAW, withdraw],
-  [TX_PRODUCER, producer],
-  [TX_PLOT, plot],
-  [TX_INVITE, invite],
-  [TX_CONFIGURE, configure],
-  [TX_REANCHOR, reanchor],
-  [TX_PROFILE, profile],
-  [TX_MEME, meme],
-  [TX_REACT, reaction],
-  [TX_ALLIANCE, alliance],
-  [TX_ALLIANCE_SIGN, signAlliance],
-  [TX_ALLIANCE_BREAK, breakOrDeclineAlliance],
-  [TX_SOCIAL, social],
-  [TX_CONFLICT, conflict],
-  [TX_CONFLICT_OPINION, conflictOpinion],
-  [TX_CUSTOM, custom],
-  [TX_UPGRADE, upgrade],
-  [TX_SHARES, shares]
-] as unknown as [number, Rule<never>][])
+/**
+ * One descriptor for each transaction kind, in ascending order. `label` is the kind's name in views
+ * and in the API. The sentence and catalogue tables are keyed by this table's names, so the
+ * compiler rejects a kind that is missing from them.
+ */
+export const TRANSACTION_KINDS = {
+  register: { number: TX_REGISTER, label: 'register', rule: register },
+  transfer: { number: TX_TRANSFER, label: 'transfer', rule: transfer },
+  heartbeat: { number: TX_HEARTBEAT, label: 'heartbeat', rule: heartbeat },
+  leave: { number: TX_LEAVE, label: 'leave', rule: leave },
+  evidence: { number: TX_EVIDENCE, label: 'evidence', rule: evidence },
+  voteEvidence: { number: TX_VOTE_EVIDENCE, label: 'evidence', rule: voteEvidence },
+  deposit: { number: TX_DEPOSIT, label: 'deposit', rule: deposit },
+  withdraw: { number: TX_WITHDRAW, label: 'withdraw', rule: withdraw },
+  producer: { number: TX_PRODUCER, label: 'produce', rule: producer },
+  plot: { number: TX_PLOT, label: 'plot', rule: plot },
+  invite: { number: TX_INVITE, label: 'invite', rule: invite },
+  configure: { number: TX_CONFIGURE, label: 'configure', rule: configure },
+  reanchor: { number: TX_REANCHOR, label: 'reanchor', rule: reanchor },
+  profile: { number: TX_PROFILE, label: 'profile', rule: profile },
+  meme: { number: TX_MEME, label: 'meme', rule: meme },
+  react: { number: TX_REACT, label: 'react', rule: reaction },
+  alliance: { number: TX_ALLIANCE, label: 'propose-alliance', rule: alliance },
+  allianceSign: { number: TX_ALLIANCE_SIGN, label: 'accept-alliance', rule: signAlliance },
+  allianceBreak: { number: TX_ALLIANCE_BREAK, label: 'break-alliance', rule: breakOrDeclineAlliance },
+  social: { number: TX_SOCIAL, label: 'interact', rule: social },
+  conflict: { number: TX_CONFLICT, label: 'dispute', rule: conflict },
+  conflictOpinion: { number: TX_CONFLICT_OPINION, label: 'judge', rule: conflictOpinion },
+  custom: { number: TX_CUSTOM, label: 'custom', rule: custom },
+  upgrade: { number: TX_UPGRADE, label: 'upgrade', rule: upgrade },
+  shares: { number: TX_SHARES, label: 'shares', rule: shares }
+} as const satisfies Record<string, { number: number; label: string; rule: Rule<unknown> }>
+
+export type TransactionName = keyof typeof TRANSACTION_KINDS
+export type TransactionLabel = (typeof TRANSACTION_KINDS)[TransactionName]['label']
+/** The decoded payload of one kind. */
+export type TransactionPayload<N extends TransactionName> = Parameters<
+  (typeof TRANSACTION_KINDS)[N]['rule']['apply']
+>[2]
+
+export interface TransactionKind {
+  readonly name: TransactionName
+  readonly number: number
+  readonly label: TransactionLabel
+  readonly rule: Rule<unknown>
+}
+
+const KINDS_BY_NUMBER = new Map<number, TransactionKind>(
+  Object.entries(TRANSACTION_KINDS).map(([name, kind]) => [kind.number, { name: name as TransactionName, ...kind }])
+)
+assert(KINDS_BY_NUMBER.size === Object.keys(TRANSACTION_KINDS).length, 'each transaction kind must have its own number')
+
+/** Returns the descriptor for a kind's number, or undefined if this version has no such kind. */
+export const transactionKindOf = (number: number): TransactionKind | undefined => KINDS_BY_NUMBER.get(number)
 
 /**
  * Lists all transaction kinds in ascending order, each with its payload schema, or null if it has
  * no payload.
  */
 export function transactionKinds(): { kind: number; payload: Schema<unknown> | null }[] {
-  return [...RULES].map(([kind, { payload }]) => ({ kind, payload }))
+  return [...KINDS_BY_NUMBER].map(([kind, { rule }]) => ({ kind, payload: rule.payload }))
 }
 
 interface Parsed {
@@ -106,7 +133,7 @@ function parse(transaction: Transaction): ParseResult {
 }
 
 function parseUncached(transaction: Transaction): ParseResult {
-  const rule = RULES.get(transaction.kind) as Rule<unknown> | undefined
+  const rule = transactionKindOf(transaction.kind)?.rule
   if (rule === undefined) return reject('unknown-transaction', `unknown transaction kind ${transaction.kind}`)
   if (rule.payload === null)
     return transaction.payload.length === 0

@@ -11,7 +11,7 @@ import { Room } from '../../core/testing/room'
 import { signTransaction } from '../../core/crypto/signing'
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
-import { civicSentence } from '../views/civicSentences'
+import { describeTransaction } from '../views/transactionSentences'
 import { parseIntent } from './intents'
 import type { Requester, INTENT_SPECS } from './intents'
 
@@ -39,7 +39,8 @@ function transactionOf(intent: TransactionIntent, founder = 0): Transaction {
   }
   return signTransaction(room.network.networkId, unsigned, room.signers[founder]!)
 }
-const sentenceOf = (transaction: Transaction) => civicSentence(transaction, 'Ada', () => 'Bob', String)
+const sentenceOf = (transaction: Transaction) =>
+  describeTransaction(transaction, each => (toHex(each) === toHex(transaction.sender) ? 'Ada' : 'Bob'), 4)
 
 describe('profile, interaction, poll and dispute intents', () => {
   it('changes only the profile fields that the intent specifies', () => {
@@ -65,7 +66,7 @@ describe('profile, interaction, poll and dispute intents', () => {
       askedBy: room.agentIndex(2),
       answers: [{ agent: room.agentIndex(3), option: 1 }]
     })
-    expect(sentenceOf(offer)).toBe('Ada pays Bob 5000 for its favour')
+    expect(sentenceOf(offer)).toBe('Ada pays Bob 5 to gain its trust')
     expect(sentenceOf(transactionOf({ kind: 'poll', question: 'Tea?', options: ['a', 'b'] }))).toBe(
       'Ada asks the room: Tea?'
     )

@@ -13,7 +13,7 @@ import type { WorldState } from '../../core/state/worldState'
 import type { AuditChange, AuditStep, AuditSubject, BlockAudit } from '../../bridge/audit'
 import type { Result as ApiResult } from '../../bridge/api'
 import type { NodeCore } from '../full/nodeCore'
-import { describeTransaction } from './blockDetail'
+import { describeTransaction } from './transactionSentences'
 import { nameOf } from './nodeViews'
 import type { FoundBlock } from '../full/findBlock'
 
@@ -41,7 +41,10 @@ export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<Blo
         transaction:
           transaction === null
             ? null
-            : { id: toHex(transactionId(transaction)), text: describeTransaction(core, transaction) },
+            : {
+                id: toHex(transactionId(transaction)),
+                text: describeTransaction(transaction, key => nameOf(core, key), core.genesis.epochLength)
+              },
         changes: changes.map(change => changeView(core, after, change))
       }))
     }

@@ -3,188 +3,28 @@
  * described in sentences, its certificates and the validators' opinions.
  */
 import { toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { FAMILIES } from '../../core/families/registry'
-import { nameFromBytes } from '../../core/names'
-import {
-  Block,
-  ConfigurePayload,
-  DepositPayload,
-  EvidencePayload,
-  InvitePayload,
-  PlotPayload,
-  ProducerPayload,
-  ReanchorPayload,
-  RegisterPayload,
-  SharesPayload,
-  TransferPayload,
-  VoteEvidencePayload
-} from '../../core/schema'
+import { Block } from '../../core/schema'
 import type { Certificate, Header, Transaction } from '../../core/schema'
 import { blockHash, transactionId } from '../../core/crypto/signing'
-import {
-  TX_ALLIANCE,
-  TX_ALLIANCE_BREAK,
-  TX_ALLIANCE_SIGN,
-  TX_CONFIGURE,
-  TX_CONFLICT,
-  TX_CONFLICT_OPINION,
-  TX_CUSTOM,
-  TX_UPGRADE,
-  TX_DEPOSIT,
-  TX_EVIDENCE,
-  TX_HEARTBEAT,
-  TX_INVITE,
-  TX_LEAVE,
-  TX_MEME,
-  TX_PLOT,
-  TX_PRODUCER,
-  TX_PROFILE,
-  TX_REACT,
-  TX_REANCHOR,
-  TX_REGISTER,
-  TX_SHARES,
-  TX_SOCIAL,
-  TX_TRANSFER,
-  TX_VOTE_EVIDENCE,
-  TX_WITHDRAW
-} from '../../core/transactions/dispatcher'
+import { transactionKindOf } from '../../core/transactions/dispatcher'
 import { reasonName } from '../../core/social/blockEvaluation'
 import { decodeOpinion } from '../../core/social/opinion'
 import type { BlockDetail, BlockView, OpinionView, SignatureView, TransactionView } from '../../bridge/views'
-import { civicSentence } from './civicSentences'
 import type { NodeCore } from '../full/nodeCore'
-import { memeIdOf, socialSentence } from '../social/socialSentences'
-import { blockView, candidatesOn, finalChain, modeName, nameOf, rulesAfter } from './nodeViews'
+import { memeIdOf } from '../social/socialSentences'
+import { blockView, candidatesOn, finalChain, nameOf, rulesAfter } from './nodeViews'
+import { describeTransaction } from './transactionSentences'
 import type { FoundBlock } from '../full/findBlock'
-
-const TX_NAMES: Record<number, TransactionView['kind']> = {
-  [TX_REGISTER]: 'register',
-  [TX_TRANSFER]: 'transfer',
-  [TX_HEARTBEAT]: 'heartbeat',
-  [TX_LEAVE]: 'leave',
-  [TX_EVIDENCE]: 'evidence',
-  [TX_VOTE_EVIDENCE]: 'evidence',
-  [TX_DEPOSIT]: 'deposit',
-  [TX_WITHDRAW]: 'withdraw',
-  [TX_PRODUCER]: 'produce',
-  [TX_PLOT]: 'plot',
-  [TX_SHARES]: 'shares',
-  [TX_INVITE]: 'invite',
-  [TX_CONFIGURE]: 'configure',
-  [TX_REANCHOR]: 'reanchor',
-  [TX_PROFILE]: 'profile',
-  [TX_SOCIAL]: 'interact',
-  [TX_CONFLICT]: 'dispute',
-  [TX_CONFLICT_OPINION]: 'judge',
-  [TX_CUSTOM]: 'custom',
-  [TX_UPGRADE]: 'upgrade',
-  [TX_MEME]: 'meme',
-  [TX_REACT]: 'react',
-  [TX_ALLIANCE]: 'propose-alliance',
-  [TX_ALLIANCE_SIGN]: 'accept-alliance',
-  [TX_ALLIANCE_BREAK]: 'break-alliance'
-}
-
-/** Formats an amount in thousandths as a decimal number. */
-function formatAmount(thousandths: bigint): string {
-  const fraction = String(thousandths % 1000n)
-    .padStart(3, '0')
-    .replace(/0+$/, '')
-  return fraction === '' ? String(thousandths / 1000n) : `${thousandths / 1000n}.${fraction}`
-}
-
-export function describeTransaction(core: NodeCore, transaction: Transaction): string {
-  const sender = nameOf(core, transaction.sender)
-  const civic = civicSentence(transaction, sender, key => nameOf(core, key), formatAmount)
-  if (civic !== null) return civic
-  switch (transaction.kind) {
-    case TX_REGISTER: {
-      const payload = decode(RegisterPayload, transaction.payload)
-      return `A new agent registers as ${(payload.ok ? nameFromBytes(payload.value.name) : null) ?? 'nameless'}`
-    }
-    case TX_TRANSFER: {
-      const payload = decode(TransferPayload, transaction.payload)
-      return payload.ok
-        ? `${sender} sends ${formatAmount(payload.value.amount)} to ${nameOf(core, payload.value.to)}`
-        : `${sender} sends a transfer`
-    }
-    case TX_HEARTBEAT:
-      return `${sender} sends a heartbeat`
-    case TX_LEAVE:
-      return `${sender} leaves`
-    case TX_VOTE_EVIDENCE: {
-      const payload = decode(VoteEvidencePayload, transaction.payload)
-      return payload.ok
-        ? `${sender} submits evidence that ${nameOf(core, payload.value.first.voter)} signed two conflicting votes at height ${payload.value.first.height}`
-        : `${sender} submits evidence`
-    }
-    case TX_DEPOSIT:
-    case TX_WITHDRAW: {
-      const payload = decode(DepositPayload, transaction.payload)
-      const verb = transaction.kind === TX_DEPOSIT ? 'deposits' : 'withdraws'
-      return `${sender} ${verb} ${payload.ok ? formatAmount(payload.value.amount) : 'funds'}`
-    }
-    case TX_PRODUCER: {
-      const payload = decode(ProducerPayload, transaction.payload)
-      return payload.ok && payload.value.on === 0
-        ? `${sender} opts out of proposing blocks`
-        : `${sender} opts in to proposing blocks`
-    }
-    case TX_PLOT: {
-      const payload = decode(PlotPayload, transaction.payload)
-      return payload.ok ? `${sender} registers a plot of ${payload.value.leaves} leaves` : `${sender} registers a plot`
-    }
-    case TX_SHARES: {
-      const payload = decode(SharesPayload, transaction.payload)
-      return payload.ok
-        ? `${sender} proves its storage space: ${payload.value.shares.length} of its plot leaves meet the target for #${payload.value.height}`
-        : `${sender} proves its storage space`
-    }
-    case TX_INVITE: {
-      const payload = decode(InvitePayload, transaction.payload)
-      return `${sender} invites ${(payload.ok ? nameFromBytes(payload.value.name) : null) ?? 'a new member'}`
-    }
-    case TX_MEME:
-    case TX_REACT:
-    case TX_ALLIANCE:
-    case TX_ALLIANCE_SIGN:
-    case TX_ALLIANCE_BREAK:
-      return socialSentence(transaction, sender, key => nameOf(core, key))
-    case TX_CONFIGURE:
-      return configureSentence(core, sender, transaction)
-    case TX_REANCHOR: {
-      const payload = decode(ReanchorPayload, transaction.payload)
-      return payload.ok
-        ? `${sender} signs a checkpoint at #${payload.value.height} and names the next validators (${payload.value.validators.length})`
-        : `${sender} signs a checkpoint`
-    }
-    default: {
-      const payload = decode(EvidencePayload, transaction.payload)
-      return payload.ok
-        ? `${sender} submits evidence that ${nameOf(core, payload.value.first.header.proposer)} signed two blocks at height ${payload.value.first.header.height}`
-        : `${sender} submits evidence`
-    }
-  }
-}
-
-function configureSentence(core: NodeCore, sender: string, transaction: Transaction): string {
-  const payload = decode(ConfigurePayload, transaction.payload)
-  if (!payload.ok) return `${sender} changes the rules`
-  const { config, epoch } = payload.value
-  const family = FAMILIES.find(({ id }) => id === config.family)?.name ?? `family ${config.family}`
-  return `${sender} changes the rules to ${family}, ${modeName(config)}, starting at #${epoch * core.genesis.epochLength + 1}`
-}
 
 export function transactionView(core: NodeCore, transaction: Transaction): TransactionView {
   return {
     id: toHex(transactionId(transaction)),
-    kind: TX_NAMES[transaction.kind] ?? 'heartbeat',
+    kind: transactionKindOf(transaction.kind)?.label ?? 'heartbeat',
     sender: toHex(transaction.sender),
     senderName: nameOf(core, transaction.sender),
     nonce: transaction.nonce,
     fee: String(transaction.fee),
-    text: describeTransaction(core, transaction),
+    text: describeTransaction(transaction, key => nameOf(core, key), core.genesis.epochLength),
     meme: memeIdOf(transaction),
     signature: toHex(transaction.signature)
   }

@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest'
+import { encode } from '../../core/encoding/codec'
+import { TransferPayload, UpgradePayload } from '../../core/schema'
+import { transactionKinds, TX_TRANSFER, TX_UPGRADE } from '../../core/transactions/dispatcher'
+import { describeTransaction } from './transactionSentences'
+
+const [ada, bob] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
+const sentenceOf = (kind, payload) =>
+  describeTransaction(
+    { kind, sender: ada, nonce: 0, fee: 0n, payload, signature: new Uint8Array(64) },
+    key => (key[0] === 1 ? 'Ada' : 'Bob'),
+    4
+  )
+
+describe('describeTransaction', () => {
+  it('names the new version in an upgrade', () => {
+    expect(sentenceOf(TX_UPGRADE, encode(UpgradePayload, { version: 5 }))).toBe('Ada upgrades the rules to version 5')
+  })
+
+  it('names the amount and recipient of a transfer', () => {
+    expect(sentenceOf(TX_TRANSFER, encode(TransferPayload, { to: bob, amount: 5250n }))).toBe('Ada sends 5.25 to Bob')
+  })
+
+  it('describes every kind even if its payload is malformed', () => {
+    for (const { kind } of transactionKinds()) {
+      const sentence = sentenceOf(kind, new Uint8Array(0))
+      expect(sentence).toMatch(/^(Ada|A new agent) \w/)
+      expect(sentence).not.toMatch(/undefined|null|unknown kind/)
+    }
+  })
+
+  it('reports an unknown kind by its number', () => {
+    expect(sentenceOf(200, new Uint8Array(0))).toBe('Ada sends a transaction of unknown kind 200')
+  })
+})

@@ -1,0 +1,117 @@
+/** Describes each kind of transaction in one sentence. */
+import { fromUtf8 } from '../../core/encoding/bytes'
+import { decode } from '../../core/encoding/codec'
+import { FAMILIES } from '../../core/families/registry'
+import { nameFromBytes } from '../../core/names'
+import { AGENT_INACTIVE, AGENT_MAINTENANCE, PollAction } from '../../core/schema'
+import type { Transaction } from '../../core/schema'
+import { CHOICE_FIRST, CHOICE_SECOND } from '../../core/state/conflicts'
+import { POLL_ASK } from '../../core/state/poll'
+import { transactionKindOf } from '../../core/transactions/dispatcher'
+import type { TransactionName, TransactionPayload } from '../../core/transactions/dispatcher'
+import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '../../core/transactions/social'
+import { socialSentence } from '../social/socialSentences'
+import { modeName } from './nodeViews'
+
+interface SentenceContext {
+  readonly transaction: Transaction
+  /** The sender's name. */
+  readonly sender: string
+  readonly nameOf: (publicKey: Uint8Array) => string
+  readonly epochLength: number
+}
+
+/** `payload` is null if the kind has no payload or the bytes do not decode. */
+type Sentence<P> = (context: SentenceContext, payload: P | null) => string
+
+/** Formats an amount in thousandths as a decimal number. */
+function formatAmount(thousandths: bigint): string {
+  const fraction = String(thousandths % 1000n)
+    .padStart(3, '0')
+    .replace(/0+$/, '')
+  return fraction === '' ? String(thousandths / 1000n) : `${thousandths / 1000n}.${fraction}`
+}
+
+/** Memes and alliances use the same sentences as the event feed. */
+const feedSentence: Sentence<unknown> = ({ transaction, sender, nameOf }) => socialSentence(transaction, sender, nameOf)
+
+const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<N>> } = {
+  register: (_, payload) => `A new agent registers as ${(payload && nameFromBytes(payload.name)) ?? 'nameless'}`,
+  transfer: ({ sender, nameOf }, payload) =>
+    payload ? `${sender} sends ${formatAmount(payload.amount)} to ${nameOf(payload.to)}` : `${sender} sends a transfer`,
+  heartbeat: ({ sender }) => `${sender} sends a heartbeat`,
+  leave: ({ sender }) => `${sender} leaves`,
+  evidence: ({ sender, nameOf }, payload) =>
+    payload
+      ? `${sender} submits evidence that ${nameOf(payload.first.header.proposer)} signed two blocks at height ${payload.first.header.height}`
+      : `${sender} submits evidence`,
+  voteEvidence: ({ sender, nameOf }, payload) =>
+    payload
+      ? `${sender} submits evidence that ${nameOf(payload.first.voter)} signed two conflicting votes at height ${payload.first.height}`
+      : `${sender} submits evidence`,
+  deposit: ({ sender }, payload) => `${sender} deposits ${payload ? formatAmount(payload.amount) : 'funds'}`,
+  withdraw: ({ sender }, payload) => `${sender} withdraws ${payload ? formatAmount(payload.amount) : 'funds'}`,
+  producer: ({ sender }, payload) =>
+    payload?.on === 0 ? `${sender} opts out of proposing blocks` : `${sender} opts in to proposing blocks`,
+  plot: ({ sender }, payload) =>
+    payload ? `${sender} registers a plot of ${payload.leaves} leaves` : `${sender} registers a plot`,
+  invite: ({ sender }, payload) => `${sender} invites ${(payload && nameFromBytes(payload.name)) ?? 'a new member'}`,
+  configure: ({ sender, epochLength }, payload) => {
+    if (!payload) return `${sender} changes the rules`
+    const { config, epoch } = payload
+    const family = FAMILIES.find(({ id }) => id === config.family)?.name ?? `family ${config.family}`
+    return `${sender} changes the rules to ${family}, ${modeName(config)}, starting at #${epoch * epochLength + 1}`
+  },
+  reanchor: ({ sender }, payload) =>
+    payload
+      ? `${sender} signs a checkpoint at #${payload.height} and names the next validators (${payload.validators.length})`
+      : `${sender} signs a checkpoint`,
+  profile: ({ sender }, payload) => {
+    if (payload?.status === AGENT_INACTIVE) return `${sender} is away`
+    return payload?.status === AGENT_MAINTENANCE ? `${sender} is under maintenance` : `${sender} updates its profile`
+  },
+  meme: feedSentence,
+  react: feedSentence,
+  alliance: feedSentence,
+  allianceSign: feedSentence,
+  allianceBreak: feedSentence,
+  social: ({ sender, nameOf }, payload) => {
+    if (!payload) return `${sender} interacts with another agent`
+    const other = nameOf(payload.to)
+    if (payload.kind === SOCIAL_OFFER)
+      return `${sender} pays ${other} ${formatAmount(payload.amount)} to gain its trust`
+    return payload.kind === SOCIAL_SUPPORT ? `${sender} supports ${other}` : `${sender} opposes ${other}`
+  },
+  conflict: ({ sender }) => `${sender} opens a dispute`,
+  conflictOpinion: ({ sender }, payload) => {
+    const choice = payload?.choice
+    const kept = choice === CHOICE_FIRST ? 'the first' : choice === CHOICE_SECOND ? 'the second' : 'neither'
+    return `${sender} votes on a conflict: keep ${kept}`
+  },
+  custom: ({ sender }, payload) => {
+    const action = payload && decode(PollAction, payload.action)
+    if (!action?.ok) return `${sender} performs a custom action`
+    return action.value.step === POLL_ASK
+      ? `${sender} asks the room: ${fromUtf8(action.value.question) ?? ''}`
+      : `${sender} answers the question`
+  },
+  upgrade: ({ sender }, payload) =>
+    payload ? `${sender} upgrades the rules to version ${payload.version}` : `${sender} upgrades the rules`,
+  shares: ({ sender }, payload) =>
+    payload
+      ? `${sender} proves its storage space: ${payload.shares.length} of its plot leaves meet the target for #${payload.height}`
+      : `${sender} proves its storage space`
+}
+
+export function describeTransaction(
+  transaction: Transaction,
+  nameOf: (publicKey: Uint8Array) => string,
+  epochLength: number
+): string {
+  const sender = nameOf(transaction.sender)
+  const kind = transactionKindOf(transaction.kind)
+  if (kind === undefined) return `${sender} sends a transaction of unknown kind ${transaction.kind}`
+  const decoded = kind.rule.payload && decode(kind.rule.payload, transaction.payload)
+  const sentence = SENTENCES[kind.name] as Sentence<unknown>
+  return sentence({ transaction, sender, nameOf, epochLength }, decoded?.ok ? decoded.value : null)
+}
