@@ -168,7 +168,7 @@ describe('diagnoseDelivery', () => {
     ).toEqual([])
     expect(diagnoseDelivery(mining(), [], [])).toEqual([])
     expect(diagnoseDelivery({ ...lost, ready_peers: 0 }, [], [{ state: 'failed' }])).toEqual(['no-peers', 'no-relay'])
-    expect(diagnoseDelivery(lost, [{ transport: 'relay' }], [{ state: 'connected' }])).toEqual(['no-direct-link'])
+    expect(diagnoseDelivery(lost, [{ transport: 'relayed' }], [{ state: 'connected' }])).toEqual(['no-direct-link'])
     expect(diagnoseDelivery(lost, [{ transport: 'webrtc' }], [])).toEqual(['lost-turns'])
     for (const cause of ['no-peers', 'no-direct-link', 'no-relay', 'lost-turns'] as const)
       expect(miningText.claims.undelivered[cause]).toMatch(/\.$/)

@@ -2,7 +2,7 @@
  * Computes the statistics of the Turns screen: who won recent blocks, what they earned and how long
  * this node can expect to wait. The numbers are for display only.
  */
-import type { AgentView, BlockView, ChainView, Hex, MiningStatus } from '../../../bridge/views'
+import type { AgentView, BlockView, ChainView, Hex, MiningStatus, Transport } from '../../../bridge/views'
 
 /** The block that won one height. */
 export type Win = Pick<BlockView, 'hash' | 'height' | 'proposer' | 'proposerName' | 'rank' | 'status'>
@@ -118,14 +118,14 @@ export type DeliveryProblem = 'no-peers' | 'no-direct-link' | 'no-relay' | 'lost
 
 export function diagnoseDelivery(
   { recent_claims, ready_peers }: MiningStatus,
-  peers: readonly { transport: string }[],
+  peers: readonly { transport: Transport }[],
   relays: readonly { state: string }[]
 ): DeliveryProblem[] {
   const failures = recent_claims.filter(([, { status }]) => status === 'failed' || status === 'lost').length
   if (recent_claims.length === 0 || failures * 2 < recent_claims.length) return []
   const causes: DeliveryProblem[] = []
   if (ready_peers === 0 || peers.length === 0) causes.push('no-peers')
-  else if (peers.every(({ transport }) => transport === 'relay')) causes.push('no-direct-link')
+  else if (peers.every(({ transport }) => transport === 'relayed')) causes.push('no-direct-link')
   if (relays.length > 0 && relays.every(({ state }) => state !== 'connected')) causes.push('no-relay')
   return causes.length > 0 ? causes : ['lost-turns']
 }
