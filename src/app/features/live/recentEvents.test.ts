@@ -30,4 +30,14 @@ describe('recent events near the headline', () => {
       ])
     ).toEqual(['Fern-7 proposes an alliance to you.'])
   })
+  it.each([
+    ['Moth-42 2 accepts an alliance.', 'Moth-42 2 accepts an alliance.'],
+    ['Fern-7 proposes an alliance to Moth-421.', 'Fern-7 proposes an alliance to Moth-421.'],
+    [
+      'Moth-42 2 proposes an alliance to Old Moth-42, Moth-42, Wren-88.',
+      'Moth-42 2 proposes an alliance to Old Moth-42, you, Wren-88.'
+    ]
+  ])('keeps names that only contain the user’s name: %s', (sentence, expected) => {
+    expect(texts([{ kind: 'social', text: `#0: ${sentence}` }])).toEqual([expected])
+  })
 })

@@ -45,7 +45,16 @@ function textOf(
   if (agent === me.publicKey) return kind === 'won' ? liveText.wonBefore(height!) : null
   if (kind === 'joined' || kind === 'left') return text
   if (kind !== 'social' || aside === true) return null
-  // Remove the block number and replace the user's name with "you", leaving quoted text unchanged.
-  const [fact = '', ...quoted] = text.replace(/^#\d+: /, '').split('“')
-  return [fact.replace(me.name, 'you'), ...quoted].join('“')
+  return addressUser(text.replace(/^#\d+: /, ''), me.name)
+}
+
+/**
+ * Replaces the user's name with "you" among the recipients of an alliance offer, the only place
+ * where another agent's event names the user. Quoted captions are left unchanged.
+ */
+function addressUser(sentence: string, userName: string): string {
+  const offer = /^([^“]* proposes an alliance to )(.*)\.$/.exec(sentence)
+  if (offer === null) return sentence
+  const recipients = `, ${offer[2]}, `.replace(`, ${userName}, `, ', you, ').slice(2, -2)
+  return `${offer[1]}${recipients}.`
 }
