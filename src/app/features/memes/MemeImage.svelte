@@ -13,12 +13,17 @@
 
   function show(canvas: HTMLCanvasElement) {
     let isMounted = true
-    void thumbnailOf(id, content, use).then(bitmap => {
-      if (!isMounted) return
-      canvas.width = canvas.height = bitmap.width
-      canvas.getContext('2d')!.drawImage(bitmap, 0, 0)
-      canvas.dataset.painted = 'yes'
-    })
+    thumbnailOf(id, content, use)
+      .then(bitmap => {
+        if (!isMounted) return
+        canvas.width = canvas.height = bitmap.width
+        canvas.getContext('2d')!.drawImage(bitmap, 0, 0)
+        canvas.dataset.painted = 'yes'
+      })
+      // The blank canvas and its text description stay in place of the picture.
+      .catch((cause: unknown) => {
+        reportError(new Error(`Meme ${id} could not be painted. Reopen it to try again.`, { cause }))
+      })
     return () => (isMounted = false)
   }
 </script>

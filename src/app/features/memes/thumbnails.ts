@@ -21,7 +21,8 @@ let queue: Promise<unknown> = Promise.resolve()
 const nextFrame = () => new Promise(resolve => requestAnimationFrame(resolve))
 
 /**
- * Returns a meme's thumbnail, painting it first if it is not cached.
+ * Returns a meme's thumbnail, painting it first if it is not cached. If painting fails, the promise
+ * rejects and the next call tries again.
  * @param id The meme's ID, which is used as the cache key because it determines the picture.
  */
 export function thumbnailOf(id: string, content: MemeContentView, use: PictureUse): Promise<ImageBitmap> {
@@ -40,7 +41,9 @@ export function thumbnailOf(id: string, content: MemeContentView, use: PictureUs
     paintMeme(canvas.getContext('2d')!, content, side)
     return canvas.transferToImageBitmap()
   })
-  queue = thumbnail.catch(() => undefined)
+  queue = thumbnail.catch(() => {
+    if (cache.get(key) === thumbnail) cache.delete(key)
+  })
   cache.set(key, thumbnail)
   for (const oldest of cache.keys()) if (cache.size > MAX_CACHED_THUMBNAILS) cache.delete(oldest)
   return thumbnail

@@ -1,0 +1,28 @@
+import { afterEach, expect, it, vi } from 'vitest'
+import { paintMeme } from './memePainter'
+import { thumbnailOf } from './thumbnails'
+
+vi.mock('./memePainter', () => ({ paintMeme: vi.fn() }))
+afterEach(() => vi.unstubAllGlobals())
+
+it('paints a thumbnail again after a failure, and caches it once it succeeds', async () => {
+  const bitmap = { width: 480 }
+  vi.stubGlobal('document', { fonts: { load: async () => [] } })
+  vi.stubGlobal('requestAnimationFrame', callback => callback())
+  vi.stubGlobal(
+    'OffscreenCanvas',
+    class {
+      getContext = () => ({})
+      transferToImageBitmap = () => bitmap
+    }
+  )
+  vi.mocked(paintMeme).mockImplementationOnce(() => {
+    throw new Error('context lost')
+  })
+  const thumbnail = () => thumbnailOf('meme', { format: 'text', text: 'Hello' }, 'card')
+
+  await expect(thumbnail()).rejects.toThrow('context lost')
+  expect(await thumbnail()).toBe(bitmap)
+  expect(await thumbnail()).toBe(bitmap)
+  expect(paintMeme).toHaveBeenCalledTimes(2)
+})
