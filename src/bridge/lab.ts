@@ -128,6 +128,8 @@ export interface TraceEventColumns {
   height: Uint32Array
   block: Uint32Array
   at: Uint32Array
+  /** For evidence, the node that signed two blocks or two votes. It is 0 for other events. */
+  offender: Uint8Array
 }
 
 export interface LabBlock {

@@ -171,9 +171,7 @@ export class Simulation {
   readonly genesis: Genesis
   readonly rules: ChainRules
   readonly checkers: Checkers
-  readonly inclusion = new InclusionWatch(({ sender }) =>
-    this.nodes.findIndex(({ signer }) => equalBytes(signer.publicKey, sender))
-  )
+  readonly inclusion = new InclusionWatch(({ sender }) => this.indexOfKey(sender))
   readonly network: SimNetwork
   readonly room: RoomWatch
   /** The virtual time, in ms since 1970. */
@@ -391,6 +389,11 @@ export class Simulation {
     const history = this.#finalHeightHistory
     while (history.length > 1 && history[1]!.at <= this.now - this.scenario.slotMs) history.shift()
     return history[0]!.height
+  }
+
+  /** Returns the index of the node with this public key, or -1 if there is none. */
+  indexOfKey(publicKey: Uint8Array): number {
+    return this.nodes.findIndex(({ signer }) => equalBytes(signer.publicKey, publicKey))
   }
 
   result(): SimResult {

@@ -26,7 +26,7 @@ const emptyMessages = (): Rows<MessageColumns> => ({
   sentAt: [],
   arriveAt: []
 })
-const emptyEvents = (): Rows<TraceEventColumns> => ({ mark: [], node: [], height: [], block: [], at: [] })
+const emptyEvents = (): Rows<TraceEventColumns> => ({ mark: [], node: [], height: [], block: [], at: [], offender: [] })
 
 export class LabRecorder {
   #messages = emptyMessages()
@@ -66,13 +66,21 @@ export class LabRecorder {
     rows.arriveAt.push((arriveAt === LOST ? sentAt + this.lostAfterMs : arriveAt) - this.start)
   }
 
-  recordEvent(kind: (typeof TRACE_EVENT_KINDS)[number], node: number, height: number, hash: string, now: number): void {
+  recordEvent(
+    kind: (typeof TRACE_EVENT_KINDS)[number],
+    node: number,
+    height: number,
+    hash: string,
+    now: number,
+    offender = 0
+  ): void {
     const rows = this.#events
     rows.mark.push(TRACE_EVENT_KINDS.indexOf(kind))
     rows.node.push(node)
     rows.height.push(height)
     rows.block.push(this.#numberOf(hash, height, now, UNANNOUNCED))
     rows.at.push(now - this.start)
+    rows.offender.push(offender)
   }
 
   #announcedBlock(message: SharedMessage, maker: number, now: number): number {
@@ -118,7 +126,8 @@ export class LabRecorder {
         node: Uint8Array.from(e.node),
         height: Uint32Array.from(e.height),
         block: Uint32Array.from(e.block),
-        at: Uint32Array.from(e.at)
+        at: Uint32Array.from(e.at),
+        offender: Uint8Array.from(e.offender)
       },
       blocks
     }

@@ -240,8 +240,11 @@ export class LabRun {
     return {
       event: (node, event, now) => {
         if (event.kind === 'notarised') this.#recorder.recordEvent('proved', node, event.height, event.hash, now)
-        if (event.kind === 'final' || event.kind === 'evidence')
-          this.#recorder.recordEvent(event.kind, node, event.height, event.hash, now)
+        if (event.kind === 'final') this.#recorder.recordEvent('final', node, event.height, event.hash, now)
+        if (event.kind === 'evidence') {
+          const offender = this.simulation.indexOfKey(event.proposer)
+          this.#recorder.recordEvent('evidence', node, event.height, event.hash, now, offender)
+        }
       },
       violation: violation => this.#recordViolation(violation)
     }

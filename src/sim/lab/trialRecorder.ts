@@ -52,8 +52,11 @@ export class TrialRecorder {
       },
       event: (node, event, now) => {
         if (event.kind === 'notarised') this.#activeRecorder.recordEvent('proved', node, event.height, event.hash, now)
-        if (event.kind === 'final' || event.kind === 'evidence')
-          this.#activeRecorder.recordEvent(event.kind, node, event.height, event.hash, now)
+        if (event.kind === 'final') this.#activeRecorder.recordEvent('final', node, event.height, event.hash, now)
+        if (event.kind === 'evidence') {
+          const offender = simulation().indexOfKey(event.proposer)
+          this.#activeRecorder.recordEvent('evidence', node, event.height, event.hash, now, offender)
+        }
       },
       violation: ({ invariant, message }) => {
         if (invariant === 'S1') this.#firstFork ??= { at: simulation().now - SIM_EPOCH_MS, isFork: true, text: message }

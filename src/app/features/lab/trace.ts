@@ -59,10 +59,7 @@ export class Trace {
   broken: LabViolation | null = null
   /** The first error raised by the user's custom rules. */
   scriptError: CustomRulesError | null = null
-  /**
-   * For each proposer whose block appears in evidence of misbehaviour, the time of the first such
-   * evidence.
-   */
+  /** For each node that signed two blocks or two votes, the time of the first evidence. */
   readonly convicted = new Map<number, number>()
   readonly scale: TimeScale
   /** The longest latency of any message so far. */
@@ -87,11 +84,12 @@ export class Trace {
       this.blocks.push(block)
     }
     this.#append(messages)
-    for (let i = 0; i < events.at.length; i++)
-      this.#addEvent(TRACE_EVENT_KINDS[events.mark[i]!]!, events.node[i]!, events.height[i]!, {
-        at: events.at[i]!,
-        block: events.block[i]!
-      })
+    for (let i = 0; i < events.at.length; i++) {
+      const [kind, at, offender] = [TRACE_EVENT_KINDS[events.mark[i]!]!, events.at[i]!, events.offender[i]!]
+      if (kind !== 'evidence')
+        this.#addMilestone(kind, events.node[i]!, events.height[i]!, { at, block: events.block[i]! })
+      else if (!this.convicted.has(offender)) this.convicted.set(offender, at)
+    }
     this.until = until
     if (until === this.fingerprintAt) this.fingerprint = digest
     this.broken = broken
@@ -138,12 +136,7 @@ export class Trace {
     this.length += added
   }
 
-  #addEvent(kind: (typeof TRACE_EVENT_KINDS)[number], node: number, height: number, milestone: Milestone): void {
-    if (kind === 'evidence') {
-      const { maker: proposer } = this.blocks[milestone.block]!
-      if (!this.convicted.has(proposer)) this.convicted.set(proposer, milestone.at)
-      return
-    }
+  #addMilestone(kind: 'proved' | 'final', node: number, height: number, milestone: Milestone): void {
     const timeline = this.#timelineFor(height, milestone.at)
     const milestones = kind === 'final' ? timeline.final : timeline.notarised
     if (!milestones.has(node)) milestones.set(node, milestone)

@@ -166,7 +166,8 @@ function columnsOf(
       node: Uint8Array.from(events, () => me),
       height: Uint32Array.from(events, ({ height }) => height),
       block: Uint32Array.from(events, ({ block }) => block),
-      at: Uint32Array.from(events, ({ at }) => at)
+      at: Uint32Array.from(events, ({ at }) => at),
+      offender: new Uint8Array(events.length)
     },
     blocks: shown.map(({ hash, height, proposer, rank, at }): LabBlock => ({
       hash,

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { LabRecorder } from '../../../sim/lab/labRecorder'
+import { Trace } from './trace'
+
+it('convicts the validator that voted twice, not the proposer of the block that it voted for', () => {
+  const [proposer, reporter, voter] = [1, 2, 3]
+  const recorder = new LabRecorder(new Uint8Array(32), 0, 100)
+  recorder.recordEvent('evidence', reporter, 1, 'aa', 500, voter)
+  recorder.recordEvent('evidence', proposer, 1, 'aa', 600, voter)
+  const piece = recorder.drain()
+  piece.blocks[0].maker = proposer
+
+  const trace = new Trace({ intervalMs: 2000 }, 1000)
+  trace.add({ ...piece, until: 1000, digest: '', broken: null })
+  expect([...trace.convicted]).toEqual([[voter, 500]])
+})
