@@ -77,7 +77,7 @@ export const nodeText = {
   failed: (what: string, why: string) => `${what}: ${why}`,
   membership: {
     active: 'This agent is registered and proposes blocks.',
-    resting: 'This agent is registered but does not propose blocks.',
+    notProposing: 'This agent is registered but does not propose blocks.',
     inactive: 'This agent is registered but marked as away, so it does not propose blocks or vote.',
     maintenance: 'This agent is registered but in maintenance, so it does not propose blocks or vote.',
     invited:

@@ -58,7 +58,7 @@
 </script>
 
 {#if board}
-  <form class="card door" onsubmit={join}>
+  <form class="card" onsubmit={join}>
     <label for="class-name"
       ><span class="small muted below">{c.student.in(board.letters, board.pupils.length + 1)}</span>
       <strong>{c.student.name}</strong></label

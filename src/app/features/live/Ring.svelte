@@ -134,7 +134,7 @@
    * The latest speech bubble of each agent. Reading `share` re-evaluates this several times per
    * round, so that old bubbles expire.
    */
-  const said = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : new Map<string, string>())
+  const bubbles = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : new Map<string, string>())
 
   $effect(() => {
     const dialIntervalMs = round?.blockIntervalMs ?? intervalMs
@@ -263,8 +263,9 @@
             style:left="{size / 2 + positions[i]!.x * radius}px"
             style:top="{size / 2 + positions[i]!.y * radius}px"
           >
-            {#if said.get(node.publicKey) ?? celebratingWinner === node.publicKey}<span class="says" aria-hidden="true"
-                >{said.get(node.publicKey) ?? t.now.mineWon}</span
+            {#if bubbles.get(node.publicKey) ?? celebratingWinner === node.publicKey}<span
+                class="bubble"
+                aria-hidden="true">{bubbles.get(node.publicKey) ?? t.now.mineWon}</span
               >{/if}
             <button
               type="button"
@@ -435,7 +436,7 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .says {
+  .bubble {
     position: absolute;
     bottom: calc(100% + 2px);
     z-index: 1;

@@ -33,7 +33,7 @@
     {!me
       ? nodeText.membership.unknown
       : me.status === 'active' && requiresOptIn && !me.producer
-        ? nodeText.membership.resting
+        ? nodeText.membership.notProposing
         : nodeText.membership[me.status]}
   </p>
   {#if me?.status === 'active'}<p class="muted">{votingStatus}</p>{/if}
