@@ -113,10 +113,10 @@ describe('conditionOf', () => {
       sync: syncing
     })
     expect(conditionText.fetching(syncing)).toBe(
-      'Fetching the state after block 129: 12 of 40 parts checked (84.0 kB) from 3 peers, about 2 s left.'
+      'Downloading the state at block #129 from 3 peers: 12 of 40 parts verified (84.0 kB), about 2 s left.'
     )
     expect(conditionText.fetching({ ...syncing, phase: 'checking', height: null, total: 0 })).toBe(
-      'Far behind: checking the certificates of a newer state.'
+      'Your node is far behind, so it is verifying a recent snapshot of the state.'
     )
   })
   it('reports syncing before storage problems', () =>

@@ -42,7 +42,7 @@ describe('parsing an amount', () => {
     ['12.345', ['12345', '12.3450']]
   ])('rejects %j as ambiguous and accepts each suggested alternative', (text, alternatives) => {
     expect(messageOf(text)).toBe(
-      `“${text}” can mean ${alternatives[0]!} or ${alternatives[1]!}. Type the one that you mean.`
+      `“${text}” could mean ${alternatives[0]!} or ${alternatives[1]!}. Enter the one that you mean.`
     )
     for (const alternative of alternatives) expect(valueOf(alternative)).not.toBeNull()
   })
@@ -64,7 +64,7 @@ describe('parsing an amount', () => {
     '5 %',
     '1/2',
     '1234567890123456'
-  ])('rejects %j', text => expect(messageOf(text)).toContain('a number above zero'))
+  ])('rejects %j', text => expect(messageOf(text)).toContain('an amount above zero'))
 })
 
 describe('parsing a fraction', () => {
@@ -77,7 +77,7 @@ describe('parsing a fraction', () => {
   ])('parses %j as %s thousandths', (text, thousandths) => expect(valueOf(text, SHARE)).toBe(thousandths))
 
   it.each(['70', '101%', '0.0001', '0.01%'])('rejects %j', text =>
-    expect(messageOf(text, SHARE)).toBe('This is a number from 0 to 1, with at most 3 decimals.')
+    expect(messageOf(text, SHARE)).toBe('Enter a number from 0 to 1, with at most 3 decimal places.')
   )
 })
 
@@ -92,7 +92,7 @@ describe('parsing a whole number', () => {
   it('rejects input as ambiguous if both interpretations are whole and in range', () =>
     expect(messageOf('1.000', rule)).toContain('1000 or 1.'))
   it.each(['2.5', '0', '100001'])('rejects %j', text =>
-    expect(messageOf(text, rule)).toBe('This is a whole number from 1 to 100000.')
+    expect(messageOf(text, rule)).toBe('Enter a whole number from 1 to 100000.')
   )
 })
 

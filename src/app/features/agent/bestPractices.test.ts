@@ -33,9 +33,9 @@ describe('best practices for agents', () => {
   it('has a tip for each practice', () => {
     for (const practice of PRACTICES)
       for (const text of agentText.practice.tips[practice]) expect(text.length).toBeGreaterThan(3)
-    expect(agentText.practice.network(1, 2, false)).toBe('1 peer, 2 blocks behind, no turn now')
+    expect(agentText.practice.network(1, 2, false)).toBe('1 peer, 2 blocks behind, cannot propose now')
     expect(agentText.practice.selection(2, 3, 168)).toBe(
-      'Last 2 blocks: 3 transactions left out for want of room; 17\u00A0% of the limit used on average.'
+      'In your last 2 blocks, 3 transactions were left out for lack of space. On average you used 17\u00A0% of the limit.'
     )
   })
 

@@ -29,7 +29,7 @@ describe('explaining why a block won (R1)', () => {
     const me = { ...moth, mine: true }
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
     expect(winnerText([], { ...proposedBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe(
-      'A checkpoint made Moth’s block final.'
+      'Moth’s block became final through a recovery checkpoint.'
     )
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })
@@ -37,23 +37,23 @@ describe('explaining why a block won (R1)', () => {
   it('mentions the user’s rank only in modes where rank matters', () => {
     const me = { ...ash, mine: true }
     expect(winnerText([moth, fern, me], proposedBy(moth), MIDNIGHT, true)).toBe(
-      'Moth drew the smallest ticket and won; you were third.'
+      'Moth drew the smallest ticket and won; you were ranked third.'
     )
     expect(winnerText([moth, fern, me], proposedBy(moth), rulesFor('midnight', 'firstToQuorum'), true)).toBe(
-      'Moth’s block was the first to reach enough voters.'
+      'Moth’s block was the first to collect enough votes.'
     )
   })
 
   it('reports the position in the ranking rather than the raw rank, which can have gaps', () => {
     const me = { ...candidate(9, 'Wren', ''), mine: true }
     expect(winnerText([candidate(2, 'Moth', ''), me], proposedBy(moth), rulesFor('spacetime'), true)).toBe(
-      'Moth’s proof came closest to the challenge; you were second.'
+      'Moth’s proof of space was closest to the challenge; you were ranked second.'
     )
   })
 
   it('names the skipped proposers when a lower-ranked proposer wins', () => {
     expect(winnerText([moth, fern, ash], proposedBy(ash), MIDNIGHT, false)).toBe(
-      'Ash won from behind: Moth and Fern, earlier in line, sent no block in time.'
+      'Ash won because Moth and Fern, who ranked higher, sent no block in time.'
     )
   })
 
@@ -63,7 +63,7 @@ describe('explaining why a block won (R1)', () => {
   })
 
   it('mentions no rival when there was only one candidate', () => {
-    expect(winnerText([moth], proposedBy(moth), MIDNIGHT, false)).toBe('Moth was the only one in line.')
+    expect(winnerText([moth], proposedBy(moth), MIDNIGHT, false)).toBe('Moth was the only proposer.')
   })
 
   it('reports unknown if the winner is not in the known ranking', () => {
@@ -88,10 +88,16 @@ describe('explaining why a block won (R1)', () => {
       )
     ])
     expect(stories).toEqual([
-      ['It was Moth’s turn, and the block came in time.', 'Fern stepped in: Moth let the turn pass.'],
-      ['Moth drew the smallest ticket and won.', 'Fern won from behind: Moth, earlier in line, sent no block in time.'],
-      ['Moth’s proof came closest to the challenge.', 'Fern’s block came in time; a closer proof of Moth did not.'],
-      ['Moth was drawn as the winner and spoke in time.', 'Fern stepped in as backup: Moth did not speak in time.']
+      ['It was Moth’s turn, and the block arrived in time.', 'Fern took over because Moth missed the turn.'],
+      ['Moth drew the smallest ticket and won.', 'Fern won because Moth, who ranked higher, sent no block in time.'],
+      [
+        'Moth’s proof of space was closest to the challenge.',
+        'Fern’s block won because a better proof from Moth did not arrive in time.'
+      ],
+      [
+        'Moth was chosen at random as the leader and proposed a block in time.',
+        'Fern took over as a backup because Moth did not propose in time.'
+      ]
     ])
   })
 

@@ -34,38 +34,48 @@ describe('experiment outcomes', () => {
       'neither half of a partition finalises blocks',
       { name: 'split', halves: [half(0), half(0)] },
       2,
-      'Neither half could.'
+      'Neither half finalised a block.'
     ],
     [
       'one half of a partition finalises blocks',
       { name: 'split', halves: [half(9), half(0)] },
       0,
-      'Only the bigger half could.'
+      'Only the bigger half finalised blocks.'
     ],
     [
       'both halves of a partition finalise blocks',
       { name: 'split', halves: [half(9), half(9)] },
       1,
-      'Both halves could.'
+      'Both halves reported final blocks.'
     ],
-    ['one node is offline and nothing changes', {}, 0, 'Blocks became final as ever.'],
+    ['one node is offline and nothing changes', {}, 0, 'Blocks became final as usual.'],
     [
       'one node is offline and some blocks are delayed',
       { longestMs: 9000 },
       1,
       'Blocks became final, but some took longer.'
     ],
-    ['a third of the nodes are offline', { name: 'third', finals: 0, longestMs: 30_000 }, 2, 'Nothing became final.'],
-    ['a slow node causes no delay', { name: 'slow' }, 1, 'Nobody had to wait.'],
+    ['a third of the nodes are offline', { name: 'third', finals: 0, longestMs: 30_000 }, 2, 'No blocks became final.'],
+    ['a slow node causes no delay', { name: 'slow' }, 1, 'No node had to wait.'],
     [
       'a slow node delays the room only on its turn',
       { name: 'slow', longestMs: 6000 },
       2,
-      'We waited when its turn came.'
+      'The room waited only on the slow node’s turn.'
     ],
-    ['a slow node delays every block', { name: 'slow', finals: 5, longestMs: 7000 }, 0, 'All of us had to wait.'],
-    ['a Byzantine node is caught', { name: 'lie', convicted: 1 }, 1, 'One block counted, and the liar was found out.'],
-    ['the Byzantine node never gets a turn', { name: 'lie' }, null, 'Nobody lied.']
+    [
+      'a slow node delays every block',
+      { name: 'slow', finals: 5, longestMs: 7000 },
+      0,
+      'All nodes had to wait, all the time.'
+    ],
+    [
+      'a Byzantine node is caught',
+      { name: 'lie', convicted: 1 },
+      1,
+      'Only one block counted, and the Byzantine node was caught.'
+    ],
+    ['the Byzantine node never gets a turn', { name: 'lie' }, null, 'No node signed two blocks.']
   ])('derives the answer and the heading when %s', (_, change, correctIndex, heading) => {
     const observed = outcome(change)
     expect(correctAnswer(observed)).toBe(correctIndex)

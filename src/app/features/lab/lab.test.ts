@@ -44,6 +44,11 @@ describe('Trace', () => {
       expect([many.sentBy(time), many.scale.position(time)]).toEqual([whole.sentBy(time), whole.scale.position(time)])
   })
 
+  it('convicts only the node that equivocates', async () => {
+    const { trace } = await traceOf([{ do: 'lie', node: 3, at: 1000, how: 'two' }])
+    expect([...trace.convicted.keys()]).toEqual([3])
+  })
+
   it('steps forwards and backwards through the same sequence of events', async () => {
     const { trace } = await traceOf()
     const forwardTimes = [proposalTime(trace, 2)]
@@ -98,17 +103,17 @@ describe('the state of a run at one moment', () => {
     const partitioned = await traceOf([{ do: 'split', left: [0, 1], at: 5000, until: null }])
     const headlineAt = ({ trace, script }: Awaited<ReturnType<typeof traceOf>>, time: number) =>
       narrateMoment(trace, script, momentAt(trace, script, time)).headline
-    expect(headlineAt(partitioned, 6100)).toBe('The room is torn, and neither half can decide.')
+    expect(headlineAt(partitioned, 6100)).toBe('Network partition: neither side has a quorum.')
     const one = await traceOf([{ do: 'split', left: [0], at: 5000, until: null }])
-    expect(headlineAt(one, 6010)).toBe('The room is torn. One half can still decide.')
+    expect(headlineAt(one, 6010)).toBe('Network partition: one side still has a quorum.')
     expect(headlineAt(await traceOf([crash(0, 5000), crash(1, 5000)]), 6100)).toBe(
-      'Nobody can decide without Moth and Fern.'
+      'There is no quorum without Moth and Fern.'
     )
     const faultFree = await traceOf()
-    expect(headlineAt(faultFree, 100)).toBe('Everybody waits for the clock.')
-    expect(headlineAt(faultFree, proposalTime(faultFree.trace, 2) + 1)).toContain('five blocks are on their way')
+    expect(headlineAt(faultFree, 100)).toBe('The nodes are waiting for the next round.')
+    expect(headlineAt(faultFree, proposalTime(faultFree.trace, 2) + 1)).toContain('five blocks are proposed')
     expect(headlineAt(faultFree, proposalTime(faultFree.trace, 3) - 10)).toMatch(
-      /block is final, and everybody knows it\.$/
+      /block is final on every running node\.$/
     )
   })
 })

@@ -24,7 +24,7 @@ describe('the concept chapters', () => {
   it('show the numbers of the current room', () => {
     const view = { status, round, agents }
     expect(chapterStats('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
-    expect(chapterStats('agents', view)).toEqual({ 'Known here': '7 agents' })
+    expect(chapterStats('agents', view)).toEqual({ 'In this room': '7 agents' })
     const slow = {
       ...status,
       room: { ...status.room, blockIntervalMs: 10_000 },
@@ -32,32 +32,33 @@ describe('the concept chapters', () => {
     }
     expect(chapterStats('flow', { ...view, status: slow, round: null })).toEqual({
       'A block every': '10 s',
-      'Patience with one producer': 'told while a round is played',
+      'Timeout for each proposer': 'shown while a round is running',
       'A quorum is': '7 of 10 votes',
-      'Heard from just now': '9 votes'
+      'Currently online': '9 votes'
     })
-    expect(chapterStats('security', { ...view, status: slow })['Liars that do no harm here']).toBe(
+    expect(chapterStats('security', { ...view, status: slow })['Byzantine votes tolerated']).toBe(
       'fewer than a third: 3 of 10 votes'
     )
     expect(chapterStats('economics', view)['The next block pays']).toBe(
-      '1 unit to one agent, and 100\u00A0% of its fees to its maker'
+      '1 unit to one agent, and 100\u00A0% of its fees to its proposer'
     )
     const open = { ...status, room: { ...status.room, terms: { ...status.room.terms, minCommittee: 1 } } }
-    expect([view, { ...view, status: open }].map(each => chapterStats('roles', each)['All vote from'])).toEqual([
-      '4 members on; below that the senior one votes alone',
-      'the first member on'
-    ])
+    expect(
+      [view, { ...view, status: open }].map(each => chapterStats('roles', each)['Shared voting starts with'])
+    ).toEqual(['4 members; with fewer, the longest-standing member votes alone', 'the first member'])
     const terms = { ...status.room.terms, registrationGrant: '2500', epochLength: 8, lookahead: 2 }
     const payout = { amount: '34600', recipients: 7, feesToMakerMilli: 500 }
     const rich = { ...status, room: { ...status.room, terms, payout } }
     expect(chapterStats('economics', { ...view, status: rich })).toMatchObject({
       'A newcomer gets': '2.5 units',
-      'The next block pays': '34.6 units to 7 members, and 50\u00A0% of its fees to its maker'
+      'The next block pays': '34.6 units to 7 members, and 50\u00A0% of its fees to its proposer'
     })
     const light = { ...status, room: { ...status.room, payout: null } }
-    expect(chapterStats('economics', { ...view, status: light })['The next block pays']).toBe('told by a full node')
+    expect(chapterStats('economics', { ...view, status: light })['The next block pays']).toBe(
+      'known only to full nodes'
+    )
     expect(chapterStats('roles', { ...view, status: rich })['A newcomer votes']).toBe(
-      'at most 24 blocks after it was registered'
+      'at most 24 blocks after registering'
     )
   })
 

@@ -23,28 +23,32 @@ describe('Live screen headline', () => {
     expect(headline({ head: { ...head, voted: true } })).toBe('You voted for Moth-42’s block, and it won.'))
   it('does not report a vote that the node did not cast', () => {
     expect(headline()).toBe('Moth-42’s block won.')
-    expect(headline({ hasSent: true })).toBe('You sent a block, and Moth-42’s won.')
+    expect(headline({ hasSent: true })).toBe('You proposed a block, but Moth-42’s block won.')
   })
   it('reports that the node’s own block won, and mentions its meme', () => {
     const mine = { ...head, proposer: own.publicKey, voted: true as const }
     expect(headline({ head: mine })).toBe('Your block won.')
-    expect(headline({ head: mine, hasMeme: true })).toBe('Your block won, with your meme on it.')
+    expect(headline({ head: mine, hasMeme: true })).toBe('Your block won, and it carries your meme.')
   })
   it('does not report a tentative block as a winner', () => {
-    expect(headline({ head: { ...head, status: 'tentative', voted: true } })).toBe('Moth-42’s block waits for votes.')
+    expect(headline({ head: { ...head, status: 'tentative', voted: true } })).toBe(
+      'Moth-42’s block is waiting for votes.'
+    )
     expect(headline({ head: { ...head, status: 'tentative', proposer: own.publicKey } })).toBe(
-      'Your block waits for votes.'
+      'Your block is waiting for votes.'
     )
   })
   it('reports that a light node verified the block', () =>
-    expect(headline({ status: { ...status, role: 'light' } })).toBe('You checked Moth-42’s block: it is final.'))
+    expect(headline({ status: { ...status, role: 'light' } })).toBe('You verified that Moth-42’s block is final.'))
   it('lists who is present when only the server is online, leaving out sleeping nodes', () => {
     const few = agents.map(agent => ({ ...agent, online: agent === agents[0] }))
     expect(headline({ nodes: liveNodes(few, peers, status) })).toBe('You and Moth-42 are here.')
     expect(headline({ nodes: [], peers: [] })).toBe('Only you are here now.')
   })
   it('reports that the user has cut the node off', () =>
-    expect(headline({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe('You are on your own now.'))
+    expect(headline({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe(
+      'You are cut off from the other nodes.'
+    ))
 })
 
 it('counts only online nodes as reachable, and none if there is no connection', () => {

@@ -100,15 +100,17 @@ describe('custom rules', () => {
       return opened.ok ? null : opened.message
     }
     expect(await rejectionOf('\nfunction rank( {')).toMatch(/^Line 2: SyntaxError/)
-    expect(await rejectionOf('const order = 1')).toBe('It has none of the functions rank, taste and lie.')
-    expect(await rejectionOf(`//${'x'.repeat(4000)}`)).toBe('It is longer than 4000 characters.')
+    expect(await rejectionOf('const order = 1')).toBe(
+      'The script must define at least one of the functions rank, taste and lie.'
+    )
+    expect(await rejectionOf(`//${'x'.repeat(4000)}`)).toBe('The script is longer than 4000 characters.')
     expect((await play('function rank(node) {\n  return node.nobody.name\n}')).trouble).toMatchObject({
       line: 2,
       text: expect.stringContaining('TypeError') as string
     })
     expect((await play('const rank = node => node.name')).trouble).toMatchObject({
       line: null,
-      text: expect.stringMatching(/^rank must give a number, and gave "\w+"\.$/) as string
+      text: expect.stringMatching(/^rank must return a number, but returned "\w+"\.$/) as string
     })
     // A function that never returns is ignored, and the chain still makes progress.
     expect(finalBlocksOf(await play('const rank = () => { for (;;) {} }')).length).toBeGreaterThan(3)

@@ -43,11 +43,11 @@ describe('lab lessons', () => {
   })
 
   it.each<[LessonName, string, string]>([
-    ['leader', 'They are equally quick', 'They are equally quick'],
+    ['leader', 'They are equally fast', 'They are equally fast'],
     ['speed', 'First to be seen', 'First to be seen'],
     ['tear', 'One and four', 'Two and five'],
-    ['backup', 'A backup speaks after a short while', 'The chain waits until somebody is back'],
-    ['cheats', 'With one of them', 'With two']
+    ['backup', 'A backup proposes after a short timeout', 'It halts until a node restarts'],
+    ['cheats', 'With one, but not with two', 'With two, but not with three']
   ])(
     'lesson %s yields “%s” for the first question and “%s” for the follow-up',
     async (name, first, again) => {

@@ -78,20 +78,22 @@ describe('room replay', () => {
   })
 
   it('narrates each phase of a recorded round', () => {
-    expect(narrate(recorded, 0).headline).toBe('Nothing has been heard yet.')
-    expect(narrate(recorded, INTERVAL + 1).headline).toBe('Ash’s block #101 is here.')
+    expect(narrate(recorded, 0).headline).toBe('No messages recorded yet.')
+    expect(narrate(recorded, INTERVAL + 1).headline).toBe('Ash’s block #101 has arrived.')
     expect(narrate(recorded, INTERVAL + 35)).toMatchObject({
       headline: 'Ash’s block #101 has 2 votes.',
-      note: 'Not heard yet: Fern and Wren.'
+      note: 'No vote yet from Fern and Wren.'
     })
     expect(narrate(recorded, 2 * INTERVAL - 1)).toMatchObject({
       headline: 'Ash’s block #101 is final.',
-      note: '0.08 s after it came. Everybody has voted.'
+      note: 'It was finalised 0.08 s after it arrived. All validators have voted.'
     })
-    expect(narrate(recorded, 5 * INTERVAL - 1).note).toBe('0.08 s after it came. Without a vote of Wren.')
+    expect(narrate(recorded, 5 * INTERVAL - 1).note).toBe(
+      'It was finalised 0.08 s after it arrived. No vote had arrived from Wren.'
+    )
     expect(narrate(recorded, 8 * INTERVAL)).toMatchObject({
-      headline: 'Nobody can decide #106.',
-      note: 'For 10.0 s by now. Not heard: Fern and Wren.'
+      headline: 'Block #106 has no quorum.',
+      note: 'The round has lasted 10.0 s so far. No messages from Fern and Wren.'
     })
   })
 
