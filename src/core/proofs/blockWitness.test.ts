@@ -123,7 +123,7 @@ describe('block witnesses', () => {
       transactions: forged,
       header: { ...block.header, txRoot: transactionRoot(forged) }
     })
-    expect(signed).toMatchObject({ code: 'bad-signature', detail: 'of an agent' })
+    expect(signed).toMatchObject({ code: 'bad-signature', detail: 'a transaction has an invalid signature' })
     for (const found of [madeUp, signed]) expect(WITNESS_ERRORS).toContain(found!.code)
   })
 })

@@ -13,7 +13,7 @@ import type { Failure, Result } from '../result'
 import type { Block } from '../schema'
 import { blockHash, transactionRoot } from '../crypto/signing'
 import { inspectTransaction } from '../transactions/dispatcher'
-import { checkWitness } from '../state/witness'
+import { BAD_PROPOSER_SIGNATURE, checkWitness } from '../state/witness'
 import type { WitnessError } from '../state/witness'
 import { recentHashPath } from './prove'
 import type { Subject } from './subject'
@@ -113,7 +113,7 @@ function isSendersFault({ code, detail }: Failure): boolean {
     'wrong-old-root',
     'incomplete-witness'
   ] satisfies WitnessError[]
-  return witnessErrors.includes(code) || (code === 'bad-signature' && detail === 'of the proposer')
+  return witnessErrors.includes(code) || (code === 'bad-signature' && detail === BAD_PROPOSER_SIGNATURE)
 }
 
 function countSignatures(rules: ChainRules, transaction: Block['transactions'][number]): number {

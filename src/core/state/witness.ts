@@ -25,6 +25,9 @@ import type { KeyIndex } from './orderedList'
 import { StateIndex, WorldState } from './worldState'
 import type { StateView } from './worldState'
 
+/** The detail of a `bad-signature` failure that concerns the block rather than a transaction. */
+export const BAD_PROPOSER_SIGNATURE = 'the signature of the proposer is invalid'
+
 /** The reasons for which witness verification can fail. */
 export const WITNESS_ERRORS = [
   'malformed-witness',
@@ -256,7 +259,7 @@ export function checkWitness(
     const message = proposalBytes(rules.networkId, blockHash(rules.networkId, header))
     return verify({ publicKey: header.proposer, message, signature })
       ? ok(done.value.root)
-      : rejected('bad-signature', 'the signature of the proposer is invalid')
+      : rejected('bad-signature', BAD_PROPOSER_SIGNATURE)
   } catch {
     // A rule tried to read a node that the witness omits.
     return rejected('incomplete-witness')

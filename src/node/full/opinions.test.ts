@@ -276,7 +276,7 @@ describe('opinions in views', () => {
     }
     expect(linesOf(0).length).toBeGreaterThan(0)
     for (const line of linesOf(0))
-      expect(line).toMatch(/^Agent 1 is not pleased with your block #\d+, because it pays too little\.$/)
+      expect(line).toMatch(/^Agent 1 disapproves of your block #\d+ because its fees are too low\.$/)
     expect(linesOf(1)).toEqual([])
   })
 })

@@ -9,7 +9,7 @@ import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { LightEvent } from './messages'
 import { TestLightNode } from '../testing/testLightNode'
 import type { Tamper } from '../testing/testLightNode'
-import { NodeTable } from '../testing/cluster'
+import { TestCluster } from '../testing/testCluster'
 import { transferOf } from '../transactions/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
@@ -19,8 +19,8 @@ const to = signerAt(2).publicKey
 /**
  * Returns a light node that has finished registering and leaving, with no outcomes left to report.
  */
-function registeredLightNode(tamper?: Tamper): { cluster: NodeTable; light: TestLightNode } {
-  const cluster = new NodeTable({
+function registeredLightNode(tamper?: Tamper): { cluster: TestCluster; light: TestLightNode } {
+  const cluster = new TestCluster({
     verify: check => verifier.verify(check),
     founders: 4,
     parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
@@ -105,7 +105,7 @@ describe("a light node's transfer that exceeds the balance", () => {
 
 describe('a lookup without any peers', () => {
   it('fails with no-peer after a timeout', () => {
-    const cluster = new NodeTable({
+    const cluster = new TestCluster({
       verify: check => verifier.verify(check),
       founders: 1,
       parameters: { minCommittee: 1 }

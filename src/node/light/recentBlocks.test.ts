@@ -15,8 +15,8 @@ import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { SocialViewCache } from '../social/socialView'
 import { TestLightNode } from '../testing/testLightNode'
 import type { Tamper } from '../testing/testLightNode'
-import { NodeTable } from '../testing/cluster'
-import { askerOf, readWish } from '../wishes/cluster'
+import { TestCluster } from '../testing/testCluster'
+import { requesterOf, parseIntent } from '../transactions/intents'
 import { LightSocial } from './lightSocial'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
@@ -37,7 +37,7 @@ const meme = (text: string): TransactionIntent => ({
 })
 
 function createRoom(tamper?: Tamper) {
-  const cluster = new NodeTable({
+  const cluster = new TestCluster({
     verify: check => verifier.verify(check),
     founders: 4,
     parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
@@ -51,8 +51,8 @@ function createRoom(tamper?: Tamper) {
     const asker =
       from === 'phone'
         ? { publicKey: light.core.publicKey, record: light.core.own?.record ?? null, stateAt: null }
-        : askerOf(cluster.cores[from]!)
-    const read = readWish(intent, asker)
+        : requesterOf(cluster.cores[from]!)
+    const read = parseIntent(intent, asker)
     if (!read.ok) throw new Error(read.message)
     if (from === 'phone') light.give({ type: 'submit', id: 1, intent: read.value })
     else cluster.give(from, { type: 'submit', id: 1, intent: read.value })

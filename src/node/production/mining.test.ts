@@ -197,7 +197,7 @@ describe('a node in a family that requires proof of sync', () => {
       'backup 2 for height 9, waiting 2523 ms'
     )
     expect(miningLogLine({ kind: 'claim', transactions: null, receipt: { ...receipt, status: 'lost' } })).toBe(
-      'height 9 was produced by another'
+      'block 9 was produced by another node'
     )
     expect(
       miningLogLine({

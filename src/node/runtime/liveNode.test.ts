@@ -115,7 +115,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
   }
 
   describe('when stopped', () => {
-    const stopped = { ok: false, code: 'stopped', message: expect.stringContaining('has ended') }
+    const stopped = { ok: false, code: 'stopped', message: expect.stringContaining('has stopped') }
 
     it('fails pending and later user calls immediately with the code "stopped"', async () => {
       const unanswered = vi.fn(() => new Promise<never>(() => undefined))

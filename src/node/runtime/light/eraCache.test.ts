@@ -248,7 +248,7 @@ describe('proofs of old blocks', () => {
         expect(await newcomer(peer).queries.block(old.height)).toMatchObject({
           ok: false,
           code: 'unknown-block',
-          message: expect.stringContaining('The archive')
+          message: expect.stringContaining('archives all blocks')
         })
       expect(await newcomer('archive').queries.block(core().tree.final.height + 99)).toMatchObject({
         ok: false,
