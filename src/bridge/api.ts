@@ -105,7 +105,7 @@ export interface StartOptions {
   }
 }
 
-export type { PersonalityName, TransactionIntent } from './intents'
+export type { TransactionIntent } from './intents'
 
 /**
  * Returned by `start` when the key is encrypted and the passphrase is missing (`needs-passphrase`)

@@ -293,7 +293,11 @@ const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
     ['src/platform/libp2p/libp2pNetwork.ts'],
     /^src\/(core\/(chain|consensus|state|transactions|plots|families)|node\/(runtime\/)?plots)\//
   ],
-  ['plots and proofs', ['src/node/runtime/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state|transactions))\//],
+  [
+    'plots and proofs',
+    ['src/node/runtime/plots/plotService.ts'],
+    /^src\/(platform|core\/(chain|consensus|state|transactions))\//
+  ],
   ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]
 

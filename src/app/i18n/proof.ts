@@ -1,6 +1,7 @@
 /** Text for the Proof screen. */
 import type { StepKind } from '../../core/proofs/checkProofFile'
-import type { GroupKind } from '../features/proofs/proofSteps'
+
+export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'sets' | 'signatures' | 'link' | 'trust'
 
 export const proofText = {
   heading: 'Proof',

@@ -64,13 +64,11 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
     height: header.height,
     rankSeed: toHex(state.chain.previousSeed),
     began,
-    registered: state
-      .agents()
-      .map(({ publicKey, registeredAt, status }) => ({
-        publicKey: toHex(publicKey),
-        registeredAt,
-        active: status === AGENT_ACTIVE
-      })),
+    registered: state.agents().map(({ publicKey, registeredAt, status }) => ({
+      publicKey: toHex(publicKey),
+      registeredAt,
+      active: status === AGENT_ACTIVE
+    })),
     pool: family.pool!(state).map(toHex),
     list: family.ranking(state).map(({ publicKey, ticket }) => ({
       publicKey: toHex(publicKey),

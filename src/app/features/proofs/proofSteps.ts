@@ -4,8 +4,7 @@
  */
 import type { ProofReport, ProofStep } from '../../../core/proofs/checkProofFile'
 import { proofText } from '../../i18n/proof'
-
-export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'sets' | 'signatures' | 'link' | 'trust'
+import type { GroupKind } from '../../i18n/proof'
 
 export interface StepGroup {
   kind: GroupKind

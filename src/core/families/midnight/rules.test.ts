@@ -377,12 +377,10 @@ describe('simultaneous proposals', () => {
 
   it('lead to states that differ in the proposer’s fee share and block counter', () => {
     const balances = blocks.map(({ state, header }) =>
-      state!
-        .agents()
-        .map(({ publicKey, balance, blocksMade }) => ({
-          balance: balance - (compareBytes(publicKey, header.proposer) === 0 ? 2n : 0n),
-          blocksMade
-        }))
+      state!.agents().map(({ publicKey, balance, blocksMade }) => ({
+        balance: balance - (compareBytes(publicKey, header.proposer) === 0 ? 2n : 0n),
+        blocksMade
+      }))
     )
     for (const [i, list] of balances.entries()) {
       expect(list.map(({ balance }) => balance)).toEqual(balances[0]!.map(({ balance }) => balance))
