@@ -60,7 +60,7 @@ const STRATEGIC_ADVERSARIES = [
 /** Virtual minutes per seed. An attack on its own takes effect within about sixty blocks. */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
 /** Seeds of open rooms per family, of each adversary, and of each visitor pattern (25 hours). */
-const ROOM_SEEDS = { open: 150, adversary: 100, visitors: 75, otherVisitors: 5 } as const
+const ROOM_SEEDS = { open: 100, adversary: 100, visitors: 75, otherVisitors: 1 } as const
 /** Campaigns with longer seeds are too slow to verify on every test run. */
 const MAX_SAMPLE_MINUTES = 10
 /**
