@@ -113,7 +113,7 @@ describe('a room and its authority', () => {
       await pace.fill('86400')
       await dialog
         .getByText(
-          /the next block is due within about 24 h\. Changing back will take one block, which can be up to 24 h/
+          /the next block is due within about 24 h\.\s+Changing back will take one block, which can be up to 24 h/
         )
         .waitFor()
       await dialog.getByText('Parameters of this family').click()
