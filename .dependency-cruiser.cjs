@@ -30,7 +30,10 @@ const CORE_FOR_ADAPTERS = ['^src/core/encoding/bytes[.]ts$', '^src/core/generati
  * database transactions.
  */
 const STORE = '^src/node/storage/store/'
-/** Each schema is both a value and a type, so it counts as "core types" in the import rules. */
+/**
+ * The file that defines the message schemas. Each schema is both a value and a type, so the import
+ * rules count this file among the core's types.
+ */
 const SCHEMA = '^src/core/schema[.]ts$'
 /**
  * The core definitions (limits, names and personalities) that validate an agent's configuration.
@@ -51,7 +54,10 @@ const LAB = '^src/bridge/lab(Link)?[.]ts$'
  * has its own file because pure drivers need nothing else.
  */
 const PORTS = '^src/node/(ports|clock|peerIds|plots/plotStorage)[.]ts$'
-/** Signs with our own variable-time curve, for simulations and tests. */
+/**
+ * A signer for simulations and tests only. It uses our own curve arithmetic, which does not run in
+ * constant time.
+ */
 const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
 /**
  * The entry points that start the simulator: its worker and the dispatcher behind `quorumble sim`.

@@ -17,8 +17,9 @@ const EDITOR = /CodeMirror\.svelte$/
 const inDist = files => files.map(file => join('dist', file))
 
 /**
- * Covers the whole node worker (full and light node, agent, classroom and libp2p), which is one
- * file so that a running node never needs the server again.
+ * The size budget for everything that a visitor downloads before reaching the first peer. It
+ * includes the whole node worker (full and light node, agent, classroom and libp2p). The worker is
+ * one file, so that a running node never needs the server again.
  */
 const FIRST_PEER_BUDGET = '540 kB'
 

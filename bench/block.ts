@@ -32,10 +32,11 @@ import { formatDuration, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const TRANSFERS = 500
-/** Number of validators. Each sends a share of the transfers. */
+/** The number of validators. The transfers in a block are divided among them as senders. */
 const MEMBERS = 20
 /**
- * Blocks per measured round. They share a parent, so one can be verified while another executes.
+ * The number of blocks per measured round. They all have the same parent, so one can be verified
+ * while another executes.
  */
 const BLOCKS = 4
 const BUDGET_MS = 20_000
@@ -121,7 +122,8 @@ export async function block(): Promise<Report> {
   const asyncFast: AsyncFastVerifier = { verify: async check => fast.verify(check) }
   const localVerifier = (cache: VerificationCache): AsyncVerifier => createAsyncVerifier({ cache, fast: asyncFast })
   let warmCache = new VerificationCache()
-  // Each round needs new transactions, because the second thread also caches its results.
+  // Each round needs new transactions, because the thread that verifies signatures also caches its
+  // results.
   const resetSample = async (round: number): Promise<void> => {
     current = createSample(BigInt(10 + round))
     warmCache = new VerificationCache()

@@ -27,7 +27,10 @@ import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 
 const SIZES = (process.env['QUORUMBLE_CLASS'] ?? '6,8,16').split(',').map(Number)
-/** The product's targets, counted from opening the address. */
+/**
+ * The target times, from opening the class address, until a student appears on the projector
+ * (`wall`), may propose a block (`turn`) and votes (`vote`).
+ */
 const TARGETS_MS = { wall: 3_000, turn: 10_000, vote: 20_000 } as const
 const MILESTONE_LABELS = { wall: 'shown on the projector', turn: 'may propose a block', vote: 'votes' } as const
 const PROJECTOR_TARGET_CORES = 0.25

@@ -1,7 +1,8 @@
 /**
- * `npm run compare [-- --write]` compares the families on one seed, workload and fault plan.
- * `--write` saves the result to docs/COMPARISON.md. All rows of a table use the same nodes, keys,
- * network and transfers; only the family and mode differ.
+ * `npm run compare [-- --write]` compares the consensus families (the rules that rank proposers) on
+ * one seed, workload and fault plan. `--write` saves the result to docs/COMPARISON.md. All rows of
+ * a table use the same nodes, keys, network and transfers; only the family and its variant (mode)
+ * differ.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -19,14 +20,17 @@ const NODES = 7
 const SEED = 7
 const MINUTES = 10
 const SLOW_MS = 750
-/** From this time on, the Byzantine nodes equivocate at each of their turns. */
+/**
+ * From this time on, the Byzantine nodes sign conflicting blocks whenever it is their turn to
+ * propose.
+ */
 const EQUIVOCATION_START_MS = 120_000
 /** A block counts as final for the room once this many nodes have finalised it. */
 const QUORUM = Math.floor((2 * NODES) / 3) + 1
 
 /**
- * Latencies vary slightly, as on real links. With equal latencies, voting by arrival would always
- * tie and the scheduling order would decide.
+ * Link latencies vary slightly, as on a real network. With equal latencies, competing blocks would
+ * arrive at the same instant, and the simulator's event order would decide which gets the votes.
  */
 const LINKS: Partial<Scenario> = { ...FAULT_FREE, latencyMs: [40, 60], diskMs: [0, 0] }
 
@@ -73,7 +77,8 @@ function measure(family: string, mode: number, experiment: Experiment): Row {
     family,
     mode,
     blockIntervalMs: 2000,
-    // Social transactions depend on each run's state, so they would differ between rows.
+    // Disable social transactions, such as memes and alliances. They depend on each run's state, so
+    // the compared runs would get different workloads.
     socialPerMinute: 0,
     virtualMs: MINUTES * 60_000,
     healAtMs: experiment.scenario.byzantine ? MINUTES * 42_000 : 0

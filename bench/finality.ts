@@ -1,7 +1,8 @@
 /**
  * Measures the virtual time from the start of a block's period to its finality, on a network with
- * 50 ms latency. A rank 0 block needs at least three consecutive messages (proposal, notarisation,
- * finalisation), and the ratio compares the result with that minimum.
+ * 50 ms latency. A block from the first-ranked proposer needs at least three consecutive messages:
+ * proposal, notarisation vote and finalisation vote. The reported ratio compares the measured time
+ * with that minimum.
  */
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { STANDARD } from '../src/sim/engine/scenario'
@@ -33,7 +34,10 @@ const FAULT_FREE_SCENARIO: Omit<Scenario, 'nodes' | 'diskMs'> = {
   taste: false
 }
 
-/** @returns one sample, in virtual ms, for each rank 0 block and each node that finalised it */
+/**
+ * @returns the times to finality in virtual ms, one for each block of a first-ranked proposer and
+ *   each node that finalised it
+ */
 function measureFinalityTimes(nodes: number, diskMs: readonly [number, number]): number[] {
   const finals: { height: number; at: number }[] = []
   const simulation = new Simulation(

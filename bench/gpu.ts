@@ -1,6 +1,6 @@
 /**
- * Estimates how much a GPU can speed up plot scanning in a tab. Chromium's software device replaces
- * the GPU, so the read and transfer times are realistic but the compute time is not.
+ * Estimates how much a GPU can speed up a tab's scan of a proof-of-space plot. Chromium emulates
+ * the GPU in software, so the read and transfer times are realistic but the compute time is not.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -1,6 +1,6 @@
 /**
- * The worker of the GPU benchmark. It times each step of a plot scan separately, on one read batch
- * of leaves.
+ * The worker of the GPU benchmark. It reads one batch of a proof-of-space plot and times each step
+ * of scanning it.
  */
 import { scanLeavesFast } from '../src/core/plots/fastScan'
 import { READ_LEAVES } from '../src/node/runtime/plots/plotFile'
@@ -19,8 +19,9 @@ interface AccessHandle {
 
 export interface GpuTimings {
   /**
-   * Each time is the fastest of all rounds, in ms. `handing` is the copy to the GPU and back
-   * without any compute. `card` includes the compute.
+   * The time to read the batch from disk. Like the three times below, it is the fastest of all
+   * rounds, in ms. `processor` is the scan on the CPU, `handing` only the copy to the GPU and back,
+   * and `card` the whole scan on the GPU.
    */
   reading: number
   processor: number

@@ -21,13 +21,16 @@ import { programFile } from '../scripts/build/testPrograms.mjs'
 import { formatNumber, formatRatio } from './report'
 import type { Report } from './report'
 
-/** Enough to pass the first snapshot, which bounds what the server reads at start-up. */
+/**
+ * The number of real blocks in the chain. It is enough for a first state snapshot, so the server
+ * does not read the whole chain at start-up.
+ */
 const REAL_BLOCKS = 150
 const FILLER_BLOCKS = 400_000
 const BLOCKS_PER_BATCH = 1000
 /**
- * The measurement begins once start-up garbage has been collected. It lasts six times the longest
- * interval between two of the server's store checks.
+ * The delay before the measurement, in which garbage from start-up is collected. The measurement
+ * itself lasts six times the longest interval between two of the server's store checks.
  */
 const SETTLING_MS = 20_000
 const MEASURED_MS = 60_000

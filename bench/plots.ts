@@ -1,6 +1,6 @@
 /**
- * Benchmarks generating a plot, scanning it to answer a challenge, and recomputing its leaves
- * instead of storing them.
+ * Benchmarks proof of disk space: generating a plot (the precomputed data), scanning it for the
+ * best proof, and recomputing its entries instead of storing them.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'
@@ -20,9 +20,12 @@ import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
 
 const BUDGET_MS = 8_000
-/** Pages per round, about 10 ms of work for each implementation. */
+/**
+ * The number of plot pages computed per round, which is about 10 ms of work for each
+ * implementation.
+ */
 const PAGES = 64
-/** The largest plot size, 64 MiB. */
+/** The number of leaves (entries) in the largest plot, which is 64 MiB. */
 const LEAVES = 1 << 21
 /** Pages in the part of a plot that one thread generates. */
 const PART_PAGES = 1024

@@ -27,7 +27,10 @@ export interface TabStats {
   readonly made: number
   readonly accepted: number
   readonly lost: number
-  /** In parts per thousand. Null until there is a first sample. */
+  /**
+   * The fraction of the agent's decided proposals that were accepted, in parts per thousand. Null
+   * until the first is decided.
+   */
   readonly acceptanceMilli: number | null
   readonly fillPermille: number | null
   readonly memes: number
@@ -44,7 +47,7 @@ export interface PresetTabs {
   readonly direct: readonly number[]
 }
 
-/** The fields of the agent slice that this benchmark reads. */
+/** The fields that this benchmark reads from the node's status data about its agent. */
 interface AgentSlice {
   program: string
   metrics: {

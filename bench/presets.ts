@@ -2,9 +2,8 @@
  * `npm run presets [-- --write]` compares the four agent presets in one simulated room. The results
  * are deterministic. `--write` saves them to docs/PRESETS.md and to the JSON file that the agent
  * screen displays.
- *
- * `--tabs` uses four real browser tabs instead, which takes a few minutes. Each variant writes only
- * its own half of the document.
+ * `--tabs` uses four real browser tabs instead, which takes a few minutes. The document has one
+ * section for the simulation and one for the tabs, and a run rewrites only its own.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -76,7 +75,10 @@ ${rows.map(([label, of]) => `| ${label} | ${stats.map(of).join(' | ')} |`).join(
 
 interface Output {
   text: string
-  /** The JSON for the agent screen, or null if this variant is not displayed there. */
+  /**
+   * The results as JSON for the agent screen, or null if that screen does not show this kind of
+   * run.
+   */
   json: string | null
 }
 

@@ -18,7 +18,10 @@ import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
 
 const TRANSFERS = 500
-/** Number of validators in the test network. Each sends a share of the transfers. */
+/**
+ * The number of validators in the test network. The transfers in the block are divided among them
+ * as senders.
+ */
 const MEMBERS = 20
 const AGENTS = 100_000
 const UPDATED = 100

@@ -1,7 +1,7 @@
 /**
- * Benchmarks the lab in Chromium: the frame rate of a large room, seeking in a long run, and the
- * fault search for each flawed rule. It also checks that a link gives the same run in the page and
- * in Node.
+ * Benchmarks the lab (the page's interactive simulator) in Chromium: the frame rate with many
+ * nodes, seeking in a long run, and the search for a run that breaks each deliberately flawed rule.
+ * It also checks that a lab link gives the same run in the page and in Node.
  */
 import type { Browser, Page } from 'playwright-core'
 import { launchBrowser } from '../e2e/support/chromium'
@@ -18,7 +18,10 @@ import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const FRAME_MS = 1000 / 60
-/** About nine blocks, so that the slider's window scrolls and the run has to be extended. */
+/**
+ * How long the run is played, about nine blocks. That is long enough for the time slider to scroll
+ * and for the lab to simulate further ahead.
+ */
 const PLAYBACK_MS = 40_000
 /** Two runs of more than 100,000 messages: one long, and one with many nodes. */
 const LONG_RUNS = [

@@ -1,8 +1,8 @@
 /**
  * Benchmarks the simulator in a worker of a Chromium tab, with the real VRF and with every distinct
- * signature verified by the platform. Each size and family runs once per block interval, with
- * honest nodes and no faults. Every run starts a new worker, and the time includes its start-up and
- * the generation of keys and plots.
+ * signature verified by the platform. There is one run for each combination of room size, consensus
+ * family and block interval, with honest nodes and no faults. Every run starts a new worker, and
+ * the time includes its start-up and the generation of keys and plots.
  */
 import type { Browser } from 'playwright-core'
 import { launchBrowser } from '../e2e/support/chromium'
@@ -15,15 +15,18 @@ import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 
 /**
- * Start-up dominates a one-minute run. With the short block interval, five minutes include the
- * first snapshots.
+ * The room sizes and virtual durations to measure. The one-minute runs mostly measure start-up. The
+ * five-minute run also reaches the first state snapshots if the block interval is short.
  */
 const RUNS = [
   { nodes: 50, virtualSeconds: 60 },
   { nodes: 100, virtualSeconds: 60 },
   { nodes: 100, virtualSeconds: 300 }
 ]
-/** Vision defaults to the short interval, and the other families to the long one. */
+/**
+ * The block intervals to measure. The vision family defaults to 2 s, and the other families to 10
+ * s.
+ */
 const INTERVALS_MS = [10_000, 2000]
 /** An unmeasured run that makes the page load the worker's files. */
 const WARM_UP: SimRun = { family: 'vision', seed: 1, nodes: 10, virtualSeconds: 60 }

@@ -1,7 +1,8 @@
 /**
- * Measures how closely voting weight tracks disk space (src/core/state/provedSpace.ts). It feeds
- * the chain's own ledger with a random number of shares per owner, over many rooms of 400 blocks.
- * The results are deterministic.
+ * Measures how closely an owner's voting weight tracks its disk space
+ * (src/core/state/provedSpace.ts). It feeds the chain's own accounting with a random number of
+ * proofs of disk space (shares) per owner, over many rooms of 400 blocks. The results are
+ * deterministic.
  */
 import { MAX_BLOCK_SHARES, MAX_SHARES } from '../src/core/limits'
 import { PAGE_PARTS } from '../src/core/plots/leafFunctions'
@@ -11,11 +12,12 @@ import type { Report } from './report'
 
 const ROOMS = 500
 const BLOCKS = 400
-/** The total space of all owners, 64 MiB. */
+/** The total disk space of all owners, 64 MiB, counted in plot pages. */
 const PAGES = 1 << 18
 /**
- * Each case gives the measured owner's fraction of the space, the number of other owners, and
- * whether it censors their shares when both blocks of a height are its own.
+ * The cases to simulate. Each gives the measured owner's fraction of the disk space, the number of
+ * other owners, and whether it censors their proofs. It can censor a proof only if it proposes both
+ * blocks that could include it.
  */
 const OWNERS: readonly [part: number, others: number, censors: boolean][] = [
   [0.02, 9, false],

@@ -1,6 +1,7 @@
 /**
- * Measures the size of the reply that a light node needs to re-execute one block, with a full and a
- * packed witness, for different numbers of registered agents and validators.
+ * Measures how much a light node downloads to re-execute one block, for different numbers of
+ * registered agents and validators. It compares the full and the packed encoding of the witness,
+ * which is the part of the state that the block reads.
  */
 import { toHex, u32le } from '../src/core/encoding/bytes'
 import { rootEntry } from '../src/core/chain/blockTree'

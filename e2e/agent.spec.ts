@@ -17,7 +17,7 @@ import { loadFactor, waitFor } from './support/wait'
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 30_000
 /**
- * Allows for a few blocks, or for loading the interpreter and running a script once, on a busy
+ * The timeout for a few blocks, or for loading the interpreter and running a script once, on a busy
  * machine.
  */
 const SOON_MS = 40_000
@@ -56,8 +56,8 @@ interface AgentSlice {
 }
 
 /**
- * A script that only terminating its worker can stop. It takes a few very slow steps, and the
- * interpreter checks fuel only every 10,000 steps.
+ * A script that can be stopped only by terminating its worker. It takes a few very slow steps, and
+ * the interpreter checks its step budget only every 10,000 steps.
  */
 const UNSTOPPABLE =
   'function decide() { let n = 3n; for (let i = 0; i < 17; i++) n *= n; for (let i = 0; i < 5000; i++) n * n; return { produce: true } }'
@@ -89,8 +89,8 @@ const contexts: BrowserContext[] = []
 const pages: Page[] = []
 
 beforeAll(async () => {
-  // In Chaos, proposers take turns, so every node gets a block accepted and no test depends on
-  // winning a lottery.
+  // In the chaos family, proposers rotate. Every node therefore gets a block accepted, and no test
+  // depends on winning a lottery.
   server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, env: { QUORUMBLE_FAMILY: 'chaos' } })
 })
 afterAll(async () => {
@@ -120,7 +120,10 @@ async function visit(path: string, context?: BrowserContext): Promise<Page> {
   return page
 }
 
-/** Returns the named slice of the node's view, from the next update that contains it. */
+/**
+ * Returns the named part (slice) of the data that the node publishes for display, from the next
+ * update that contains it.
+ */
 async function sliceOf<T>(page: Page, name: string): Promise<T> {
   return page.evaluate(
     wanted =>
@@ -190,7 +193,7 @@ describe('an agent', () => {
       if (own !== undefined) expect(own).toMatchObject({ maxTransactions: 100, maxBytes: 128 * 1024 })
     }))
 
-  it('applies a different preset from its next block, without restarting the node', () =>
+  it('switches to another preset from its next block on, without restarting the node', () =>
     report('preset while running', async () => {
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       const before = await settledAgent(page)
@@ -211,12 +214,13 @@ describe('an agent', () => {
           .filter(({ height, outcome }) => height > fromHeight && outcome === 'accepted')
           .every(each => each.maxTransactions === 500)
       ).toBe(true)
-      // The attempts made under the old limits are still listed, so the node did not restart.
+      // Block proposals made under the old preset are still listed, which shows that the node did
+      // not restart.
       expect(attempts.some(({ maxTransactions }) => maxTransactions === 100)).toBe(true)
       await page.getByRole('region', { name: 'Attempts to propose a block' }).getByText('/ 500').first().waitFor()
     }))
 
-  it('writes form values to the TOML and respects a limit of one transaction per block', () =>
+  it('has form edits written to its TOML file, and obeys a limit of one transaction per block set there', () =>
     report('limit in the block', async () => {
       await openEditorTab(page, 'Form')
       await page.getByLabel('Block interval').fill('')
@@ -268,7 +272,7 @@ describe('an agent', () => {
       await page.getByText('No problems').waitFor()
     }))
 
-  it('dry-runs an example script on past blocks and then runs it live', () =>
+  it('tries an example script on past blocks in a dry run, and then runs it live', () =>
     report('script', async () => {
       await openEditorTab(page, 'Script')
       await page.getByRole('button', { name: 'The grinder' }).click()
@@ -305,24 +309,26 @@ describe('an agent', () => {
     }))
 
   const hostile = Object.entries(HOSTILE).map(([name, source]) => ({ name, source }))
-  it.each(hostile)('fails the hostile script $name while the node keeps finalising blocks', ({ name, source }) =>
-    report(`hostile ${name}`, async () => {
-      const before = await settledAgent(page)
-      await runScript(page, source)
-      const agent = await waitForAgent(
-        page,
-        'the script’s first decision or failure',
-        each =>
-          each.fromHeight > before.fromHeight &&
-          each.script !== null &&
-          each.script.decisions + each.script.failures > 0
-      )
-      // A script that returned a decision would not have tested the sandbox's limits.
-      expect(agent.script!.failures).toBeGreaterThan(0)
-      expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * loadFactor())
-      const { finalHeight } = await status(page)
-      await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
-    })
+  it.each(hostile)(
+    'records a failure for the hostile script $name, while its node keeps finalising blocks',
+    ({ name, source }) =>
+      report(`hostile ${name}`, async () => {
+        const before = await settledAgent(page)
+        await runScript(page, source)
+        const agent = await waitForAgent(
+          page,
+          'the script’s first decision or failure',
+          each =>
+            each.fromHeight > before.fromHeight &&
+            each.script !== null &&
+            each.script.decisions + each.script.failures > 0
+        )
+        // A script that returned a decision would not have tested the sandbox's limits.
+        expect(agent.script!.failures).toBeGreaterThan(0)
+        expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * loadFactor())
+        const { finalHeight } = await status(page)
+        await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
+      })
   )
 
   it('terminates an uninterruptible script three times and then disables it, without stalling the node', () =>
@@ -340,7 +346,7 @@ describe('an agent', () => {
       await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
     }))
 
-  it('previews a shared agent and runs it only after the user opens and starts it', () =>
+  it('from a share link is shown as a preview, and runs only after the user opens and starts it', () =>
     report('shared', async () => {
       await runScript(page, 'function decide() { return { produce: true, note: "shared" } }')
       await page.getByRole('button', { name: 'Share', exact: true }).click()
@@ -365,14 +371,14 @@ describe('an agent', () => {
       await guest.close()
     }))
 
-  it('reports a damaged share link', () =>
+  it('from a damaged share link is not loaded, and the page says that the link is damaged', () =>
     report('damaged link', async () => {
       const guest = await visit('#/agent/shared/AAAA')
       await guest.getByText('This link is damaged').waitFor()
       await guest.close()
     }))
 
-  it('has a screen that passes axe in both themes at all widths, with no overflow or console errors', () =>
+  it('has a screen without accessibility violations, overflow or console errors, in both themes and at all widths', () =>
     report('agent screen', async () => {
       await page.evaluate(() => void (location.hash = '#/agent'))
       await page.getByRole('heading', { name: 'Agent', exact: true }).waitFor()
@@ -388,7 +394,7 @@ describe('an agent', () => {
 })
 
 describe('the first-agent guide', () => {
-  it('leads through an agent, a block, a meme and an alliance, and resumes after leaving or reloading', () =>
+  it('leads the user through creating an agent, a block, a meme and an alliance, and resumes after an interruption', () =>
     report('guide', async () => {
       const page = await visit('')
       const guide = page.getByRole('region', { name: 'Your first agent' })

@@ -21,8 +21,8 @@ const BLOCK_INTERVAL_MS = 1000
 const SIM_INTERVAL_MS = 4000
 const JOIN_MS = 30_000
 /**
- * Several times what registering, proposing a first block and finalising it take, to allow for a
- * busy machine.
+ * The timeout for registering, proposing a first block and finalising it. It is several times the
+ * usual duration, to allow for a busy machine.
  */
 const SOON_MS = 20_000
 /**
@@ -30,7 +30,7 @@ const SOON_MS = 20_000
  * for a CPU while other tests run.
  */
 const BLOCKED_MS = 2000
-/** Exceeds the number of tab stops before the main button of any first screen. */
+/** The most Tab presses that a test may need to reach the main button of a first screen. */
 const MAX_TAB_PRESSES = 20
 
 let server: RunningServer
@@ -41,8 +41,8 @@ const foreignRequests: string[] = []
 
 /**
  * Starts a separate server for the enclosing `describe` block. Once a room has four members, all of
- * them vote (R9), so tabs closed by one group of tests would leave the next group without a quorum.
- * The first group has at most two member tabs, so the server remains the only validator.
+ * them vote (R9). With a shared server, the tabs that one group of tests closes would leave the
+ * next group without a quorum.
  */
 function useOwnServer(): void {
   beforeAll(async () => {
@@ -159,7 +159,7 @@ describe('one visitor', () => {
   /** The tab that joins in the keyboard test. Later tests reuse it. */
   let main: Page
 
-  it('sees the simulation finalise a block within two intervals, with no node addressed as "you"', () =>
+  it('sees the simulation finalise a block within two block intervals, and no simulated node is called "you"', () =>
     report('simulation runs', async () => {
       const page = (visitor = await visit())
       const before = await waitFor(
@@ -177,8 +177,8 @@ describe('one visitor', () => {
       expect(await page.getByRole('region', { name: 'What happened' }).innerText()).not.toMatch(/\byour?\b/i)
       expect(await page.locator('main').innerText()).not.toMatch(/you were|your block/i)
       expect(await page.locator('button.mine, [data-mine="true"]').count()).toBe(0)
-      // On a phone, the newest block must be centred above the clock, because a line connects the
-      // two.
+      // On a phone, the newest block must be centred above the countdown clock, because the page
+      // draws a line between the two.
       const { width, height } = page.viewportSize()!
       await page.setViewportSize({ width: 390, height: 844 })
       const middleOf = async (what: string) =>
@@ -195,7 +195,7 @@ describe('one visitor', () => {
       await page.setViewportSize({ width, height })
     }))
 
-  it('switches the practice room’s family by keyboard, and the choice survives a reload', () =>
+  it('switches the simulated room to another consensus family by keyboard, and keeps that choice after a reload', () =>
     report('families', async () => {
       const page = visitor
       const waitForWinnerText = (pattern: RegExp) =>
@@ -227,7 +227,7 @@ describe('one visitor', () => {
       await showScreen(page, '#/')
     }))
 
-  it('joins with one tap, then sees its own block outlined and why a block won', () =>
+  it('joins with one tap, sees its own block highlighted, and can read why a block won', () =>
     report('one tap', async () => {
       const page = visitor
       await joinButton(page).click()
@@ -319,7 +319,7 @@ describe('one visitor', () => {
       await page.getByText('No block here matches “no such proposer”').waitFor()
     }))
 
-  it('gets no axe violations or horizontal scrolling on any screen, in both themes at 1280, 390 and 320 px', () =>
+  it('finds no accessibility violation or horizontal scrolling on any screen, in both themes at 1280, 390 and 320 px', () =>
     report('axe', async () => {
       const found: string[] = []
       const watching = await visit()
@@ -516,7 +516,7 @@ describe('an agent’s key', () => {
 describe('several tabs', () => {
   useOwnServer()
 
-  it('transfer an amount between them, and a third tab joins through a room link with one tap', () =>
+  it('can send units to each other, and a third tab joins through a room link with one tap', () =>
     report('transfer and room', async () => {
       const [sender, recipient] = await Promise.all([visitAsNode(), visitAsNode()])
       const [from, to] = await Promise.all(
@@ -561,7 +561,7 @@ describe('several tabs', () => {
     }))
 })
 
-it('causes no console errors, warnings, security policy violations or third-party requests in any test above', () => {
+it('the tests above cause no console errors, warnings, security policy violations or third-party requests', () => {
   const problems = pages.flatMap(page =>
     consoleOf(page).filter(line => /^(error|warning|uncaught)|content security policy|trusted ?type/i.test(line))
   )

@@ -31,7 +31,7 @@ async function newContext(options: BrowserContextOptions = {}, browser?: Browser
 const uncaught = (page: Page) => consoleOf(page).filter(line => line.startsWith('uncaught'))
 
 describe('without WebAssembly', () => {
-  it('names the setting on every screen that needs it, and Learn still works', async () => {
+  it('every screen that needs WebAssembly says that it is switched off, and the Learn screen still works', async () => {
     const browser = await launchBrowser(['--js-flags=--jitless'])
     try {
       const context = await newContext({}, browser)
@@ -53,7 +53,7 @@ describe('without WebAssembly', () => {
     }
   })
 
-  it('blames the host when its security policy is the cause, and keeps the identity', async () => {
+  it('the page says that the site blocks WebAssembly if its security policy is the cause, and the tab keeps its identity', async () => {
     const page = await openPage(await newContext(), server.url)
     const { publicKey } = await join(page)
     await page.route(`${server.url}/`, async route => {
@@ -84,7 +84,7 @@ describe('the page', () => {
     await page.getByText('This browser has no WebRTC').waitFor({ state: 'attached' })
   })
 
-  it('leaves the block screen of a light node without an error', async () => {
+  it('throws no error when a light node’s user navigates away from the block screen', async () => {
     const page = await openPage(await newContext(), `${server.url}/?role=light#/chain/block/1`)
     await join(page)
     await page.getByText('Check it without the state').waitFor()
@@ -155,7 +155,7 @@ describe('a class', () => {
     }
   })
 
-  it('requests a wake lock for the projector and student views, and works when it is denied', async () => {
+  it('asks to keep the screen awake in the projector and student views, and still works if the browser refuses', async () => {
     const open = async (hash: string) => {
       const context = await newContext()
       await context.addInitScript(() => {

@@ -19,7 +19,7 @@ const NAMES = ['Anna', 'Anna', 'Ben', 'Mira', 'Omar', 'Lea']
 /** Students from this index onwards use phones, which join as light nodes and do not vote. */
 const FIRST_PHONE_INDEX = 4
 const OPTIONS = ['The bigger half', 'Both halves', 'Neither half']
-/** Allows for the partition to take effect and for each half to propose blocks. */
+/** The timeout for the partition to take effect and for both of its sides to propose blocks. */
 const PARTITION_MS = 30_000
 
 interface Agent {
@@ -44,7 +44,7 @@ describe('a classroom lesson', () => {
     () => server.output()
   )
 
-  it('is taught from one screen by keyboard: join, predict, partition, compare, equivocate, rewind, end and start the next class', () =>
+  it('can be run by keyboard from the teacher’s screen, through a prediction, a partition, an equivocation and a rewind, until the next class starts', () =>
     report('lesson', async () => {
       room = await Classroom.open(server)
       const { students, teacher, projector } = room

@@ -11,15 +11,17 @@ import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
 
 const STUDENTS = 3
-/** Allows for registering and becoming a validator in the next epoch. */
+/** The timeout for a tab to register and become a validator in the next epoch. */
 const VOTES_MS = 60_000
-/** Allows for an experiment or a move to another room. */
+/**
+ * The timeout for a class experiment, such as a partition, or for moving the class to another room.
+ */
 const SOON_MS = 30_000
 
 describe('a class without a server', () => {
   const visit = withoutServer()
 
-  it('shows the projector and teacher views, partitions the room, and moves all tabs to the next room', () =>
+  it('lets the teacher open the projector view, partition the network and move all tabs to the next room', () =>
     visit('class of tabs', async ({ url, context, pages }) => {
       const founder = await joinTab(context, url, 'unseen')
       pages.push(founder)

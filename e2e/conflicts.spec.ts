@@ -55,8 +55,8 @@ afterEach(async () => {
   await server?.stop()
 })
 
-describe('a conflict', () => {
-  it('is disputed in one tab, voted on by keyboard, and shown with a proof of its outcome in the accused’s tab', () =>
+describe('a dispute between agents', () => {
+  it('is opened in one tab and voted on by keyboard, and the accused’s tab shows a proof of the outcome', () =>
     report('conflict', async () => {
       server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
       pages = await Promise.all([joinNewTab(), joinNewTab(), joinNewTab()])
@@ -123,8 +123,8 @@ describe('a conflict', () => {
     }))
 })
 
-describe('a discarded history', () => {
-  it('has its transfers resubmitted in one step', () =>
+describe('a tab whose blocks were discarded', () => {
+  it('lets the user resubmit the transfers from those blocks in one step', () =>
     report('resubmission', async () => {
       server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
       const { port, dataDir } = server
@@ -145,8 +145,8 @@ describe('a discarded history', () => {
       const { height } = await status(page)
       await waitForStatus(page, 'a final transfer', each => each.finalHeight >= height, SOON_MS)
 
-      // The operator restores the backup on a port that the tab does not know, and its chain grows
-      // longer than the tab's.
+      // The operator restores the backup on a port that the tab does not know. The restored
+      // server's chain then grows longer than the tab's.
       await server.kill('SIGTERM')
       server = await startServer({ dataDir: backup, args: ['--re-anchor'] })
       await waitFor(

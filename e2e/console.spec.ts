@@ -7,7 +7,7 @@ import { withoutServer } from './support/withoutServer'
 
 const markdown = readFileSync(new URL('../docs/CONSOLE.md', import.meta.url), 'utf8')
 const examples = [...markdown.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(match => match[1]!)
-/** Allows for a tab to found a network and finalise its first blocks. */
+/** The timeout for a tab to create a network and finalise its first blocks. */
 const FIRST_BLOCKS_MS = 30_000
 
 const visit = withoutServer()

@@ -5,7 +5,7 @@ import { join, waitForStatus } from './support/node'
 import { openPage } from './support/page'
 import { startServer } from './support/server'
 
-it('prints the libp2p namespaces named by ?debug, and none without it', async () => {
+it('logs the libp2p debug namespaces listed in the ?debug URL parameter, and none if the parameter is absent', async () => {
   const server = await startServer()
   onTestFinished(() => server.stop())
   const libp2pLines = async (search: string) => {

@@ -1,8 +1,8 @@
 /**
- * Tests each family in real tabs. A room starts with one family and switches to another while
- * running. All tabs must hold the same blocks and state roots, and the server's recording must
- * replay exactly. A final test checks that a simulation produces the same history in Node and in a
- * Chromium worker.
+ * Tests each consensus family (a rule for ranking proposers) in real tabs. A room starts with one
+ * family and switches to another while running. All tabs must hold the same blocks and state roots,
+ * and the server's recorded inputs must replay exactly. A final test checks that a simulation
+ * produces the same history in Node and in a Chromium worker.
  */
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -25,7 +25,10 @@ const run = promisify(execFile)
 
 const TABS = 4
 const INTERVAL_MS = 500
-/** Allows for about twenty blocks, and as many again for plots to mature. */
+/**
+ * The timeout for chain progress. It covers about twenty blocks, and twenty more until new
+ * proof-of-space plots count.
+ */
 const CHAIN_MS = 40_000
 /** How many final blocks are compared across the tabs. */
 const COMPARED_BLOCKS = 20
@@ -39,7 +42,10 @@ const ROOMS = [
   ['midnight:firstToQuorum', 'spacetime'],
   ['spacetime', 'chaos']
 ] as const
-/** Shortens the wait until a plot counts, from the default of 32 blocks. */
+/**
+ * Rules for the spacetime family in which a new proof-of-space plot counts after 6 blocks instead
+ * of the default 32.
+ */
 const QUICK_PLOTS = 'spacetime,maturity=6'
 const familyOption = (rules: string): string => (rules === 'spacetime' ? QUICK_PLOTS : rules)
 
@@ -78,8 +84,9 @@ class Room {
   }
 
   /**
-   * Waits until every tab is a validator and may propose. In Spacetime, it also waits for mature
-   * plots, at which point the next winner is no longer known in advance.
+   * Waits until every tab is a validator and may propose. In the spacetime family, it also waits
+   * until the plots count towards proof of space, after which the next proposer is no longer known
+   * in advance.
    */
   async waitForAllEligible(family: string): Promise<void> {
     for (const page of this.pages) {
@@ -116,7 +123,8 @@ class Room {
     console.log(
       `${rules}: ${COMPARED_BLOCKS} blocks from height ${from + 1}, proposed by ${proposers.size} of ${TABS + 1} nodes`
     )
-    // In firstToQuorum the fastest block wins, so the server may beat four busy tabs every time.
+    // Under the `firstToQuorum` rule the fastest block wins, so the server may beat four busy tabs
+    // every time.
     if (rules !== 'midnight:firstToQuorum')
       expect(proposers.size, 'more than one node must win blocks').toBeGreaterThan(1)
   }
@@ -165,7 +173,7 @@ async function chainOf(page: Page, from: number, count: number): Promise<BlockSu
   )
 }
 
-describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules) => {
+describe.each(ROOMS)('a room that starts with the consensus rules %s and switches to %s', (...rules) => {
   let room: Room
   beforeAll(async () => {
     room = await Room.open(familyOption(rules[0]))
@@ -179,7 +187,7 @@ describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules)
   )
 
   it.each(rules)(
-    `%s: four tabs and a server agree on the hashes and state roots of ${COMPARED_BLOCKS} final blocks`,
+    `under the rules %s, four tabs and a server agree on the hashes and state roots of ${COMPARED_BLOCKS} final blocks`,
     each =>
       report(`family ${each}`, async () => {
         if (each !== rules[0]) {
@@ -197,7 +205,8 @@ describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules)
       })
   )
 
-  it('replays the server’s recording with identical results', () => report('replay', () => room.checkReplay()))
+  it('gives identical results when the server’s recorded inputs are replayed', () =>
+    report('replay', () => room.checkReplay()))
 })
 
 describe('simulator determinism', () => {

@@ -9,75 +9,78 @@ import { join, waitForStatus } from './support/node'
 import { openPage } from './support/page'
 import { withReport } from './support/report'
 
-/** Allows for the first final blocks, at the default interval of two seconds. */
+/** The timeout for the first final blocks, at the default block interval of two seconds. */
 const FINAL_MS = 60_000
 
 describe('the installed package', () => {
   const sources: Source[] = ['npm pack', 'git URL', 'Containerfile']
 
-  it.each(sources)('from %s serves a room that finalises blocks and survives a restart', async source => {
-    const installed = await install(source)
-    const context = await (await sharedBrowser()).newContext()
-    const pages: Awaited<ReturnType<typeof openPage>>[] = []
-    let server: Awaited<ReturnType<typeof installed.serve>> | null = null
-    try {
-      // The installation must not include build tools, test tools or the page's bundled libraries.
-      expect(installed.packages.length).toBeLessThan(20)
-      await withReport(
-        `installed from ${source}`,
-        () => pages,
-        () => server?.output() ?? '',
-        async () => {
-          server = await installed.serve()
-          const page = await openPage(context, server.url)
-          pages.push(page)
-          const { networkId } = await join(page)
-          const { finalHeight } = await waitForStatus(page, 'a final block', each => each.finalHeight > 0, FINAL_MS)
-          if (source !== 'Containerfile') {
-            const example = 'peer.mjs'
-            await copyFile(new URL(`../docs/examples/${example}`, import.meta.url), path(installed.folder, example))
-            expect(await installed.node(example, server.url)).toMatchObject({
-              code: 0,
-              output: expect.stringMatching(/^Sent 1\.5 in transaction/m)
-            })
-          }
-          // The server prints its data directory, which belongs to the user and is outside the
-          // package.
-          const [, data] = /data in (.+)\.$/m.exec(server.output())!
-          expect(await readdir(data!)).toContain('node')
-          expect(await server.stop()).toBe(0)
+  it.each(sources)(
+    'serves a room that finalises blocks and survives a restart, when installed via %s',
+    async source => {
+      const installed = await install(source)
+      const context = await (await sharedBrowser()).newContext()
+      const pages: Awaited<ReturnType<typeof openPage>>[] = []
+      let server: Awaited<ReturnType<typeof installed.serve>> | null = null
+      try {
+        // The installation must not include build tools, test tools or the page's bundled libraries.
+        expect(installed.packages.length).toBeLessThan(20)
+        await withReport(
+          `installed from ${source}`,
+          () => pages,
+          () => server?.output() ?? '',
+          async () => {
+            server = await installed.serve()
+            const page = await openPage(context, server.url)
+            pages.push(page)
+            const { networkId } = await join(page)
+            const { finalHeight } = await waitForStatus(page, 'a final block', each => each.finalHeight > 0, FINAL_MS)
+            if (source !== 'Containerfile') {
+              const example = 'peer.mjs'
+              await copyFile(new URL(`../docs/examples/${example}`, import.meta.url), path(installed.folder, example))
+              expect(await installed.node(example, server.url)).toMatchObject({
+                code: 0,
+                output: expect.stringMatching(/^Sent 1\.5 in transaction/m)
+              })
+            }
+            // The server prints its data directory, which belongs to the user and is outside the
+            // package.
+            const [, data] = /data in (.+)\.$/m.exec(server.output())!
+            expect(await readdir(data!)).toContain('node')
+            expect(await server.stop()).toBe(0)
 
-          server = await installed.serve()
-          const again = (await (await fetch(`${server.url}/api/status`)).json()) as {
-            networkId: string
-            finalHeight: number
+            server = await installed.serve()
+            const again = (await (await fetch(`${server.url}/api/status`)).json()) as {
+              networkId: string
+              finalHeight: number
+            }
+            expect(again.networkId).toBe(networkId)
+            expect(again.finalHeight).toBeGreaterThanOrEqual(finalHeight)
           }
-          expect(again.networkId).toBe(networkId)
-          expect(again.finalHeight).toBeGreaterThanOrEqual(finalHeight)
-        }
-      )
-      expect(await installed.command('--version')).toMatchObject({
-        code: 0,
-        output: expect.stringMatching(/^\d+\.\d+\.\d+\n$/)
-      })
-      expect(await installed.command('--help')).toMatchObject({
-        code: 0,
-        output: expect.stringContaining('quorumble sim')
-      })
-      expect(await installed.command('serv')).toMatchObject({
-        code: 1,
-        output: 'Unknown command "serv". Run "quorumble --help" for the list of commands.\n'
-      })
-      expect(await installed.command('--prot', '9000')).toMatchObject({
-        code: 1,
-        output: 'Unknown option \'--prot\'. Run "quorumble --help" for the options.\n'
-      })
-      const sim = await installed.command('sim', '--seeds', '1', '--minutes', '2', '--nodes', '1', '--byzantine', '0')
-      expect(sim.output.trim().split('\n').at(-1)).toMatch(/0 violations, 0 stalls/)
-    } finally {
-      await context.close()
-      await server?.stop()
-      await installed.remove()
+        )
+        expect(await installed.command('--version')).toMatchObject({
+          code: 0,
+          output: expect.stringMatching(/^\d+\.\d+\.\d+\n$/)
+        })
+        expect(await installed.command('--help')).toMatchObject({
+          code: 0,
+          output: expect.stringContaining('quorumble sim')
+        })
+        expect(await installed.command('serv')).toMatchObject({
+          code: 1,
+          output: 'Unknown command "serv". Run "quorumble --help" for the list of commands.\n'
+        })
+        expect(await installed.command('--prot', '9000')).toMatchObject({
+          code: 1,
+          output: 'Unknown option \'--prot\'. Run "quorumble --help" for the options.\n'
+        })
+        const sim = await installed.command('sim', '--seeds', '1', '--minutes', '2', '--nodes', '1', '--byzantine', '0')
+        expect(sim.output.trim().split('\n').at(-1)).toMatch(/0 violations, 0 stalls/)
+      } finally {
+        await context.close()
+        await server?.stop()
+        await installed.remove()
+      }
     }
-  })
+  )
 })

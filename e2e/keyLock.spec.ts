@@ -80,8 +80,8 @@ describe.concurrent('a passphrase-protected key', () => {
       const { agentId } = await join(pages[0]!)
       let known = OLD_PASSPHRASE
       await setPassphrase(pages[0]!, known)
-      // A change takes several hundred milliseconds, so these delays crash before, during and after
-      // the write.
+      // Changing the passphrase takes several hundred milliseconds. These delays place the crash
+      // before, during and after the write.
       for (const pause of [50, 700, 1400]) {
         const next = known === OLD_PASSPHRASE ? NEW_PASSPHRASE : OLD_PASSPHRASE
         await pages[0]!.evaluate(([from, to]) => void window.quorumble!.changePassphrase(from, to), [
@@ -110,7 +110,7 @@ describe.concurrent('a passphrase-protected key', () => {
     })
   })
 
-  it('can be erased on a phone when the passphrase is forgotten, which starts a new agent', async () => {
+  it('can be erased on a phone if the passphrase is forgotten, after which the tab gets a new identity', async () => {
     await visit(
       'lost passphrase on a phone',
       async ({ url, context, pages }) => {

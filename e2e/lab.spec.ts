@@ -62,7 +62,7 @@ async function digestFromCli(query: string): Promise<string> {
 }
 
 describe('the lab', () => {
-  it('can be rewound and given faults with only the keyboard, and shows what a fault changed', () =>
+  it('lets a keyboard user rewind a simulated run and inject a fault, and shows what the fault changed', () =>
     report('the lab by keyboard', async () => {
       const page = await visit('#/lab')
       const first = (await heading(page).textContent())!
@@ -87,7 +87,7 @@ describe('the lab', () => {
       await page.getByText('This message never arrives.', { exact: false }).waitFor()
     }))
 
-  it('partitions the network by touch on a phone, and compares all families side by side', () =>
+  it('lets a phone user partition the network by touch and compare all consensus families side by side', () =>
     report('the lab on a phone', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=5000', true)
       await page.getByRole('button', { name: 'Partition' }).tap()
@@ -102,21 +102,23 @@ describe('the lab', () => {
       expect(await audit(page, 'all rules side by side')).toEqual([])
     }))
 
-  it.each([false, true])('does not move the diagram when the headline changes (phone: %s)', phone =>
-    report('the lab diagram stays in place', async () => {
-      const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=3900&a=split.0-1.5900', phone)
-      const [positions, headingHeights] = [new Set<number>(), new Set<number>()]
-      for (const key of `k${'.'.repeat(60)}k.....`) {
-        await page.keyboard.press(key)
-        positions.add((await page.locator('.stage').boundingBox())!.y)
-        headingHeights.add((await heading(page).boundingBox())!.height)
-      }
-      expect(headingHeights.size).toBeGreaterThan(1)
-      expect([...positions]).toHaveLength(1)
-    })
+  it.each([false, true])(
+    'keeps the network diagram in place when the heading above it changes (on a phone: %s)',
+    phone =>
+      report('the lab diagram stays in place', async () => {
+        const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=3900&a=split.0-1.5900', phone)
+        const [positions, headingHeights] = [new Set<number>(), new Set<number>()]
+        for (const key of `k${'.'.repeat(60)}k.....`) {
+          await page.keyboard.press(key)
+          positions.add((await page.locator('.stage').boundingBox())!.y)
+          headingHeights.add((await heading(page).boundingBox())!.height)
+        }
+        expect(headingHeights.size).toBeGreaterThan(1)
+        expect([...positions]).toHaveLength(1)
+      })
   )
 
-  it('reproduces a linked run and its faults exactly as the command line does', () =>
+  it('runs the simulation in a shared link, with its faults, exactly as the command-line simulator does', () =>
     report('a link to a run', async () => {
       const query = 'r=midnight.lowestHash&n=5&s=5c1&t=6100&a=off.2.4400.9500_lose.vote.3.1.0.0_split.0-1.10000.12000'
       const page = await visit(`#/lab?${query}`)
@@ -136,7 +138,7 @@ describe('the lab', () => {
       await page.getByRole('list', { name: 'Faults you have added' }).getByText('Fern crashes').waitFor()
     }))
 
-  it('runs custom rules, reports the line of an error, and compares the rules with the built-in families', () =>
+  it('runs user-written consensus rules, shows the line of an error in them, and compares them with the built-in rules', () =>
     report('custom rules', async () => {
       const page = await visit('#/lab')
       let releaseEditor = (): void => undefined
@@ -163,7 +165,7 @@ describe('the lab', () => {
         await page.getByRole('slider', { name: `Time: ${rules}` }).waitFor()
     }))
 
-  it('asks for a prediction first, and decides from the run whether a level is solved', () =>
+  it('asks the user to predict a puzzle’s outcome first, and marks the puzzle as solved based on the simulated run', () =>
     report('levels of the lab', async () => {
       const page = await visit('#/lab/level/6')
       expect(await audit(page, 'a question')).toEqual([])
@@ -189,7 +191,7 @@ describe('the lab', () => {
       expect(await audit(page, 'the level map')).toEqual([])
     }))
 
-  it('compares all families in a level that asks for the best rules, on a phone', () =>
+  it('compares all consensus families on a phone, in a puzzle that asks which rules are best', () =>
     report('a level about rules', async () => {
       const page = await visit('#/lab/level/16', true)
       await page.getByRole('button', { name: 'All nodes propose at the same time' }).tap()
@@ -198,7 +200,7 @@ describe('the lab', () => {
       await page.getByText('✓ Solved', { exact: false }).waitFor()
     }))
 
-  it('checks a lesson’s prediction against a simulation, and then asks a follow-up question', () =>
+  it('checks the user’s prediction in a lesson against a simulation, and then asks a follow-up question', () =>
     report('a lesson', async () => {
       const context = await (
         await sharedBrowser()
@@ -218,7 +220,7 @@ describe('the lab', () => {
       await page.getByText('✓ done').waitFor()
     }))
 
-  it('replays the tab’s real room and continues it as a simulation', () =>
+  it('replays the real chain that the tab has joined, and continues it as a simulation', () =>
     report('the last minutes of a room', async () => {
       const context = await (
         await sharedBrowser()

@@ -13,9 +13,12 @@ import type { StaticServer } from './support/staticServer'
 import { waitFor } from './support/wait'
 
 const NODES = 5
-/** Exceeds the number of tab stops on any lab screen. */
+/** The most Tab presses that a test may need to reach a control on any lab screen. */
 const MAX_TAB_PRESSES = 150
-/** Allows for simulating the run again after an action, and for checking the level. */
+/**
+ * How long the lab gets, after an action, to simulate the run again and decide whether the level is
+ * solved.
+ */
 const VERDICT_MS = 2500
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const
 
@@ -289,7 +292,7 @@ describe('the lab’s levels and lessons', () => {
       [thing, 'by touch']
     ])
   const levels = withBothInputs(Object.keys(SOLUTIONS).map((name, i) => `${i + 1}, ${name}`))
-  it.each(levels)('solves level %s, %s', (title, by) =>
+  it.each(levels)('a user can solve level %s, %s', (title, by) =>
     report(`level ${title} ${by}`, async () => {
       const [number, name] = title.split(', ') as [string, string]
       const controls = await visit(`#/lab/level/${number}`, by === 'by touch')
@@ -311,7 +314,7 @@ describe('the lab’s levels and lessons', () => {
   )
 
   const lessons = withBothInputs(Array.from({ length: LESSONS }, (_, i) => String(i + 1)))
-  it.each(lessons)('completes lesson %s %s, whether or not the predictions are correct', (title, by) =>
+  it.each(lessons)('a user can complete lesson %s %s, with correct or incorrect predictions', (title, by) =>
     report(`lesson ${title} ${by}`, async () => {
       const controls = await visit(`#/lab/lesson/${title}`, by === 'by touch')
       const open = page.getByRole('radio').and(page.locator(':enabled'))

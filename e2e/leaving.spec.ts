@@ -16,10 +16,13 @@ import type { RunningServer } from './support/server'
 import { loadFactor, scaleBlockInterval, waitFor } from './support/wait'
 
 const VISITORS = 4
-/** About an hour of blocks, too many for a new node to replay. */
+/** A chain with about an hour of blocks, which is too many for a new node to replay. */
 const LONG_CHAIN = { blocks: 2001, agents: 1, validators: 1, changes: 0, replaced: 0 }
 const BECOME_VALIDATOR_MS = 60_000
-/** Allows five seconds to detect a vanished node, and then a few blocks. */
+/**
+ * The timeout for recovering from a departure: five seconds to detect a vanished node, and then a
+ * few blocks.
+ */
 const PAUSE_MS = 30_000
 /** The longest acceptable time from opening the page to seeing new final blocks. */
 const MAX_JOIN_MS = 10_000
@@ -29,7 +32,7 @@ const MAX_JOIN_MS = 10_000
  */
 const LONGEST_GAP_MS = 5000
 
-describe('visitors who join and leave a room', () => {
+describe('a room that visitors join and leave', () => {
   let server: RunningServer
   let context: BrowserContext
   const pages: Page[] = []
@@ -103,7 +106,7 @@ describe('visitors who join and leave a room', () => {
     return (Date.now() - since) / 1000
   }
 
-  it('syncs four simultaneous tabs to a 2,000-block chain within ten seconds and makes them validators, without a pause in finality', () =>
+  it('syncs four simultaneous visitors to its 2,000-block chain within ten seconds, and keeps finalising while they become validators', () =>
     report('joining', async () => {
       const joins = Promise.all(Array.from({ length: VISITORS }, timeJoin))
       const allVoting = joins.then(() =>
@@ -147,7 +150,7 @@ describe('visitors who join and leave a room', () => {
       expect(ms).toBeLessThan(MAX_JOIN_MS * loadFactor())
     }))
 
-  it('pauses when every visitor vanishes without a goodbye, and continues after --re-anchor', () =>
+  it('pauses when every visitor vanishes without notice, and continues after the operator forces a restart with --re-anchor', () =>
     report('vanishing', async () => {
       // One visitor is left from the previous test. With two more, the server holds a quarter of
       // the weight.

@@ -19,7 +19,7 @@ import { waitFor } from './support/wait'
 const BLOCK_INTERVAL_MS = 500
 const FULL_TABS = 3
 const JOIN_MS = 40_000
-/** Allows for registering and entering the validator set four epochs later. */
+/** The timeout for a node to register and enter the validator set four epochs later. */
 const BECOME_VALIDATOR_MS = 90_000
 const SOON_MS = 40_000
 const PHONE = {
@@ -41,7 +41,7 @@ interface ProofApi {
 }
 type LightStatus = NodeStatus & { role: string; publicKey: string }
 
-describe('a light tab', () => {
+describe('a tab that runs a light node', () => {
   let server: RunningServer
   let desktop: BrowserContext
   let phone: BrowserContext
@@ -84,7 +84,7 @@ describe('a light tab', () => {
       return { balance: String(checked.value.proved.value.balance), code: '' }
     }, subject)
 
-  it('reaches the final head on a phone, stores no blocks, and shows its balance with a proof', () =>
+  it('syncs to the newest final block on a phone without storing blocks, and shows its balance with a proof', () =>
     report('light head', async () => {
       await Promise.all(Array.from({ length: FULL_TABS }, () => joinNewTab(desktop, 'unseen')))
       await waitFor(
@@ -127,7 +127,7 @@ describe('a light tab', () => {
       })
     }))
 
-  it('verifies a final block from a peer’s witness, with the same result as the server', () =>
+  it('verifies a final block using only the state excerpt (witness) from a peer, and gets the same result as the server', () =>
     report('block without state', async () => {
       const { finalHeight } = await serverStatus(server.url)
       await light.goto(`${server.url}#/chain/block/${finalHeight - 2}`)
@@ -152,7 +152,7 @@ describe('a light tab', () => {
       expect(unknown).toMatchObject({ code: 'unknown-block' })
     }))
 
-  it('starts from a room link’s checkpoint, and rejects a link that is damaged or conflicts with its chain', () =>
+  it('starts from the trusted checkpoint in a room link, and rejects a link that is damaged or conflicts with its chain', () =>
     report('light checkpoint', async () => {
       const [sharer] = pages
       await showTab(sharer!)
@@ -229,8 +229,8 @@ describe('a light tab', () => {
       )
       const after = await provedBalance(pages[0]!, `agent/${to}`)
       expect(Number(after.balance) - Number(before.balance)).toBeGreaterThanOrEqual(1500)
-      // The light node registers and immediately leaves the validator set. If those land in
-      // different blocks, it is a validator for one epoch.
+      // A light node sends a registration and then immediately asks to leave the validator set. If
+      // the two transactions land in different blocks, it is a validator for one epoch.
       for (const each of [pages[0]!, pages[1]!])
         await waitForStatus(
           each,

@@ -18,7 +18,10 @@ import { startWireMeter } from './support/wireMeter'
 import type { WireMeter } from './support/wireMeter'
 
 const CHAIN = { blocks: 301, agents: 120, validators: 30, changes: 4, replaced: 8 }
-/** A height older than the newest 256 blocks, whose records the state stores directly. */
+/**
+ * The height of a block that is too old to have its own record in the state, which stores only the
+ * newest 256 directly.
+ */
 const OLD_BLOCK = 5
 const CAP_BYTES = 64 * 1024
 /** The number of signatures in a quorum of 30 validators. */
@@ -71,7 +74,7 @@ describe('a long chain', () => {
       expect(again.wireBytes).toBeLessThanOrEqual(CAP_BYTES)
     }))
 
-  it('proves an old block through its era’s root, in a self-contained proof file', () =>
+  it('lets a light tab prove an old block through the Merkle root of its 256-block range, in a self-contained proof file', () =>
     report('proof of an old block', async () => {
       const { page } = tab
       await page.goto(`${meter.url}#/proof`)

@@ -130,7 +130,7 @@ it('suggests a remedy when the page’s script fails to run', () =>
     await page.getByText('open it in a newer browser').waitFor()
   }))
 
-it('restarts a worker whose script never arrives', () =>
+it('restarts a worker if the download of its script never finishes', () =>
   report('a file that never arrives', async () => {
     let requests = 0
     const page = await visit('', host.url, async context => {
@@ -201,7 +201,7 @@ describe('a page that the browser translates', () => {
 
 /** A Node.js option that puts the server's clock ten minutes ahead of the tabs' clocks. */
 const TEN_MINUTES_AHEAD = `--import=data:text/javascript,${encodeURIComponent('const { now } = Date; Date.now = () => now() + 600_000')}`
-/** Long enough for the dial to count down whole seconds. */
+/** The block interval, long enough for the on-screen countdown to show whole seconds. */
 const BLOCK_INTERVAL_MS = 2000
 /**
  * How long the tab is suspended, like a phone in a pocket. Its peers ping it twice in this time.
@@ -277,7 +277,7 @@ describe('a tab in a room', () => {
       expect(await watcher.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
     }))
 
-  it('connects directly from a browser of early 2023, and keeps its links while it is suspended', () =>
+  it('opens direct peer connections in a browser from early 2023, and keeps them while it is suspended', () =>
     report('old browser', async () => {
       const [old, other] = [await joinWithOldBrowser(), await joinMember()]
       expect(await old.page.evaluate(() => 'withResolvers' in Promise)).toBe(false)

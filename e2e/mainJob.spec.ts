@@ -19,7 +19,7 @@ const BLOCKS_MS = 60_000
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
-describe('three tabs and a server', { tags: 'quick' }, () => {
+describe('a room of three tabs and a server', { tags: 'quick' }, () => {
   let server: RunningServer
   const contexts: BrowserContext[] = []
   const tabs: Page[] = []
@@ -65,7 +65,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
     }
   }
 
-  it('makes each tab a node with one click', () =>
+  it('turns each tab into a node with one click', () =>
     report('main job join', async () => {
       for (let count = 0; count < 3; count++) {
         const context = await (
@@ -85,7 +85,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       expect(new Set(nodes.map(node => node.agentId)).size).toBe(3)
     }))
 
-  it('makes all four nodes validators that finalise the same blocks', () =>
+  it('makes all four nodes validators, which then finalise the same blocks', () =>
     report('main job vote', async () => {
       for (const tab of tabs)
         await waitForStatus(
@@ -115,7 +115,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       await expectProgress()
     }))
 
-  it('shows a meme published in one tab in another tab', () =>
+  it('shows a meme from one tab in another tab', () =>
     report('main job meme', async () => {
       const [author, viewer] = tabs as [Page, Page]
       await inForeground(author, async () => {
@@ -134,7 +134,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       })
     }))
 
-  it('shows a third tab an alliance that one tab proposed and another accepted', () =>
+  it('shows an alliance in a third tab after one tab has proposed it and another has accepted it', () =>
     report('main job alliance', async () => {
       const [proposer, partner, observer] = tabs as [Page, Page, Page]
       const { name } = await status(partner)
@@ -147,7 +147,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       })
     }))
 
-  it('runs an example agent script in the sandbox, where it makes decisions', () =>
+  it('runs an example agent script in the sandbox, and the script makes decisions', () =>
     report('main job agent', async () => {
       const tab = tabs[2]!
       const script = () =>
@@ -216,7 +216,7 @@ describe('a class', { tags: 'quick' }, () => {
 describe('the lab', { tags: 'quick' }, () => {
   const visit = withoutServer()
 
-  it('runs from a static host, and shows that neither side of a partition has a quorum', () =>
+  it('runs from a static host, and shows a partition in which neither side has a quorum', () =>
     visit(
       'main job lab',
       async ({ url, context, pages }) => {

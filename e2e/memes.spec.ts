@@ -98,7 +98,7 @@ beforeAll(async () => {
   server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
   const opened = (context = await newContext())
   pages = await Promise.all(Array.from({ length: TABS }, () => openAndJoin(opened)))
-  // All members vote only once the room has four. In a smaller room it is enough that their
+  // All members vote only in a room of four or more. In a smaller room, wait only until their
   // registrations are final.
   await Promise.all(
     pages.map(page =>
@@ -166,7 +166,7 @@ const submit = (page: Page, intent: unknown) =>
   )
 
 describe('memes', () => {
-  it('finalises a meme made with three taps from the first screen, and shows it in the other tabs', () =>
+  it('finalises a meme that the user makes in three taps from the first screen, and shows it in the other tabs', () =>
     report('meme in three taps', async () => {
       const [author, ...others] = pages as [Page, Page, Page]
       for (const page of others) await showScreen(page, '#/memes/gallery')
@@ -188,7 +188,7 @@ describe('memes', () => {
       await author.getByRole('link', { name: /publishes a meme \(template\)/ }).waitFor()
     }))
 
-  it('publishes an attached meme in its author’s next block', () =>
+  it('publishes a meme in its author’s next block when the author chooses “Attach to my next block”', () =>
     report('attached meme', async () => {
       const [author] = pages as [Page, Page, Page]
       await showScreen(author, '#/memes')
@@ -320,7 +320,7 @@ describe('memes', () => {
 })
 
 describe('alliances', () => {
-  it('shows an accepted alliance and its proof in a third tab, and states the penalty before a member breaks it', () =>
+  it('shows an accepted alliance with its proof in a third tab, and warns a member of the penalty for breaking it', () =>
     report('alliance', async () => {
       const [proposer, target, watcher] = pages as [Page, Page, Page]
       const { name } = await status(target)
@@ -353,7 +353,7 @@ describe('alliances', () => {
       await watcher.locator('[data-alliance][data-status="broken"]').waitFor()
     }))
 
-  it('marks a declined offer as lapsed', () =>
+  it('marks an alliance offer as lapsed once it is declined', () =>
     report('decline', async () => {
       const [proposer, , target] = pages as [Page, Page, Page]
       const { name } = await status(target)
@@ -413,7 +413,7 @@ describe('hostile memes', () => {
       PAYLOADS.map(payload => payload.slice(0, maxLength))
     )
 
-  it('runs no code and fetches nothing for payloads in any text field, in the author’s tab or a viewer’s', () =>
+  it('runs no code and fetches nothing when meme text fields contain injection payloads, in the author’s tab or a viewer’s', () =>
     report('payloads', async () => {
       const [author, viewer] = pages as [Page, Page, Page]
       // A background tab renders only once a second.
@@ -504,7 +504,7 @@ describe('hostile memes', () => {
     ['huge.png', pngBomb(20_000), /This picture is too large/],
     ['cut.png', pngBomb(64).subarray(0, 50), /cannot read this picture/],
     ['fat.png', Buffer.concat([pngBomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
-  ] as const)('rejects the hostile picture %s with an explanation', (name, buffer, message) =>
+  ] as const)('rejects a hostile picture (%s) with an explanation', (name, buffer, message) =>
     report(`hostile ${name}`, async () => {
       const [page] = pages as [Page, Page, Page]
       const path = join(await mkdtemp(join(tmpdir(), 'quorumble-picture-')), name)

@@ -22,13 +22,13 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const HARNESS = 'src/platform/contract/harness'
 
 /**
- * Four tabs that start together on two cores connect in about a second. A failed dial would add ten
- * seconds and exceed this timeout.
+ * The timeout for all tabs to connect. Four tabs that start together on two cores need about a
+ * second. A failed dial would add ten seconds and fail the test.
  */
 const LINKED_MS = 10_000
 /**
- * A running relay reports a departed tab immediately, and the dead link then has two seconds to
- * respond.
+ * The timeout for noticing that a tab has left. The relay reports it immediately, and the tab's
+ * link then has two seconds to respond.
  */
 const LEFT_MS = 6_000
 const DELIVERED_MS = 10_000
@@ -232,7 +232,7 @@ describe('the network in real tabs', () => {
       await expectRequests()
     })
 
-    it('drops traffic across a partition that only one side enforces, and recovers when it heals', async () => {
+    it('drops traffic across a partition even if only one side enforces it, and reconnects when it heals', async () => {
       const all = await states()
       const ids = all.map(({ peerId }) => peerId)
       const relayId = all[0]!.links.find(({ transport }) => transport === 'websocket')!.peerId

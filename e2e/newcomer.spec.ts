@@ -70,7 +70,7 @@ describe('a newcomer', () => {
       await nodeButton(page, friendName).waitFor()
     }))
 
-  it('finds out why a block won', () =>
+  it('finds out why a block won over the competing proposals', () =>
     report('why', async () => {
       const sentence = page.getByRole('region', { name: 'Why it won' })
       await sentence.getByText(/won|only proposer/).waitFor()
@@ -96,7 +96,7 @@ describe('a newcomer', () => {
       await nodeButton(page, name).waitFor()
     }))
 
-  it('makes a meme and sees it on a block', () =>
+  it('makes a meme and sees it in a block', () =>
     report('make a meme', async () => {
       await page.getByRole('link', { name: 'Make a meme' }).click()
       await page.getByRole('button', { name: /^Finish line/ }).click()
@@ -121,7 +121,7 @@ describe('a newcomer', () => {
       await hideTab(friend)
     }))
 
-  it('sends units to another node', () =>
+  it('sends currency units to another node', () =>
     report('send', async () => {
       const card = page.getByRole('dialog', { name: friendName })
       await card.getByRole('textbox', { name: 'Amount' }).fill('2.5')
@@ -144,7 +144,7 @@ describe('a newcomer', () => {
       expect(await page.locator('main').innerText()).toMatch(new RegExp(`proposed by\\s+${ownName}\\s+you`))
     }))
 
-  it('returns later as the same agent without pressing anything', () =>
+  it('returns later and resumes the same identity without pressing anything', () =>
     report('come back', async () => {
       const context = page.context()
       await page.close()

@@ -19,11 +19,15 @@ import { waitFor } from './support/wait'
 /** A short interval, so that the validator set changes quickly. */
 const BLOCK_INTERVAL_MS = 500
 const JOIN_MS = 30_000
-/** Covers a few epochs plus the lifetime of a heartbeat, doubled for a busy machine. */
+/**
+ * The timeout for a change of the validator set. It covers a few epochs plus the time until a
+ * silent validator's heartbeat expires, doubled for a busy machine.
+ */
 const SET_CHANGE_MS = 120_000
 const BACK_AT_TIP_MS = 5_000
 /**
- * The timeout during a partition, which covers several rounds and the start of tentative chains.
+ * The timeout during a partition. It covers several rounds, after which a side without a quorum
+ * starts to build non-final (tentative) blocks.
  */
 const TENTATIVE_MS = 60_000
 
@@ -89,8 +93,8 @@ describe('four tabs and a server', () => {
     contexts = await Promise.all(Array.from({ length: 4 }, () => browser.newContext()))
     const insecure = `http://${INSECURE_HOST}:${server.port}`
     pages = await Promise.all(contexts.map((context, i) => joinTab(context, i < 2 ? insecure : server.url, 'unseen')))
-    // This tab submits a transaction after the server is gone. It must be visible now, because only
-    // visible tabs prefetch the code for that.
+    // This tab will submit a transaction after the server is gone. Make it visible now, because
+    // only visible tabs prefetch the code that builds transactions.
     await showTab(pages[2]!)
   })
 
@@ -170,7 +174,7 @@ describe('four tabs and a server', () => {
       await waitForMoreFinalBlocks(pages, 2)
     }))
 
-  it('finalise blocks only on the authority’s side of a partition, build tentative blocks on the other, and keep all final blocks after it heals', () =>
+  it('finalise blocks during a partition only on the side with the room’s authority, and lose no final block when it heals', () =>
     report('split', async () => {
       await waitForDirectLinks(pages)
       await waitFor(
@@ -212,8 +216,8 @@ describe('four tabs and a server', () => {
       await waitForMoreFinalBlocks(pages, 5)
       for (const page of pages)
         for (const [i, each] of split.entries()) expect(await hashAt(page, each.finalHeight)).toBe(finalHashes[i])
-      // The tabs tracked the outcomes of their proposals throughout, and the server kept updating
-      // its metrics.
+      // Check that the tabs tracked the outcomes of their block proposals throughout, and that the
+      // server kept updating its metrics.
       const claims = await Promise.all(pages.map(page => page.evaluate(() => window.quorumble!.mining())))
       const outcomes = claims.flatMap(each => each!.recent_claims.map(([, { status: outcome }]) => outcome))
       expect(outcomes).toContain('accepted')

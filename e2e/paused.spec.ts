@@ -1,6 +1,6 @@
 /**
- * Tests a class in which most students disappear without a goodbye. Every screen reports the pause,
- * and the teacher forces a restart.
+ * Tests a class in which most students disappear without notice, so that the quorum is lost. Every
+ * screen reports the pause, and the teacher forces a restart.
  */
 import { expect, it } from 'vitest'
 import { Classroom, FINAL_MS, press } from './support/classroom'
@@ -10,7 +10,7 @@ import { reporter } from './support/report'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
 
-it('reports a paused class on every screen, and labels the blocks that a forced restart finalises', async () => {
+it('every screen reports that a class has lost its quorum, and blocks finalised by a forced restart are labelled as such', async () => {
   const server = await startServer()
   const room = await Classroom.open(server)
   const report = reporter(
@@ -24,8 +24,8 @@ it('reports a paused class on every screen, and labels the blocks that a forced 
       await room.waitForStates('voting', voters.length)
       const phone = await room.enter('Omar', { phone: true })
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)
-      // Cut all three off together, so that no goodbye arrives and no recovery can happen in
-      // between.
+      // Disconnect all three students simultaneously. None can then announce its departure, and the
+      // room cannot recover between two departures.
       const peerIds = (
         await Promise.all([serverStatus(server.url), ...[phone, ...voters].map(page => status(page))])
       ).map(({ peerId }) => peerId)

@@ -1,4 +1,7 @@
-/** Tests proof of space in real tabs: a node with a larger plot wins more blocks. */
+/**
+ * Tests proof of disk space in real tabs: a node that dedicates more disk space (a larger plot)
+ * wins more blocks.
+ */
 import { expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
 import { sharedBrowser } from './support/chromium'
@@ -7,12 +10,18 @@ import { MIB, plots, waitForPlots } from './support/plots'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
 
-/** Leaves enough time for proofs to arrive when four tabs share two cores. */
+/**
+ * The block interval, which leaves enough time for proofs of disk space to arrive when four tabs
+ * share two cores.
+ */
 const INTERVAL_MS = 1000
-/** The size of each tab's plot. */
+/** The disk space that each tab dedicates to proof of space, in MiB. */
 const PLOT_SIZES_MIB = [1, 2, 4, 8]
 const BLOCKS = 60
-/** Timeouts for the plots to be registered and mature, and for the blocks to become final. */
+/**
+ * Timeouts for the plots to be registered and old enough to count, and for the blocks to become
+ * final.
+ */
 const MATURITY_MS = 60_000
 const CHAIN_MS = 120_000
 /**
@@ -23,7 +32,7 @@ const CHAIN_MS = 120_000
  */
 const MIN_MEAN_PLOT_MIB = 4.36
 
-it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to their space', async () => {
+it('four tabs that dedicate 1, 2, 4 and 8 MiB of disk space win blocks in proportion to that space', async () => {
   const server = await startServer({ intervalMs: INTERVAL_MS, env: { QUORUMBLE_FAMILY: 'spacetime,maturity=4' } })
   const browser = await sharedBrowser()
   const contexts = await Promise.all(PLOT_SIZES_MIB.map(() => browser.newContext()))

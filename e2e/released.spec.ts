@@ -58,7 +58,7 @@ describe('browser data from release 9675733', () => {
       body
     )
 
-  it('restores the agent with its key, chain and plot', () =>
+  it('restores the agent with its key, its chain and its proof-of-space plot', () =>
     report('released-agent', async () => {
       const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 25, START_MS)
       expect(status).toMatchObject({
@@ -73,7 +73,7 @@ describe('browser data from release 9675733', () => {
       await waitForStatus(page, 'a new final block', each => each.finalHeight > 26, START_MS)
     }))
 
-  it('still marks the solved level and the finished lesson', () =>
+  it('still shows which lab level was solved and which lesson was finished', () =>
     report('released-progress', async () => {
       await showScreen(page, '#/lab/levels')
       await page.getByText(/^You have solved 1 of \d+ levels/).waitFor()

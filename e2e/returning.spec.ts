@@ -15,8 +15,8 @@ import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 /**
- * The number of new final blocks to wait for. A tab that is closed may not have stored its latest
- * blocks, or those that it has just synced.
+ * The number of new final blocks to wait for before closing a tab. The margin is needed because a
+ * tab may not yet have stored its latest blocks, or those that it has just synced.
  */
 const MIN_FINAL_BLOCKS = 3
 const BLOCKS_MS = 30_000

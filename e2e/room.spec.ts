@@ -1,7 +1,8 @@
 /**
- * Tests the powers of a room's authority, in tabs of one browser without a server: changing the
- * family of a running chain, and restarting after the quorum is lost. The founder's tab is the
- * authority. Once it is closed, the next tab that opens takes over.
+ * Tests the powers of a room's authority (its administrator key), in tabs of one browser without a
+ * server. The authority can change the consensus family of a running chain, and restart the chain
+ * after the quorum is lost. The founder's tab is the authority. Once it is closed, the next tab
+ * that opens takes over.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -16,20 +17,22 @@ import type { StaticServer } from './support/staticServer'
 import { waitFor } from './support/wait'
 
 /**
- * All members vote in a room of four or more, so five still do after the founder leaves. Two of
- * five are not a quorum.
+ * The number of tabs. In a room of four or more, all members vote, and that still holds after the
+ * founder leaves. Two of five validators are not a quorum.
  */
 const TABS = 5
 const JOIN_MS = 30_000
 /**
- * A change is scheduled a few epochs ahead, at two seconds per block. This allows many times that
- * for a busy machine.
+ * The timeout for a rule change to take effect. A change is scheduled a few epochs ahead, and this
+ * allows many times that for a busy machine.
  */
 const CHANGE_MS = 150_000
 const SOON_MS = 20_000
 /** The epoch length in a room founded by a browser. */
 const EPOCH_BLOCKS = 2
-/** Covers the few slots after which a node treats silent validators as missing. */
+/**
+ * The timeout for a node to treat silent validators as missing, which takes a few proposer slots.
+ */
 const STALL_MS = 60_000
 
 type RoomStatus = NodeStatus & {
@@ -38,7 +41,7 @@ type RoomStatus = NodeStatus & {
 }
 
 describe('a room without an authority', () => {
-  it('shows the inactivity leak and its risk from the start (R12)', async () => {
+  it('shows from the start that it uses the inactivity leak, and warns that a long partition voids finality (R12)', async () => {
     const server = await startServer({ env: { QUORUMBLE_LEAK: '36' } })
     const context = await (await sharedBrowser()).newContext()
     try {
@@ -93,7 +96,7 @@ describe('a room and its authority', () => {
       })
     }, first)
 
-  it('changes the family of a running chain from a dialog, and shows the change as scheduled and then in effect', () =>
+  it('lets the authority change the consensus family from a dialog, and shows the change first as scheduled and then as in effect', () =>
     report('change of family', async () => {
       const page = await openPage(context, host.url)
       pages.push(page)
@@ -121,7 +124,7 @@ describe('a room and its authority', () => {
       await dialog.getByText(/the next block is due at 00:00 UTC on \w+,? \d+ \w+, in about \d+ (h|min|s)\b/).waitFor()
       await dialog.getByLabel('daily').fill('')
       await pace.fill(old)
-      // Arrow keys move between radio buttons, and Chaos is to the left of Midnight.
+      // Arrow keys move between radio buttons, and the option "Chaos" is to the left of "Midnight".
       await dialog.getByRole('radio', { name: 'Midnight' }).focus()
       await page.keyboard.press('ArrowLeft')
       await dialog.getByText('Nodes take turns to propose blocks').waitFor()
@@ -174,8 +177,8 @@ describe('a room and its authority', () => {
   }
 
   /**
-   * Waits until every tab votes and proposes. A tab that rejoins stays silent up to the height that
-   * it voted for on its old chain, and then proposes in its turn again.
+   * Waits until every tab votes and proposes. A tab that rejoins signs nothing until the new chain
+   * passes the last height at which it voted on the old one.
    */
   const waitForAllValidators = () =>
     waitFor(
@@ -192,7 +195,7 @@ describe('a room and its authority', () => {
       CHANGE_MS
     )
 
-  it('restarts without the unreachable validators once the authority confirms, and lets them rejoin with one tap', () =>
+  it('restarts the chain without the unreachable validators once the authority confirms, and lets them rejoin with one tap', () =>
     report('re-anchor', async () => {
       await waitForAllValidators()
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)

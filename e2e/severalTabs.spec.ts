@@ -14,7 +14,7 @@ const BACK_MS = 60_000
 describe('tabs of one browser', () => {
   const visit = withoutServer()
 
-  it('keep their identities when they reload together, even after a watching tab has changed the theme', () =>
+  it('keep their identities when they reload together, even after a tab that has not joined has changed the theme', () =>
     visit('settings and identities', async ({ url, context, pages }) => {
       const watching = await openPage(context, url)
       const nodes = [await joinTab(context, url), await joinTab(context, url, 'unseen')]
@@ -40,7 +40,7 @@ describe('tabs of one browser', () => {
       expect(back.map(each => each.agentId)).toEqual(agents)
     }))
 
-  it('keep the newest meme draft, whichever tab leaves the studio last', () =>
+  it('keep the newest meme draft, whichever tab leaves the meme editor last', () =>
     visit('drafts', async ({ url, context, pages }) => {
       const [idle, busy] = [await openPage(context, `${url}#/memes`), await openPage(context, `${url}#/memes`)]
       pages.push(idle, busy)

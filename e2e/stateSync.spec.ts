@@ -22,8 +22,9 @@ import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 /**
- * The chain is more than two snapshots ahead of a new tab, so the tab syncs the state. It has
- * enough agents that all four peers are asked for chunks.
+ * The chain that the servers hold. A new tab is more than two snapshots behind it, and therefore
+ * downloads the state instead of blocks. The state is large enough that all four peers are asked
+ * for chunks.
  */
 const CHAIN = { blocks: 133, agents: 4_000, validators: 30, changes: 2, replaced: 3 }
 const FAULTS = ['holds', 'holds', 'corrupts', 'stalls']
@@ -62,7 +63,7 @@ describe('state sync from four peers', () => {
   const relayOf = async ({ url }: RunningServer): Promise<string> =>
     ((await (await fetch(`${url}/api/bootstrap`)).json()) as { relays: string[] }).relays[0]!
 
-  it('drops a Byzantine peer, skips a silent peer, shows the time left and resumes after a reload', () =>
+  it('completes despite a Byzantine and a silent peer, shows the time left and resumes after a reload', () =>
     withReport(
       'state from four peers',
       () => pages,

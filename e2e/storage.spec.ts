@@ -17,12 +17,12 @@ import { withoutServer } from './support/withoutServer'
 /** Long enough for several blocks at the default block interval. */
 const BLOCKS_MS = 90_000
 
-// A founder proposes a block every two seconds and votes alone, so these rooms are cheap enough to
-// run concurrently.
-describe.concurrent('a tab’s storage', () => {
+// These tests are cheap enough to run concurrently, because each room has a single validator and
+// one block every two seconds.
+describe.concurrent('a tab', () => {
   const visit = withoutServer()
 
-  it('never signs twice after an old copy of its database is restored, reports it, and votes again above its watermark (R6)', () =>
+  it('reports that its database was restored from an old copy, and votes again only above the last height that it signed (R6)', () =>
     visit('restored database', async ({ url, context, pages }) => {
       // The founder votes alone, and the other tab only stores the chain.
       const founder = await joinTab(context, url, 'unseen')
@@ -59,7 +59,7 @@ describe.concurrent('a tab’s storage', () => {
       await reopened.getByText('Outdated database').waitFor()
     }))
 
-  it('moves a node’s chain and encrypted key to another browser as a file, and rejects a corrupted file', () =>
+  it('exports its chain and encrypted key to a file that another browser can import, unless the file is corrupted', () =>
     visit('moved node', async ({ url, context, pages }) => {
       const from = await joinTab(context, url, 'unseen')
       pages.push(from)
@@ -104,7 +104,7 @@ describe.concurrent('a tab’s storage', () => {
       await otherContext.close()
     }))
 
-  it('reports a full quota and abstains, then resumes within 10 s of space being freed, with no torn writes', () =>
+  it('reports a full storage quota and stops voting, then resumes with an intact database within 10 s of space being freed', () =>
     visit(
       'quota',
       async ({ url, context, pages }) => {
@@ -140,8 +140,8 @@ describe.concurrent('a tab’s storage', () => {
         console.log(`resumed ${Date.now() - freed} ms after space was freed`)
         await plots(page, { kind: 'make', bytes: 2 * MIB })
         const [plot] = await waitForPlots(page, 'that are complete', ({ state }) => state === 'whole')
-        // The node stops using a GPU whose plot pages differ from the CPU's, so this shows that
-        // they match.
+        // The node stops using the GPU if it computes different plot data than the CPU. The GPU is
+        // still in use, so the data matched.
         expect(plot!.onCard).toBe(true)
         // The GPU's search results also match the CPU's, however slow this emulated GPU is.
         expect(await gpuSpeedup(page)).toBeGreaterThan(0)
@@ -180,8 +180,8 @@ describe.concurrent('a tab’s storage', () => {
     }))
 })
 
-describe('killed processes', () => {
-  it('recover from renderer, browser and server kills with no torn writes, lost blocks or double votes', async () => {
+describe('a room whose processes are killed', () => {
+  it('recovers from killed renderers, browsers and servers without torn writes, lost blocks or double votes', async () => {
     const seeds = [1, 2, 3]
     const harness = await KillHarness.open(seeds[0]!)
     try {
@@ -198,8 +198,8 @@ describe('killed processes', () => {
           ]) {
             expect(stats).toMatchObject({ torn: 0, lost: 0, doubleVotes: 0, back: stats.kills })
           }
-          // Any tab may own the plot now, because tabs that reopen together take whichever identity
-          // slot is free.
+          // Any tab may now own the proof-of-space plot, because tabs that reopen together each
+          // take whichever stored identity is free.
           const survivingPlots = await waitFor(
             'the interrupted plot to be complete',
             async () => (await Promise.all(harness.pages().map(page => plots(page)))).flat(),

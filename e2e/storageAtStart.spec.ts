@@ -1,4 +1,7 @@
-/** Tests that a starting tab never loses its agent because storage is slow, full or contended. */
+/**
+ * Tests that a starting tab never loses its identity (agent) because storage is slow, full or in
+ * use by another tab.
+ */
 import type { Page, Worker } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { INSECURE_HOST } from './support/chromium'
@@ -59,10 +62,10 @@ async function occupyNodeWorker(page: Page): Promise<() => Promise<void>> {
   }
 }
 
-describe('storage while a node starts', () => {
+describe('a starting tab', () => {
   const visit = withoutServer()
 
-  it('waits for a slow database, reports the wait, and keeps the agent even if the user joins temporarily meanwhile', () =>
+  it('reports that it is waiting for a slow database, and keeps its stored identity even if the user joins with a temporary one meanwhile', () =>
     visit('slow database', async ({ url, context, pages }) => {
       const page = await joinTab(context, url)
       const other = await openPage(context, `${url}no-such-page`)
@@ -83,7 +86,7 @@ describe('storage while a node starts', () => {
       expect(await agentOf(page)).toBe(agentId)
     }))
 
-  it('does not take a busy tab’s agent on plain http, and gives reloaded and reopened tabs their own agents back', () =>
+  it('never takes the identity of a busy tab on plain http, and gets its own identity back when reloaded or reopened', () =>
     visit('busy tab', async ({ url, context, pages }) => {
       const first = await joinTab(context, insecure(url), 'unseen')
       pages.push(first)
@@ -108,7 +111,7 @@ describe('storage while a node starts', () => {
   it.each([
     ['localhost', (url: string) => url],
     ['plain http', insecure]
-  ])('reports a full quota on %s, and starts once space is free', (name, address) =>
+  ])('reports a full storage quota when served on %s, and starts its node once space is free', (name, address) =>
     visit(`quota at start on ${name}`, async ({ url, context, pages }) => {
       const page = await openPage(context, address(url))
       pages.push(page)

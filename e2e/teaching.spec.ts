@@ -86,7 +86,7 @@ describe('a teacher', () => {
     await waitFor('two more final blocks', later, each => each.finalHeight > finalHeight + 1, FINAL_MS)
   }
 
-  it('pauses the class, slows one node, disconnects a third, moderates memes and students, and changes the rules', () =>
+  it('can pause the class, slow one node, disconnect a third of the nodes, moderate memes and students, and change the rules', () =>
     report('teaching', async () => {
       const { students, teacher, projector } = room!
       const [anna, ben, mira] = students as [Page, Page, Page]
@@ -163,7 +163,7 @@ describe('a teacher', () => {
       await expectProgress()
     }))
 
-  it('recovers from losing the server during one experiment, and the teacher’s device and a third of the class during another', () =>
+  it('can continue the class after losing the server in one experiment, and their own device and a third of the students in another', () =>
     report('class-failures', async () => {
       const { address, students, teacher } = room!
       await startExperiment(teacher, /^Disconnect a third/)
@@ -182,7 +182,7 @@ describe('a teacher', () => {
       await room!.waitForProjector('the split room', 'Left half')
       await teacher.context().close()
       for (const student of students.slice(2)) await student.context().close()
-      // The teacher's address works on any other device.
+      // The URL of the teacher's screen works on any other device.
       room!.teacher = await room!.visit(address)
       await press(room!.teacher, 'Back to normal')
       await room!.waitForProjector('a block finalised by the remaining nodes', 'final after', VOTES_MS)

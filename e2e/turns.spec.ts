@@ -1,7 +1,8 @@
 /**
- * Tests proposer turns in real tabs of a vision room: the Turns screen, frozen and throttled
- * workers, and leaders that crash just before their turn. The tests share one room and must run in
- * order, because each leaves it in the state that the next one needs.
+ * Tests proposer turns in real tabs under the vision family, in which a randomly drawn leader
+ * proposes first and backups follow. It covers the Turns screen, frozen and throttled workers, and
+ * leaders that crash just before they propose. The tests share one room and must run in order,
+ * because each leaves it in the state that the next one needs.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -24,13 +25,14 @@ const THROTTLED_RUN_MS = 200
 const WINDOW_BLOCKS = 8
 const SLOT_MS = 1200
 /**
- * The allowed slowdown of the mean block interval. A frozen member costs one slot whenever it ranks
- * first. Apart from that the interval should not change, but the leader's jitter alone is a third
- * of it.
+ * The largest allowed ratio of the mean block interval with a slow tab to that without one. It
+ * leaves room for the leader's random delay, which alone is a third of the interval. A frozen
+ * member also costs one slot whenever it ranks first.
  */
 const MAX_SLOWDOWN = 1.5
 /**
- * One of five nodes gets a turn within this many blocks, except about once in ten thousand runs.
+ * The most blocks to wait for a given node's turn to propose. With five nodes, the wait is longer
+ * only about once in ten thousand runs.
  */
 const MAX_BLOCKS_UNTIL_TURN = 40
 /** The most tabs to kill while trying to hit a leader before it proposes. */
@@ -46,7 +48,7 @@ interface BlockDetail {
   passedOver: string[]
 }
 
-describe('turns in a vision room', () => {
+describe('a room with a random leader and backup proposers (the vision family)', () => {
   let server: RunningServer
   const pages: Page[] = []
   let context: BrowserContext
@@ -117,7 +119,7 @@ describe('turns in a vision room', () => {
     await server?.stop()
   })
 
-  it('shows the next block on the Turns screen, updates it automatically, and ranks the same leader and backups in every tab', () =>
+  it('shows the same leader and backups for the next block on every tab’s Turns screen, and updates them automatically', () =>
     report('turns screen', async () => {
       const page = pages[0]!
       await showScreen(page, '#/miner')
@@ -169,8 +171,8 @@ describe('turns in a vision room', () => {
         top + 2,
         CHAIN_MS
       )
-      // The tab is ranked again once its heartbeats reach the chain. A node penalised for signing
-      // twice would stay excluded.
+      // The tab becomes a possible proposer again once its heartbeats reach the chain. A node
+      // penalised for signing twice would stay excluded.
       await waitFor(
         'the previously frozen tab to be ranked as a proposer',
         () => mining(watcher),
@@ -179,13 +181,14 @@ describe('turns in a vision room', () => {
       )
     }))
 
-  it('is not slowed by a tab throttled to a fifth of its time, which still uses its turns and keeps up', () =>
+  it('is not slowed by a tab that runs only a fifth of the time, and that tab still proposes blocks and keeps up', () =>
     report('throttled tab', async () => {
       const [watcher, , throttled] = pages as [Page, Page, Page]
       const own = (await mining(throttled)).my_node_id
       const release = await throttleWorkers(throttled, THROTTLED_RUN_MS)
       const blocks = await nextBlocks(watcher, 2 * WINDOW_BLOCKS)
-      // A tab gets about every fifth turn at random, but sometimes waits much longer.
+      // The leader is drawn at random. A tab proposes about every fifth block, but sometimes waits
+      // much longer.
       for (let more = 0; more < MAX_BLOCKS_UNTIL_TURN && !blocks.some(({ proposer }) => proposer === own); more++)
         blocks.push(...(await nextBlocks(watcher, 1)))
       const top = await finalHeight(watcher)

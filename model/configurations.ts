@@ -1,7 +1,13 @@
-/** The bounded networks that are searched exhaustively, and the bugs that each must expose. */
+/**
+ * The small networks whose states the model checker searches exhaustively, and the deliberate bugs
+ * that each search must detect.
+ */
 import type { Network, NodeSet } from './parameters'
 
-/** The keys are the switches in protocol.pml. */
+/**
+ * The deliberate bugs that can be injected into the model. Each key is a preprocessor switch in
+ * protocol.pml.
+ */
 export const BUGS = {
   BUG_FINALISES_ANY: 'a validator finalises although it notarised another block',
   BUG_FORCED_RESTART: 'a forced restart',
@@ -19,24 +25,26 @@ export type Bug = keyof typeof BUGS
 
 export interface Configuration extends Network {
   name: string
-  /** The sets that a checkpoint may name. */
+  /** The validator sets that a recovery checkpoint may install. */
   newSets: readonly NodeSet[]
   /**
-   * The authority recovers in rounds up to this one. search.pml supports 2 rounds and 2
-   * checkpoints.
+   * The last round in which the authority may sign a recovery checkpoint. search.pml supports at
+   * most 2 rounds and 2 checkpoints.
    */
   lastRecoveryRound: 0 | 1 | 2
-  /** The nodes that may send a goodbye and return. */
+  /** The nodes that may announce that they are leaving (a goodbye) and later return. */
   leavers?: NodeSet
   /**
-   * Whether the authority can lose its memory. Every configuration covers restarts of other nodes.
+   * Whether the authority may restart and lose its in-memory state. Every configuration covers
+   * restarts of the other nodes.
    */
   restarts?: boolean
   bugs: readonly Bug[]
 }
 
 /**
- * The shortest epochs, so that a set change and the expiry of an abstention fit into three heights.
+ * Settings shared by all configurations. Epochs are one block long, so three heights suffice for a
+ * validator set to change and for a validator's promise not to vote (abstention) to expire.
  */
 const BASE = { mode: 'crash-safe', epochLength: 1, lookahead: 1, checkpoints: 1, lastRecoveryRound: 1 } as const
 const FOUR = [0, 1, 2, 3]
@@ -48,8 +56,8 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     weights: [1, 1, 1, 1],
     byzantine: true,
     initialSets: [FOUR],
-    // Two branches of three blocks with a further fork at height 2. Block 1 changes the set of
-    // height 3.
+    // The block tree has two branches of three blocks, with a further fork at height 2. Block 1
+    // changes the validator set of height 3.
     blocks: [
       { parent: 0, elects: [0, 1] },
       { parent: 0 },
@@ -104,7 +112,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
       [0, 1],
       [1, 2]
     ],
-    // The set of height 3 depends on the branch.
+    // The validator set of height 3 differs between the branches of this block tree.
     blocks: [
       { parent: 0, elects: [2] },
       { parent: 0 },
@@ -123,7 +131,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     weights: [1, 1, 1],
     lookahead: 2,
     initialSets: [[0, 1], [0, 1], [2]],
-    // Above block 1, one branch carries the checkpoint and the other does not.
+    // Above block 1, one branch contains the recovery checkpoint and the other does not.
     blocks: [
       { parent: 0 },
       { parent: 1 },

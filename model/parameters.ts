@@ -1,14 +1,23 @@
 /** Turns a description of a network into the headers that the Promela files include. */
 
-/** Node numbers. Node 0 is the authority. */
+/**
+ * A set of nodes, given by their numbers. Node 0 is the authority, which signs recovery
+ * checkpoints.
+ */
 export type NodeSet = readonly number[]
 
 export interface Block {
-  /** Blocks are numbered from 1 in the order of their list. Block 0 is the final root. */
+  /**
+   * The number of the parent block. Blocks are numbered from 1 in list order, and block 0 is the
+   * root, which is already final.
+   */
   parent: number
-  /** The number of the checkpoint that this block carries. */
+  /** The number of the recovery checkpoint that this block contains. */
   carries?: number
-  /** The set that this block names for a later epoch. The default is the last initial set. */
+  /**
+   * The validator set that this block chooses for a later epoch. The default is the last of
+   * `initialSets`.
+   */
   elects?: NodeSet
 }
 
@@ -20,10 +29,13 @@ export interface Network {
   mode: 'crash-safe' | 'proven'
   epochLength: number
   lookahead: number
-  /** The sets that the root has decided, from height 1 on. The last one repeats. */
+  /**
+   * The validator sets that are already decided at the root block, one per height from height 1 on.
+   * The last one also applies to later heights.
+   */
   initialSets: readonly NodeSet[]
   blocks: readonly Block[]
-  /** The maximum number of checkpoints. */
+  /** The maximum number of recovery checkpoints. */
   checkpoints: number
 }
 
@@ -42,7 +54,7 @@ export function parametersHeader(network: Network, more: Record<string, number> 
     EPOCH_LENGTH: network.epochLength,
     LOOKAHEAD: network.lookahead,
     BLOCKS: heights.length,
-    // The two extra heights are the root's and the round after the highest block.
+    // Add two heights: one for the root block, and one for the round after the highest block.
     HEIGHTS: Math.max(...heights) + 2,
     CHECKPOINTS: network.checkpoints,
     'INITIAL_SET(h)': masks

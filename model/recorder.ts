@@ -32,21 +32,28 @@ export interface Trace {
 }
 
 const AUTHORITY = 0
-/** The model keeps block numbers in a byte, and its loops count one past the last. */
+/**
+ * The most blocks that a trace may contain. The model stores block numbers in a byte, and its loops
+ * count one past the last block.
+ */
 const MAX_BLOCKS = 254
 
 /**
- * Attach the recorder before any time passes. Crashes must preserve all writes, because a vote is
- * recorded as soon as it is passed to the store.
+ * Records a simulated room as a trace for the model. It must be attached before any simulated time
+ * passes. Simulated crashes must not lose writes, because a vote is recorded as soon as it is
+ * passed to the store.
  */
 export class Recorder {
   readonly #events: TraceEvent[] = []
   readonly #blocks: Block[] = []
   /** Block numbers by hash. */
   readonly #numbers = new Map<string, number>()
-  /** The hash that each checkpoint names. */
+  /** The block hash that each recovery checkpoint declares final. */
   readonly #checkpoints: string[] = []
-  /** The first height of each goodbye that the authority has not released yet, by node. */
+  /**
+   * For each node that has announced its departure (goodbye), the height from which it stops
+   * voting. The entry is removed when the authority lets the node vote again.
+   */
   readonly #goodbyes = new Map<number, number>()
   readonly #keys: string[]
   readonly #initialSet: NodeSet
@@ -102,10 +109,12 @@ export class Recorder {
   #onRow(node: number, { kind, hash }: VoteRow): void {
     if (kind === 'notarise' || kind === 'finalise') {
       const event = [kind === 'notarise' ? 'NOTARISE' : 'FINALISE', node, this.#numberOf(hash), 0] as const
-      // A node repeats its votes after a checkpoint. A repeated vote is not a new event.
+      // A node sends its votes again after a recovery checkpoint. A repeated vote is not a new
+      // event.
       if (!this.#events.some(earlier => earlier.join() === event.join())) this.#events.push(event)
     }
-    // The model derives the authority's own abstention from its votes.
+    // Do not record the authority's own promise to stop voting (abstention), because the model
+    // derives it from the authority's votes.
     if (kind !== 'rest' || node === AUTHORITY) return
     const { from, until } = decodeAbstention(hash)
     if (until === GOODBYE) this.#goodbyes.set(node, from)

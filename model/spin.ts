@@ -53,9 +53,11 @@ export function search(name: string, configuration: Configuration, bug?: Bug): V
   })
   const output = [
     run('spin', '-a', 'search.pml'),
-    // Optimising takes longer than finding a fork does.
+    // Optimise only the full searches. A search with an injected bug finds its fork in less time
+    // than optimising would take.
     run('gcc', ...(bug === undefined ? ['-O1', '-DNOBOUNDCHECK'] : []), ...COMPILER_FLAGS, '-o', 'pan', 'pan.c'),
-    // A state without a further step is no error (-E), and unused steps are not listed (-n).
+    // With -E, a state that has no next step is not an error. With -n, unreached steps are not
+    // listed.
     run('./pan', '-E', '-n', '-w22')
   ].join('')
   const states = /(\d+) states, stored/.exec(output)?.[1]

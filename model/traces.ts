@@ -1,5 +1,6 @@
 /**
- * The simulator runs that are checked against the model, and the corruptions that it must reject.
+ * The simulator runs whose traces are checked against the model, and the deliberately corrupted
+ * traces that the model must reject.
  */
 import type { Scenario } from '../src/sim/engine/scenario'
 import { defaultRoom, range } from '../src/sim/testing/defaultRoom'
@@ -10,7 +11,7 @@ export interface TraceScenario {
   name: string
   nodes: number
   changes?: Partial<Scenario>
-  /** Runs once every node is a validator. */
+  /** Drives the scenario. It is called once every node is a validator. */
   play: (room: Room, recorder: Recorder) => void
   /** Events that the run must contain to be a meaningful test. */
   expects: readonly EventKind[]

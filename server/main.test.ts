@@ -81,7 +81,7 @@ describe('npm start: command line and errors', () => {
 
 describe('npm start with --invite', () => {
   it(
-    'invites guests into a room whose authority is the server',
+    'registers the listed guests in an invitation-only room that the server administers',
     { tags: 'slow', timeout: scaledTimeout(60_000) },
     async () => {
       const port = await findFreePort()
@@ -114,7 +114,8 @@ describe('npm start with --invite', () => {
       try {
         await invitationLogged
         expect(output).toContain('Ada is invited.')
-        // In an invited room, only the server and its guests have an agent record that can be proved.
+        // In an invited room, only the server and its guests have an agent record that can be
+        // proved.
         while ((await fetch(`http://127.0.0.1:${port}/api/proof/agent/${ada}`)).status !== 200)
           await new Promise(resolve => setTimeout(resolve, 100))
       } finally {

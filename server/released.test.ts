@@ -21,7 +21,10 @@ import { samplePath, sampleText, scratchFolder, unpack } from './testing/release
 import { exportOrImport } from './cli/exportImport'
 
 const PASSPHRASE = 'correct horse battery staple'
-/** Five minutes after the class was stored; the server closes a class after thirty idle minutes. */
+/**
+ * The time at which the tests reopen the data. It is five minutes after the class was stored,
+ * because the server closes a class after thirty idle minutes.
+ */
 const REOPENED_AT = 1_798_239_600_000
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 
@@ -74,7 +77,8 @@ async function resume(data, final) {
 const resumeSample = name => resume(join(unpack(`server/${name}.tar.gz`), 'data'), FINAL_BLOCKS[name])
 
 /**
- * Every field of a JSON value as `path: type`. A null field has no type; array items share a path.
+ * Lists every field of a JSON value as `path: type`. A null field has no type, and all items of an
+ * array have the same path.
  */
 function fieldsOf(value, path = '') {
   if (value === null) return [path]
@@ -88,8 +92,8 @@ function fieldsOf(value, path = '') {
   ]
 }
 
-describe('server data from release 9675733', () => {
-  it('resumes a midnight room with its class and teacher secret', async () => {
+describe('a server started on data from release 9675733', () => {
+  it('resumes a room of the midnight consensus family, with its class and teacher secret', async () => {
     const { secret, get } = await resumeSample('midnight-class')
     expect(secret).toBe('WCQs8ajW8aeV__f4UlRoVw')
     const { board } = await get('/api/class')
@@ -97,12 +101,12 @@ describe('server data from release 9675733', () => {
     expect(board.question).toMatchObject({ text: 'Is block 10 final?' })
   })
 
-  it('resumes a chaos room after a recovery checkpoint', async () => {
+  it('resumes a room of the chaos consensus family whose chain contains a recovery checkpoint', async () => {
     const { get } = await resumeSample('chaos-re-anchored')
     expect(await get('/api/status')).toMatchObject({ family: 'chaos', quorum: { validators: 1 } })
   })
 
-  it('resumes a spacetime room with the plots of server and miner, and the miner catches up', async () => {
+  it('resumes a proof-of-space room with the stored plots of server and miner, and the miner catches up', async () => {
     const { port, get } = await resumeSample('spacetime-plot')
     await expect
       .poll(async () => (await get('/api/space')).plots, POLL)
@@ -120,7 +124,7 @@ describe('server data from release 9675733', () => {
       .toBeGreaterThan(FINAL_BLOCKS['spacetime-plot'].height)
   })
 
-  it('resumes a vision room and accepts a transaction signed with a released key file', async () => {
+  it('resumes a room of the vision consensus family, and accepts a transaction signed with a key file from that release', async () => {
     const { url, get, networkId } = await resumeSample('vision')
     const [lighthouse, ada] = (await get('/api/agents')).items
     const signed = signTransaction({
@@ -136,7 +140,7 @@ describe('server data from release 9675733', () => {
       .toMatchObject({ name: 'Ada', nonce: Number(ada.nonce) + 1 })
   })
 
-  it('still serves every HTTP field and metric of the release', async () => {
+  it('still serves every HTTP response field and metric that the release served', async () => {
     const { url, get } = await resumeSample('vision')
     const responses = readdirSync(samplePath('http')).filter(name => name.endsWith('.json'))
     expect(responses).toHaveLength(10)
@@ -158,11 +162,11 @@ describe('server data from release 9675733', () => {
   })
 })
 
-describe('files from release 9675733', () => {
+describe('given files from release 9675733, the current code', () => {
   it.each([
     ['vision-with-key.node', {}],
     ['vision-with-sealed-key.node', { QUORUMBLE_PASSPHRASE: PASSPHRASE }]
-  ])('imports %s with its key and continues the chain', async (name, environment) => {
+  ])('imports the exported node %s with its key and continues the chain', async (name, environment) => {
     const data = scratchFolder()
     await exportOrImport(readOptions(['--data', data, '--import', samplePath(`nodes/${name}`)], environment))
     const { get } = await resume(data, {
@@ -175,14 +179,14 @@ describe('files from release 9675733', () => {
   it.each([
     ['ada.key', 'Ada', 0],
     ['tab.key', 'Comet-13', 26]
-  ])('reads %s with its watermark', (file, name, height) => {
+  ])('reads the key file %s, including the height up to which the key has signed', (file, name, height) => {
     expect(readKeyFile(sampleText(`keys/${file}`))).toMatchObject({
       ok: true,
       value: { identity: { name }, promised: { height } }
     })
   })
 
-  it('verifies the released proof file', () => {
+  it('verifies that release’s proof file', () => {
     const parsed = parseProofFile(sampleText('proofs/proof-agent.json'))
     expect(parsed).toMatchObject({ ok: true })
     expect(checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))).toMatchObject({

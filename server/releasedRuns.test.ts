@@ -18,7 +18,7 @@ import { sampleText, unpack } from './testing/released'
 
 const linesOf = name => sampleText(name).trimEnd().split('\n')
 
-it('--relive replays every step of the recording', async () => {
+it('--relive replays every step of a server recording from an earlier release', async () => {
   const folder = unpack('server/vision.tar.gz')
   const file = join(folder, 'recording.jsonl')
   writeFileSync(file, sampleText('recording/vision-life.jsonl.gz'))
@@ -27,7 +27,7 @@ it('--relive replays every step of the recording', async () => {
   expect(summary).toContain('Wake-up times were not compared')
 })
 
-it('--relive detects an altered effect in the recording', async () => {
+it('--relive detects that one of the node’s recorded outputs was altered', async () => {
   const folder = unpack('server/vision.tar.gz')
   const file = join(folder, 'recording.jsonl')
   const steps = linesOf('recording/vision-life.jsonl.gz').map(line => JSON.parse(line))
@@ -39,7 +39,7 @@ it('--relive detects an altered effect in the recording', async () => {
   )
 })
 
-it('replays the faults of the exported simulator run without violating an invariant', () => {
+it('the simulator replays the faults of a run exported by an earlier release without violating an invariant', () => {
   const log = new LogComparison(linesOf('sim/run.jsonl.gz').values())
   const { scenario, plan } = log.run
   const { minFinalHeight } = new Simulation(
@@ -56,7 +56,10 @@ const links = linesOf('links/lab-links.tsv')
   .slice(1)
   .map(line => line.split('\t'))
 
-it.each(links)('reproduces the four-word digest of the lab link %s', async (link, digest) => {
-  const lines = await describeLinkedRun(link, { fastVerify: createNodeFastVerifier() }, openSandbox)
-  expect(lines.at(-1)).toBe(`four words: ${digest}`)
-})
+it.each(links)(
+  'the lab link %s from an earlier release still gives the same four-word fingerprint of its run',
+  async (link, digest) => {
+    const lines = await describeLinkedRun(link, { fastVerify: createNodeFastVerifier() }, openSandbox)
+    expect(lines.at(-1)).toBe(`four words: ${digest}`)
+  }
+)

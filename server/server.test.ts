@@ -60,7 +60,7 @@ describe('startServer', () => {
     await expect(fetch(`http://127.0.0.1:${server.port}/healthz`)).rejects.toThrow()
   })
 
-  it('never accepts an empty teacher secret while it starts', async () => {
+  it('rejects an empty teacher secret even while the server is still starting', async () => {
     const probe = await startServer(options(), openWith(1), dist())
     await probe.stop()
     const body = JSON.stringify({ teacher: '', do: { kind: 'end', back: false } })
@@ -109,7 +109,7 @@ describe('startServer', () => {
     await server.stop()
   })
 
-  it('reopens its data after a restart, and sets it aside for a new network', async () => {
+  it('reopens its data after a restart, and archives that data when asked for a new network', async () => {
     const seen: (Uint8Array | undefined)[] = []
     for (const newNetwork of [false, false, true]) {
       const server = await startServer(options({ newNetwork }), openWith(7, seen), dist())

@@ -74,7 +74,7 @@ export async function startServer(
   const metrics = createMetrics(node, () => gate.size)
   let secret: string | null = null
   let endSupervision: (() => void) | null = null
-  /** The latest change of room, which a stop must wait for. Never rejects. */
+  /** The latest switch to another room, which `stop` must wait for. The promise never rejects. */
   let changing: Promise<void> = Promise.resolve()
   const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
     opened = room
@@ -86,7 +86,7 @@ export async function startServer(
     endSupervision?.()
     await previous?.node.stop()
   }
-  /** Sets the room aside, with its keys, and opens another one. */
+  /** Archives the current room's data, with its keys, and opens another room. */
   const changeRoom = (roomOptions: ServerOptions, afterClosing?: () => Promise<void>): Promise<void> => {
     const change = changing.then(async () => {
       await closeRoom()

@@ -1,4 +1,4 @@
-/** The worker that generates and scans the plots of a tab's agent. */
+/** The worker that generates and scans the proof-of-space plots of a tab's agent. */
 import { expose } from 'comlink'
 import { PlotService } from '../src/node/runtime/plots/plotService'
 import { yieldToEventLoop } from '../src/platform/yieldToEventLoop'

@@ -9,7 +9,10 @@ import { ENGINES } from './support/driver'
 import { INSECURE_HOST, SECURE_HOST } from './support/proxy'
 import { useRoom, type Room } from './support/room'
 
-/** A new node votes after two epochs. This allows for several more, on a quiet machine. */
+/**
+ * The timeout for consensus progress on a quiet machine. It covers the two epochs before a new node
+ * votes, and several more.
+ */
 const CONSENSUS_MS = 150_000
 
 interface Block {
@@ -24,7 +27,7 @@ async function waitForSignatures({ server, tabs }: Room): Promise<void> {
   const statuses = await Promise.all(tabs.map(tab => tab.status()))
   const missing = new Map(statuses.map(({ publicKey }, index) => [publicKey, tabs[index]!.engine]))
   const start = await serverStatus(server.url)
-  // Votes for the block in progress may have been signed earlier.
+  // Skip the block in progress, because its votes may have been signed before this call.
   let next = start.height + 2
   const readNewBlocks = async () => {
     for (const { finalHeight } = await serverStatus(server.url); next <= finalHeight; next++) {
@@ -41,8 +44,8 @@ async function waitForSignatures({ server, tabs }: Room): Promise<void> {
   )
   if (slow.length === 0) return
 
-  // A certificate holds the first three votes of four, so the slowest engine may never be in one.
-  // With another tab disconnected, no block becomes final without it.
+  // A certificate holds only the first three votes of four, so the slowest browser may never appear
+  // in one. Disconnect another tab, so that the quorum needs the slowest browser's vote.
   const other = tabs.find(tab => tab.engine !== slow[0])!
   const peerIds = [start, ...statuses].map(({ peerId }) => peerId)
   await other.run(ids => window.quorumble!.cut(ids), peerIds)
@@ -77,7 +80,7 @@ describe.each([
   const room = useRoom(ENGINES, host)
   const { tabs } = room
 
-  it('lets every engine join with the button', async () => {
+  it('lets a tab of every browser engine join by clicking the join button', async () => {
     const { networkId } = await serverStatus(room.server.url)
     for (const tab of tabs) {
       await tab.open(room.url)
@@ -87,12 +90,12 @@ describe.each([
     }
   })
 
-  it('finalises blocks with votes from every engine', async () => {
+  it('finalises blocks with votes from every browser engine', async () => {
     await waitForFullValidatorSet(room)
     await waitForSignatures(room)
   })
 
-  it('keeps each identity across a reload, and votes again', async () => {
+  it('lets each tab keep its identity across a reload and vote again', async () => {
     // Reload one tab at a time, so that the other three nodes remain a quorum.
     for (const tab of tabs) {
       const { agentId, name, networkId, finalHeight } = await tab.status()
@@ -111,7 +114,7 @@ describe.each([
     await waitForSignatures(room)
   })
 
-  it('keeps each identity when the user visits another page and returns, with Back or by address', async () => {
+  it('lets each tab keep its identity when the user visits another page and returns, with Back or by address', async () => {
     for (const tab of tabs) {
       const { agentId } = await tab.status()
       for (const goBack of [() => tab.run(() => void setTimeout(() => history.back())), () => tab.open(room.url)]) {
@@ -130,7 +133,7 @@ describe.each([
     }
   })
 
-  it('shows the meme of each engine in all the others', async () => {
+  it('shows a meme published in one browser engine in all the others', async () => {
     const captionOf = (engine: string) => `Hello from ${engine}`
     for (const tab of tabs) {
       await tab.show('#/memes')
@@ -158,7 +161,7 @@ describe.each([
     }
   })
 
-  it('agrees on the final hash and the state root, without uncaught errors', async () => {
+  it('ends with the same final block hash and state root on every node, and no uncaught errors', async () => {
     const server = () => serverStatus(room.server.url)
     const statuses = await waitForAgreement(
       [server, ...tabs.map(tab => () => tab.status())],

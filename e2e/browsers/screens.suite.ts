@@ -24,7 +24,7 @@ const LAB = '#/lab?r=midnight.lowestHash&n=5&s=7&t=6090&a=split.0-1.5900'
 
 const click = (label: RegExp) => (tab: Tab) => tab.click(label)
 
-/** The query makes the browser load the page again, which the class screens require. */
+/** Adding a query string forces a full page load, which the classroom screens require. */
 const load = (tab: Tab, { url }: Room, name: string, hash: string) => tab.open(`${url}?${name}${hash}`)
 
 const SCREENS: Screen[] = [
@@ -104,7 +104,7 @@ describe.each(ENGINES)('the screens in %s', engine => {
   const room = useRoom([engine], SECURE_HOST)
 
   it.each(SCREENS.map(screen => [screen.name, screen] as const))(
-    '%s fits a laptop and a phone',
+    'the screen "%s" fits both a laptop and a phone',
     async (name, { reach, ready }) => {
       const tab = room.tabs[0]!
       await tab.driver.resize(LAPTOP)

@@ -1,7 +1,10 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 
-/** Every wait has its own deadline and message. This only ends a test that hangs without one. */
+/**
+ * The timeout of a whole test. Every wait has its own deadline and message, so this only ends a
+ * test that hangs elsewhere.
+ */
 const HANG_TIMEOUT_MS = 900_000
 
 /**
@@ -11,7 +14,8 @@ const HANG_TIMEOUT_MS = 900_000
 export default defineConfig({
   root: fileURLToPath(new URL('../..', import.meta.url)),
   test: {
-    // Not `*.spec.ts`: those run with e2e/vitest.config.ts and need only Chromium.
+    // The suites are not named `*.spec.ts`, because files with that name run with
+    // e2e/vitest.config.ts, in Chromium only.
     include: ['e2e/browsers/*.suite.ts'],
     environment: 'node',
     globalSetup: ['e2e/support/setup.ts'],

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { chromium, type Browser } from 'playwright-core'
 import { findChromium, hasUsableSandbox } from '../../scripts/test/chromium.mjs'
 
-/** Enough for a busy two-core machine. A browser that takes longer is not going to start. */
+/** The timeout for launching the browser, which is enough for a busy two-core machine. */
 const LAUNCH_TIMEOUT_MS = 60_000
 
 /**
@@ -49,7 +49,8 @@ export const FLAGS = [
 let sandboxed = process.getuid?.() === 0 ? false : undefined
 
 /**
- * Call `ordinaryChromium` first. Tests load only our own pages, so they can do without a sandbox.
+ * Returns `--no-sandbox` if the sandbox does not work, which `ordinaryChromium` must have probed
+ * first. This is safe because tests load only our own pages.
  */
 export const sandboxFlags = () => (sandboxed === false ? ['--no-sandbox'] : [])
 
@@ -59,7 +60,7 @@ export const sandboxFlags = () => (sandboxed === false ? ['--no-sandbox'] : [])
  */
 export const INSECURE_HOST = 'class.test'
 
-/** Part of util-linux, which every Debian system has. */
+/** The path of `setpriv`. It is part of util-linux, which every Debian system has. */
 const SETPRIV = '/usr/bin/setpriv'
 const UNPRIVILEGED_WRAPPER = fileURLToPath(new URL('./ordinaryChromium.sh', import.meta.url))
 

@@ -11,7 +11,10 @@ import type { TabVisibility } from './page'
 import type { RunningServer } from './server'
 import { waitFor } from './wait'
 
-/** Allows several times what tabs need on two cores to start, register and become validators. */
+/**
+ * The timeout for tabs to start, register and become validators. It is several times what they need
+ * on two cores.
+ */
 export const VOTES_MS = 60_000
 export const FINAL_MS = 40_000
 /** Enough Tab presses to reach any control on the teacher's screen with a full class. */
@@ -66,8 +69,8 @@ export class Classroom {
     await this.asStudent(student, async () => {
       await student.getByLabel('Your name, shown to the class').fill(name)
       await press(student, /^Join as/)
-      // Wait until the student has joined. The tab stays on the projector view after it is hidden
-      // again.
+      // Wait until the student has joined. The projector view keeps listing the student after the
+      // tab is hidden again.
       await student
         .getByText(/^Class [A-Z]{6}, /)
         .first()

@@ -17,7 +17,10 @@ export const SETTLED_SCRIPT = `window.settled = request => new Promise((resolve,
   request.onerror = () => reject(new Error(String(request.error)))
 })`
 
-/** Returns the name of the database for one identity slot. */
+/**
+ * Returns the database name for one of the browser's stored identities, which are numbered by
+ * `slot`.
+ */
 const databaseName = (networkId: string, slot: number): string => `quorumble/${networkId.slice(0, 16)}/${slot}`
 
 export interface DatabaseReport {
@@ -32,7 +35,7 @@ export interface DatabaseReport {
   torn: string[]
 }
 
-/** Checks the stored contents of an identity slot's database for consistency. */
+/** Checks the database of one stored identity for consistency. */
 export async function inspectDatabase(page: Page, networkId: string, slot: number): Promise<DatabaseReport> {
   await page.evaluate(SETTLED_SCRIPT)
   return page.evaluate(
@@ -90,7 +93,7 @@ export async function readStoredKey(page: Page, networkId: string, slot: number)
   )
 }
 
-/** Counts the state chunks in an identity slot's database. */
+/** Counts the state snapshot chunks in the database of one stored identity. */
 export async function countStoredChunks(page: Page, networkId: string, slot: number): Promise<number> {
   await page.evaluate(SETTLED_SCRIPT)
   return page.evaluate(
@@ -207,7 +210,7 @@ export async function freeQuota(page: Page): Promise<void> {
   await eraseDatabase(page, FILLER_DATABASE)
 }
 
-/** Deletes an identity slot's database. The node that owns it must be stopped. */
+/** Deletes the database of one stored identity. The node that owns it must be stopped. */
 export async function wipeDatabase(page: Page, networkId: string, slot: number): Promise<void> {
   await eraseDatabase(page, databaseName(networkId, slot))
 }

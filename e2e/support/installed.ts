@@ -13,7 +13,10 @@ import { scaleTimeout, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** How the package is installed. `Containerfile` runs the npm steps of that file. */
+/**
+ * How the package is installed. The value `Containerfile` means running the npm commands from the
+ * repository's Containerfile.
+ */
 export type Source = 'npm pack' | 'git URL' | 'Containerfile'
 
 /**
@@ -50,7 +53,10 @@ export interface Installed {
   folder: string
   /** The names of all installed packages. */
   packages: string[]
-  /** Runs `quorumble` until it exits. `node` does the same for a script in the folder. */
+  /**
+   * Runs the installed `quorumble` command until it exits. The `node` method below does the same
+   * for a script in the folder.
+   */
   command(...args: string[]): Promise<ExitResult>
   node(...args: string[]): Promise<ExitResult>
   /** Runs the server on a free port until `stop` is called, which returns the exit code. */

@@ -15,7 +15,10 @@ import { ProfileBrowser } from './profile'
 import { startServer, type RunningServer } from './server'
 import { waitFor } from './wait'
 
-/** With the server this makes four validators, the smallest room in which all members vote. */
+/**
+ * The number of tabs. With the server they make four validators, the smallest room in which all
+ * members vote.
+ */
 const TABS = 3
 /** A short interval makes a kill more likely to interrupt a write. */
 const BLOCK_INTERVAL_MS = 500
@@ -45,9 +48,9 @@ export interface KillStats {
   /** The number of kills after which all nodes caught up again. */
   back: number
   /**
-   * The longest time until all nodes were past the previous final height. It is measured from a
-   * tab's crash, the server's restart, the opening of a new browser's first tab, or the freeing of
-   * storage.
+   * The longest recovery, measured until all nodes were past the previous final height. The clock
+   * starts when a tab crashes, the server restarts, a new browser opens its first tab, or storage
+   * is freed.
    */
   slowestReturnMs: number
 }
@@ -58,8 +61,8 @@ export interface SharedKeyStats {
   heights: number
   doubleVotes: number
   /**
-   * For each tab, the number of heights at which it abstained because the other had already signed.
-   * This shows that both were trying to vote.
+   * For each of the two tabs, the number of heights at which it did not vote because the other had
+   * already signed. This shows that both were trying to vote.
    */
   heldBack: [number, number]
   /** The number of final blocks that differ between the tabs and the server at the end. */

@@ -101,7 +101,10 @@ export class LightTab {
     })
   }
 
-  /** Opens the tab in the shared browser, which affects only the timings. */
+  /**
+   * Opens the tab in the browser that all tests share. The results differ from those of `open` only
+   * in their timings.
+   */
   static async openShared(meter: WireMeter, height: number): Promise<LightTab> {
     const context = await (await sharedBrowser()).newContext(PHONE)
     return LightTab.#in(context, await context.newPage(), meter, height, () => context.close())

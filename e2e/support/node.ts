@@ -21,7 +21,7 @@ export interface NodeStatus {
   agentId: string
   peerId: string
   name: string
-  /** The family that applies to the next block. */
+  /** The consensus family (the rule that ranks proposers) for the next block. */
   family: string
   mode: string
   height: number

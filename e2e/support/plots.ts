@@ -1,4 +1,6 @@
-/** Helpers that create and inspect a tab's plots through the console API. */
+/**
+ * Helpers that create and inspect a tab's plots (its proof-of-space data) through the console API.
+ */
 import type { Page } from 'playwright-core'
 import { waitFor } from './wait'
 

@@ -10,7 +10,7 @@ import { chromium, type Browser, type BrowserContext } from 'playwright-core'
 import { FLAGS, ordinaryChromium, sandboxFlags } from './chromium'
 import { waitFor } from './wait'
 
-/** Enough for a busy two-core machine. A browser that takes longer is not going to start. */
+/** The timeout for launching the browser, which is enough for a busy two-core machine. */
 const LAUNCH_TIMEOUT_MS = 60_000
 
 export class ProfileBrowser {

@@ -2,7 +2,10 @@
 import decodeQR from 'qr/decode.js'
 import type { Page } from 'playwright-core'
 
-/** Gives the decoder longer than one frame, as a camera would. */
+/**
+ * The time limit for decoding. The decoder gets longer than one video frame, because a camera would
+ * also keep trying.
+ */
 const DECODE_TIMEOUT_MS = 5000
 
 /**

@@ -10,7 +10,7 @@ import { scaleBlockInterval, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** Starting may include building the page. */
+/** The timeout for the server to start, which may include building the page. */
 const START_TIMEOUT_MS = 120_000
 /** The timeout for one /healthz request. A server that is slower than this is not ready yet. */
 const HEALTH_TIMEOUT_MS = 2_000
@@ -57,8 +57,8 @@ export interface RunningServer {
   /** Returns the latest output from stdout and stderr. */
   output(): string
   /**
-   * Switches the running room to the given rules, such as `midnight:vrf`. Works only with
-   * `changingServer`.
+   * Switches the running room to the given consensus rules, written as `family:mode`. Works only
+   * with `changingServer`.
    */
   changeRules(rules: string): void
   /**

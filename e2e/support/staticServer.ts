@@ -8,10 +8,7 @@ import { fileURLToPath } from 'node:url'
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 
 const PAGE = 'index.html'
-/**
- * The name under which the worker prelude is served. Each worker imports it first, so it runs
- * first.
- */
+/** The file name of a test-supplied script that each worker imports before its own code. */
 const PRELUDE_FILE = 'runs-first.js'
 /** The folder of the build's content-hashed files. */
 const ASSETS = 'assets/'

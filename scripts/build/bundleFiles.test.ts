@@ -56,11 +56,11 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(dist, { recursive: true, force: true }))
 
-it('counts only the entry and its static imports towards the first screen', () => {
+it('includes only the entry and its static imports in the download for the first screen', () => {
   expect(readBundle(dist).firstScreen).toEqual(['assets/index.js', 'assets/shared.js'])
 })
 
-it('counts the lazy client, the node worker and its wasm towards the first peer, but no other screen or worker', () => {
+it('includes the lazy client, the node worker and its wasm in the download needed to reach a peer, but no other screen or worker', () => {
   const expected = [
     'assets/client.js',
     'assets/index.js',
@@ -71,11 +71,11 @@ it('counts the lazy client, the node worker and its wasm towards the first peer,
   expect(readBundle(dist).firstPeer.sort()).toEqual(expected)
 })
 
-it('counts the script worker and its wasm towards the sandbox', () => {
+it('includes the script worker and its wasm in the download for the script sandbox', () => {
   expect(readBundle(dist).sandbox).toEqual(['assets/agent.worker-1.js', 'assets/quick.wasm'])
 })
 
-it('counts only the files that a lazy screen adds to the first screen', () => {
+it('lists for a lazily loaded screen only the files that the first screen has not already loaded', () => {
   expect(readBundle(dist).screens).toEqual([
     { name: 'src/app/Chain.svelte', files: ['assets/Chain.js', 'assets/rows.js'] }
   ])
@@ -86,7 +86,7 @@ it('throws if the build has no node worker', () => {
   expect(() => readBundle(dist)).toThrow(/node worker/)
 })
 
-it('terminates on an import cycle', () => {
+it('does not loop forever when built files import each other in a cycle', () => {
   write('assets/core.js', 'import"./rows.js"')
   write('assets/rows.js', 'import"./core.js"')
   expect(importClosure(dist, ['assets/core.js'], { wasm: false })).toEqual(['assets/core.js', 'assets/rows.js'])

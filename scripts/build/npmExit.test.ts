@@ -8,7 +8,7 @@ onNpmExit(() => { console.log('ended'); process.exit() })
 setInterval(() => {}, 1000)
 console.log(process.ppid)`
 
-it.skipIf(process.platform === 'win32')('calls back when the shell that npm started is terminated', async () => {
+it.skipIf(process.platform === 'win32')('runs the callback when the shell that npm started is terminated', async () => {
   const env = { ...process.env, PROGRAM, npm_lifecycle_event: 'start' }
   // The second command stops the shell from replacing itself with the first through exec.
   const shell = spawn('sh', ['-c', `"${process.execPath}" --input-type=module -e "$PROGRAM"; true`], {

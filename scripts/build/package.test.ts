@@ -18,7 +18,7 @@ function isPacked(path: string): boolean {
   return match !== undefined && !match.startsWith('!') && existsSync(join(root, path))
 }
 
-it('packs the target of every relative link and image in the README', () => {
+it('the npm package includes every file that the README links to or shows as an image', () => {
   const targets = [...read('README.md').matchAll(/(?:\]\(|\b(?:src|href)=")(?!\w+:)([^)"#\s]+)/g)].map(([, path]) =>
     posix.normalize(path)
   )
@@ -26,7 +26,7 @@ it('packs the target of every relative link and image in the README', () => {
   expect(targets.filter(path => !isPacked(path))).toEqual([])
 })
 
-it('packs the examples, but not the screenshot gallery', () => {
+it('the npm package includes the examples, but not the screenshot gallery', () => {
   expect(isPacked('docs/examples/peer.mjs')).toBe(true)
   expect(isPacked('docs/examples/sign.mjs')).toBe(true)
   expect(isPacked('docs/screenshots/room-dark.png')).toBe(false)

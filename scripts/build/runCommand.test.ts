@@ -56,7 +56,7 @@ it('kills a command that times out, together with its descendants', { tags: 'slo
   rmSync(folder, { recursive: true })
 })
 
-it('finds the executable of an installed package, and names a missing package or executable', () => {
+it('finds the executable of an installed package, and throws an error that names a missing package or executable', () => {
   expect(toolCommand('typescript', 'tsc')[1]).toMatch(/typescript\/bin\/tsc$/)
   expect(() => toolCommand('not-a-package-of-ours')).toThrow(/"not-a-package-of-ours" is not installed/)
   expect(() => toolCommand('typescript', 'nothing')).toThrow(/no program "nothing"/)

@@ -11,9 +11,9 @@ import { fileURLToPath } from 'node:url'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /**
- * The minimum minor version for each supported major version up to 22, matching `engines` in
- * package.json. The build tools load modules in a way that Node 21 and early releases of 22 do not
- * support.
+ * The minimum minor version for each supported major version of Node up to 22, matching `engines`
+ * in package.json. The build tools load modules in a way that Node 21 and early releases of 22 do
+ * not support.
  */
 const MIN_NODE_MINOR = new Map([
   [20, 19],

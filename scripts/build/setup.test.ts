@@ -6,11 +6,11 @@ import { isStale } from './freshness.mjs'
 import { isInstalled, nodeVersionError } from './setup.mjs'
 
 describe('nodeVersionError', () => {
-  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('accepts Node %s', version =>
+  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('accepts Node version %s', version =>
     expect(nodeVersionError(version)).toBeNull()
   )
   it.each(['20.18.9', '18.20.0', '4.0.0', '21.7.3', '22.0.0', '22.11.0'])(
-    'rejects Node %s with upgrade instructions',
+    'rejects Node version %s with upgrade instructions',
     version => {
       expect(nodeVersionError(version)).toMatch(/20\.19.*nodejs\.org/)
     }
@@ -57,7 +57,7 @@ describe('isStale', () => {
   const setFolderTimes = (seconds: number): Promise<unknown> =>
     Promise.all(['src', 'src/deep'].map(name => utimes(join(root, name), seconds, seconds)))
 
-  it('returns true if the target is missing or a nested source is newer', async () => {
+  it('returns true if the build output is missing or a source file in a subfolder is newer', async () => {
     const [target, source] = [await touch('index.html', 2000), await touch('src/deep/a.ts', 1000)]
     await setFolderTimes(1000)
     expect(isStale(join(root, 'none'), [join(root, 'src')])).toBe(true)
@@ -66,7 +66,7 @@ describe('isStale', () => {
     expect(isStale(target, [join(root, 'src')])).toBe(true)
   })
 
-  it('detects a deleted file and ignores test files', async () => {
+  it('returns true after a source file is deleted, and ignores changes to test files', async () => {
     const target = await touch('index.html', 2000)
     await touch('src/deep/a.test.ts', 3000)
     await setFolderTimes(1000)

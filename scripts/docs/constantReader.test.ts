@@ -37,7 +37,7 @@ const reader = new ConstantReader(
 )
 
 describe('ConstantReader', () => {
-  it('evaluates top-level upper-case constants across imports and reads their comments', () => {
+  it('reads the value and comment of each top-level upper-case constant, following imports to compute the value', () => {
     expect(reader.numbersOf('a/one.ts').map(({ name, value, comment }) => [name, value, comment])).toEqual([
       ['TWICE', 42, 'Twice the base.'],
       ['ALONE', 5, 'Twice the base.'],

@@ -57,7 +57,8 @@ const RUN_ELSEWHERE: Record<string, string> = {
   'npm pack': 'e2e/support/installed.ts',
   'npm install ./quorumble-0.1.0.tgz': 'e2e/support/installed.ts',
   'npm install --global --prefix /usr/local ./quorumble-0.1.0.tgz': 'Containerfile',
-  // These extend the committed record for minutes to days. The slow tests replay samples of it.
+  // These commands run for minutes to days and extend the simulation results that are committed to
+  // the repository. The slow tests replay samples of those results.
   'npm run sim:long': 'npm run test:all',
   'npm run sim:long -- --rooms': 'npm run test:all',
   'npm run sim:long -- --status': 'npm run test:all',
@@ -72,11 +73,11 @@ const NOT_RUNNABLE: Record<string, string> = {
   'podman run -p 8080:8080 -v quorumble:/data quorumble': 'needs a container engine'
 }
 
-/** The shortest possible run: one founder for two virtual minutes. */
+/** Simulator options for the shortest possible run: one node for two virtual minutes. */
 const SHORTEST_RUN = '--nodes 1 --byzantine 0 --seeds 1 --minutes 2'
 /**
- * Validates the options, then times out before the first seed. The simulator's own tests run these
- * scenarios in full.
+ * A simulator option that makes it validate its other options and stop before the first seed. The
+ * simulator's own tests run these scenarios in full.
  */
 const NO_SEED = '--max-seconds 0'
 /** Maps each documented simulation to the extra arguments that shorten it. */
@@ -156,7 +157,7 @@ it('the server accepts every option that the documentation shows inline', () => 
   expect(samples.length).toBeGreaterThan(0)
 })
 
-describe('documented scripts', () => {
+describe('JavaScript examples in the documentation', () => {
   it('return the expected decision when run as an agent script', async () => {
     const shown = scripts.filter(({ page }) => page === 'docs/AGENTS.md')
     const { run } = await openSandbox()
@@ -166,14 +167,14 @@ describe('documented scripts', () => {
     ])
   })
 
-  it('appear only on pages whose scripts are tested (e2e/console.spec.ts covers the console page)', () => {
+  it('appear only in documents whose examples are run by a test (e2e/console.spec.ts runs those in docs/CONSOLE.md)', () => {
     expect(
       scripts.filter(({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'CONTRIBUTING.md'].includes(page))
     ).toEqual([])
   })
 })
 
-describe('commands in code blocks', () => {
+describe('a user who copies commands from the documentation', () => {
   let folder = ''
   let url = ''
   let program = ''
@@ -250,7 +251,7 @@ describe('commands in code blocks', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  it('start every documented simulation without errors', async () => {
+  it('can start every documented simulation without errors', async () => {
     // Running all simulations in one process loads the code only once.
     const runs = Object.entries(SIMULATIONS).map(([command, extraArgs]) =>
       `${command.replace('npm run sim -- ', '')} ${extraArgs}`.split(' ')
@@ -266,9 +267,9 @@ describe('commands in code blocks', () => {
     expect(running.output()).toContain('event log: run.jsonl')
   })
 
-  it.each(Object.entries(WHILE_SERVER_RUNS))('%s', runAndCheck)
+  it.each(Object.entries(WHILE_SERVER_RUNS))('can run %s', runAndCheck)
 
-  it('get a successful response to every curl example from a newly started server', async () => {
+  it('gets a successful response to every curl example from a newly started server', async () => {
     const status = async () => (await (await fetch(`${url}/api/status`)).json()) as Status
     while ((await status()).finalHeight < 3) await new Promise(resolve => setTimeout(resolve, 50))
     for (const command of commands.filter(each => /\bcurl /.test(each))) {
@@ -285,7 +286,7 @@ describe('commands in code blocks', () => {
     }
   })
 
-  it('export and import the data of a server that has shut down cleanly', async () => {
+  it('can export and import the data of a server that has shut down cleanly', async () => {
     expect(await server!.stop()).toBe(0)
     for (const [command, run] of Object.entries(AFTER_SERVER_STOPS)) await runAndCheck(command, run)
   })
@@ -333,7 +334,7 @@ const acceptsFlag = (file: string, flag: string): boolean => {
   return new RegExp(`(^|[\\s{,])'?${name}'?: \\{ type:|'--${name}'`, 'm').test(read(file))
 }
 
-describe('inline commands', () => {
+describe('commands quoted in the documentation’s sentences', () => {
   const inlineCommands = pages.flatMap(page => commandsIn(read(page)).map(command => ({ page, ...command })))
 
   it('use only options that exist', () => {

@@ -23,7 +23,7 @@ describe('docs/API.md', () => {
   })
 
   it.each(ENDPOINTS.map(endpoint => [`${endpoint.method} ${endpoint.path}`, endpoint] as const))(
-    'matches the real response to %s',
+    'shows the same fields as a real server returns for %s',
     (_, endpoint) => {
       const { status, body } = answers.find(answer => answer.endpoint === endpoint)!
       expect(status).toBe(endpoint.method === 'POST' ? 202 : 200)

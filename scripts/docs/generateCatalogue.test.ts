@@ -68,7 +68,7 @@ describe('message catalogue', () => {
     ).toBe(true)
   })
 
-  it('lists exactly the messages, transaction kinds and exported schemas', () => {
+  it('has an entry for every message, transaction kind and exported schema, and for nothing else', () => {
     expect(catalogue.entries.map(({ name }) => name).sort()).toEqual(
       [...MESSAGE_NAMES, ...TRANSACTION_NAMES, ...RECORD_NAMES].sort()
     )
@@ -106,7 +106,7 @@ describe('message catalogue', () => {
     ])
   })
 
-  it('keeps each example within its size range, and gives fixed-size entries the sum of their field sizes', () => {
+  it('gives sizes that fit each entry’s example, and that equal the sum of the field sizes for a fixed-size entry', () => {
     for (const { name, min, max, fields, example } of catalogue.entries) {
       const size = example?.size ?? 0
       expect(size, name).toBeGreaterThanOrEqual(min)
@@ -132,22 +132,25 @@ function referenceEncoding(value: unknown, size: number): Uint8Array {
 const valueAtPath = (value: unknown, path: string): unknown =>
   path.split('/').reduce((part, step) => (part as Record<string, unknown>)[step], value)
 
-describe('byte spans', () => {
-  it.each(exportedSchemas)('cover an encoded %s without gaps, and each holds the value at its path', (_, schema) => {
-    const codec = schema as unknown as Schema<unknown>
-    fc.assert(
-      fc.property(drawArbitrary, draw => {
-        const value = sampleOf(schema, draw)
-        const bytes = encode(codec, value)
-        const spans = spansOf(schema, bytes, new Map())
-        expect(toHex(concat(...spans.map(span => span.bytes)))).toBe(toHex(bytes))
-        for (const { path, type, bytes: spanBytes } of spans)
-          if (type !== OFFSET)
-            expect(toHex(spanBytes), path).toBe(toHex(referenceEncoding(valueAtPath(value, path), spanBytes.length)))
-      }),
-      { numRuns: 20 }
-    )
-  })
+describe('the byte ranges of a catalogue example', () => {
+  it.each(exportedSchemas)(
+    'cover the encoding of %s without gaps, and each contains the value of the field that it names',
+    (_, schema) => {
+      const codec = schema as unknown as Schema<unknown>
+      fc.assert(
+        fc.property(drawArbitrary, draw => {
+          const value = sampleOf(schema, draw)
+          const bytes = encode(codec, value)
+          const spans = spansOf(schema, bytes, new Map())
+          expect(toHex(concat(...spans.map(span => span.bytes)))).toBe(toHex(bytes))
+          for (const { path, type, bytes: spanBytes } of spans)
+            if (type !== OFFSET)
+              expect(toHex(spanBytes), path).toBe(toHex(referenceEncoding(valueAtPath(value, path), spanBytes.length)))
+        }),
+        { numRuns: 20 }
+      )
+    }
+  )
 })
 
 describe('catalogue examples', () => {
@@ -192,7 +195,7 @@ describe('catalogue examples', () => {
     })
   })
 
-  it('include a state chunk that matches the manifest', () => {
+  it('include a state snapshot chunk that matches the snapshot’s manifest', () => {
     const { headers, manifest } = traffic.manifestReply
     const opened = readManifest(manifest, headers[0]!.header.stateRoot)
     if (!opened.ok) throw new Error(opened.code)

@@ -1,12 +1,10 @@
 /**
- * `npm run sim:long` simulates thousands of seeds of every family, with one process per core. With
- * `--rooms`, it simulates visitors who join and leave, and strategic Byzantine nodes.
- *
+ * `npm run sim:long` simulates thousands of seeds of every consensus family, with one process per
+ * core. With `--rooms`, it simulates visitors who join and leave, and strategic Byzantine nodes.
  * Progress is recorded in vectors/ and committed, so the run can be stopped at any time. The same
- * command resumes it on any machine, as long as the code still produces the same histories.
- *
- * The simulator is bundled at the start, so the sources can be edited during a run. Each failing
- * seed is printed with the command that replays it.
+ * command resumes it on any machine, as long as the code still produces the same histories. The
+ * simulator is bundled at the start, so the sources can be edited during a run. Each failing seed
+ * is printed with the command that replays it.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
@@ -40,7 +38,7 @@ import type { Campaign, LongRun, Sample, SeedResult, Slice } from './longRunPlan
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const RESULTS_PAGE = `${root}docs/FIGURES.md`
 const BUNDLE = `${root}.cache/sim/long-${process.pid}.mjs`
-/** Lower seeds are reserved for the test suites. */
+/** The first seed of a long run. Lower seeds are reserved for the test suites. */
 const FIRST_SEED = 20_000
 /** How often to print progress and save the record. */
 const REPORT_INTERVAL_MS = 30_000
@@ -57,11 +55,21 @@ const STRATEGIC_ADVERSARIES = [
   'gate',
   'claimant'
 ] as const satisfies readonly AdversaryKind[]
-/** Virtual minutes per seed. An attack on its own takes effect within about sixty blocks. */
+/**
+ * Virtual minutes per seed for each kind of campaign: randomised faults (`mix`), visitors who come
+ * and go, and a single attack. An attack takes effect within about sixty blocks.
+ */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
-/** Seeds of open rooms per family, of each adversary, and of each visitor pattern (25 hours). */
+/**
+ * The number of seeds per campaign. `open` applies to each consensus family without Byzantine
+ * nodes, and `adversary` to each Byzantine behaviour. `visitors` applies to each main pattern of
+ * joining and leaving (25 virtual hours), and `otherVisitors` to the remaining patterns.
+ */
 const ROOM_SEEDS = { open: 100, adversary: 100, visitors: 75, otherVisitors: 1 } as const
-/** Campaigns with longer seeds are too slow to verify on every test run. */
+/**
+ * The longest seed, in virtual minutes, that is replayed to verify the recorded results. Longer
+ * seeds are too slow for every test run.
+ */
 const MAX_SAMPLE_MINUTES = 10
 /**
  * Each process has one core, and a simulation allocates mostly short-lived objects, so a large
@@ -88,7 +96,10 @@ const { values } = parseArgs({
   }
 })
 
-/** The path of the record, and the marker of its section in docs/FIGURES.md. */
+/**
+ * The path of the file that records the run's progress, and the marker of its section in
+ * docs/FIGURES.md.
+ */
 const [RECORD, PAGE_MARKER] = values.rooms
   ? [`${root}vectors/roomRun.json`, 'sim:rooms']
   : [`${root}vectors/longRun.json`, 'sim:long']
@@ -148,7 +159,10 @@ async function bundleSimulator(): Promise<void> {
   writeFileSync(BUNDLE, code)
 }
 
-/** Returns the campaigns for rooms with an authority: the room mix, visitors and each adversary. */
+/**
+ * Returns the campaigns for `--rooms`: randomised faults, visitors who come and go, and each
+ * Byzantine behaviour.
+ */
 function roomCampaigns(): Campaign[] {
   const families = FAMILIES.map(({ name }) => name)
   const base = { rules: RULES_VERSION, mode: null, nodes: 4, byzantine: 1 }
@@ -181,8 +195,8 @@ function roomCampaigns(): Campaign[] {
 }
 
 /**
- * Returns the campaigns to run. Without `--rooms`, each family's default mode runs with four and
- * seven nodes, and its other modes with four.
+ * Returns the campaigns to run. Without `--rooms`, the default variant (mode) of each consensus
+ * family runs with four and with seven nodes, and its other variants with four.
  */
 function campaigns(): Campaign[] {
   if (values.rooms) return roomCampaigns()
@@ -311,7 +325,8 @@ async function runSlice(run: LongRun, { campaign: campaignIndex, slice, firstSee
     )
     saveRecord(run)
   })
-  // Add the time only after the await, because other slices update the total in the meantime.
+  // Add the elapsed time only after the await, because parallel jobs update the total in the
+  // meantime.
   run.processMs += elapsedMs
 }
 

@@ -26,7 +26,7 @@ const seedResult = (seed: number, invariant: string | null = null): SeedResult =
   failed: invariant === null ? null : { invariant, message: 'broke', at: 1 }
 })
 
-describe('long run plan', () => {
+describe('the plan that splits a long simulation into slices of seeds', () => {
   it('covers every seed exactly once, with a shorter last slice if needed', () => {
     const plan = [newProgress(campaign('chaos', 2 * SLICE_SEEDS + 3), 1000)]
     const seeds = remainingSlices(plan).flatMap(({ firstSeed, seeds: count }) =>
@@ -45,7 +45,7 @@ describe('long run plan', () => {
     expect(remainingSlices(plan).map(({ seeds }) => seeds)).toEqual([8, 8, 8, 8, 8, 8, 2])
   })
 
-  it('interleaves short and long campaigns from the start', () => {
+  it('alternates between the slices of short and long campaigns from the start', () => {
     const plan = [
       newProgress(campaign('chaos', 40 * SLICE_SEEDS), 0),
       newProgress(campaign('vision', 10 * SLICE_SEEDS), 0)
@@ -77,7 +77,7 @@ describe('long run plan', () => {
     expect(countFailures(progress)).toEqual({ violations: 0, stalls: 0 })
   })
 
-  it('does not count room totals twice when a slice is rerun', () => {
+  it('does not count a slice’s liveness statistics twice when the slice is rerun', () => {
     const plan = [newProgress({ ...campaign('chaos', 2 * SLICE_SEEDS), attack: 'gate', minutes: 1 }, 0)]
     const progress = plan[0]!
     const healthy = { peopledMs: 1000, quietMs: 10, longestMs: 100, diedAtMs: null }
@@ -92,7 +92,7 @@ describe('long run plan', () => {
     expect(progress.rooms).toEqual({ peopledMs: 2000, quietMs: 20, longestMs: 100, dead: 0 })
   })
 
-  it('sums the room totals of all families into one row', () => {
+  it('sums the liveness statistics of all consensus families into one table row', () => {
     const plan = ['chaos', 'vision'].map(family =>
       newProgress({ ...campaign(family, 100), attack: 'gate', minutes: 2 }, 0)
     )
@@ -110,7 +110,7 @@ describe('long run plan', () => {
     expect(page).toContain('Total: 3 seeds and 0.1 virtual hours')
   })
 
-  it('counts the actual time of the room mix and the runs that exceeded the Byzantine bound', () => {
+  it('reports the time actually simulated under randomised faults, and how many runs had too many Byzantine validators', () => {
     const mix = newProgress({ ...campaign('chaos', 100), mix: 'room', nodes: null, minutes: 4 }, 0)
     recordResult(mix, 0, { ...seedResult(0), virtualMs: 3_540_000, isOutOfBound: false })
     recordResult(mix, 0, { ...seedResult(1), virtualMs: 60_000, isOutOfBound: true })
@@ -124,7 +124,7 @@ describe('long run plan', () => {
     ])
   })
 
-  it('counts violations and stalls separately', () => {
+  it('counts safety violations and liveness stalls separately', () => {
     const progress = newProgress(campaign('chaos', 10), 0)
     for (const result of [seedResult(0), seedResult(1, 'S1'), seedResult(2, 'L1'), seedResult(3, 'throw')])
       recordResult(progress, 0, result)
@@ -133,7 +133,7 @@ describe('long run plan', () => {
   })
 })
 
-describe('long run record', () => {
+describe('the recorded results of a long simulation', () => {
   const runOf = (...plan: Progress[]): LongRun => ({
     minutes: 10,
     commit: 'abc',
@@ -147,7 +147,7 @@ describe('long run record', () => {
     return progress
   }
 
-  it('changes the digest when a history differs or the order changes', () => {
+  it('get a different digest when one seed’s history or the order of the histories changes', () => {
     const digests = [
       progressAfter([seedResult(1000), seedResult(1001)]),
       progressAfter([seedResult(1000), { ...seedResult(1001), logHash: 'other' }]),
@@ -162,14 +162,14 @@ describe('long run record', () => {
     })
   })
 
-  it('produces the same digest after an interruption', () => {
+  it('get the same digest whether or not the run was interrupted', () => {
     const whole = progressAfter([seedResult(1000), seedResult(1001), seedResult(1002)])
     const resumed = JSON.parse(JSON.stringify(progressAfter([seedResult(1000), seedResult(1001)]))) as Progress
     recordResult(resumed, 0, seedResult(1002))
     expect(resumed).toEqual(whole)
   })
 
-  it('samples only started slices and rotates through them', () => {
+  it('are spot-checked with seeds from started slices only, taking each slice in rotation', () => {
     const progress = newProgress(campaign('chaos', 3 * SLICE_SEEDS), 1000)
     const run = runOf(progress, newProgress(campaign('vision', 10), 1000))
     expect(pickSamples(run, 5)).toEqual([])
@@ -182,14 +182,14 @@ describe('long run record', () => {
     ])
   })
 
-  it('never samples a failed seed, because a fix changes its history', () => {
+  it('are never spot-checked with a failed seed, because a fix changes that seed’s history', () => {
     expect(pickSamples(runOf(progressAfter([seedResult(1000, 'S1')])), 0)).toEqual([])
     expect(pickSamples(runOf(progressAfter([seedResult(1000), seedResult(1001, 'S1')])), 0)).toMatchObject([
       { seed: 1000 }
     ])
   })
 
-  it('restarts all campaigns, or a single family while the others keep their progress', () => {
+  it('can be reset for all campaigns, or for one consensus family while the others keep their progress', () => {
     const earlier = runOf(
       progressAfter([seedResult(1000), seedResult(1001, 'S1')]),
       newProgress(campaign('vision', SLICE_SEEDS), 1000)
@@ -213,7 +213,7 @@ describe('long run record', () => {
     ])
   })
 
-  it('sums seeds, virtual hours, violations and stalls over all campaigns', () => {
+  it('include the totals of seeds, virtual hours, safety violations and stalls over all campaigns', () => {
     const run = runOf(
       progressAfter([seedResult(1, 'S1'), seedResult(2), seedResult(3, 'L2')]),
       progressAfter([seedResult(1), seedResult(2), seedResult(3)])
@@ -221,7 +221,7 @@ describe('long run record', () => {
     expect(summariseRun(run)).toEqual({ commit: 'abc', seeds: 6, virtualHours: 1, violations: 1, stalls: 1 })
   })
 
-  it('matches the tables in docs/FIGURES.md', () => {
+  it('match the tables in docs/FIGURES.md', () => {
     const read = (path: string): string =>
       readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
     for (const record of ['longRun', 'roomRun'])

@@ -9,8 +9,9 @@
 import { createHash } from 'node:crypto'
 
 /**
- * A slice is limited in both seeds and virtual minutes. It should take a few minutes, so that
- * process start-up is rare but no worker waits long for the last slice.
+ * Limits on the seeds and the virtual minutes in one slice, the batch that one process runs. A
+ * slice should take a few minutes. Shorter slices would waste time starting processes, and longer
+ * ones would leave workers idle at the end.
  */
 export const SLICE_SEEDS = 50
 const SLICE_MINUTES = 500
@@ -22,11 +23,14 @@ export interface Campaign {
   /** The rules version of the network. Defaults to 3. */
   rules?: number
   family: string
-  /** Null selects the family's first mode. */
+  /** The variant of the consensus family. Null selects the family's first variant. */
   mode: string | null
   /** Null lets the seed choose the number of nodes. */
   nodes: number | null
-  /** The fault mix. Defaults to the fixed mix. */
+  /**
+   * Which set of randomised faults to use. With `room`, members come and go. By default the
+   * validator set is fixed.
+   */
   mix?: 'room'
   /** Restricts Byzantine nodes to this behaviour. By default they use the standard behaviours. */
   liars?: string
@@ -52,7 +56,7 @@ export interface RoomTotals {
   quietMs: number
   /** The longest pause in finality. */
   longestMs: number
-  /** The number of rooms that halted permanently. */
+  /** The number of simulated runs in which the chain halted permanently. */
   dead: number
 }
 
@@ -81,13 +85,13 @@ export interface SliceRecord {
   /** This slice's contribution to the campaign's totals. */
   rooms?: RoomTotals
   /**
-   * For the room mix: the virtual time simulated, and the number of runs that ended because they
-   * exceeded the Byzantine bound.
+   * For campaigns with randomised room faults: the virtual time simulated, and the number of runs
+   * that ended early because Byzantine nodes held a third of a validator set.
    */
   mix?: { virtualMs: number; outOfBound: number }
   /**
-   * For visitor campaigns: how often the server replaced the room, and the longest time that a
-   * newcomer waited.
+   * For campaigns with visitors: how often the server replaced a stalled room with a new one, and
+   * the longest time that a newcomer waited.
    */
   visits?: { newRooms: number; longestWaitMs: number }
 }
@@ -97,13 +101,13 @@ export interface Progress {
   firstSeed: number
   failures: SeedResult[]
   slices: SliceRecord[]
-  /** Present only for campaigns with visitors or attacks. */
+  /** The campaign's liveness statistics. Present only for campaigns with visitors or attacks. */
   rooms?: RoomTotals
 }
 
 /**
- * The totals of a run. A record also stores those of its predecessor, whose histories the code no
- * longer produces.
+ * The totals of a long run. The record also keeps the totals of the previous run, which the current
+ * code no longer reproduces.
  */
 export interface RunSummary {
   commit: string
@@ -125,7 +129,7 @@ export interface LongRun {
 }
 
 export interface Slice {
-  /** The index of the campaign in the plan. `slice` is the index within that campaign. */
+  /** The index of this slice's campaign in the plan. */
   campaign: number
   slice: number
   firstSeed: number
@@ -235,7 +239,8 @@ export function resetFailedSlices({ campaign, firstSeed, failures, slices, rooms
     rooms.peopledMs -= peopledMs
     rooms.quietMs -= quietMs
     rooms.dead -= dead
-    // Older records have no per-slice totals, and then the longest pause cannot be recomputed.
+    // Recompute the longest pause only if every started slice has its own statistics. Older records
+    // lack them.
     if (slices.every(each => each.done === 0 || each.rooms !== undefined))
       rooms.longestMs = Math.max(0, ...slices.map(each => each.rooms?.longestMs ?? 0))
   }
@@ -266,8 +271,8 @@ export function campaignName({ family, mode, nodes, byzantine, attack, visitors,
 const toHours = (seeds: number, minutes: number): number => Math.round((seeds * minutes) / 6) / 10
 
 /**
- * Returns the virtual minutes simulated. Runs of the room mix vary in length, so their recorded
- * time is used.
+ * Returns the virtual minutes simulated. Runs with randomised room faults vary in length, so their
+ * recorded time is used.
  */
 function minutesRun(progress: Progress, minutes: number): number {
   if (progress.campaign.mix !== 'room') return seedsDone(progress) * (progress.campaign.minutes ?? minutes)
@@ -314,8 +319,8 @@ export interface Sample {
 }
 
 /**
- * Picks the first seed of one started slice per campaign; `turn` rotates through the slices.
- * Replaying these seeds shows whether the record still matches the code. Failed seeds are skipped,
+ * Picks seeds to replay, which shows whether the record still matches the code. It takes the first
+ * seed of one started slice per campaign, and `turn` selects which slice. Failed seeds are skipped,
  * because a fix changes their history.
  */
 export function pickSamples({ plan }: LongRun, turn: number): Sample[] {
@@ -376,8 +381,8 @@ function faultRows({ plan, minutes }: LongRun): string[] {
 }
 
 /**
- * Renders one row for open rooms, one for invited rooms and one for each single Byzantine
- * behaviour.
+ * Renders the table rows for campaigns with randomised room faults: one for open rooms, one for
+ * invitation-only rooms and one for each Byzantine behaviour.
  */
 function mixRows({ plan, minutes }: LongRun): string[] {
   const kindOf = ({ campaign: { byzantine, liars } }: Progress): string =>
@@ -402,7 +407,7 @@ function mixRows({ plan, minutes }: LongRun): string[] {
   return rows.length === 0 ? [] : [...header, ...rows.map(tableRow), '']
 }
 
-/** Renders one row for each attack or visitor pattern, summed over its families. */
+/** Renders one table row for each attack or visitor pattern, summed over the consensus families. */
 function roomRows({ plan, minutes }: LongRun): string[] {
   const kinds = new Map<string, Progress[]>()
   for (const progress of plan.filter(({ rooms }) => rooms !== undefined)) {

@@ -191,7 +191,7 @@ const jobs = [
   ...plan.simulations.map(simulation => () => runSimulation(simulation)),
   ...(plan.model ? [runModel] : [])
 ]
-// One job runs beside the unit tests, and two at a time once they have finished.
+// Run one other job at a time while the unit tests run, and two at a time once they have finished.
 await Promise.all([runVitest('unit', 'vitest.config.ts').then(() => drainJobs(jobs)), drainJobs(jobs)])
 // Browser specs run in real time, so they get the machine to themselves.
 await runVitest('e2e', 'e2e/vitest.config.ts')

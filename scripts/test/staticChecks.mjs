@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { scaledTimeout } from './timeouts.mjs'
 import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
 
-/** The slowest tool normally needs a tenth of this time. */
+/** The timeout for one tool. The slowest normally needs a tenth of this time. */
 const TOOL_TIMEOUT_MS = 300_000
 
 const FOLDERS = ['src', 'workers', 'server', 'e2e', 'bench', 'scripts']

@@ -15,22 +15,25 @@ const findFiles = (suffix: string) =>
     )
     .filter(path => path.endsWith(suffix))
 
-describe('the shards together', () => {
-  it.each([1, 6, 8, 50])('run every simulation exactly once: %i shards', count => {
+describe('the test shards together', () => {
+  it.each([1, 6, 8, 50])('run every simulation exactly once when there are %i shards', count => {
     const names = shardsOf(count).flatMap(plan => plan.simulations.map(({ name }) => name))
     expect(names.toSorted()).toEqual(FULL_PLAN.simulations.map(({ name }) => name).toSorted())
     expect(new Set(names).size).toBe(names.length)
   })
 
-  it.each([1, 8])('check the model exactly once, which the quick run never does: %i shards', count => {
-    expect(shardsOf(count).filter(plan => plan.model)).toHaveLength(1)
-    expect([FULL_PLAN.model, QUICK_PLAN.model]).toEqual([true, false])
-  })
+  it.each([1, 8])(
+    'run the model checker exactly once when there are %i shards, while npm test never runs it',
+    count => {
+      expect(shardsOf(count).filter(plan => plan.model)).toHaveLength(1)
+      expect([FULL_PLAN.model, QUICK_PLAN.model]).toEqual([true, false])
+    }
+  )
 
   it.each([
     ['unit', 'vitest.config.ts', '.test.ts'],
     ['e2e', 'e2e/vitest.config.ts', '.spec.ts']
-  ] as const)('run every %s file exactly once, with all of its tests', async (kind, config, suffix) => {
+  ] as const)('run every %s test file exactly once, with all of its tests', async (kind, config, suffix) => {
     const vitest = await createVitest('test', { root, config: join(root, config), watch: false })
     try {
       const specifications = await vitest.globTestSpecifications()
@@ -54,16 +57,19 @@ describe('the shards together', () => {
   })
 })
 
-it('the quick run simulates every family', () => {
+it('npm test simulates every consensus family', () => {
   const families = readdirSync(join(root, 'src/core/families'), { recursive: true, encoding: 'utf8' }).flatMap(
     path => /^(\w+)[/\\]README\.md$/.exec(path)?.[1] ?? []
   )
   expect(QUICK_PLAN.simulations.map(({ name }) => name).toSorted()).toEqual(families.toSorted())
 })
 
-it.each(['', '3', '0/8', '9/8', '1/0', '-1/8', '1.5/8', '3/8/2', 'a/b'])('rejects the invalid shard "%s"', text => {
-  expect(() => parseShard(text)).toThrow(/--shard must be INDEX\/COUNT/)
-})
+it.each(['', '3', '0/8', '9/8', '1/0', '-1/8', '1.5/8', '3/8/2', 'a/b'])(
+  'rejects the invalid --shard value "%s"',
+  text => {
+    expect(() => parseShard(text)).toThrow(/--shard must be INDEX\/COUNT/)
+  }
+)
 
 describe('sampleOf', () => {
   afterEach(() => vi.unstubAllEnvs())
@@ -72,7 +78,7 @@ describe('sampleOf', () => {
     ['quick', [1, 2]],
     ['all', [1, 2, 3]],
     [undefined, [1, 2, 3]]
-  ])('with QUORUMBLE_TESTS=%s returns %j', (tier, expected) => {
+  ])('selects these cases when QUORUMBLE_TESTS is %s: %j', (tier, expected) => {
     vi.stubEnv('QUORUMBLE_TESTS', tier)
     expect(sampleOf([1, 2, 3], 2)).toEqual(expected)
   })

@@ -22,7 +22,7 @@ describe('countVitest', () => {
     })
   })
 
-  it('counts a failed hook after passed tests as a failure', () => {
+  it('counts a failure when a hook fails after all tests have passed', () => {
     expect(countVitest({ testResults: [file('failed', 'passed')] }, false)).toEqual({
       passed: 1,
       failed: 1,
@@ -46,9 +46,12 @@ it.each([
   ['5 passed, 0 failed', true, 5, 0],
   ['5 passed, 0 failed', false, 5, 1],
   ['no summary', true, 0, 1]
-])('countSummary reads %j (clean exit: %s)', (output, exitedCleanly, passed, failed) => {
-  expect(countSummary(output, exitedCleanly)).toMatchObject({ passed, failed })
-})
+])(
+  'countSummary gets the test counts from the output %j (exit code was 0: %s)',
+  (output, exitedCleanly, passed, failed) => {
+    expect(countSummary(output, exitedCleanly)).toMatchObject({ passed, failed })
+  }
+)
 
 it('sumCounts adds up the counts of all stages', () => {
   expect(

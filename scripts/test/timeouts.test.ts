@@ -3,7 +3,7 @@ import { machineSlowdown, scaledTimeout } from './timeouts.mjs'
 
 afterEach(() => vi.unstubAllEnvs())
 
-it('measures the slowdown if it is not set, stores it in the environment, and never shortens a timeout', () => {
+it('measures the machine’s slowdown factor if the environment has none, stores it there, and never shortens a timeout', () => {
   vi.stubEnv('QUORUMBLE_PACE', undefined)
   const measured = machineSlowdown()
   expect(measured).toBeGreaterThanOrEqual(1)
@@ -11,7 +11,7 @@ it('measures the slowdown if it is not set, stores it in the environment, and ne
   expect(scaledTimeout(1000)).toBeGreaterThanOrEqual(1000)
 })
 
-it('multiplies a timeout by the slowdown and the contention factor', () => {
+it('multiplies a timeout by the machine’s slowdown factor and by the allowance for parallel test processes', () => {
   vi.stubEnv('QUORUMBLE_PACE', '2.5')
   expect(scaledTimeout(1001)).toBe(7508)
 })

@@ -65,7 +65,7 @@ function signedGreeting(signer, at = now, networkId = fakeStatus.networkId, name
 }
 
 describe('/api/class', () => {
-  it('has no class until the projector or the teacher requests one', async () => {
+  it('reports no class until the projector view or the teacher has requested one', async () => {
     expect(await get()).toEqual({ now, board: null, wish: null })
     expect(await post(signedGreeting(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
     const { board } = await get('?wall')
@@ -112,7 +112,7 @@ describe('/api/class', () => {
       expect(await post({ token, since: 0, report })).toMatchObject({ status: 200 })
   })
 
-  it('signs class commands with the server key, for this room only', async () => {
+  it('signs the teacher’s commands with the server key, and the signature is not valid for another room', async () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     const { wish: command } = await get()
     const [publicKey, signature] = [command.publicKey, command.signature].map(hex =>
@@ -128,7 +128,7 @@ describe('/api/class', () => {
     expect(JSON.parse(command.text)).toMatchObject({ pause: true, networkId: fakeStatus.networkId })
   })
 
-  it('returns a reason for malformed JSON, an oversized body and a command that the room rejects', async () => {
+  it('explains why it rejects malformed JSON, an oversized body or a command that the room does not accept', async () => {
     expect(await post('{')).toMatchObject({ status: 400, code: 'malformed' })
     expect(await post('[]')).toMatchObject({ status: 400, code: 'malformed' })
     expect(await post(JSON.stringify({ token: 'x'.repeat(40_000) }))).toMatchObject({
@@ -177,7 +177,7 @@ describe('/api/class', () => {
     expect((await get()).board).toMatchObject({ experiment: null, question: null, pupils: [{ state: 'here' }] })
   })
 
-  it('resumes the class after a restart during an experiment, and returns the room to normal', async () => {
+  it('resumes the class after a server restart interrupts an experiment, and returns the room to normal operation', async () => {
     const teach = command => post({ teacher: SECRET, do: command })
     await get('?wall')
     const [ada, ben, eve] = [5, 6, 7].map(signerAt)
@@ -227,7 +227,7 @@ describe('/api/class', () => {
     expect((await get()).board, 'the saved class has expired').toBeNull()
   })
 
-  it('times out an experiment while the teacher is offline, and lets the teacher end one from another device', async () => {
+  it('ends an experiment after a timeout if the teacher is offline, or when the teacher ends it from another device', async () => {
     await get('?wall')
     const { token } = await post(signedGreeting(signerAt(5)))
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })

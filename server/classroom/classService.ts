@@ -45,9 +45,11 @@ export class ClassService {
     return this.#host.isSuspended
   }
 
-  /** Also true for a class that was running before the server restarted. */
+  /**
+   * Returns whether a class is in progress, including one that began before the server restarted.
+   */
   isRunning(node: ServerNode): boolean {
-    // Reading the board resumes such a class synchronously.
+    // Asking the host for the class state (`board`) makes it resume a stored class synchronously.
     void this.#host.answer({ ask: 'board', since: 0, wall: false }, node)
     return this.#host.isOpen
   }

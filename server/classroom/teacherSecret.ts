@@ -8,7 +8,7 @@ import { join } from 'node:path'
 
 const FILE_NAME = 'teacher'
 const SECRET_PATTERN = /^[\w-]{22}$/
-/** Long enough to be unguessable, and short enough to copy by hand. */
+/** The length of the secret: long enough to be unguessable, and short enough to copy by hand. */
 const SECRET_BYTES = 16
 
 export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<string> {

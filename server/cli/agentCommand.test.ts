@@ -19,7 +19,7 @@ const read = (args: string[], env = {}) => readAgentOptions(args, env, '/home/ad
 const pathOf = (name: string) => join(folder, name)
 
 describe('readAgentOptions', () => {
-  it('reads the name and program from the files, and names the data folder after them', async () => {
+  it('reads the agent’s name, configuration and script from its files, and names the data folder after those files', async () => {
     expect(await read([pathOf('poet.toml'), pathOf('poet.js')])).toEqual({
       join: 'http://127.0.0.1:8080',
       name: 'Poet',
@@ -46,7 +46,7 @@ describe('readAgentOptions', () => {
     await expect(read(args)).rejects.toThrow(message)
   })
 
-  it('reads UTF-16 files saved by Windows, and rejects a legacy code page instead of guessing', async () => {
+  it('reads UTF-16 files saved by Windows, and rejects a file in a legacy code page instead of guessing its encoding', async () => {
     expect(await read([pathOf('BARD.TOML.txt')])).toMatchObject({
       name: 'Zoë',
       dataDirectory: join('/home/ada', 'agents', 'BARD')

@@ -51,7 +51,7 @@ beforeAll(async () => {
   await exportOrImport(options('first', '--export', file, '--with-key'))
 })
 
-it('does not import over a different room, and keeps its key, unless --new-network sets it aside', async () => {
+it('--import refuses to overwrite a different room and its key, unless --new-network archives that room first', async () => {
   const key = await withRoom('another')
   const rejection = await exportOrImport(options('another', '--import', file)).catch((error: unknown) => error)
   expect(rejection).toBeInstanceOf(StartError)
@@ -63,7 +63,7 @@ it('does not import over a different room, and keeps its key, unless --new-netwo
   expect(readdirSync(path('another')).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
 })
 
-it('transfers the vote records of a node that was stopped in the middle of a round', async () => {
+it('export and import preserve the stored votes of a node that was stopped in the middle of a round', async () => {
   const row = { kind: 'notarise', height: 1, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) } as const
   const store = await openStore(options('first'))
   await store.castVote(row, [])
@@ -75,7 +75,7 @@ it('transfers the vote records of a node that was stopped in the middle of a rou
   await moved.close()
 })
 
-it('rejects an invalid or oversized file before setting any room aside', async () => {
+it('--import rejects an invalid or oversized file before it archives the existing room', async () => {
   await withRoom('kept')
   const wrong = path('wrong')
   writeFileSync(wrong, 'no node')
@@ -97,7 +97,7 @@ it('rejects an invalid or oversized file before setting any room aside', async (
   expect(readdirSync(path('kept')).filter(name => name.startsWith('node-until-'))).toEqual([])
 })
 
-it('creates the folder of a recording, and fails immediately if the file cannot be created', () => {
+it('--record creates the folder for its file, and fails immediately if the file cannot be created', () => {
   const recording = path('lives/today/server.jsonl')
   recordToFile(recording)
   expect(existsSync(recording)).toBe(true)

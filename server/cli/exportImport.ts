@@ -24,8 +24,8 @@ import { freshServerIdentity, sealRandom, unlockServerKey } from '../node/server
 export async function exportOrImport(options: ServerOptions): Promise<string> {
   const { file, ...command } = options.transfer!
   try {
-    // Validate the file before opening the store, so that a rejected file does not cause the old
-    // room to be set aside.
+    // Validate the file before opening the store, so that an invalid file does not cause the
+    // existing room to be archived.
     const contents = command.kind === 'import' ? await readExportedNode(file, options) : null
     const store = await openStore(options)
     try {

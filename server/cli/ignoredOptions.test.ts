@@ -12,7 +12,7 @@ const ROOM = {
 } as const
 const warningFor = (...args: string[]) => ignoredOptionsWarning(ROOM, readOptions(args, {})!)
 
-it('warns about options that a stored room ignores, and shows the current values', () => {
+it('warns that options for a new room have no effect on an existing room, and shows that room’s current values', () => {
   expect(warningFor('--membership', 'open')).toMatch(/--membership open \(current: invited\).*--new-network/)
   expect(warningFor('--leak', '40', '--block-interval', '500')).toMatch(
     /--leak 40 \(current: none\) and --block-interval 500 \(current: 2000\).*To change only the block interval/
@@ -21,12 +21,12 @@ it('warns about options that a stored room ignores, and shows the current values
   expect(warningFor('--no-carry-on')).toContain('ignores --no-carry-on. Add --new-network')
 })
 
-it('warns about options that the room of another server ignores', () =>
+it('warns that options for a new room have no effect when joining another server’s room', () =>
   expect(warningFor('--join', 'http://class:1', '--membership', 'open')).toBe(
     'The room at http://class:1 keeps its rules, so the server ignores --membership open (current: invited).'
   ))
 
-it('does not warn when the options match the room or request a family change', () => {
+it('does not warn when the options match the room, or ask it to switch to another consensus family', () => {
   expect(warningFor()).toBeNull()
   expect(warningFor('--membership', 'invited', '--authority', KEY, '--block-interval', '2000')).toBeNull()
   expect(warningFor('--family', 'vision', '--block-interval', '500')).toBeNull()

@@ -50,7 +50,7 @@ it('parses a comma-separated list of servers', () => {
   ])
 })
 
-it('warns about plots that are missing since the last start, and about having no plot', async () => {
+it('warns when plot files have disappeared since the last start, and when the miner has no plot at all', async () => {
   const list = join(folder, 'known.json')
   await writeFile(list, JSON.stringify({ plots: [{ name: 'a.plot' }, { name: 'b.plot' }] }))
   expect(await missingPlotWarnings(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([
@@ -74,7 +74,7 @@ it('formats statistics only when performance monitoring is enabled', () => {
 })
 
 it(
-  'joins its room, mines with its plot, survives the loss of one server, and can be stopped repeatedly',
+  'a miner joins its room, wins blocks with its disk space, survives the loss of one server, and can be stopped more than once',
   { tags: 'slow' },
   async () => {
     const first = await serve('first', '--family', 'spacetime,maturity=3', '--block-interval', '500')

@@ -1,4 +1,7 @@
-/** Runs a miner: connects to its room, maintains its plots and logs its activity. */
+/**
+ * Runs a proof-of-space miner: connects to its room, maintains its plots (the precomputed data on
+ * disk) and logs its activity.
+ */
 import { randomInt } from 'node:crypto'
 import { unwatchFile, watchFile } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'

@@ -15,7 +15,7 @@ const read = settings =>
   readMinerSettings(typeof settings === 'string' ? settings : JSON.stringify(settings), 'miner.json')
 
 describe('readMinerSettings', () => {
-  it('applies defaults to the five optional settings and ignores the case of names', () => {
+  it('applies defaults to the five optional settings, and accepts setting names in any letter case', () => {
     expect(read(REQUIRED)).toEqual({
       plotDirectory: './plots',
       plotMetadataPath: './plots.json',
@@ -35,13 +35,13 @@ describe('readMinerSettings', () => {
     })
   })
 
-  it('accepts a network id as it is copied from the screen', () => {
+  it('accepts a network id in the form in which the page displays it', () => {
     for (const NetworkId of ['5C8B3115', '5c8b3115…', ' 5c8b3115 '])
       expect(read({ ...REQUIRED, NetworkId }).networkId).toBe('5c8b3115')
   })
 
   it.each(['PlotDirectory', 'PlotMetadataPath', 'NodeAddress', 'NodePort', 'PrivateKeyPath', 'NetworkId'])(
-    'requires %s and names it in the error',
+    'reports an error that names the required setting %s if it is missing',
     name => {
       expect(() => read({ ...REQUIRED, [name]: undefined })).toThrow(
         new RegExp(`miner.json: ${name} is missing. Add it, for example "${name}": `)
@@ -74,7 +74,7 @@ describe('readMinerSettings', () => {
       /PlotDirectory is "D:\\temp". In JSON, write a Windows path/
     ],
     ['[]', /one JSON object/]
-  ])('rejects %j with a helpful message', (settings, message) => {
+  ])('rejects the invalid settings %j with a helpful message', (settings, message) => {
     expect(() => read(settings)).toThrow(message)
   })
 })

@@ -1,6 +1,6 @@
 /**
  * Parses and validates the JSON settings file of `quorumble mine`. The eleven setting names come
- * from the original design of the spacetime miner.
+ * from the original design of the proof-of-space miner.
  */
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
 import { StartError } from './startError'
@@ -19,7 +19,10 @@ export interface MinerSettings {
   networkId: string
   /** The number of threads that create and read plots. */
   maxConcurrentProofs: number
-  /** The miner abandons a challenge that takes longer than this to answer. */
+  /**
+   * The time limit for finding a proof of disk space for one challenge. After it, the miner skips
+   * that challenge.
+   */
   proofGenerationTimeoutSeconds: number
   /** The delay before the first retry to reach the server. It doubles with each further retry. */
   connectionRetryIntervalSeconds: number

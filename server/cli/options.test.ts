@@ -35,7 +35,7 @@ describe('readOptions', () => {
     })
   })
 
-  it('parses --carry-on and --anchor-after', () => {
+  it('parses the recovery options --carry-on and --anchor-after', () => {
     expect(readOptions(['--anchor-after', '30'], {})).toMatchObject({ carriesOn: true, anchorAfterMs: 30_000 })
     expect(readOptions([], { QUORUMBLE_ANCHOR_AFTER: 'off' })).toMatchObject({ carriesOn: true, anchorAfterMs: null })
     expect(readOptions(['--no-carry-on'], {})).toMatchObject({ carriesOn: false })
@@ -56,7 +56,7 @@ describe('readOptions', () => {
     expect(HELP).toMatch(/^ {2}--no-carry-on +QUORUMBLE_CARRY_ON=0 /m)
   })
 
-  it('parses the plot size and rejects invalid sizes', () => {
+  it('parses the disk space given with --plot, and rejects invalid sizes', () => {
     expect(readOptions(['--plot', '64'], {})).toMatchObject({ plotBytes: 1 << 26 })
     expect(readOptions([], { QUORUMBLE_PLOT: '1' })).toMatchObject({ plotBytes: 1 << 20 })
     expect(readOptions(['--plot', '512'], {})).toMatchObject({ plotBytes: 1 << 29 })
@@ -65,7 +65,7 @@ describe('readOptions', () => {
       expect(() => readOptions([`--plot=${wrong}`], {})).toThrow('whole number of MiB from 1 to 7680')
   })
 
-  it('accepts the common spellings of a boolean variable and rejects others', () => {
+  it('accepts the common spellings of true and false in an environment variable, and rejects others', () => {
     for (const yes of ['1', 'true', 'TRUE', ' yes ', 'on'])
       expect(readOptions([], { QUORUMBLE_NEW_NETWORK: yes })).toMatchObject({ newNetwork: true })
     for (const no of ['0', 'false', 'no', 'Off', ''])
@@ -78,7 +78,7 @@ describe('readOptions', () => {
     )
   })
 
-  it('trims the trailing space that Windows adds to variables, except from the passphrase', () => {
+  it('trims the trailing space that Windows adds to environment variables, except in the passphrase', () => {
     expect(
       readOptions([], { PORT: '9000 ', HOST: '0.0.0.0 ', QUORUMBLE_FAMILY: 'vision ', QUORUMBLE_DATA: 'there ' })
     ).toMatchObject({
@@ -90,7 +90,7 @@ describe('readOptions', () => {
     expect(readOptions([], { QUORUMBLE_PASSPHRASE: 'open sesame ' })).toMatchObject({ passphrase: 'open sesame ' })
   })
 
-  it('reports a flag that npm consumed and shows the correct command', () => {
+  it('detects a flag that npm consumed instead of passing it on, and shows the correct command', () => {
     const start = { npm_lifecycle_event: 'start' }
     expect(() => readOptions([], { ...start, npm_config_new_network: 'true' })).toThrow('npm start -- --new-network')
     expect(() => readOptions(['9000'], { ...start, npm_config_port: 'true' })).toThrow('npm start -- --port')
@@ -158,7 +158,7 @@ describe('readOptions', () => {
     )
   })
 
-  it('R12: limits --leak to the range that the default genesis allows, and states the risk in the help', () => {
+  it('R12: accepts only inactivity leak lengths (--leak) that the default genesis allows, and the help warns of the risk', () => {
     expect(readOptions(['--leak', '40'], {})).toMatchObject({ leakAfter: 40, authority: null })
     expect(readOptions([], { QUORUMBLE_LEAK: '56' })).toMatchObject({ leakAfter: 56 })
     const genesis = createGenesis({ name: 'x', time: 1, salt: new Uint8Array(32), founders: [] })
@@ -166,7 +166,7 @@ describe('readOptions', () => {
     expect(HELP.replace(/\s+/g, ' ')).toMatch(/--leak.*can fork the chain/)
   })
 
-  it('parses guests by public key with an optional name', () => {
+  it('parses each guest in --invite as a public key with an optional name', () => {
     const [ada, ben] = ['AB'.repeat(32), '0c'.repeat(32)]
     expect(readOptions(['--invite', `${ada}=Ada, ${ben}`], {})?.invited).toEqual([
       { publicKey: ada.toLowerCase(), name: 'Ada' },
@@ -220,12 +220,12 @@ describe('readOptions', () => {
     [['--leak', '40', '--authority', 'ab'.repeat(32)], {}, /through an authority or a leak/],
     [['--invite', 'ada'], {}, /"ada" is not a valid guest.*64 hex digits/],
     [['extra'], {}, /--help/]
-  ] as const)('rejects %j %j with a helpful message', (args, env, message) => {
+  ] as const)('rejects the arguments %j with the environment %j, and gives a helpful message', (args, env, message) => {
     expect(() => readOptions(args, env)).toThrow(StartError)
     expect(() => readOptions(args, env)).toThrow(message)
   })
 
-  it('parses a family with its mode and parameters, and rejects malformed ones', () => {
+  it('parses --family into a consensus family, its variant and its parameters, and rejects malformed values', () => {
     expect(readOptions(['--family', 'vision:adaptive,backups=3, jitterMaxMs=200'], {})?.family).toEqual({
       name: 'vision',
       mode: 'adaptive',

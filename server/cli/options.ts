@@ -16,11 +16,14 @@ export interface ServerOptions {
   host: string
   port: number
   dataDirectory: string
-  /** Set the current room aside and create a new one. */
+  /** Whether to archive the current room's data and create a new room. */
   newNetwork: boolean
-  /** Folder name of a room that was set aside and now replaces the current one. */
+  /** The folder name of an archived room that should replace the current one. */
   reopen: string | null
-  /** Start a new room when the room is paused, no class is running and a newcomer is waiting. */
+  /**
+   * Whether to start a new room automatically when this one has lost its quorum, no class is
+   * running and a newcomer is waiting.
+   */
   autoNewRoom: boolean
   /**
    * The block interval of a new room, or null for the protocol's default. An existing room keeps
@@ -28,8 +31,8 @@ export interface ServerOptions {
    */
   blockIntervalMs: number | null
   /**
-   * The family and mode of a new room. An existing room switches to them at the next possible
-   * epoch. Null leaves them unchanged.
+   * The consensus family and its variant (mode) for a new room. An existing room switches to them
+   * at the next possible epoch. Null leaves them unchanged.
    */
   family: { name: string; mode: string | null; parameters: Record<string, number> } | null
   /** The address of the server whose room this server joins, or null to host its own room. */
@@ -47,27 +50,34 @@ export interface ServerOptions {
    */
   invited: readonly { publicKey: string; name: string }[]
   /**
-   * For a new room without an authority: the number of heights without a final block after which
-   * the validators that are present continue alone (R12). Null disables the leak.
+   * The inactivity leak of a new room without an authority (R12). After this many heights without a
+   * final block, the validators that are still present continue alone. Null disables the leak.
    */
   leakAfter: number | null
   /**
    * Whether the room uses, or upgrades to, the rules that let it continue when validators leave.
    */
   carriesOn: boolean
-  /** Force a restart after this long without a quorum. Null or undefined: never. */
+  /**
+   * How long the room may lack a quorum before the server forces a restart of the chain. If null or
+   * undefined, it never does.
+   */
   anchorAfterMs: number | null | undefined
-  /** Undefined selects the default mode that the room's genesis allows. */
+  /**
+   * The condition under which the server signs a recovery checkpoint automatically. Undefined
+   * selects the default that the room's genesis allows.
+   */
   recovery: RecoveryMode | undefined
   /**
-   * The total size of the plots that the server maintains. If null, it uses only its existing
-   * plots.
+   * The disk space, in bytes, that the server fills with proof-of-space plots. If null, it uses
+   * only its existing plots.
    */
   plotBytes: number | null
   /** An archive node keeps all blocks. A full node prunes those below its oldest snapshot. */
   role: Role
   /**
-   * Force one restart with the validators that are present, if the room is paused after the start.
+   * Whether to force one restart of the chain with the validators that are present, if the room has
+   * no quorum after the server starts.
    */
   reanchor: boolean
   /**
@@ -84,8 +94,8 @@ export interface ServerOptions {
    */
   passphrase: string | null
   /**
-   * The passphrases that releases up to 9e61ab7 decoded from the same file if it was not plain
-   * UTF-8. Existing keys may be encrypted with one of them.
+   * Misread forms of the passphrase. Releases up to 9e61ab7 decoded a passphrase file wrongly if it
+   * was not plain UTF-8, and may have encrypted the key with one of these forms.
    */
   legacyPassphrases?: readonly string[]
   /** Remove the passphrase and store the key unencrypted. */
@@ -113,9 +123,9 @@ const MAX_PASSPHRASE_FILE_BYTES = 65_536
  */
 const ANCHOR_AFTER_S = { min: 10, max: 86_400 }
 /**
- * The range of `--leak` that `checkGenesis` accepts with the default epoch and heartbeat settings.
- * A test keeps the two in sync. After a shorter leak, the validator set could still contain members
- * that were silent throughout.
+ * The range of `--leak`, in heights, that `checkGenesis` accepts with the default epoch and
+ * heartbeat settings. A test keeps the two in sync. Below the minimum, validators that were silent
+ * throughout could still be in the validator set when the leak starts.
  */
 export const LEAK_HEIGHTS = { min: 24, max: 56 }
 
@@ -158,7 +168,7 @@ export const SERVER_FLAGS = {
     env: 'QUORUMBLE_FAMILY',
     help:
       'chaos, midnight, spacetime or vision; an existing room switches to it. ' +
-      'Parameters may follow: --family vision,backups=3,jitterMaxMs=200'
+      'Earlier releases may have misread this file. The first candidate is the raw bytes read as UTF-8. The second is what they read from a file in a legacy encoding that has since been converted to UTF-8.'
   },
   membership: {
     value: '<kind>',
@@ -410,7 +420,10 @@ function readLeak(text: string | undefined, authority: string | undefined): numb
   return heights
 }
 
-/** Checks only the syntax. The names are validated later, once the node's rules are loaded. */
+/**
+ * Parses the value of `--family` and checks only its syntax. The names in it are validated later,
+ * once the node's rules are loaded.
+ */
 function readFamily(text: string | undefined): ServerOptions['family'] {
   if (!text) return null
   const [kind = '', ...changes] = text.split(',')

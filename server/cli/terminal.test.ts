@@ -25,7 +25,7 @@ describe('pageUrls', () => {
 })
 
 describe('QR code', () => {
-  it('renders every module, two per character', () => {
+  it('draws every square of the code, two per terminal character', () => {
     const lines = (qrCode(URL, { ...piped, forceQr: true }) ?? '').split('\n')
     const modules = lines.flatMap(line => {
       const characters = Array.from(line)

@@ -4,8 +4,8 @@ import type { NetworkInterfaceInfo } from 'node:os'
 import { encodeQR } from 'qr'
 
 /**
- * Width of the quiet zone in modules. The standard requires four, but two worked with every phone
- * tested on a dark terminal.
+ * The width of the blank border around the QR code, in modules (squares). The standard requires
+ * four, but two worked with every phone tested on a dark terminal.
  */
 const QR_BORDER = 2
 const ANY_HOST = new Set(['0.0.0.0', '::'])

@@ -7,11 +7,14 @@ describe('userFolder', () => {
     ['linux', { XDG_DATA_HOME: '/srv/ada' }, '/srv/ada/quorumble'],
     ['linux', { XDG_DATA_HOME: 'relative' }, '/home/ada/.local/share/quorumble'],
     ['darwin', {}, '/home/ada/Library/Application Support/Quorumble']
-  ] as const)('follows the %s convention with the environment %j', (platform, env, folder) => {
-    expect(userFolder(env, platform, '/home/ada')).toBe(folder)
-  })
+  ] as const)(
+    'returns the conventional data folder on the platform %s with the environment %j',
+    (platform, env, folder) => {
+      expect(userFolder(env, platform, '/home/ada')).toBe(folder)
+    }
+  )
 
-  it('follows the Windows convention', () => {
+  it('returns the conventional data folder on Windows', () => {
     expect(userFolder({ LOCALAPPDATA: 'D:\\local' }, 'win32', 'C:\\Users\\ada')).toBe('D:\\local\\Quorumble')
     expect(userFolder({}, 'win32', 'C:\\Users\\ada')).toBe('C:\\Users\\ada\\AppData\\Local\\Quorumble')
   })

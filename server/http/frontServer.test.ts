@@ -92,7 +92,7 @@ describe('FrontServer: static files', () => {
   it.each([
     ['/assets/index-B2xYz_9a.js', 'text/javascript; charset=utf-8'],
     ['/assets/core-Qwertz12.wasm', 'application/wasm']
-  ])('serves %s with its content type and an immutable cache header', async (path, type) => {
+  ])('serves the asset %s with its content type and an immutable cache header', async (path, type) => {
     const { headers } = await rawRequest(path)
     expect(headers['content-type']).toBe(type)
     expect(headers['cache-control']).toBe('public, max-age=31536000, immutable')
@@ -139,7 +139,7 @@ describe('FrontServer: static files', () => {
     '/assets',
     '/assets/',
     '/index.html%00'
-  ])('returns 404 and leaks no file for %s', async path => {
+  ])('returns 404 and reveals no file for the path %s', async path => {
     const { status, headers, body } = await rawRequest(path)
     expect(status).toBe(404)
     expect(headers['content-type']).toBe('text/html; charset=utf-8')
@@ -148,14 +148,17 @@ describe('FrontServer: static files', () => {
 })
 
 describe('FrontServer: limits and errors', () => {
-  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'PATCH'])('rejects %s with a 405 JSON error', async method => {
-    const { status, headers, body } = await rawRequest('/', { method })
-    expect(status).toBe(405)
-    expect(headers.allow).toBe('GET, HEAD')
-    expect(JSON.parse(body.toString())).toMatchObject({ code: 'method-not-allowed', message: expect.any(String) })
-  })
+  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'PATCH'])(
+    'rejects the HTTP method %s with a 405 JSON error',
+    async method => {
+      const { status, headers, body } = await rawRequest('/', { method })
+      expect(status).toBe(405)
+      expect(headers.allow).toBe('GET, HEAD')
+      expect(JSON.parse(body.toString())).toMatchObject({ code: 'method-not-allowed', message: expect.any(String) })
+    }
+  )
 
-  it('rejects a GET body, an overlong URL and oversized headers', async () => {
+  it('rejects a GET request with a body, an overlong URL or oversized headers', async () => {
     expect((await rawRequest('/', { headers: { 'content-length': '5' }, body: 'hello' })).status).toBe(413)
     expect((await rawRequest(`/${'a'.repeat(3000)}`)).status).toBe(414)
     expect((await rawRequest('/', { headers: { 'x-long': 'a'.repeat(20_000) } })).status).toBe(431)

@@ -52,7 +52,7 @@ const witnessOf = (id: string) =>
   )
 
 describe('GET /api', () => {
-  it('returns the status and allows any origin', async () => {
+  it('returns the node’s status, with a CORS header that allows any origin', async () => {
     const { status, body, headers } = await get('/api/status')
     expect(status).toBe(200)
     expect(body).toEqual(fakeStatus)
@@ -60,7 +60,7 @@ describe('GET /api', () => {
     expect(headers.get('cache-control')).toBe('no-store')
   })
 
-  it('returns who may propose the next block and the outcomes of recent claims', async () => {
+  it('returns who may propose the next block, and the outcomes of this node’s recent proposals', async () => {
     const { body } = await get('/api/mining/status')
     expect(body).toEqual({
       ...fakeMining,
@@ -103,18 +103,18 @@ describe('GET /api', () => {
     ['10', 10],
     ['d'.repeat(64), 'd'.repeat(64)],
     ['D'.repeat(64), 'd'.repeat(64)]
-  ])('finds block %s', async (id, asked) => {
+  ])('finds a block by the height or hash %s', async (id, asked) => {
     expect((await get(`/api/blocks/${id}`)).body).toEqual(fakeBlock)
     expect(fake.asked).toEqual([asked])
   })
 
-  it.each(['11', 'f'.repeat(64)])('returns 404 for unknown block %s', async id => {
+  it.each(['11', 'f'.repeat(64)])('returns 404 for the unknown block height or hash %s', async id => {
     const { status, body } = await get(`/api/blocks/${id}`)
     expect([status, body]).toEqual([404, { code: 'unknown-block', message: 'No such block here.' }])
   })
 
   it.each(['', 'abc', '-1', '1.5', '0x10', '9'.repeat(17), 'g'.repeat(64), 'd'.repeat(63), '%31', '1%20'])(
-    'returns 400 for block id "%s" without querying the node',
+    'returns 400 for the malformed block id "%s" without querying the node',
     async id => {
       const { status, body } = await get(`/api/blocks/${id}`)
       expect([status, body.code]).toEqual([400, 'bad-block-id'])
@@ -130,7 +130,7 @@ describe('GET /api', () => {
     expect([nonsense.status, nonsense.body.code]).toEqual([400, 'bad-subject'])
   })
 
-  it('serves one witness request at a time and returns 429 while busy', async () => {
+  it('serves one request for a block witness at a time, and returns 429 to others meanwhile', async () => {
     const slow = new FakeNode()
     const { witness } = slow
     let release = (): void => undefined
@@ -157,7 +157,7 @@ describe('GET /api', () => {
     expect(asked).toHaveBeenCalledWith(expect.any(String), false)
   })
 
-  it('returns the witness of a block and the result of stateless verification', async () => {
+  it('returns the state that a block reads (its witness), and the result of verifying the block with that alone', async () => {
     const found = await witnessOf('10')
     expect(found.status).toBe(200)
     expect(found.body).toEqual({ networkId: 'a'.repeat(64), check: fakeCheck, witness: '07ff' })
@@ -167,14 +167,14 @@ describe('GET /api', () => {
     expect([nonsense.status, nonsense.body.code]).toEqual([400, 'bad-block-id'])
   })
 
-  it('resolves "final" to the final block, or to its parent for a witness', async () => {
+  it('resolves the block id "final" to the newest final block, or to its parent in a witness request', async () => {
     const [block, witness] = [vi.spyOn(fake, 'block'), vi.spyOn(fake, 'witness')]
     await get('/api/blocks/final')
     await witnessOf('final')
     expect([block.mock.lastCall, witness.mock.lastCall]).toEqual([[10], [9]])
   })
 
-  it.each(LIST_NAMES)('lists %s page by page', async name => {
+  it.each(LIST_NAMES)('returns the list /api/%s one page at a time', async name => {
     expect((await get(`/api/${name}`)).body).toEqual({ items: [{ name, after: null }], total: 2, next: 'b' })
     expect((await get(`/api/${name}?after=b`)).body).toEqual({ items: [{ name, after: 'b' }], total: 2, next: null })
   })
@@ -185,16 +185,22 @@ describe('GET /api', () => {
     ['', 400, { code: 'bad-hex' }],
     ['{"a":1}', 400, { code: 'bad-hex' }],
     ['ab'.repeat(20_000), 413, { code: 'body-too-large' }]
-  ])('accepts a signed transaction or returns the reason for rejecting it: %.12s', async (body, status, expected) => {
-    const answer = await fetch(`${base}/api/transactions`, { method: 'POST', body })
-    expect([answer.status, await answer.json()]).toEqual([status, expect.objectContaining(expected)])
-  })
+  ])(
+    'accepts a posted transaction or explains why it is rejected, for the request body %.12s',
+    async (body, status, expected) => {
+      const answer = await fetch(`${base}/api/transactions`, { method: 'POST', body })
+      expect([answer.status, await answer.json()]).toEqual([status, expect.objectContaining(expected)])
+    }
+  )
 
-  it.each(['/api', '/api/', '/api/nothing', '/api/status/', '/api/blocks/1/2'])('returns 404 for %s', async path => {
-    const { status, body, headers } = await get(path)
-    expect([status, body.code]).toEqual([404, 'no-such-endpoint'])
-    expect(headers.get('access-control-allow-origin')).toBe('*')
-  })
+  it.each(['/api', '/api/', '/api/nothing', '/api/status/', '/api/blocks/1/2'])(
+    'returns 404 for the unknown path %s',
+    async path => {
+      const { status, body, headers } = await get(path)
+      expect([status, body.code]).toEqual([404, 'no-such-endpoint'])
+      expect(headers.get('access-control-allow-origin')).toBe('*')
+    }
+  )
 
   it('returns 503 while the node starts', async () => {
     node = null
@@ -204,7 +210,7 @@ describe('GET /api', () => {
 })
 
 describe('GET /api/space', () => {
-  it('returns the plot status, and streams changes as server-sent events', async () => {
+  it('returns the status of the node’s proof-of-space plots, and streams changes as server-sent events', async () => {
     expect((await get('/api/space')).body).toMatchObject({ counts: true, share: 0.25, answers: 2 })
     const listening = new AbortController()
     const answer = await fetch(`${base}/api/space`, {
@@ -245,7 +251,7 @@ describe('GET /api/bootstrap', () => {
       '/dns4/room.example/tcp/443/tls/ws/p2p/12D3KooWFake'
     ],
     [{ host: 'room.example', 'x-forwarded-proto': 'http,https' }, '/dns4/room.example/tcp/80/ws/p2p/12D3KooWFake']
-  ])('builds the relay address from the host that the client used (%j)', async (headers, relay) => {
+  ])('builds the relay address from the request headers %j', async (headers, relay) => {
     expect(await bootstrap(headers)).toEqual({
       status: 200,
       body: { networkId: 'a'.repeat(64), genesis: '0102ff', relays: [relay], version: '0.1.0', rules: 4 }
@@ -265,13 +271,13 @@ describe('GET /api/bootstrap', () => {
     '-a',
     `${'a'.repeat(64)}.test`,
     'a@b'
-  ])('rejects the Host header "%s"', async host => {
+  ])('rejects the malformed Host header "%s"', async host => {
     expect(await bootstrap({ host })).toMatchObject({ status: 400, body: { code: 'bad-host' } })
   })
 })
 
 describe('GET /healthz', () => {
-  it('returns 200 while the node ticks', async () => {
+  it('returns 200 while the node’s periodic timer keeps firing', async () => {
     now = MAX_TICK_AGE_MS
     expect(await get('/healthz')).toMatchObject({ status: 200, body: { ok: true, height: 12, finalHeight: 10 } })
   })
@@ -306,7 +312,7 @@ describe('GET /metrics', () => {
     expect(text).toContain('process_cpu_user_seconds_total')
   })
 
-  it('reports mining metrics with a cumulative histogram that counts each block once', async () => {
+  it('reports block production metrics, with a histogram that counts each block once across scrapes', async () => {
     const lines = async (): Promise<string[]> => (await (await fetch(`${base}/metrics`)).text()).split('\n')
     const expected = (more: number): string[] => [
       'quorumble_mining_eligible_nodes 8',

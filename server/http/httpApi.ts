@@ -23,8 +23,9 @@ import { streamSpace, wantsEvents } from './spaceStream'
 export const MAX_TICK_AGE_MS = 10_000
 
 /**
- * Verifying a block from its witness blocks the main thread for a time that grows with its
- * signatures. Further witness requests are then rejected for this multiple of that time.
+ * Sets the cooldown after a witness request, as a multiple of the time that the request took.
+ * Further witness requests are rejected during the cooldown, because verifying a witness occupies
+ * the main thread.
  */
 const WITNESS_COOLDOWN_FACTOR = 4
 /** A witness request that finishes faster than this causes no cooldown. */
@@ -281,8 +282,8 @@ const proofFile: Route = async ({ request, response, node, parameter }) => {
  * and the witness with which the client can repeat that (docs/LIGHT.md).
  */
 const blockWitness: Route = async ({ request, response, node, parameter, limiter }) => {
-  // Verification needs the next block, which holds the expected result, so `final` means the block
-  // below the final one.
+  // Verifying a block needs the next block, which holds the expected result. Here `final` therefore
+  // means the parent of the newest final block.
   const id = blockId(parameter, Math.max(0, node.status().finalHeight - 1))
   if (id === null) return sendError(request, response, 400, BAD_BLOCK_ID, CORS_HEADERS)
   const startedAt = performance.now()

@@ -23,12 +23,15 @@ it.each([
   ['::1', '127.0.0.1, 203.0.113.7', false],
   ['::1', OWN_ADDRESS, true],
   ['::1', '[::1]:5000, 127.0.0.1:5001', true]
-])('classifies a client at %s with X-Forwarded-For %s as local: %s', (remoteAddress, forwarded, isLocal) => {
-  expect(isLocalClient({ socket: { remoteAddress }, headers: { 'x-forwarded-for': forwarded } })).toBe(isLocal)
-})
+])(
+  'decides whether a client at the address %s with the X-Forwarded-For header %s is on this machine (expected: %s)',
+  (remoteAddress, forwarded, isLocal) => {
+    expect(isLocalClient({ socket: { remoteAddress }, headers: { 'x-forwarded-for': forwarded } })).toBe(isLocal)
+  }
+)
 
 it(
-  'reports a peer that connects over loopback to the node as local',
+  'tells the node that a peer is local when that peer connects over loopback',
   { tags: 'slow', timeout: scaledTimeout(60_000) },
   async () => {
     const folder = scratchFolder()

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { createMetrics } from './metrics'
 import type { ServerNode } from '../node/serverNode'
 
-it('derives each node view once per scrape, and again for the next scrape', async () => {
+it('reads each part of the node’s state only once per metrics scrape, and reads it afresh for the next scrape', async () => {
   const calls = { status: 0, slices: 0, mining: 0 }
   const node = {
     counters: { plotChallenges: 7 },

@@ -11,7 +11,10 @@ import type { ServerNode } from '../node/serverNode'
  */
 const MAX_SERIES = 128
 
-/** Help texts of the delivery metrics, which count per topic since the start. */
+/**
+ * Help texts of the message delivery metrics, which are counted per gossip topic since the server
+ * started.
+ */
 const DELIVERY_HELP = {
   messages: 'Messages that this node has published.',
   sent: 'Deliveries of published messages, counted once per message and peer.',
@@ -191,8 +194,8 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
 }
 
 /**
- * Registers the histogram of winning slots. The node holds cumulative counts, so each scrape
- * observes only the increase since the previous one.
+ * Registers the histogram of final blocks by the time slot of their proposer. The node holds
+ * cumulative counts, so each scrape adds only the increase since the previous one.
  */
 function slotHistogram(registry: Registry, node: () => MetricsSource | null): void {
   const observed: number[] = []

@@ -75,7 +75,7 @@ class Client {
 
 describe('RelayGate', () => {
   it.each(['/', '/relay', '/relay?x=1'])(
-    'forwards an upgrade at %s to the listener, including the handshake',
+    'forwards a WebSocket upgrade for the path %s to the libp2p listener, including the handshake',
     async path => {
       const listener = await echoListener()
       const { gate, port } = await startGate(listener.port)
@@ -96,7 +96,7 @@ describe('RelayGate', () => {
     ['another path', upgrade('/elsewhere'), '404'],
     ['another protocol', upgrade('/').replace('websocket', 'h2c'), '400'],
     ['another method', upgrade('/').replace('GET', 'POST'), '400']
-  ])('rejects %s', async (_, head, status) => {
+  ])('rejects an upgrade request that uses %s', async (_, head, status) => {
     const { port } = await startGate((await echoListener()).port)
     const client = new Client(port, head)
     await client.receives(`HTTP/1.1 ${status}`)

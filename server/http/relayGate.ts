@@ -70,7 +70,8 @@ export class RelayGate {
   }
 
   /**
-   * Whether the connection that reaches the listener from this source port carries a local client.
+   * Returns whether the client behind a forwarded connection runs on this machine. `port` is the
+   * source port that the libp2p listener sees.
    */
   isLocalPort(port: number): boolean {
     return this.localPorts.has(port)
@@ -123,8 +124,9 @@ export class RelayGate {
     }
     relay.once('connect', () => {
       const sourcePort = relay.localPort!
-      // An entry outlives its socket, because libp2p sees the close later. The number of ports
-      // bounds the set.
+      // Record whether this source port belongs to a local client. The entry is not removed when
+      // the socket closes, because libp2p may still look it up. The set cannot grow beyond the
+      // number of ports.
       if (isLocal) this.localPorts.add(sourcePort)
       else this.localPorts.delete(sourcePort)
       relay.setTimeout(0)

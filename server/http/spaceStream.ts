@@ -1,6 +1,6 @@
 /**
- * Streams the status of the node's plots as server-sent events: one immediately, and one after each
- * change.
+ * Streams the status of the node's proof-of-space plots as server-sent events: one immediately, and
+ * one after each change.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { ServerNode } from '../node/serverNode'

@@ -34,13 +34,13 @@ export interface NodeOptions {
    */
   data?: string
   /**
-   * The contents of the agent's TOML file and script, which control its turns. If omitted, the
-   * default program is used.
+   * The contents of the agent's TOML file and script, which decide how it builds its blocks. If
+   * omitted, the default program is used.
    */
   agent?: { toml?: string; script?: string }
 }
 
-/** A full node that verifies every block, votes, and proposes a block when it has the turn. */
+/** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
 export interface RunningNode {
   /** Returns the same data as a server's `GET /api/status`. */
   status(): Status
@@ -56,8 +56,8 @@ export interface RunningNode {
    */
   submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
   /**
-   * Returns the node's plots, which are stored in the `data` folder, after running the optional
-   * command. `{ kind: 'make', bytes }` creates a plot.
+   * Returns the node's proof-of-space plots, which are stored in the `data` folder, after running
+   * the optional command. `{ kind: 'make', bytes }` creates a plot.
    */
   space(command?: SpaceCommand): Promise<Result<SpaceView>>
   /**
@@ -65,7 +65,10 @@ export interface RunningNode {
    * @returns a function that unsubscribes
    */
   subscribe(listener: (update: Update) => void): () => void
-  /** Sends a goodbye if the room benefits from one, then closes the network and the store. */
+  /**
+   * Tells the other validators that this node is leaving, if that helps them continue. Then closes
+   * the network and the store.
+   */
   stop(): Promise<void>
 }
 

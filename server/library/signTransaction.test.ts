@@ -45,7 +45,7 @@ describe('signing without a node', () => {
     [{ networkId: 'ab' }, 'bad-network'],
     [{ intent: { kind: 'heartbeat' } }, 'needs-node'],
     [{ intent: { kind: 'transfer', to: 'x', amount: '1' } }, 'bad-recipient']
-  ] as const)('rejects %j', (wrong, code) => {
+  ] as const)('refuses to sign, with an error code, when given the input %j', (wrong, code) => {
     const signed = signTransaction({ key, networkId, nonce: 0, intent: { kind: 'leave' }, ...wrong } as Parameters<
       typeof signTransaction
     >[0])

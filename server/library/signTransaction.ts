@@ -69,7 +69,8 @@ export function signTransaction({ key, networkId, nonce, intent }: Unsigned): Ap
   if (!parsed.ok) return parsed
   const { kind } = parsed.value
   if (kind === 'heartbeat' || kind === 'configure' || kind === 'plot' || kind === 'reanchor') return NEEDS_NODE
-  // None of the remaining kinds refers to a block or an epoch, so placeholders are safe here.
+  // The transaction kinds that reach this point refer to no block or epoch, so placeholders are
+  // safe for those arguments.
   const composed = payloadOf(parsed.value, null as unknown as BlockEntry, 0)
   if (!composed.ok) return { ok: false, code: composed.code, message: composed.detail }
   const { transaction, fee = 0n, payload } = composed.value

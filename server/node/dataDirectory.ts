@@ -1,11 +1,14 @@
-/** Defines the layout of the server's data folder, and sets rooms aside and reopens them. */
+/**
+ * Defines the layout of the server's data folder. It also archives ("sets aside") a room's data and
+ * reopens archived rooms.
+ */
 import { readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { StartError } from '../cli/startError'
 
 /**
- * Holds each key's signing watermark. It is outside the store's folder so that it survives if the
- * store is lost or replaced (R6).
+ * The folder that records the highest height at which each key has signed. It is outside the
+ * store's folder so that it survives if the store is lost or replaced (R6).
  */
 export const WATERMARKS_FOLDER = 'promises'
 
@@ -13,15 +16,15 @@ const STORE_FOLDER = 'node'
 const ASIDE_PREFIX = `${STORE_FOLDER}-until-`
 const AUTOMATIC_SUFFIX = '-auto'
 /**
- * Limits the rooms that the server retains after setting them aside automatically, since visitors
- * can trigger that repeatedly.
+ * The most rooms that the server keeps after archiving them automatically. A limit is needed
+ * because visitors can trigger the archiving repeatedly.
  */
 export const MAX_AUTOMATIC_ROOMS = 20
 
 export const storeDirectory = (dataDirectory: string): string => join(dataDirectory, STORE_FOLDER)
 
 /**
- * Renames the store's folder. The store must be closed.
+ * Archives the current room by renaming the store's folder. The store must be closed.
  * @returns the new folder name, or null if there is no store
  * @throws StartError
  */
@@ -37,7 +40,10 @@ export async function setRoomAside(
   return name
 }
 
-/** Sets the current room aside and puts the named one in its place. @throws StartError */
+/**
+ * Archives the current room and puts the named archived room in its place.
+ * @throws StartError
+ */
 export async function reopenRoom(dataDirectory: string, name: string, now: Date): Promise<void> {
   const rooms = await roomsSetAside(dataDirectory)
   if (!rooms.includes(name)) {
@@ -50,7 +56,7 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
 }
 
 /**
- * Deletes automatically set-aside rooms beyond the limit, but never the newest. The smallest go
+ * Deletes automatically archived rooms beyond the limit, but never the newest. The smallest go
  * first, so a run of short-lived rooms cannot push out a long history.
  * @returns the deleted folder names
  */
@@ -65,7 +71,7 @@ export async function pruneAutomaticRooms(dataDirectory: string): Promise<string
   return surplus.map(({ name }) => name)
 }
 
-/** Lists the folder names of the rooms that were set aside, oldest first. */
+/** Lists the folder names of the archived rooms, oldest first. */
 async function roomsSetAside(dataDirectory: string): Promise<string[]> {
   const names = await readdir(dataDirectory).catch(() => [])
   return names.filter(name => name.startsWith(ASIDE_PREFIX)).sort()

@@ -20,7 +20,7 @@ describe('firstGenesis', () => {
   )
 
   it.each(cases)(
-    'makes the server the only validator with $membership membership and $who as the authority',
+    'makes the server the only validator when membership is $membership and the room’s authority is $who',
     ({ membership, authority }) => {
       for (const server of keys.filter(key => key !== authority)) {
         const genesis = firstGenesis(
@@ -37,7 +37,7 @@ describe('firstGenesis', () => {
     }
   )
 
-  it('dates a daily room to the previous midnight, so that its first block is due at the next one', () => {
+  it('dates the genesis of a one-block-per-day room to the start of the day, so that its first block is due at the start of the next', () => {
     const family = { name: 'midnight', mode: null, parameters: { daily: 1 } }
     const at = (time: number) => {
       const options = { ...defaults, family, blockIntervalMs: 86_400_000, membership: 'open' as const, carriesOn: true }

@@ -30,9 +30,9 @@ const NETWORK_NAME = 'Quorumble'
 /** The smallest deposit that carries voting power. */
 const FOUNDER_DEPOSIT = TIERS.find(({ votingPower }) => votingPower > 0)!.deposit
 /**
- * The block reward under stake membership: ten blocks earn one voting deposit. With the default
- * reward, the founder would be the only validator for hours. Families that pay from a pool apply
- * their own rule.
+ * The block reward in a room where votes are weighted by stake. Ten blocks earn the deposit that a
+ * validator needs. With the default reward, the founder would be the only validator for hours.
+ * Consensus families that pay rewards from a pool apply their own rule.
  */
 const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 
@@ -64,8 +64,8 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
 
 /**
  * Builds a genesis with the server as its only founder. An authority with a different key registers
- * later, when its tab connects. As a second founder it could become the senior validator, and then
- * no block would be final until it connected.
+ * later, when its tab connects. If it were a second founder, it could be chosen as the small room's
+ * only validator, and no block would be final until it connected.
  * @param founder the server's agent
  * @param unique the genesis time (Unix ms) and 32 random bytes of salt
  * @throws StartError if the options are invalid, such as an unknown family or an invalid authority
@@ -86,8 +86,9 @@ export function firstGenesis(
     createGenesis({
       name: NETWORK_NAME,
       ...unique,
-      // The first block follows the genesis by one full interval. For a daily room to produce it at
-      // the next midnight, the genesis must be dated to the previous one.
+      // The first block follows the genesis by one full interval. In a room with one block per day,
+      // date the genesis to the start of today, so that the first block is due at the start of
+      // tomorrow.
       time: options.family?.parameters.daily === 1 ? unique.time - (unique.time % DAY_MS) : unique.time,
       config: firstConfig(options),
       ...ADMISSIONS[membership ?? 'open'](founder, ruleParameters.schemaVersion),

@@ -1,6 +1,6 @@
 /**
- * `--re-anchor`: forces one restart once the room is paused, and reports whether the chain
- * continues.
+ * Implements `--re-anchor`, which forces one restart of a chain that has lost its quorum, and
+ * reports whether the chain continues.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Status } from '../../src/bridge/views'
@@ -19,8 +19,9 @@ const RUNNING_STEPS = 3
 const SETTLE_MS = 60_000
 
 /**
- * Lets a restored key vote again at heights where it may already have signed. Otherwise it stays
- * silent there, and a recovery checkpoint alone would not restart the chain.
+ * Lets a key that was restored from a backup vote again at heights where it may already have
+ * signed. Without this, the key would not vote at those heights, and the chain would stay paused
+ * even after a recovery checkpoint.
  */
 export async function reopenClosedHeights(store: NodeStore): Promise<void> {
   const [closedUpTo, stored] = [await store.closedUpTo(), await store.load()]
@@ -54,7 +55,8 @@ export async function forceRestart(
     if (status.finalHeight > before) steps++
     const isIdle =
       status.at >= start.at + SETTLE_MS && status.stalledSince === null && status.quorum.present >= status.quorum.needed
-    // The flag must not stay armed, or it would force a restart during some later partition.
+    // Stop waiting if the room is not paused. Otherwise `--re-anchor` would stay active and force a
+    // restart during some later partition.
     if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
       return `The chain continues (final block ${status.finalHeight}), so no checkpoint was needed.`
   }

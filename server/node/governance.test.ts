@@ -33,7 +33,7 @@ async function submittedWith(...options: string[]) {
   return submitted
 }
 
-it('keeps the block interval on a family change unless --block-interval is given', async () => {
+it('keeps the block interval when the consensus family changes, unless --block-interval is given', async () => {
   expect(await submittedWith('--family', 'vision')).toMatchObject([
     { kind: 'configure', family: 'vision', blockIntervalMs: 10_000 }
   ])
@@ -42,7 +42,7 @@ it('keeps the block interval on a family change unless --block-interval is given
   ])
 })
 
-it('changes only the block interval when --family names the current family, and logs the change', async () => {
+it('changes and logs only the block interval when --family names the consensus family already in use', async () => {
   const [submitted] = await submittedWith('--family', 'midnight', '--block-interval', '3000')
   expect(submitted).toMatchObject({
     family: 'midnight',
@@ -55,7 +55,7 @@ it('changes only the block interval when --family names the current family, and 
   )
 })
 
-it('submits nothing when the room already has the requested settings', async () => {
+it('submits no rule change when the room already has the requested settings', async () => {
   expect(await submittedWith('--family', 'midnight')).toEqual([])
   expect(await submittedWith('--family', 'midnight:lowestHash', '--block-interval', '10000')).toEqual([])
 })

@@ -49,7 +49,8 @@ function familyChange(node: NodeRuntime, options: ServerOptions): OperatorReques
     Object.entries(family.parameters).every(([name, value]) => currentParameters[name] === value)
   if (isUnchanged) return null
   const { slotMs } = firstConfig(options)
-  // Keep the current mode unless the operator named a mode or another family.
+  // Keep the current variant (mode) of the consensus family, unless the operator named a variant or
+  // another family.
   const targetMode = family.mode ?? (isSameFamily ? mode : null)
   return {
     intent: {

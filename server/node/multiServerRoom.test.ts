@@ -93,7 +93,7 @@ describe('a room with several servers and scripts', () => {
     expect(await findRoom(`<${url}>.`)).toMatchObject({ networkId: here.networkId })
   })
 
-  it('also connects an agent through the relays listed in its TOML file', async () => {
+  it('connects an agent through the extra relays that its TOML file lists', async () => {
     const { relays } = await get<{ relays: string[] }>(`${first}/api/bootstrap`)
     const { peerId } = await get<Status>(`${first}/api/status`)
     const { url } = await serve('elsewhere', '--join', first)
@@ -105,7 +105,7 @@ describe('a room with several servers and scripts', () => {
     await expect(agentWith('/no/address')).rejects.toThrow(/relay address under "peers" is invalid/)
   })
 
-  it('rejects a bad address, an outdated invitation, an invalid name and a data folder that is in use', async () => {
+  it('refuses to start a node with a bad address, an outdated invitation, an invalid name or a data folder that is in use', async () => {
     await expect(findRoom('http://127.0.0.1:1')).rejects.toThrow(
       /No server responds at http:\/\/127.0.0.1:1.*Start the server/
     )

@@ -8,8 +8,9 @@ import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDi
 import type { ServerOptions } from '../cli/options'
 
 /**
- * Whether this server may replace the room without its operator. An invited room is never replaced:
- * the newcomer would not be admitted to the new one, and its members would lose their invitations.
+ * Returns whether this server may replace the room without asking its operator. An invitation-only
+ * room is never replaced. The new room would not admit the waiting newcomer either, and the members
+ * would lose their invitations.
  */
 export function mayReplaceRoom(
   { room }: Status,
@@ -25,7 +26,10 @@ export function nextRoomOptions(options: ServerOptions): ServerOptions {
   return { ...options, newNetwork: true, reopen: null, join: null, reanchor: false, invited: [], record: null }
 }
 
-/** Options for a room with the rules now in force, which may differ from this start's flags. */
+/**
+ * Returns the options for a new room that keeps the current room's rules. Those rules may differ
+ * from the flags with which the server was started.
+ */
 export function sameRulesOptions(options: ServerOptions, { family, mode, room }: Status): ServerOptions {
   const parameters = room.families.find(({ name }) => name === family)?.parameters ?? {}
   const { membership, blockIntervalMs } = room
@@ -41,7 +45,8 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
 }
 
 /**
- * Sets the stopped room aside, reports it, and limits the disk space of rooms set aside this way.
+ * Archives the stopped room's data, tells the operator, and deletes archived rooms beyond the
+ * limit.
  */
 export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { publicKey }: Status): Promise<void> {
   const name = await setRoomAside(dataDirectory, new Date(), 'server')
@@ -49,7 +54,8 @@ export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { 
     `The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`
   )
   try {
-    // Each room has its own key and so its own plots. --plot recomputes them after --reopen.
+    // Delete the old room's proof-of-space plots, which are tied to its key and useless in the new
+    // room. If that room is reopened, --plot computes them again.
     if (plotBytes !== null)
       await rm(join(dataDirectory, plotFolderName(fromHex(publicKey)!)), { recursive: true, force: true })
     for (const deleted of await pruneAutomaticRooms(dataDirectory))

@@ -58,7 +58,8 @@ export interface PeerOptions {
 export interface Peer {
   node: NodeRuntime
   /**
-   * Sends a goodbye if that helps the remaining validators, then stops the node and its threads.
+   * Tells the remaining validators that this node is leaving, if that helps them continue. Then
+   * stops the node and its threads.
    */
   stop: () => Promise<void>
 }
@@ -146,8 +147,9 @@ async function leave(node: NodeRuntime): Promise<void> {
 }
 
 /**
- * Opens the store with the identity from a key file. The file's signing watermark applies here too.
- * A store adopts it only on opening, so the store is reopened after the key is installed.
+ * Opens the store with the identity from a key file. The file also gives the height up to which the
+ * key has signed, and the node must not sign there again. A store reads that limit only when it
+ * opens, so it is reopened after the key is installed.
  * @throws StartError if the key file is invalid or the store cannot be opened
  */
 async function openStoreWithKey(key: string, dataDirectory: string | null, networkId: string): Promise<NodeStore> {

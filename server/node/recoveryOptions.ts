@@ -6,7 +6,10 @@ import { LEAVING_RULES } from '../../src/core/state/version'
 import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options'
 
-/** @throws StartError if `--recovery` is weaker than the genesis allows */
+/**
+ * @throws StartError if `--recovery` asks for a less safe kind of recovery than the room's genesis
+ *   allows
+ */
 export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions, 'recovery'>): void {
   const allowed = recoveryModeOf(genesis, LEAVING_RULES, recovery)
   if (recovery === undefined || recovery === allowed) return

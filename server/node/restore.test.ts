@@ -69,7 +69,7 @@ async function stopAfter(isLast, act = async () => undefined) {
 }
 
 it.each(['propose', 'notarise', 'finalise'])(
-  'continues with the same block from a backup taken just after a %s record was stored',
+  'a server restored from a backup taken just after it stored its "%s" decision continues with the same block',
   SLOW,
   async kind => {
     let signed
@@ -82,46 +82,54 @@ it.each(['propose', 'notarise', 'finalise'])(
   }
 )
 
-it('continues from a backup taken before a block carries the newest checkpoint', SLOW, async () => {
-  await stopAfter(
-    batch => batch.final?.anchor !== undefined,
-    async ({ node, finalises }) => {
-      await finalises(2)
-      expect(await node.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
-    }
-  )
-  await backUp('first')
-  expect(await restore('second')).not.toContain('--re-anchor')
-  const store = await openStore(options('second'))
-  expect((await store.load()).final.anchor).toBeDefined()
-  await store.close()
-  await (await serve(options('second'))).finalises(3)
-})
-
-it('reports a pause while the restored key may not vote, and continues after --re-anchor', SLOW, async () => {
-  await stopAfter(batch => batch.final?.height === 2)
-  // Earlier releases exported only the height up to which the key had signed.
-  const store = await openStore(options('first'))
-  await store.replaceIdentity(await store.identity(freshServerIdentity), { height: 3, promises: 9 })
-  await store.close()
-  await backUp('first')
-  expect(await restore('second')).toMatch(/up to height 3 .* --re-anchor\. Stop every other copy/)
-
-  const silent = await serve(options('second'))
-  await expect.poll(() => output, POLL).toContain('The room is paused at final block 2.')
-  const health = await silent.get('/healthz')
-  expect([health.status, await health.json()]).toMatchObject([200, { ok: true, paused: true }])
-  expect(await (await silent.get('/metrics')).text()).toContain('quorumble_paused 1\n')
-  await silent.stop()
-
-  const forced = await serve(options('second', '--re-anchor'))
-  expect(output).toContain('vote again at heights 3 to 3')
-  await expect.poll(() => output, POLL).toContain('The chain continues')
-  expect(await (await forced.get('/healthz')).json()).toMatchObject({ paused: false })
-})
+it(
+  'a server continues from a backup taken before its newest recovery checkpoint was included in a block',
+  SLOW,
+  async () => {
+    await stopAfter(
+      batch => batch.final?.anchor !== undefined,
+      async ({ node, finalises }) => {
+        await finalises(2)
+        expect(await node.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
+      }
+    )
+    await backUp('first')
+    expect(await restore('second')).not.toContain('--re-anchor')
+    const store = await openStore(options('second'))
+    expect((await store.load()).final.anchor).toBeDefined()
+    await store.close()
+    await (await serve(options('second'))).finalises(3)
+  }
+)
 
 it(
-  'rolls back to an old backup in the same folder only with --re-anchor, and then restarts normally',
+  'a restored server reports a pause while its key is barred from voting, and continues after a forced restart (--re-anchor)',
+  SLOW,
+  async () => {
+    await stopAfter(batch => batch.final?.height === 2)
+    // Earlier releases exported only the height up to which the key had signed.
+    const store = await openStore(options('first'))
+    await store.replaceIdentity(await store.identity(freshServerIdentity), { height: 3, promises: 9 })
+    await store.close()
+    await backUp('first')
+    expect(await restore('second')).toMatch(/up to height 3 .* --re-anchor\. Stop every other copy/)
+
+    const silent = await serve(options('second'))
+    await expect.poll(() => output, POLL).toContain('The room is paused at final block 2.')
+    const health = await silent.get('/healthz')
+    expect([health.status, await health.json()]).toMatchObject([200, { ok: true, paused: true }])
+    expect(await (await silent.get('/metrics')).text()).toContain('quorumble_paused 1\n')
+    await silent.stop()
+
+    const forced = await serve(options('second', '--re-anchor'))
+    expect(output).toContain('vote again at heights 3 to 3')
+    await expect.poll(() => output, POLL).toContain('The chain continues')
+    expect(await (await forced.get('/healthz')).json()).toMatchObject({ paused: false })
+  }
+)
+
+it(
+  'a server rolled back to an old backup in the same folder needs --re-anchor once, and then restarts normally',
   SLOW,
   async () => {
     await stopAfter(batch => batch.final?.height === 2)

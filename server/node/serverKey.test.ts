@@ -33,7 +33,7 @@ async function start(passphrase: string | null, openKey = false, legacyPassphras
 
 describe('server key', () => {
   it(
-    'is encrypted on the first start with a passphrase, stays the same, and is decrypted by --open-key',
+    'is encrypted by the first start with a passphrase and decrypted by --open-key, without the key itself changing',
     { tags: 'slow' },
     async () => {
       const key = await start(null)
@@ -79,7 +79,7 @@ describe('server key', () => {
     }
   )
 
-  it('takes the passphrase from the environment or a file but not both, and rejects an unusable one', async () => {
+  it('takes its passphrase from the environment or from a file but not from both, and rejects an unusable passphrase', async () => {
     const file = join(root, 'secret')
     await writeFile(file, 'correct horse\nnot this\n')
     expect(readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })).toMatchObject({

@@ -32,7 +32,7 @@ export async function unlockServerKey(store: NodeStore, options: KeyOptions): Pr
 }
 
 /**
- * Tries the passphrase and then its legacy variants.
+ * Tries the passphrase, and then the misread forms of it that earlier releases may have used.
  * @returns the passphrase that unlocked the key, or null if the key is not encrypted
  */
 async function unlockWithAnyPassphrase(

@@ -24,7 +24,7 @@ export interface ServerNode {
   status(): Status
   mining(): MiningStatus
   slices(): NodeSlices
-  /** Returns the status of the node's plots. */
+  /** Returns the status of the node's proof-of-space plots. */
   space(command: null): Promise<Result<SpaceView>>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   /**

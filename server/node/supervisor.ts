@@ -1,5 +1,6 @@
 /**
- * Watches one room for the operator: reports pauses, runs `--re-anchor` and asks for a new room.
+ * Watches one room for the operator. It reports when the room loses its quorum, forces a restart if
+ * `--re-anchor` was given, and asks the server for a new room when one is needed.
  */
 import type { HostControls } from '../../src/node/runtime/classroom/classHost'
 import type { Status } from '../../src/bridge/views'

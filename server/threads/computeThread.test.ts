@@ -55,7 +55,7 @@ describe('server compute thread', () => {
   let thread: ComputeThread | null = null
   afterEach(() => thread?.end())
 
-  it('returns the correct verdicts for each batch in order, and caches them', async () => {
+  it('reports which signatures are valid for each batch in order, and caches the results', async () => {
     thread =
       availableParallelism() < 2
         ? null
@@ -80,7 +80,7 @@ describe('server compute thread', () => {
   })
 })
 
-describe('offloading verifier', () => {
+describe('the signature verifier that offloads to a worker thread', () => {
   const idleThread = { post: () => undefined, end: () => undefined }
 
   it('verifies a small batch on the calling thread', async () => {
@@ -94,7 +94,7 @@ describe('offloading verifier', () => {
     expect(asked()).toBe(5)
   })
 
-  it('verifies locally while the thread starts, and offloads once it is ready', async () => {
+  it('verifies on the calling thread while the worker thread starts, and on the worker once it is ready', async () => {
     let signalReady = (): void => undefined
     const elsewhere = createComputeThread(events => {
       signalReady = () => events.answered(new Uint8Array())
@@ -123,7 +123,7 @@ describe('offloading verifier', () => {
         throw new Error('nested workers are not supported')
       }
     ]
-  ])('falls back to local verification permanently when the thread %s', async (_, start) => {
+  ])('switches to the calling thread permanently when the worker thread %s', async (_, start) => {
     let starts = 0
     const elsewhere = createComputeThread(events => {
       starts++

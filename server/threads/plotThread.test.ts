@@ -23,7 +23,7 @@ const waitUntilComplete = async thread => {
   }
 }
 
-it('serves a plot from a worker thread, and recovers it after a restart with a truncated file', async () => {
+it('a worker thread produces proofs from a proof-of-space plot, even after a restart that finds the plot’s file truncated', async () => {
   expect(await openServerPlots(folder, owner, true), 'no plots are stored yet').toBeNull()
   const first = await openServerPlots(folder, owner, false)
   expect(await first.thread.open(owner)).toBe('disk')
@@ -44,7 +44,7 @@ it('serves a plot from a worker thread, and recovers it after a restart with a t
   second.end()
 }, 60_000)
 
-it('creates only the requested plots that do not exist yet', async () => {
+it('creates only those requested proof-of-space plots that do not exist yet', async () => {
   const MIB = 1 << 20
   const errorLog = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const commandsFor = async (bytes, plots, countedBytes = null) => {

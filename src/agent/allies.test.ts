@@ -14,7 +14,7 @@ const candidate = (n: number, type: PersonalityType, change: Partial<Candidate> 
 })
 
 describe('compatibility', () => {
-  it('is 1000 minus the mean difference between the five traits', () => {
+  it('is 1000 minus the mean difference between the five personality traits of two agents', () => {
     // The traits are 500/1000/500/500/300 (memetic) and 500/600/700/600/100 (emotional), so the
     // differences sum to 0 + 400 + 200 + 100 + 200 = 900.
     expect(compatibility(personalityOf('memetic'), personalityOf('emotional'))).toBe(820)
@@ -32,13 +32,16 @@ describe('compatibility', () => {
     ['dramatic', 900],
     ['greedy', 500],
     ['rational', 500]
-  ] as const)('ignores traits when a chaotic agent rates a %s agent, and returns %i', (type, expected) => {
-    expect(compatibility(personalityOf('chaotic'), personalityOf(type))).toBe(expected)
-  })
+  ] as const)(
+    'depends only on the other agent’s personality type for a chaotic agent, which rates the type %s at %i',
+    (type, expected) => {
+      expect(compatibility(personalityOf('chaotic'), personalityOf(type))).toBe(expected)
+    }
+  )
 })
 
 describe('suggestAllies', () => {
-  it('excludes candidates with too little influence or an existing alliance or offer', () => {
+  it('excludes candidates who have too little influence, or with whom an alliance or offer already exists', () => {
     const found = suggestAllies(
       personalityOf('neutral'),
       [
@@ -51,7 +54,7 @@ describe('suggestAllies', () => {
     expect(found.map(each => each.candidate.publicKey)).toEqual([key(1)])
   })
 
-  it('sorts by compatibility times influence, breaks ties by key and limits the list', () => {
+  it('returns a limited number of candidates, sorted by compatibility times influence and then by public key', () => {
     const many = Array.from({ length: 20 }, (_, i) =>
       candidate(20 - i, 'neutral', { influence: 300 + 10 * Math.floor(i / 2) })
     )
@@ -69,14 +72,14 @@ describe('suggestAllies', () => {
 })
 
 describe('termsFor', () => {
-  it("converts one hour to blocks and caps the duration at the chain's limit", () => {
+  it('gives an alliance a duration of one hour in blocks, capped at the chain’s limit', () => {
     expect(termsFor(personalityOf('lawful'), 10_000).durationBlocks).toBe(360)
     expect(termsFor(personalityOf('lawful'), 1000).durationBlocks).toBe(3600)
     expect(termsFor(personalityOf('lawful'), 100).durationBlocks).toBe(10_000)
     expect(termsFor(personalityOf('lawful'), 86_400_000).durationBlocks).toBe(1)
   })
 
-  it("tailors the terms to the candidate's personality", () => {
+  it('tailors the alliance terms to the candidate’s personality', () => {
     const all = PERSONALITIES.map(personality => JSON.stringify(termsFor(personality, 1000)))
     expect(new Set(all).size).toBeGreaterThanOrEqual(7)
     expect(termsFor(personalityOf('greedy'), 1000).rewardShare).toBeGreaterThan(0)

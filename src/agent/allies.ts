@@ -5,8 +5,8 @@
 import type { Personality } from '../core/social/personalities'
 
 /**
- * A chaotic agent ignores traits and rates other agents by personality type, in permille. Types
- * that are not listed get the default.
+ * How well each personality type suits an agent with the chaotic personality, in permille. Such an
+ * agent ignores traits. Types that are not listed get the default.
  */
 const CHAOTIC_COMPATIBILITY: Partial<Record<Personality['type'], number>> = {
   chaotic: 800,
@@ -27,7 +27,7 @@ const DEFAULT_DURATION_MS = 3_600_000
 /** Upper limits on the meme boost and the duration in suggested terms. */
 const MAX_MEME_BOOST_PERMILLE = 200
 const MAX_DURATION_BLOCKS = 10_000
-/** The share of rewards that is offered to a greedy agent. */
+/** The fraction of rewards, in permille, that is offered to an ally with the greedy personality. */
 const GREEDY_REWARD_SHARE_PERMILLE = 100
 
 /** Returns how well `other` suits `viewer` as an ally, in permille. */
@@ -74,7 +74,10 @@ export function termsFor({ type, traits }: Personality, blockIntervalMs: number)
 export interface Suggestion {
   readonly candidate: Candidate
   readonly compatibility: number
-  /** Compatibility × influence, in permille. */
+  /**
+   * The candidate's score for ranking suggestions: its compatibility multiplied by its influence,
+   * in permille.
+   */
   readonly score: number
   readonly terms: Terms
 }

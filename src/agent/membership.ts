@@ -12,7 +12,7 @@ export interface MembershipView {
   height: number
   /** The number of blocks without a heartbeat after which the agent no longer counts as present. */
   heartbeatTtl: number
-  /** True if the current family ranks only agents that have asked to be proposers. */
+  /** True if the room's proposer ranking includes only agents that have asked to be proposers. */
   producersAsk: boolean
   /** Returns true if the agent already has a pending transaction of this kind. */
   pending: (kind: 'register' | 'heartbeat' | 'produce') => boolean
@@ -22,7 +22,10 @@ export interface MembershipView {
 
 export type MembershipIntent = 'register' | 'heartbeat' | 'produce' | null
 
-/** Fits three heartbeats into one TTL, so that two of them can be lost. */
+/**
+ * Returns the number of blocks between heartbeats. Three heartbeats fit into one TTL, so that two
+ * of them can be lost.
+ */
 export function heartbeatIntervalBlocks(heartbeatTtl: number): number {
   return Math.max(1, Math.floor(heartbeatTtl / 3))
 }
@@ -38,9 +41,9 @@ export function membershipIntent({
   if (leaving) return null
   if (record === null) return pending('register') ? null : 'register'
   if (record.status === AGENT_PENALISED) return null
-  // A heartbeat activates an agent that was invited or has left, so it is due immediately. An agent
-  // that is inactive or in maintenance keeps that status and sends heartbeats at the normal
-  // interval.
+  // An agent that was invited or has left needs a heartbeat immediately, because the heartbeat
+  // activates it. An agent that is inactive or in maintenance keeps that status and sends
+  // heartbeats at the normal interval.
   const due =
     record.status === AGENT_INVITED ||
     record.status === AGENT_LEFT ||

@@ -19,12 +19,15 @@ describe('meme reactions', () => {
       'like',
       'like'
     ]
-  ] as const)('picks the reactions of a memetic and a lawful agent to %s', (_, meme, memetic, lawful) => {
-    expect(reactionTo(personalityOf('memetic'), meme)).toBe(memetic)
-    expect(reactionTo(personalityOf('lawful'), meme)).toBe(lawful)
-  })
+  ] as const)(
+    'picks the expected reactions of the "memetic" and "lawful" personalities to %s',
+    (_, meme, memetic, lawful) => {
+      expect(reactionTo(personalityOf('memetic'), meme)).toBe(memetic)
+      expect(reactionTo(personalityOf('lawful'), meme)).toBe(lawful)
+    }
+  )
 
-  it('computes an integer appeal that never falls as quality, relevance or trust rises', () => {
+  it('gives a meme an integer appeal score that never falls as its quality, relevance or trust in its creator rises', () => {
     fc.assert(
       fc.property(facts, fc.constantFrom(...PERSONALITIES), (meme, personality) => {
         const appeal = memeAppeal(personality, meme)

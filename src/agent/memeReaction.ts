@@ -6,14 +6,20 @@ import type { Personality } from '../core/social/personalities'
 
 export type Reaction = 'love' | 'like' | 'neutral' | 'dislike'
 
-/** The appeal that a meme must exceed for each reaction. Anything lower is a dislike. */
+/**
+ * The appeal score that a meme must exceed to get each reaction. A meme below all of these
+ * thresholds gets a dislike.
+ */
 const THRESHOLDS: readonly (readonly [Reaction, number])[] = [
   ['love', 700],
   ['like', 500],
   ['neutral', 300]
 ]
 
-/** The appeal at which all personalities agree, between the neutral and like thresholds. */
+/**
+ * The appeal score that is the same for all personalities. It lies between the thresholds for a
+ * neutral reaction and a like.
+ */
 const MIDPOINT_APPEAL = 450
 
 /** All values are in permille. `trust` ranges from −1000 to 1000. */
@@ -26,11 +32,10 @@ export interface MemeFacts {
 
 /**
  * Returns how much a meme appeals to an agent. The base score is (400·quality + 300·relevance +
- * 300·relationship with the creator) / 1000.
- *
- * The original design multiplies that score by the `meme` trait, which would make lawful agents
- * dislike every meme. Here the trait scales the distance from the midpoint instead, so an agent
- * that cares little for memes reacts mildly.
+ * 300·relationship with the creator) / 1000. The agent's `meme` trait scales the score's distance
+ * from the midpoint, so an agent that cares little for memes reacts mildly. The original design
+ * multiplies the whole score by that trait, which would make agents with the lawful personality
+ * dislike every meme.
  */
 export function memeAppeal({ traits }: Personality, { quality, relevance, trust }: MemeFacts): number {
   const relation = 500 + Math.trunc(trust / 2)

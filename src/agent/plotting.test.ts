@@ -24,7 +24,7 @@ const view: PlottingView = {
 }
 
 describe('plotIntent', () => {
-  it('requests the same small plot on every call', () => {
+  it('requests the same small proof-of-space plot on every call', () => {
     expect(plotIntent(view)).toEqual({ seed: new Uint8Array(32), leaves: AUTO_PLOT_LEAVES })
     expect(plotIntent(view)).toEqual(plotIntent(view))
   })
@@ -37,18 +37,18 @@ describe('plotIntent', () => {
     ['the user has asked to leave', { leaving: true }],
     ['a plot registration is pending', { pending: () => true }],
     ['the agent already has a plot', { own: () => [plot] }]
-  ])('requests no plot when %s', (_, change) => {
+  ])('requests no proof-of-space plot when %s', (_, change) => {
     expect(plotIntent({ ...view, ...change })).toBeNull()
   })
 
-  it('requests a new plot when the existing one does not count under the current rules', () => {
+  it('requests a new plot when the existing one cannot prove disk space under the current rules', () => {
     expect(plotIntent({ ...view, own: () => [plot], counts: ({ leafFunction }) => leafFunction === 2 })).toEqual({
       seed: plotSeedAt(1),
       leaves: AUTO_PLOT_LEAVES
     })
   })
 
-  it('derives distinct seeds from distinct numbers, and distinct plots for distinct owners', () => {
+  it('derives a different plot seed for each sequence number and a different plot for each owner', () => {
     expect(new Set([0, 1, 256, 65_536].map(number => plotSeedAt(number).join())).size).toBe(4)
     expect(plotRoot(record.publicKey, plotSeedAt(0), 4)).not.toEqual(
       plotRoot(new Uint8Array(32).fill(2), plotSeedAt(0), 4)

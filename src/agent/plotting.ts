@@ -7,21 +7,22 @@ import { AGENT_ACTIVE } from '../core/schema'
 import type { AgentRecord, Plot } from '../core/schema'
 
 /**
- * The size of the automatic plot. It takes milliseconds to build and gives four units of weight in
- * rooms where plots determine voting weight.
+ * The size of the proof-of-space plot that an agent registers automatically, in leaves. The plot
+ * takes milliseconds to build. In rooms that weight votes by disk space, it gives four units of
+ * weight.
  */
 export const AUTO_PLOT_LEAVES = 256
 
 export interface PlottingView {
-  /** True if the room uses plot space to select proposers or voters. */
+  /** True if the room uses proved disk space to select proposers or voters. */
   spaceCounts: boolean
   /** The agent's on-chain record, or null before registration. */
   record: AgentRecord | null
   /** Returns the agent's registered plots. Called only if `spaceCounts` is true. */
   own: () => readonly Plot[]
   /**
-   * Returns true if the plot can prove space under the room's current rules. Plots created under
-   * older rules cannot.
+   * Returns true if the plot can prove disk space under the room's current rules. Plots created
+   * under older rules cannot.
    */
   counts: (plot: Plot) => boolean
   /** Returns true if the agent already has a pending plot registration. */
@@ -31,8 +32,8 @@ export interface PlottingView {
 }
 
 /**
- * Returns the plot seed with the given sequence number. Seeds need not be random because every leaf
- * includes the owner's key, and numbered seeds can be recomputed if storage is lost.
+ * Returns the plot seed with the given sequence number. Seeds need not be random, because every
+ * leaf of a plot includes the owner's key. Numbered seeds can be recomputed if storage is lost.
  */
 export function plotSeedAt(number: number): Uint8Array {
   const seed = new Uint8Array(32)
@@ -41,8 +42,8 @@ export function plotSeedAt(number: number): Uint8Array {
 }
 
 /**
- * Returns the plot to register, or null if the room does not use space, the agent is not active, or
- * the agent already has a usable or pending plot.
+ * Returns the proof-of-space plot to register. Returns null if the room does not use disk space,
+ * the agent is not active, or the agent already has a usable or pending plot.
  */
 export function plotIntent({
   spaceCounts,

@@ -24,7 +24,7 @@ describe('earliestProductionTime', () => {
     expect(earliestProductionTime(config, { lastStart: 5000, decision: null })).toBe(15_000)
     expect(earliestProductionTime(DEFAULT_CONFIG, { lastStart: 5000, decision: null })).toBe(5000)
   })
-  it('lets a script skip a turn but not bring it forward', () => {
+  it('lets an agent script skip a proposer turn but not propose earlier', () => {
     expect(earliestProductionTime(config, { lastStart: null, decision: { ...DECISION, produce: false } })).toBe(NEVER)
     expect(earliestProductionTime(config, { lastStart: 5000, decision: DECISION })).toBe(15_000)
   })
@@ -76,7 +76,7 @@ describe('orderTransactions', () => {
 
 describe('effectivePersonality', () => {
   const own = personalityOf('lawful')
-  it("prefers the configured personality to the agent's own and applies the script's weights", () => {
+  it("uses the configured personality instead of the agent's built-in one, with any weights that the script sets", () => {
     const weights = { technical: 500, social: 300, meme: 200, extra: 0 }
     expect(effectivePersonality(DEFAULT_CONFIG, own, null)).toBe(own)
     expect(effectivePersonality({ ...DEFAULT_CONFIG, personality: personalityOf('greedy') }, own, null)?.type).toBe(

@@ -1,7 +1,7 @@
 /**
- * Block production policy: when an agent uses its turn and which transactions it selects, given its
- * configuration and its script's decision for this height. The family assigns the turns, and the
- * chain rules define validity.
+ * Decides when an agent proposes a block and which transactions it selects. The inputs are the
+ * agent's configuration and its script's decision for this height. Who may propose and which blocks
+ * are valid is decided elsewhere, by the consensus rules.
  */
 import type { Personality } from '../core/social/personalities'
 import type { ProducerConfig } from './config/config'
@@ -22,8 +22,8 @@ export interface TurnView {
 
 /**
  * Returns the earliest time, in ms, at which the next block may be started, or `NEVER` if the
- * script skips the turn. The interval runs from start to start, however long the previous block
- * took to build.
+ * script skips this proposer turn. The block interval is measured between start times, however long
+ * the previous block took to build.
  */
 export function earliestProductionTime({ blockIntervalMs }: ProducerConfig, { lastStart, decision }: TurnView): number {
   if (decision?.produce === false) return NEVER
@@ -57,9 +57,9 @@ export interface PendingTransaction {
 }
 
 /**
- * Returns pending transactions in the order in which the block builder should try them. The builder
- * applies the size and count limits itself, skipping transactions that do not fit, because a
- * transaction's validity depends on those before it.
+ * Returns pending transactions in the order in which the block builder should try them. This
+ * function applies no size or count limit, because a transaction's validity depends on those before
+ * it. The builder applies those limits and skips transactions that do not fit.
  * @param byFee the transactions by descending fee per byte, with ties already broken
  * @param byAge the same transactions, oldest first
  */

@@ -75,7 +75,8 @@
       ...Object.values(SCREEN_LOADERS)
     ]) {
       await new Promise(resolve => setTimeout(resolve, PREFETCH_DELAY_MS))
-      // The user has not requested this module, so do not count the failure.
+      // The user has not requested this module, so undo the increase of the failure count that
+      // would show an error banner.
       await load().catch(() => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1)))
     }
   }

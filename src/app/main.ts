@@ -64,8 +64,8 @@ if (isClassPage)
 else mount(App, { target, props: { session } })
 
 /**
- * Start after this long even without a first paint, because the tab may never get an animation
- * frame.
+ * The longest wait for the first paint before the node or simulation starts anyway. A tab may never
+ * get an animation frame.
  */
 const FIRST_PAINT_TIMEOUT_MS = 3000
 let hasStarted = false
@@ -84,8 +84,8 @@ function start(): void {
     )
   )
 }
-// Load the workers only after the first paint, which is done two frames from now. Hidden tabs get
-// no frames but must still resume their node (browsers restore most tabs hidden), so a timer serves
-// as the fallback.
+// Load the workers only after the first paint, which is complete two frames from now. A timer
+// serves as the fallback, because a hidden tab gets no frames but must still resume its node.
+// Browsers restore most tabs hidden.
 requestAnimationFrame(() => requestAnimationFrame(start))
 setTimeout(start, document.hidden ? 0 : FIRST_PAINT_TIMEOUT_MS)

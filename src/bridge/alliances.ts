@@ -80,11 +80,17 @@ export interface InfluenceView {
   personality: string
   influence: number
   reputation: number
-  /** 1000, plus 50 for each active alliance. */
+  /**
+   * The factor by which alliances multiply the agent's reputation, in permille. It is 1000, plus 50
+   * for each active alliance.
+   */
   allied: number
-  /** 500 if no other agent trusts or distrusts this one. */
+  /**
+   * The other agents' mean trust in this agent, scaled to the range 0 to 1000. The neutral value is
+   * 500.
+   */
   trusted: number
-  /** Halves every 32 blocks. */
+  /** The influence that the agent has gained from its memes. It halves every 32 blocks. */
   fame: number
 }
 
@@ -106,10 +112,10 @@ export interface SocialView {
   /** This node's agent comes first, followed by the most recently active agents. */
   influence: InfluenceView[]
   suggestions: AllySuggestion[]
-  /** Newest first. */
+  /** The alliances, newest first. */
   alliances: AllianceView[]
   trust: TrustView[]
-  /** Newest first. */
+  /** Notable incidents between agents, newest first. */
   drama: DramaView[]
   /** Open conflicts come first. Within each group, the newest comes first. */
   conflicts: ConflictView[]

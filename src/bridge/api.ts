@@ -79,12 +79,14 @@ export interface StartOptions {
    */
   afresh: boolean
   /**
-   * Lets a restored key vote again at heights where it may have signed. Part of a forced restart.
+   * Lets a key that was restored from a backup vote again at heights where it may already have
+   * signed. This is set only during a forced restart of the room.
    */
   reopenHeights?: boolean
   /**
-   * The identity slot that this tab held before (`StartResult.place`), so that it remains the same
-   * agent. If omitted or null, the node takes the first free slot.
+   * Which of this browser's stored identities (identity slots) this tab held before, so that it
+   * remains the same agent. The value comes from `StartResult.place`. If omitted or null, the node
+   * takes the first free slot.
    */
   place?: string | null
   /** Runs as a new agent in memory and leaves this browser's storage untouched. */
@@ -168,7 +170,10 @@ export interface NodeApi {
    */
   start(options: StartOptions): Promise<StartResult | LockedFailure>
   status(): Promise<Status>
-  /** Returns the current turns, claims and proof-of-sync status. */
+  /**
+   * Returns the current proposer turns, the outcomes of this node's recent turns, and whether the
+   * node is in sync enough to propose.
+   */
   mining(): Promise<MiningStatus>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   /**
@@ -206,12 +211,12 @@ export interface NodeApi {
    */
   checkpoint(): Promise<Result<SharedCheckpoint>>
   /**
-   * Turns the `social` slice on or off. The slice is computed only while a screen shows it, and
-   * never on a light node.
+   * Turns updates of social data (the `social` slice) on or off. That data is computed only while a
+   * screen shows it, and never on a light node.
    */
   watchSocial(on: boolean): Promise<void>
   /**
-   * Manages this agent's stored plots.
+   * Manages this agent's stored proof-of-space plots.
    * @param command null to read their status without changing anything
    */
   space(command: SpaceCommand | null): Promise<Result<SpaceView>>
@@ -280,9 +285,15 @@ export interface NodeApi {
    * then start it again, even after IMPORT_ROLLED_BACK.
    */
   importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>>
-  /** What `resubmit` needs from a full node's chain. Call it before a start with `afresh`. */
+  /**
+   * Returns the final block hashes and this agent's transactions from a full node's chain, for use
+   * by `resubmit`. Call it before a start with `afresh` discards that chain.
+   */
   ownHistory(): Promise<Result<DiscardedHistory>>
-  /** Waits for the room's chain, then signs the transfers that it lacks again. Call it once. */
+  /**
+   * Waits until the node has the room's chain, and then re-signs and sends this agent's discarded
+   * transfers that are missing from it. Call it only once.
+   */
   resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>>
   /**
    * Deletes all blocks below the latest snapshot.
@@ -330,7 +341,7 @@ export interface SimStart {
   seed: number
   nodes: number
   family: string
-  /** The name of the family's mode. Defaults to its first mode. */
+  /** The name of the consensus family's variant (mode). Defaults to the family's first mode. */
   mode?: string
   blockIntervalMs: number
   slotMs: number
@@ -342,7 +353,7 @@ export interface SimStart {
 /** A simulator run at full speed, as used by labs, benchmarks and comparisons. */
 export interface SimRun {
   family: string
-  /** The name of the family's mode. Defaults to its first mode. */
+  /** The name of the consensus family's variant (mode). Defaults to the family's first mode. */
   mode?: string
   seed: number
   nodes: number
@@ -354,7 +365,7 @@ export interface SimRun {
    * is fault-free.
    */
   faults?: boolean
-  /** Defaults to the family's block interval. */
+  /** The block interval. Defaults to that of the consensus family. */
   blockIntervalMs?: number
 }
 
@@ -373,25 +384,26 @@ export interface SimRunReport {
 }
 
 /**
- * Runs a flawed rule from a family's original design and its sound replacement on the same seed.
- * Flawed rules exist only in the lab and never in a live network.
+ * A request to run a flawed rule from a consensus family's original design, and its corrected
+ * (sound) version, with the same seed. Flawed rules exist only in the lab and never in a live
+ * network.
  */
 export interface FlawedRuleRun {
   /** The id of the flawed rule. docs/FLAWED-RULES.md lists them all. */
   asWritten: string
   /**
-   * A shipped family to apply the flawed rule to, with the family's other rules in force. Defaults
-   * to the lab's basic family.
+   * The consensus family to apply the flawed rule to. The family's other rules stay in force.
+   * Defaults to the lab's basic family.
    */
   family?: string
-  /** Defaults to a stored seed that is known to show the failure. */
+  /** The simulation seed. Defaults to a stored seed that is known to show the failure. */
   seed?: number
   /** Records both runs so that the lab can display them. */
   told?: true
   /**
    * Speeds up a search for failures without changing any outcome. Signatures that the run itself
-   * created are not verified. If the flawed rule does not fail, the sound rule is skipped and
-   * reports the flawed run's metrics.
+   * created are not verified. If the flawed rule does not fail, the run with the corrected rule is
+   * skipped, and the flawed run's metrics are reported in its place.
    */
   seeks?: true
 }
@@ -399,7 +411,9 @@ export interface FlawedRuleRun {
 export interface FlawedRuleReport {
   id: string
   seed: number
-  /** Null for the lab's basic family. */
+  /**
+   * The consensus family that the flawed rule was applied to, or null for the lab's basic family.
+   */
   family: string | null
   seedRule: string
   soundRule: string

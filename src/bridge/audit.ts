@@ -2,9 +2,9 @@
 import type { Hex } from './views'
 
 /**
- * The record that a change belongs to. For an agent, `name` and `publicKey` identify the agent. For
- * other records, `name` is the record's index. The subject of a `relation` is the agent that
- * receives the trust.
+ * Identifies the state record that a change belongs to. For an agent, `name` and `publicKey`
+ * identify the agent. For other records, `name` is the record's index. For a `relation` (one
+ * agent's trust in another), they identify the trusted agent.
  */
 export interface AuditSubject {
   kind:
@@ -35,22 +35,29 @@ export interface AuditChange {
   /** The path of the field from the root of the state. */
   path: string
   field: string
-  /** Null if the record did not exist. Long values are truncated. */
+  /**
+   * The field's value before the change, or null if the record did not exist. Long values are
+   * truncated.
+   */
   before: string | null
   after: string | null
 }
 
 export interface AuditStep {
   /**
-   * `start` is the work that was due before the transactions, `transaction` is a single
-   * transaction, and `end` is the settlement after them.
+   * The step of block execution that made the changes. `start` is the scheduled work before the
+   * transactions, `transaction` is a single transaction, and `end` is the settlement of rewards
+   * after them.
    */
   part: 'start' | 'transaction' | 'end'
   transaction: { id: Hex; text: string } | null
   changes: AuditChange[]
 }
 
-/** The result of re-executing a block against a witness of its parent state. Hashes are hex. */
+/**
+ * The result of re-executing a block from its witness, which is the part of the parent state that
+ * the block reads. Hashes are hex.
+ */
 export interface BlockCheck {
   height: number
   hash: string
@@ -58,14 +65,17 @@ export interface BlockCheck {
   oldRoot: string
   newRoot: string
   transactions: number
-  /** The number of signatures verified, from the acting agents and the proposer. */
+  /**
+   * The number of signatures verified: those of the transactions' senders and of the block's
+   * proposer.
+   */
   signatures: number
   /** The number of tree nodes needed from the parent state. `witnessBytes` is their size. */
   nodes: number
   witnessBytes: number
   /** The height of the final state that proves the block is on the chain. */
   provedAt: number
-  /** The subject to pass to `prove` to get that proof. */
+  /** The argument to pass to `prove` to get the proof that the block is on the chain. */
   place: string
   /**
    * Null if the block is valid. Otherwise `code` (one of `WITNESS_ERRORS`) identifies the rule or

@@ -1,7 +1,7 @@
 /**
  * Types for the catalogue of all encoded data: messages, transactions, blocks and state.
- * `scripts/docs/generateCatalogue.ts` generates the catalogue from the codec's schemas and the page displays it.
- * Only the `what` and `who` texts are written by hand.
+ * `scripts/docs/generateCatalogue.ts` generates the catalogue from the codec's schemas and the page
+ * displays it. Only the `what` and `who` texts are written by hand.
  */
 
 export const CATALOGUE_GROUPS = [
@@ -25,8 +25,8 @@ export interface CatalogueField {
    */
   type: string
   /**
-   * The minimum and maximum encoded size in bytes, which are equal for a fixed-size field. The
-   * offset of a list or record is counted where the offset is encoded.
+   * The minimum and maximum encoded size in bytes, which are equal for a fixed-size field. They
+   * exclude the SSZ offset that points to a variable-size field.
    */
   min: number
   max: number
@@ -55,7 +55,7 @@ export interface CatalogueEntry {
   topic: string | null
   /** A description of the entry. */
   what: string
-  /** Who sends it, and when. */
+  /** Who sends this kind of data, and when. */
   who: string
   /** The rules of docs/PROTOCOL.md that the entry supports. */
   rules: readonly string[]
@@ -69,13 +69,13 @@ export interface CatalogueEntry {
   /** Empty if the entry encodes to zero bytes. */
   fields: readonly CatalogueField[]
   /**
-   * A real value that was signed, executed and accepted by this build's rules. Null only if the
-   * entry encodes to zero bytes.
+   * An example value that was really signed, executed and accepted under this build's rules. Null
+   * only if the entry encodes to zero bytes.
    */
   example: {
     size: number
     spans: readonly CatalogueSpan[]
-    /** The number of spans omitted at the end. */
+    /** The number of byte ranges (spans) omitted from the end of the example. */
     left: number
   } | null
 }

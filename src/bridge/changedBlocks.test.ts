@@ -36,7 +36,7 @@ describe('chain delta encoding', () => {
     expect(sent()).toEqual(['b'])
   })
 
-  it('preserves the object identity of unchanged blocks in the page', () => {
+  it('gives the page the same object again for a block that has not changed', () => {
     publish([block('a'), block('b')])
     const [a, b] = received.at(-1)!.slices.chain!.blocks
     publish([block('b'), block('a', { status: 'final' })])

@@ -1,7 +1,8 @@
 /**
- * Delta-encodes the chain slice between a worker and the page. The slice is sent several times per
- * block and holds hundreds of blocks, of which only two or three have changed. The worker sends
- * only those and the page rebuilds the full list, so listeners never see the encoding.
+ * Delta-encodes the list of recent blocks that a worker sends to the page. The list is sent several
+ * times per block and holds hundreds of blocks, of which only two or three have changed. The worker
+ * sends only the changed ones and the page rebuilds the full list, so listeners never see the
+ * encoding.
  */
 import type { BlockView, Update } from './views'
 

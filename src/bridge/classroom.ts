@@ -1,13 +1,14 @@
 /**
- * The JSON protocol between a class and its server: the shared board, the messages from students'
- * pages and the teacher's commands. None of this is part of consensus. A tab applies a network
- * command at its network port, and the rules of the chain are unaware of it.
+ * The JSON protocol between a class and its server: the shared class state (the board), the
+ * messages from students' pages and the teacher's commands. None of this is part of consensus. When
+ * the teacher orders a network fault, each tab applies it in its own network layer, without the
+ * chain's rules being involved.
  */
 import type { Hex } from './hex'
 
 /**
- * `out` takes one node offline and `third` takes a third of the nodes offline. `lie` makes a node
- * equivocate by signing two blocks at the same height.
+ * The faults that a teacher can demonstrate. `out` takes one node offline and `third` takes a third
+ * of the nodes offline. `lie` makes a node equivocate by signing two blocks at the same height.
  */
 export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie'
 
@@ -16,7 +17,8 @@ export interface ClassStudent {
   /** The display name, set by the student or the teacher. It is unique within the class. */
   name: string
   /**
-   * The position in the room's joining order, which gives the student the same avatar everywhere.
+   * The student's position in the order of joining the room. It selects the student's avatar, which
+   * is therefore the same on every screen.
    */
   place: number
   state: 'here' | 'asleep' | 'gone'
@@ -35,7 +37,7 @@ export interface ClassBlock {
   final: boolean
 }
 
-/** One side of a partitioned room. */
+/** One side of a network partition. */
 export interface PartitionSide {
   /** The number of validators on this side. */
   voters: number
@@ -103,13 +105,13 @@ export interface ClassQuestion {
 
 export interface ClassBoard {
   networkId: Hex
-  /** Increases with every change. */
+  /** The board's version number, which increases with every change. */
   serial: number
   /** The time of the last change, by the server's clock. */
   at: number
   /**
-   * The join code. A code without vowels encodes the address and works on any copy of the page.
-   * Other codes only distinguish one room from another.
+   * The code that students type to join. A code without vowels encodes the server's address, so it
+   * works wherever the page is hosted. Other codes only distinguish one room from another.
    */
   letters: string
   /** The address of the page, in the form that a user would type. */
@@ -119,7 +121,9 @@ export interface ClassBoard {
   removed: Pick<ClassStudent, 'publicKey' | 'name'>[]
   /** The server's own node, which proposes blocks like any other node. */
   server: Pick<ClassStudent, 'publicKey' | 'name' | 'place'>
-  /** The number of votes in the room. `needed` is the number that finalises a block. */
+  /**
+   * The number of validators in the room. `needed` is the number of votes that finalises a block.
+   */
   voters: number
   needed: number
   blockIntervalMs: number
@@ -134,10 +138,7 @@ export interface ClassBoard {
   experiment: Experiment | null
   outcome: Outcome | null
   question: ClassQuestion | null
-  /**
-   * The memes that the teacher has hidden from the whole class. The next two flags disable meme
-   * creation and hide names.
-   */
+  /** The memes that the teacher has hidden from the whole class. */
   hidden: Hex[]
   studioLocked: boolean
   namesHidden: boolean
@@ -164,8 +165,8 @@ export interface SignedPayload {
 }
 
 /**
- * The JSON text of a signed command, which lists the faults that each network port must apply for
- * `forMs`.
+ * The contents of a signed network command, which is sent as JSON. It lists the faults that each
+ * node must apply to its own traffic for `forMs`.
  */
 export interface NetworkCommand {
   networkId: Hex
@@ -194,7 +195,7 @@ export interface StudentReport {
 /** A message from a student's page, authenticated by the token from the server's first reply. */
 export interface StudentMessage {
   token: string
-  /** The serial number of the board that the page already has. */
+  /** The version number (`serial`) of the board that the page already has. */
   since: number
   report?: StudentReport
   name?: string
@@ -244,8 +245,8 @@ export type ClassCall =
 /** The channel over which pages in one browser reach the tab that founded their room. */
 export const CLASS_CHANNEL = 'quorumble.class'
 /**
- * Used instead of the teacher's secret within one browser, whose user already controls all of its
- * nodes.
+ * Stands in for the teacher's secret when the whole class runs in one browser. No real secret is
+ * needed there, because the user already controls all nodes.
  */
 export const LOCAL_TEACHER_SECRET = 'here'
 

@@ -1,6 +1,6 @@
 /**
- * The page's end of the bridge. It creates workers on demand, never before the first paint, and
- * exposes them through Comlink as if they were local objects.
+ * The page's connection to its web workers. It creates workers on demand, never before the first
+ * paint, and exposes them through Comlink as if they were local objects.
  */
 import { proxy, wrap } from 'comlink'
 import type { Failure, NodeApi, ProofApi, Result, SimApi, SimUpdate } from './api'
@@ -30,11 +30,12 @@ export interface Connection<Api> {
 export interface Backend {
   openSim(): Connection<SimApi>
   /**
-   * @param rtcPort the worker's end of the WebRTC broker, or null if the page has no
-   *   RTCPeerConnection
+   * Starts the node's worker.
+   * @param rtcPort the message port through which the worker uses the page's WebRTC, or null if the
+   *   page has no RTCPeerConnection
    */
   openNode(rtcPort: MessagePort | null): Connection<NodeApi>
-  /** Called only when the user opens a proof. */
+  /** Starts the worker that checks proofs. It is called only when the user opens a proof. */
   openProof(): Connection<ProofApi>
 }
 
@@ -56,7 +57,7 @@ const workers: Backend = {
         new Worker(new URL('../../workers/node.worker.ts', import.meta.url), { type: 'module', name: 'quorumble node' })
     )
     // This must precede any Comlink message. libp2p reads the global RTCPeerConnection as it loads,
-    // so the worker has to install the facade first.
+    // so the worker has to install its stand-in for that class first.
     worker.postMessage({ type: RTC_PORT_MESSAGE, port: rtcPort }, rtcPort ? [rtcPort] : [])
     return connect<NodeApi, Update>(worker)
   },

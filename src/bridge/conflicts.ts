@@ -18,8 +18,9 @@ export interface NamedAgent {
 }
 
 /**
- * One of the two contradicting items. For an alliance that is still in the state, `label` is its
- * label or else its members' names. Otherwise it is null.
+ * One of the two contradicting items in a conflict. If the item is an alliance that still exists,
+ * `label` is the alliance's label, or its members' names if it has none. For any other item,
+ * `label` is null.
  */
 export interface DisputedView {
   id: Hex
@@ -30,7 +31,7 @@ export interface OpinionOnConflict extends NamedAgent {
   choice: ConflictChoice
   /** The weight of the vote, or null if the state that determined it is no longer available. */
   weight: number | null
-  /** The weight before capping if the cap reduced it, otherwise null. */
+  /** The vote's weight before it was capped, or null if the cap did not reduce it. */
   uncapped: number | null
 }
 
@@ -47,11 +48,11 @@ export interface ConflictView {
   openedAt: number
   /** The conflict is decided at the start of this height. */
   closesAt: number
-  /** The number of blocks that can still include a vote. */
+  /** The number of blocks left in which a vote on this conflict can be included. */
   blocksLeft: number
   /**
-   * The reputation, out of 1000, that the subject may lose. Null if the penalty is the cost of
-   * breaking the alliance.
+   * The reputation, out of 1000, that the accused agent may lose. Null if the penalty is instead
+   * the cost of breaking an alliance.
    */
   stake: number | null
   first: DisputedView
@@ -60,8 +61,8 @@ export interface ConflictView {
   /** The total weight for each choice, or null if the weights are no longer known. */
   tally: Record<ConflictChoice, number> | null
   /**
-   * The number of validators now or, for a decided conflict, at the decision. `voicesNeeded` is the
-   * number of votes required. Both are null if no longer known.
+   * The number of validators, counted at the decision if the conflict is decided. `voicesNeeded` is
+   * the number of votes required. Both are null if no longer known.
    */
   validators: number | null
   voicesNeeded: number | null
@@ -69,8 +70,9 @@ export interface ConflictView {
   standing: ConflictChoice
   decided: boolean
   /**
-   * `yes` if this agent may vote. Otherwise the reason: it is the subject, it has already voted
-   * (`said`), voting is closed, or it is not registered (`stranger`).
+   * `yes` if this node's agent may vote on the conflict. Otherwise the reason: it is the accused
+   * (`subject`), it has already voted (`said`), voting is `closed`, or it is not registered
+   * (`stranger`).
    */
   mayJudge: 'yes' | 'subject' | 'said' | 'closed' | 'stranger'
 }
@@ -80,7 +82,7 @@ export type DisputableView = { subject: NamedAgent; first: DisputedView; second:
   | { kind: 'clash' }
   | {
       kind: 'divergent'
-      /** Both transactions, hex-encoded. */ evidence: [Hex, Hex]
-      /** The height of the final block that contains one of them. */ height: number
+      /** The two conflicting transactions, hex-encoded. */ evidence: [Hex, Hex]
+      /** The height of the final block that contains one of the two transactions. */ height: number
     }
 )

@@ -12,12 +12,12 @@ it.each([
   ['Windows line endings', [...new TextEncoder().encode(TEXT.replaceAll('\n', '\r\n'))]],
   ['little-endian UTF-16 with a byte order mark', [0xff, 0xfe, ...utf16Bytes(TEXT, true)]],
   ['big-endian UTF-16 with a byte order mark', [0xfe, 0xff, ...utf16Bytes(TEXT, false)]]
-])('decodes %s', (_, bytes) => expect(decodeTextFile(Uint8Array.from(bytes))).toBe(TEXT))
+])('decodes a text file saved with %s', (_, bytes) => expect(decodeTextFile(Uint8Array.from(bytes))).toBe(TEXT))
 
 it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', littleEndian =>
   expect(decodeTextFile(Uint8Array.from(utf16Bytes('a = 1\n', littleEndian)))).toBe('a = 1\n')
 )
 
-it('returns null for a legacy code page instead of guessing', () =>
+it('returns null for a file in a legacy code page instead of guessing its encoding', () =>
   expect(decodeTextFile(Uint8Array.from([0x5a, 0x6f, 0xeb]))).toBeNull())
 it('decodes an empty file as an empty string', () => expect(decodeTextFile(new Uint8Array(0))).toBe(''))

@@ -22,14 +22,17 @@ export type TransactionIntent =
   | { kind: 'register'; name: string; personality?: PersonalityName }
   | { kind: 'leave' }
   | { kind: 'heartbeat' }
-  /** Opts in to or out of proposer ranking, in families where producers must opt in. */
+  /**
+   * Sets whether this agent wants to propose blocks. It matters only in consensus families that
+   * require proposers to opt in.
+   */
   | { kind: 'produce'; on: boolean }
   | { kind: 'deposit' | 'withdraw'; amount: string }
   /** Authority only. Adds a member to an invitation-only network. */
   | { kind: 'invite'; publicKey: Hex; name: string }
   /**
-   * Authority only. Changes the family or mode from the earliest possible epoch. Omitted settings
-   * take the family's defaults.
+   * Changes the room's consensus family or its mode (variant) from the earliest possible epoch.
+   * Only the room's authority may request it. Omitted settings take the family's defaults.
    */
   | {
       kind: 'configure'
@@ -40,13 +43,17 @@ export type TransactionIntent =
       parameters?: Record<string, number>
     }
   /**
-   * Authority only, after the quorum is lost. Signs a recovery checkpoint on this node's chain and
-   * makes the nodes that are present the new validators.
+   * Restarts a room that has lost its quorum. Only the room's authority may request it. It signs a
+   * recovery checkpoint on this node's chain and makes the nodes that are present the new
+   * validators.
    */
   | { kind: 'reanchor' }
   /** Updates this agent's profile. Omitted fields are unchanged. */
   | { kind: 'profile'; status?: 'active' | 'inactive' | 'maintenance'; personality?: PersonalityName }
-  /** Changes trust by supporting, opposing or paying another agent. `amount` is in thousandths. */
+  /**
+   * Supports, opposes or pays another agent, which changes the trust between the two. `amount` is
+   * in thousandths of a unit.
+   */
   | { kind: 'interact'; to: Hex; what: 'support' | 'oppose' | 'offer'; amount?: string }
   /** Presents evidence that a member is in two mutually exclusive alliances. */
   | { kind: 'dispute'; member: Hex; first: Hex; second: Hex }
@@ -62,7 +69,10 @@ export type TransactionIntent =
   /** `poll` puts a question to the room and `answer` answers it. Options are numbered from 0. */
   | { kind: 'poll'; question: string; options: string[] }
   | { kind: 'answer'; option: number }
-  /** With `attach`, the meme is held for this agent's next block instead of being gossiped. */
+  /**
+   * Publishes a meme. With `attach`, the meme is held for this agent's next block instead of being
+   * gossiped.
+   */
   | { kind: 'meme'; draft: MemeDraft; attach: boolean }
   | { kind: 'react'; meme: Hex; reaction: ReactionName }
   | { kind: 'propose-alliance'; members: Hex[]; purpose: AlliancePurpose; label: string; terms: AllianceTermsView }

@@ -9,8 +9,8 @@ export const LAB_MESSAGE_KINDS = ['block', 'vote', 'final', 'proof'] as const
 export type LabMessageKind = (typeof LAB_MESSAGE_KINDS)[number]
 
 /**
- * Identifies a message. The id is the same in every run of a seed, whatever else happens in the
- * run. `nth` numbers retransmissions, starting at 0.
+ * Identifies a simulated message. A message has the same id in all runs with the same seed,
+ * whichever faults the user injects. `nth` numbers retransmissions, starting at 0.
  */
 export interface LabMessageId {
   kind: LabMessageKind
@@ -40,12 +40,15 @@ export type LabAction =
   | { do: 'split'; left: readonly number[]; at: number; until: number | null }
 
 /**
- * Rules written by the user as a script that defines at least one of the functions `rank`, `taste`
- * and `lie`.
+ * Rules written by the user as a script. It defines at least one of the functions `rank` (proposer
+ * order), `taste` (vote delay) and `lie` (Byzantine behaviour).
  */
 export interface CustomRules {
   text: string
-  /** If false, only `lie` is used and the family's own rules apply. */
+  /**
+   * Whether the script replaces the consensus family's rules. If false, only its `lie` function
+   * (Byzantine behaviour) is used.
+   */
   isRule: boolean
   /** The node names that the script sees. Defaults to the lab's names. */
   names?: readonly string[]
@@ -61,7 +64,7 @@ export interface CustomRulesError {
 /** The complete input of a run. The same script always produces the same run. */
 export interface LabScript {
   family: string
-  /** Null selects the family's first mode. */
+  /** The variant (mode) of the consensus family. Null selects the family's first mode. */
   mode: string | null
   seed: number
   nodes: number
@@ -80,9 +83,15 @@ export interface Cast {
   places: readonly number[]
 }
 
-/** With fewer nodes, there is no vote whose absence could be demonstrated. */
+/**
+ * The minimum number of nodes in a run. With fewer, the lab could not show the effect of a missing
+ * vote.
+ */
 export const MIN_LAB_NODES = 3
-/** With more nodes, the ring has no space to show each node's vote count. */
+/**
+ * The maximum number of nodes in a run. With more, the ring diagram has no space to show each
+ * node's vote count.
+ */
 export const MAX_LAB_NODES = 50
 /**
  * Bounds on the block interval. Messages need time to arrive, and users will not wait more than a
@@ -90,9 +99,9 @@ export const MAX_LAB_NODES = 50
  */
 export const MIN_PACE_MS = 1000
 export const MAX_PACE_MS = 60_000
-/** A longer script would not fit in any link. */
+/** The maximum length of a custom rules script. A longer one would not fit in a shareable link. */
 export const MAX_CUSTOM_RULES_LENGTH = 4000
-/** More actions would not fit in a 2 kB link. */
+/** The maximum number of injected faults in a run. More would not fit in a 2 kB link. */
 export const MAX_LAB_ACTIONS = 60
 
 /** Whether a message arrived and, if not, the reason. */
@@ -128,7 +137,10 @@ export interface TraceEventColumns {
   height: Uint32Array
   block: Uint32Array
   at: Uint32Array
-  /** For evidence, the node that signed two blocks or two votes. It is 0 for other events. */
+  /**
+   * For an `evidence` event, the index of the node that signed two conflicting blocks or votes. It
+   * is 0 for other events.
+   */
   offender: Uint8Array
 }
 
@@ -152,7 +164,10 @@ export interface LabPiece {
   digest: string
   /** The first invariant violation, if any. The run may end at that point. */
   broken: LabViolation | null
-  /** Set only in runs with custom rules. Null if the script has run without errors. */
+  /**
+   * The first error in the custom rules script, or null if there was none. It is set only in runs
+   * with custom rules.
+   */
   trouble?: CustomRulesError | null
 }
 
@@ -166,12 +181,13 @@ export interface LabViolation {
 }
 
 /**
- * The length of a trace piece. A run's digest also covers at least this long after the last action.
+ * The virtual time that one piece of a trace covers. A run's digest also covers at least this much
+ * time after the last injected fault.
  */
 export const PIECE_MS = 6000
 /** The lab's default block interval, which is also the time until the first block is due. */
 export const DEFAULT_PACE_MS = 2000
-/** The minimum number of blocks that the digest of a slow run covers. */
+/** The minimum number of blocks that a run's digest covers, however long the block interval is. */
 const MIN_DIGEST_BLOCKS = 5
 
 /**

@@ -19,7 +19,7 @@ const ACTIONS: LabAction[] = [
 const SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 0x5c1, nodes: 5, acts: ACTIONS }
 
 describe('lab links', () => {
-  it('round-trips a run with and without a mode and actions', () => {
+  it('encodes a lab run as a link and parses it back, with or without its optional mode and injected faults', () => {
     for (const script of [
       SCRIPT,
       { ...SCRIPT, mode: null, acts: [] },
@@ -31,7 +31,7 @@ describe('lab links', () => {
     }
   })
 
-  it('encodes node names in any alphabet and drops them when the link would be too long', () => {
+  it('keeps node names in any alphabet, but omits them if the link would be too long', () => {
     const cast = { names: ['Mira K.', 'Жук', '', '50% _-é~!', 'Otter'], places: [3, 0, 61, 7, 12] }
     const link = { script: { ...SCRIPT, pace: 10_000 }, at: 5121, cast }
     const query = formatLabLink(link)!
@@ -44,7 +44,7 @@ describe('lab links', () => {
       expect(parseLabLink(`r=midnight&s=1&${wrong}`)).toEqual(parseLabLink('r=midnight&s=1'))
   })
 
-  it('returns null for a run that does not fit in 2 kB', () => {
+  it('returns no link for a run whose encoding exceeds 2 kB', () => {
     const many = Array.from({ length: MAX_LAB_ACTIONS }, (): LabAction => ({ do: 'lose', message }))
     expect(formatLabLink({ script: { ...SCRIPT, acts: many }, at: 0 })!.length).toBeLessThanOrEqual(MAX_LINK_LENGTH)
     expect(formatLabLink({ script: { ...SCRIPT, acts: [...many, ACTIONS[0]!] }, at: 0 })).toBeNull()

@@ -5,14 +5,14 @@
 import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS, MAX_LAB_ACTIONS } from './lab'
 import type { LabAction, Cast, LabScript, LabMessageId, CustomRules } from './lab'
 
-/** Some programs truncate longer links. */
+/** The maximum length of a link, because some programs truncate longer ones. */
 export const MAX_LINK_LENGTH = 2000
 
 export interface LabLink {
   script: LabScript
   /** The moment to show, in virtual ms since the start. */
   at: number
-  /** Defaults to the lab's own names and avatars. */
+  /** The nodes' names and avatars. Defaults to the lab's own. */
   cast?: Cast
 }
 
@@ -50,7 +50,8 @@ const escapeText = (text: string): string =>
     .replaceAll('%', '-')
 
 /**
- * If the query is too long, node names are dropped, unless custom rules might refer to them.
+ * Encodes a run as a URL query. If the query is too long, node names are dropped, unless custom
+ * rules might refer to them.
  * @returns null if the run does not fit in a link
  */
 export function formatLabLink({ script, at, cast }: LabLink): string | null {

@@ -1,6 +1,6 @@
 /**
- * The meme types exchanged between the page and the node. They are plain, cloneable data; encoded
- * recipes never leave the worker.
+ * The meme types exchanged between the page and the node. They are plain, cloneable data. The
+ * binary encoding of a meme never leaves the worker.
  */
 import type { Hex } from './hex'
 
@@ -51,8 +51,8 @@ export interface MemeDraft {
 }
 
 /**
- * Scores in permille. Every node derives the same values from the meme's bytes and the state before
- * it.
+ * A meme's quality scores, in parts per thousand. Every node derives the same values from the
+ * meme's bytes and the state before its publication.
  */
 export interface MemeQuality {
   creativity: number
@@ -66,7 +66,7 @@ export interface MemeInspection {
   id: Hex
   sizeBytes: number
   maxBytes: number
-  /** Null if this device cannot score the draft. */
+  /** The draft's quality scores, or null if this device cannot compute them. */
   quality: MemeQuality | null
   /** Whether the meme is already on the chain. Identical content has the same id. */
   published: boolean
@@ -91,12 +91,15 @@ export interface MemeView {
   caption: string
   tags: string[]
   references: Hex[]
-  /** The retained memes that refer to this one, newest first. */
+  /** The memes that reply to or remix this one and are still stored, newest first. */
   referredBy: Hex[]
-  /** Null on a light node, which has no scores. `influence` and `virality` are then meaningless. */
+  /**
+   * The meme's quality scores. Null on a light node, where `influence` and `virality` are
+   * meaningless too.
+   */
   quality: MemeQuality | null
   influence: number
-  /** The current virality. `quality.virality` is the value at publication. */
+  /** The meme's current virality score. `quality.virality` is the score at publication. */
   virality: number
   reactions: Record<ReactionName, number>
   myReaction: ReactionName | null

@@ -1,18 +1,27 @@
-/** Resubmission of a discarded history's transfers, as the page sees it. */
+/**
+ * Types for sending an agent's transfers again after its node has discarded the chain that
+ * contained them.
+ */
 import type { Hex } from './hex'
 
-/** What the page holds while its node deletes the chain and rejoins the room. */
+/**
+ * A summary of the discarded chain. The page keeps it while the node deletes that chain and rejoins
+ * the room.
+ */
 export interface DiscardedHistory {
   /** Hashes of the stored final blocks, and of the oldest one's parent. */
   hashes: Hex[]
-  /** This agent's transactions in those blocks, oldest first, without routine ones. */
+  /**
+   * This agent's transactions in the discarded blocks, oldest first. Routine ones, such as
+   * heartbeats, are left out.
+   */
   transactions: { height: number; nonce: number; kind: number; fee: string; payload: Hex }[]
 }
 
 export interface ResubmissionReport {
-  /** Transfers that the mempool accepted. They are not final yet. */
+  /** The number of resubmitted transfers that the mempool accepted. They are not final yet. */
   resubmitted: number
-  /** Transactions that the surviving chain also contains after the fork. */
+  /** The number of transactions that the surviving chain already includes after the fork. */
   alreadyIncluded: number
   failed: { reason: string; count: number }[]
 }

@@ -95,9 +95,9 @@ export interface Status {
   /** This node's progress towards joining the validator set. */
   seat: ValidatorSlotView
   /**
-   * The validator set of the next height. `weight` is the registered weight and `present` is the
-   * weight seen in recent rounds. A light node counts as present the signers of the latest final
-   * block or, while it waits for the next one, its linked peers.
+   * The validator set of the next height. `weight` is its total weight, and `present` is the weight
+   * seen in recent rounds. A light node counts the signers of the latest final block as present.
+   * While it waits for the next final block, it counts its connected peers instead.
    */
   quorum: { validators: number; weight: number; present: number; needed: number }
   /**
@@ -119,25 +119,31 @@ export interface Status {
    * not support. Null if no divergence is known.
    */
   parted: 'chain' | 'rules' | null
-  /** Linked peers that report a final history that conflicts with this node's. Live nodes only. */
+  /**
+   * The number of connected peers whose final blocks conflict with this node's. Simulated nodes
+   * omit it.
+   */
   conflictingPeers?: number
   version: string
   /** When this status was taken, in Unix ms by the node's clock. */
   at: number
   /**
-   * How far the room's time, which schedules turns, is ahead of the node's clock. 0 if they agree.
-   * A light node has only a rough estimate, and only of offsets of a minute or more.
+   * How far the room's shared time, by which proposals are scheduled, is ahead of the node's clock.
+   * 0 if they agree. A light node can only roughly estimate offsets of a minute or more.
    */
   roomAheadMs: number
 }
 
-/** A paused room resumes when enough validators return, or when its operator intervenes. */
+/**
+ * Describes a room that has paused for lack of a quorum. It resumes when enough validators return,
+ * or when its operator intervenes.
+ */
 export interface PauseView {
   /** When the round stalled, by this device's clock, in milliseconds since 1970. */
   since: number
   /** Validators from which this node has received nothing recently. */
   missing: { publicKey: Hex; name: string }[]
-  /** Linked peers that no final block has registered. */
+  /** The number of connected peers whose registration is not yet in a final block. */
   newcomers: number
 }
 
@@ -173,42 +179,45 @@ export interface RoomRules {
    */
   authority: { publicKey: Hex; name: string; mine: boolean } | null
   /**
-   * The number of heights without a final block after which the validators that are present vote
-   * alone (R12). Null if the inactivity leak is disabled.
+   * The number of heights without a final block after which the remaining validators continue
+   * without the absent ones (the inactivity leak, R12). Null if the leak is disabled.
    */
   leakAfter: number | null
   /** Whether the authority's node recovers the room automatically when validators leave (R14). */
   carriesOn: boolean
   /**
-   * What the authority needs before it replaces the validator set by itself. Other nodes report the
-   * mode that the genesis allows, and the authority may use a stricter one.
+   * The condition under which the authority replaces the validator set automatically. Other nodes
+   * report the most permissive condition that the genesis allows. The authority may use a stricter
+   * one.
    */
   recovery: 'none' | 'proven' | 'crash-safe'
   /**
-   * Whether a new block interval starts at its next period, and a shorter one as soon as it is
-   * decided (R10).
+   * Whether the rules apply a change of block interval promptly (R10). If so, the first block comes
+   * at the next multiple of the new interval, and a shorter interval applies as soon as it is
+   * decided.
    */
   promptPace: boolean
   /**
-   * Whether block production alliances share rewards in proportion to each member's proved space.
+   * Whether alliances that produce blocks together divide rewards in proportion to each member's
+   * proved disk space.
    */
   pools: boolean
   /** A configuration change that has been decided, and the first height at which it applies. */
   scheduled: { family: string; mode: string; fromHeight: number } | null
   blockIntervalMs: number
-  /** Whether the current family ranks only agents that opt in with a `produce` transaction. */
+  /**
+   * Whether an agent must opt in with a `produce` transaction to be ranked as a proposer in the
+   * current consensus family.
+   */
   producersAsk: boolean
   /**
-   * The families that the authority can choose from, with their parameters as named in each
-   * family's README. The current family shows the values in force, and the others show their
+   * The consensus families that the authority can choose from, with their parameters as named in
+   * each family's README. The current family shows the values in force, and the others show their
    * defaults.
    */
   families: { name: string; modes: string[]; parameters: Record<string, number> }[]
   terms: RoomTerms
-  /**
-   * The reward for the next block under the family's rule. Null on a light node, which has no state
-   * to compute it from.
-   */
+  /** The reward for the next block. Null on a light node, which has no state to compute it from. */
   payout: PayoutView | null
 }
 
@@ -225,7 +234,7 @@ export interface PayoutView {
 export interface RoomTerms {
   /** The amount that a newly registered agent receives from the treasury. */
   registrationGrant: string
-  /** The penalty for a missed turn, in families that record missed turns. */
+  /** The penalty for missing a turn to propose, in consensus families that record missed turns. */
   missedSlotPenalty: string
   /**
    * The number of heights that one validator set serves. `lookahead` is the number of sets decided
@@ -235,11 +244,14 @@ export interface RoomTerms {
   lookahead: number
   /** The number of blocks without a heartbeat after which an agent is considered absent. */
   heartbeatTtl: number
-  /** With fewer members than this, the most senior member votes alone. */
+  /**
+   * The minimum size of a validator set. While the room has fewer members, the longest-registered
+   * one votes alone.
+   */
   minCommittee: number
 }
 
-/** The family and mode in force at a height. */
+/** The consensus family and its variant (mode) in force at a height. */
 export interface FamilyRules {
   family: string
   mode: string
@@ -257,7 +269,10 @@ export interface ValidatorSlotView {
    * too few members.
    */
   votesFrom: number | null
-  /** The number of live members. All of them vote once there are `membersNeeded`. */
+  /**
+   * The number of live members. All of them become validators once this number reaches
+   * `membersNeeded`.
+   */
   members: number
   membersNeeded: number
 }
@@ -286,8 +301,8 @@ export interface OpinionView {
   /** A score of zero or more means approval. */
   score: number
   /**
-   * The reasons by name (`technical`, `fees`, `whim`, …), most significant first. Negative points
-   * count against the block.
+   * The reasons for the opinion (`technical`, `fees`, `whim`, …), most significant first. Negative
+   * points count against the block.
    */
   reasons: { name: string; points: number }[]
   signature: Hex
@@ -312,9 +327,9 @@ export interface BlockView {
   /** Set if this node voted for the block. Omitted if it did not or no longer has the record. */
   voted?: true
   /**
-   * Set if the authority's checkpoint at this height made the block final, and this node has no
-   * quorum certificate for it from before. A checkpoint does not record which kind of recovery it
-   * was.
+   * The height of the recovery checkpoint that made this block final. It is omitted if this node
+   * already had a quorum certificate for the block. A checkpoint does not record which kind of
+   * recovery it was.
    */
   checkpointHeight?: number
 }
@@ -336,15 +351,18 @@ export interface Candidate {
   proposer: Hex
   name: string
   rank: number
-  /** The first 8 hex digits of H(rankSeed, proposer), which determines the ranking. */
+  /**
+   * The first 8 hex digits of the candidate's lottery ticket, H(rankSeed, proposer), which
+   * determines its rank.
+   */
   ticket: string
   /** The hash of the candidate's proposal, or null if this node has not received it. */
   hash: Hex | null
   /** The weight of the notarisation votes seen for the proposal. */
   votes: number
   /**
-   * The validators' opinions of the proposal. The counts are zero in rooms that ignore
-   * personalities.
+   * The validators' opinions of the proposal. The counts are zero in rooms where agents'
+   * personalities have no effect.
    */
   opinions: OpinionCount
   disqualified: boolean
@@ -376,13 +394,17 @@ export interface AgentView {
   agentId: Hex
   name: string
   /**
-   * `inactive` and `maintenance` are set by the agent itself, which then neither proposes nor
-   * votes. `invited` means that the authority has listed the agent but it has not joined yet.
+   * The agent's status. An agent sets itself `inactive` or in `maintenance`, and then neither
+   * proposes nor votes. `invited` means that the authority has listed the agent but it has not
+   * joined yet.
    */
   status: 'active' | 'invited' | 'inactive' | 'maintenance' | 'left' | 'penalised'
   validator: boolean
   balance: string
-  /** The amount at stake, in thousandths. It determines vote weight if membership is `stake`. */
+  /**
+   * The agent's stake, in thousandths of a unit. It determines voting weight in rooms whose
+   * membership rule is `stake`.
+   */
   deposit: string
   /** Whether the agent has opted in to producing blocks. */
   producer: boolean
@@ -429,7 +451,7 @@ export interface EventView {
 }
 
 /**
- * A message in flight, which the ring animates once as a pulse and then discards. A live node knows
+ * A message in flight, which the ring diagram animates once and then discards. A live node knows
  * only about the messages that it sends or receives.
  */
 export interface MessagePulse {
@@ -444,9 +466,12 @@ export interface MessagePulse {
 }
 
 export interface StorageView extends StoreUsage {
-  /** Above this size, blocks below the latest snapshot are pruned. Null if nothing is pruned. */
+  /**
+   * The storage budget. When it is exceeded, blocks below the latest snapshot are pruned. Null if
+   * nothing is ever pruned.
+   */
   budgetBytes: number | null
-  /** Newest first. */
+  /** The stored state snapshots, newest first. */
   snapshots: SnapshotView[]
   /** The number of states in the in-memory cache, and the cache's hit and miss counts. */
   cache: { states: number; hits: number; misses: number }
@@ -504,11 +529,11 @@ export interface NodeInfoView {
 
 /** Counts of peer signatures since start-up, by where they were checked. */
 export interface SignatureCountView {
-  /** Found in the verification cache. */
+  /** Signatures whose result was already in the verification cache. */
   known: number
-  /** Verified by the node's own thread. */
+  /** Signatures verified on the node's own thread. */
   here: number
-  /** Verified by the compute thread. */
+  /** Signatures verified on the separate compute thread. */
   elsewhere: number
 }
 
@@ -537,8 +562,8 @@ export interface Checkpoint {
 
 export interface CheckpointTrustView extends Checkpoint {
   /**
-   * Whether a peer has supplied the checkpoint block. All later blocks are proved from it, and
-   * until then the node trusts nothing.
+   * Whether a peer has supplied the checkpoint block. The node trusts nothing until then, because
+   * all later blocks are proved from that block.
    */
   begun: boolean
   /**
@@ -548,7 +573,10 @@ export interface CheckpointTrustView extends Checkpoint {
   trouble: { code: string; message: string } | null
 }
 
-/** Delivery counts for this node's messages. `sent` and `failed` count once per peer. */
+/**
+ * Delivery counts for this node's messages. `sent` and `failed` count a message once for each peer
+ * that it was addressed to.
+ */
 export interface DeliveryView {
   messages: number
   sent: number
@@ -571,9 +599,9 @@ export type AttemptStep = 'select' | 'build' | 'store' | 'announce' | 'notarised
 
 /**
  * The outcome of an attempt to produce a block:
- * - `waiting`: the agent's own interval has not elapsed yet.
+ * - `waiting`: the agent's configured interval between its blocks has not elapsed yet.
  * - `open`: the block was proposed and is undecided.
- * - `passed`: the node did not use its turn.
+ * - `passed`: the node chose not to propose.
  * - `lost`: another block at this height is final.
  */
 export type AttemptOutcome = 'waiting' | 'open' | 'accepted' | 'lost' | 'failed' | 'passed'
@@ -594,7 +622,9 @@ export interface AttemptView {
   hash: Hex | null
   transactions: number
   bytes: number
-  /** The limits set by the configuration, or lowered by the script. */
+  /**
+   * The limits on the block's size, as set by the agent's configuration or lowered by its script.
+   */
   maxTransactions: number
   maxBytes: number
   /**
@@ -615,7 +645,10 @@ export interface ProducerMetrics {
   lost: number
   failed: number
   passed: number
-  /** Accepted blocks as a permille of decided blocks, or null before the first is decided. */
+  /**
+   * The fraction of this node's decided proposals that were accepted, in parts per thousand. Null
+   * before the first is decided.
+   */
   acceptanceMilli: number | null
   /**
    * How full this node's blocks were on average, in permille of each limit. Null before the first
@@ -623,7 +656,10 @@ export interface ProducerMetrics {
    */
   fillTransactionsMilli: number | null
   fillBytesMilli: number | null
-  /** The number of turns that the chain counts as missed since the agent's last block. */
+  /**
+   * The number of turns to propose that the agent has missed since its last block, as recorded on
+   * the chain.
+   */
   missed: number
 }
 
@@ -633,13 +669,16 @@ export interface ScriptStatus {
   /** Why the script was stopped, or its most recent error. Null if there is no problem. */
   problem: string | null
   decisions: number
-  /** The number of calls that returned no decision. */
+  /** The number of script calls that returned no decision. */
   failures: number
-  /** The fuel, memory and wall-clock time used by the last call. */
+  /**
+   * The part of its computation budget (fuel) that the script's last call used, in parts per
+   * thousand.
+   */
   fuelMilli: number
   memoryBytes: number
   wallMs: number
-  /** The amount spent, in thousandths. */
+  /** The amount that the script has spent, in thousandths of a unit. */
   spent: number
   spendLimit: number
   lastHeight: number | null
@@ -691,7 +730,9 @@ export interface DryRunRow {
   wallMs: number
 }
 
-/** A node's views, split into slices. The publisher sends only the slices that changed. */
+/**
+ * A node's display data, split into parts (slices). The worker sends only the slices that changed.
+ */
 export interface NodeSlices {
   status: Status
   chain: ChainView
@@ -713,8 +754,8 @@ export interface NodeSlices {
 export type SliceName = keyof NodeSlices
 
 /**
- * One update from a worker: the changed slices, the new events (oldest first), the message pulses
- * to animate and the number of pulses that were dropped.
+ * One update from a worker: the display data that changed, the new events (oldest first), the
+ * messages to animate and the number of messages left out of the animation.
  */
 export interface Update {
   version: number
@@ -724,7 +765,10 @@ export interface Update {
   droppedPulses: number
 }
 
-/** A turn that this node claimed, and its outcome. The field names match the HTTP API's JSON. */
+/**
+ * A turn to propose that this node used, and its outcome. The field names match the HTTP API's
+ * JSON.
+ */
 export interface ClaimView {
   winner_id: Hex
   /** The hash of the claimed block's parent. */
@@ -740,26 +784,32 @@ export interface ClaimView {
 /** The shape of `GET /api/mining/status` and of `quorumble.mining()`. */
 export interface MiningStatus {
   next_height: number
-  /** The winner's public key, or null in families where the winner is known only from its claim. */
+  /**
+   * The public key of the top-ranked proposer. Null in consensus families where that proposer is
+   * known only once it presents a proof.
+   */
   current_winner: Hex | null
-  /** At most six public keys, in order. */
+  /** The public keys of at most six backup proposers, in rank order. */
   backups: Hex[]
   my_node_id: Hex
-  /** 0 if this node is the winner, k if it is the k-th backup, otherwise null. */
+  /** 0 if this node is the top-ranked proposer, k if it is the k-th backup, otherwise null. */
   my_slot: number | null
-  /** Whether this node may currently use a turn. */
+  /** Whether this node is currently allowed to propose when its turn comes. */
   eligible: boolean
   sync_state: 'AtTip' | 'CatchingUp' | 'Behind' | 'TooFarAhead' | 'Isolated'
   local_height: number
   /** The median height reported by ready peers, or null if there are none. */
   network_height: number | null
-  /** Never negative. `sync_state` shows whether this node is ahead. */
+  /**
+   * The number of blocks by which this node is behind its peers. It is never negative; `sync_state`
+   * shows whether the node is ahead.
+   */
   lag_blocks: number
   eligible_pool_size: number
   ready_peers: number
   /** The number of consecutive checks in which this node was in sync with its peers. */
   eligible_streak: number
-  /** The last ten claims as [height, receipt] pairs, newest first. */
+  /** This node's last ten proposals as [height, outcome] pairs, newest first. */
   recent_claims: [number, ClaimView][]
   /** Whether this node is in the pool from which proposers are drawn. */
   in_pool: boolean
@@ -769,18 +819,22 @@ export interface MiningStatus {
    */
   my_turn_at: number | null
   /**
-   * The sync conditions that the family requires before a node uses a turn, or null if there are
-   * none.
+   * How well a node must be in sync with its peers before it proposes. Null if the consensus family
+   * sets no such conditions.
    */
   gate: { min_ready_peers: number; max_desync_blocks: number; eligible_streak: number } | null
-  /** The `gate` conditions that are not met. Empty if the family has none. */
+  /**
+   * The sync conditions in `gate` that this node does not meet. Empty if there are no such
+   * conditions.
+   */
   failing_checks: ('lag' | 'peers' | 'streak')[]
-  /** Counted since the node started. */
+  /** The number of turns to propose that this node has claimed since it started. */
   claims_total: number
   blocks_produced: number
   /**
-   * Counts of final blocks since start-up by winning slot: one each for slots 0 to 6, and one for
-   * all later slots.
+   * The number of final blocks since start-up for each proposer slot, where slot 0 is the
+   * top-ranked proposer's. Slots 0 to 6 have one entry each, and the last entry covers all later
+   * slots.
    */
   winning_slots: number[]
 }
@@ -822,7 +876,10 @@ export interface BlockDetail extends BlockView {
   /** The rules at the block's height, or null if the parent state is no longer in memory. */
   rules: FamilyRules | null
   candidates: Candidate[]
-  /** In order of arrival. Available for recent blocks only. */
+  /**
+   * The validators' opinions of the block, in order of arrival. They are available for recent
+   * blocks only.
+   */
   opinions: OpinionView[]
   notarisation: { signatures: SignatureView[]; weight: number; totalWeight: number } | null
   finalisation: { signatures: SignatureView[]; weight: number; totalWeight: number; height: number; hash: Hex } | null

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { GenerationMap } from './generationMap'
 
 describe('GenerationMap', () => {
-  it('stays within its limit, returns only current values and retains the limit / 2 most recently used keys (S10)', () => {
+  it('never exceeds its size limit or returns a stale value, and always keeps the limit / 2 most recently used keys (S10)', () => {
     const operations = fc.array(fc.tuple(fc.boolean(), fc.nat(14)), { minLength: 100, maxLength: 200 })
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 12 }), operations, (limit, list) => {
@@ -32,7 +32,7 @@ describe('GenerationMap', () => {
     )
   })
 
-  it.each([0, 1, 2.5, NaN, -2])('rejects the limit %s', limit => {
+  it.each([0, 1, 2.5, NaN, -2])('rejects %s as an invalid size limit', limit => {
     expect(() => new GenerationMap(limit)).toThrow(RangeError)
   })
 })

@@ -15,49 +15,52 @@ export const MAX_NAME_BYTES = 32
 export const MAX_PAYLOAD_BYTES = 16 * 1024
 /** Maximum number of validator signatures on a configuration change. */
 export const MAX_APPROVALS = 128
-/** Maximum size of a family's encoded parameters. */
+/** Maximum size of the encoded parameters of a consensus family. */
 export const MAX_PARAMETER_BYTES = 256
-/** Maximum size of the encoded state that a family carries from block to block. */
+/** Maximum size of the encoded state that a consensus family carries from block to block. */
 export const MAX_MEMORY_BYTES = 256
 /** Maximum number of epochs for which validator sets are decided in advance (R9). */
 export const MAX_LOOKAHEAD_EPOCHS = 8
 /**
- * Maximum delay of a configuration change beyond its earliest epoch: a pending change blocks all
- * others and cannot be withdrawn. This is about four minutes with the playground defaults.
+ * Maximum number of epochs by which a configuration change can be postponed: a pending change
+ * blocks all other changes and cannot be withdrawn. The limit is about four minutes with the
+ * playground defaults.
  */
 export const MAX_CONFIG_NOTICE_EPOCHS = 64
 /**
- * Maximum plots per owner (a new plot replaces the oldest): an owner who starts with the automatic
- * plot and doubles its total space each time needs 14 plots to reach the space that a room counts.
+ * Maximum proof-of-space plots per owner: 14 plots take an owner from its small automatic plot to
+ * the most disk space that a room counts, if each plot doubles its total. At the limit, a new plot
+ * replaces the oldest.
  */
 export const MAX_PLOTS_PER_OWNER = 16
 /**
- * Maximum shares in one transaction: an owner of all the space finds 16 per height on average, and
- * exceeds this limit once in ten million heights.
+ * Maximum shares (small proofs of disk space) in one transaction: even an owner of all the disk
+ * space finds only 16 per height on average, and exceeds this limit once in ten million heights.
  */
 export const MAX_SHARES = 40
 /**
- * Maximum shares counted in one block: verifying a share means computing a plot page, which takes
- * 0.2 ms. One owner's shares for both open heights always fit.
+ * Maximum shares (small proofs of disk space) counted in one block: each takes 0.2 ms to verify.
+ * One owner's shares always fit, for both heights whose challenges are still open.
  */
 export const MAX_BLOCK_SHARES = 128
 /**
- * Maximum owners whose proved space is recorded: this is nearly twice the largest validator set and
- * fits in the storage of one custom kind.
+ * Maximum plot owners whose proved disk space is recorded: this is nearly twice the largest
+ * validator set, and fits in the storage of one custom transaction kind.
  */
 export const MAX_PROVERS = 240
 /**
- * Size range of a plot that a user creates: the minimum takes a second to create, and the maximum
- * is the space that a room counts per owner by default.
+ * Size range of a proof-of-space plot that a user creates: the smallest plot takes a second to
+ * create, and the largest equals the disk space that a room counts per owner by default.
  */
 export const PLOT_BYTES = { min: 1 << 20, max: 1 << 26 } as const
 /**
  * Maximum plot size for a server or miner, from version 6 of the rules: the Merkle path of one of
- * its leaves just fits in a claim.
+ * its leaves just fits in a block header's claim field.
  */
 export const LARGEST_PLOT_BYTES = 1 << 29
 /**
- * Maximum total size of one agent's plots: one plot entry is reserved for the small automatic plot.
+ * Maximum total size of one agent's plots: every plot may have the largest size, except for the
+ * small plot that is created automatically.
  */
 export const MAX_AGENT_SPACE_BYTES = (MAX_PLOTS_PER_OWNER - 1) * LARGEST_PLOT_BYTES
 /**
@@ -75,8 +78,8 @@ export const MAX_BLOCK_BYTES = 256 * 1024
 /** Bytes of a block reserved for its header, claim, VRF proof and signature. */
 export const BLOCK_HEADROOM_BYTES = 4096
 /**
- * Maximum size of the family's claim in a header: a proof of space with a 24-step Merkle path needs
- * about 800 bytes.
+ * Maximum size of a block header's claim, which proves the proposer's rank: a proof of space with a
+ * 24-step Merkle path needs about 800 bytes.
  */
 export const MAX_CLAIM_BYTES = 1024
 /** Maximum validators in one set: this keeps a certificate below 13 kB. */
@@ -93,11 +96,15 @@ export const MAX_GENESIS_AGENTS = 128
  * the length of an era, in blocks.
  */
 export const RECENT_HASHES = 256
-/** Maximum era roots in the state: this covers every 32-bit height. */
+/**
+ * Maximum era roots in the state, each of which summarises 256 blocks: this covers every 32-bit
+ * height.
+ */
 export const MAX_ERAS = 1 << 24
 /**
- * Maximum records of alliances and offers: a new record replaces the oldest once that has ended. A
- * class that forms one alliance per minute reaches the limit in three days.
+ * Maximum records of alliances and offers: at the limit, a new record replaces the oldest one if
+ * that alliance or offer has ended. A class that forms one alliance per minute reaches the limit in
+ * three days.
  */
 export const MAX_ALLIANCES = 4096
 /**
@@ -116,7 +123,7 @@ export const MAX_RELATIONS_PER_AGENT = 64
  * are replaced.
  */
 export const MAX_MEMES = 8192
-/** Maximum reactions counted per meme: this is enough for two classes. */
+/** Maximum reactions counted per meme: this is enough for two classes of students. */
 export const MAX_REACTIONS = 64
 /** Number of recent memes that a new meme is compared with. */
 export const MAX_SKETCHES = 64
@@ -139,7 +146,10 @@ export const MAX_TAG_BYTES = 4 * 24
  */
 export const MAX_MEME_REFERENCES = 8
 export const MAX_MEME_TARGETS = 8
-/** Maximum drama events in the state: older events are folded into a single hash. */
+/**
+ * Maximum drama events (notable incidents between agents) in the state: older events are folded
+ * into a single hash.
+ */
 export const MAX_DRAMA_EVENTS = 256
 /** Maximum participants and referenced ids in one drama event. */
 export const MAX_DRAMA_PARTICIPANTS = 8
@@ -152,15 +162,18 @@ export const MAX_CONFLICTS = 64
 /** Maximum opinions counted per conflict: this matches the size of the largest validator set. */
 export const MAX_BALLOTS = 128
 /**
- * Maximum size of a conflict's evidence: it holds two divergent transactions of the largest kind
- * that can be disputed.
+ * Maximum size of a conflict's evidence: it must hold two transactions with the same nonce, both of
+ * the largest kind that can be disputed.
  */
 export const MAX_CONFLICT_EVIDENCE_BYTES = 12 * 1024
 /**
  * Maximum sibling hashes between an agent's record and the state root: the current schema needs 25.
  */
 export const MAX_RECORD_BRANCH = 32
-/** Maximum agenda entries: each alliance and each conflict in the state needs one. */
+/**
+ * Maximum entries in the agenda of scheduled events: each alliance and each conflict in the state
+ * needs one.
+ */
 export const MAX_AGENDA = MAX_ALLIANCES + MAX_CONFLICTS
 /**
  * Maximum custom transaction kinds that store data, and maximum sizes of that data and of one
@@ -175,49 +188,49 @@ export const MAX_CUSTOM_ACTION_BYTES = 2048
  */
 export const INLINE_BODY_BYTES = 16 * 1024
 /**
- * Maximum blocks in one range reply: they execute within two seconds, and small empty blocks fit in
- * one frame. A reply that spans a leak (R12) may hold up to `HEIGHT_WINDOW` blocks, because a leak
- * contains no certificates.
+ * Maximum blocks in one reply to a request for a range of blocks: they execute within two seconds
+ * and, if they are empty, fit in one frame. An inactivity leak (R12) produces no certificates, so a
+ * reply that spans one may hold up to `HEIGHT_WINDOW` blocks.
  */
 export const MAX_RANGE_BLOCKS = 64
 /**
- * Maximum length of a leak (R12), in heights: a returning node must receive the uncertified blocks
- * and the certificate that follows them in one reply.
+ * Maximum length of an inactivity leak (R12), in heights: a returning node must receive the leak's
+ * uncertified blocks and the next certificate in one reply.
  */
 export const MAX_LEAK_HEIGHTS = 56
-/** Maximum bodies in one request: this covers the proposals of one height in a small room. */
+/** Maximum block bodies in one request: this covers the proposals of one height in a small room. */
 export const MAX_BODY_REQUEST = 16
 /**
- * Maximum proposals in one rounds reply: this covers two heights in a class of thirty. The round
- * that is being decided has priority.
+ * Maximum proposals in one reply about unfinished rounds: this covers two heights in a class of
+ * thirty students. The round that is being decided has priority.
  */
 export const MAX_ROUND_ANNOUNCES = 64
 /**
- * Maximum votes in one rounds reply: this covers two heights at which every member of the largest
- * set notarises and finalises.
+ * Maximum votes in one reply about unfinished rounds: this covers two heights at which every member
+ * of the largest validator set casts both of its votes.
  */
 export const MAX_ROUND_VOTES = 512
 /**
- * Maximum certificates in one rounds reply: this allows one per height after a long lag, at most 64
- * × 13 kB.
+ * Maximum certificates in one reply about unfinished rounds: this allows one per height when
+ * finality lags far behind. They take at most 64 × 13 kB.
  */
 export const MAX_ROUND_CERTIFICATES = 64
 /**
- * Maximum distance above the final block at which peer messages are processed, in heights: a
- * tentative chain can grow this long in a room with a leak (R12).
+ * Maximum distance above the final block at which peer messages are processed, in heights: a chain
+ * built without a quorum can grow this long in a room with an inactivity leak (R12).
  */
 export const HEIGHT_WINDOW = 256
 /**
- * Maximum length of a tentative chain, in blocks above the final block: a recovery checkpoint
- * finalises the whole chain and is included in a later block, and a returning node needs both, with
- * a certificate, in one reply of `MAX_RANGE_BLOCKS`. In a room with a leak the limit is
- * `HEIGHT_WINDOW`.
+ * Maximum length of a tentative chain (blocks built without a quorum): a returning node must
+ * receive the whole chain, the later block with its recovery checkpoint, and a certificate in one
+ * reply of `MAX_RANGE_BLOCKS`. In a room with an inactivity leak, the limit is `HEIGHT_WINDOW`
+ * instead.
  */
 export const MAX_TENTATIVE_HEIGHTS = 48
 /**
- * Maximum proposals stored per height: this is twice the largest validator set. The limit applies
- * separately to each parent that a quorum or this node has voted for, and to all other parents
- * together.
+ * Maximum proposals stored per height: this is twice the largest validator set. Each parent block
+ * that a quorum or this node has voted for gets its own allowance. All other parents share one
+ * allowance.
  */
 export const MAX_PROPOSALS_PER_HEIGHT = 256
 /**
@@ -238,12 +251,13 @@ export const MAX_EQUIVOCATING_BLOCKS = 2
 export const MAX_ORPHANS = 256
 /**
  * Maximum missing parents requested for the blocks of one proposer: a Byzantine proposer can invent
- * any number of them. Blocks over the limit are dropped and arrive again in a rounds reply.
+ * any number of them. Blocks over the limit are dropped, and arrive again when the node asks a peer
+ * about unfinished rounds.
  */
 export const MAX_PARENTS_PER_PROPOSER = 16
 /**
- * Maximum transactions in the mempool: this is about ten full blocks. When it is full, a
- * transaction with a lower fee is evicted, but each validator keeps an equal share of the space.
+ * Maximum transactions in the mempool: this is about ten full blocks. A full mempool evicts a
+ * transaction with a lower fee, but reserves an equal part of its capacity for each validator.
  */
 export const MAX_MEMPOOL_TRANSACTIONS = 5000
 /**
@@ -281,8 +295,8 @@ export const MAX_SUBMIT_TRANSACTIONS = 16
 /** Maximum peers whose heights are tracked: this is twice the largest validator set. */
 export const MAX_KNOWN_PEERS = 256
 /**
- * Maximum requests in flight, of all kinds together: this is enough to fill a round trip and few
- * enough to abandon cheaply.
+ * Maximum requests in flight, of all kinds together: this is enough to keep a connection busy
+ * during a round trip, and few enough to abandon cheaply.
  */
 export const MAX_REQUESTS = 16
 /**

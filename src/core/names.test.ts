@@ -37,7 +37,7 @@ describe('name validation and encoding', () => {
     'x'.repeat(33),
     'ä'.repeat(17),
     '👩‍👩‍👧'
-  ])('rejects %j', text => {
+  ])('rejects the invalid name %j', text => {
     expect(checkName(text)).toMatchObject({ ok: false, code: 'bad-name' })
   })
 
@@ -48,11 +48,11 @@ describe('name validation and encoding', () => {
     ['ä'.repeat(16), 'ä'.repeat(16)],
     ['<b>&', '<b>&'],
     ['名前', '名前']
-  ])('normalises %j to %j', (text, name) => {
+  ])('normalises the name %j to %j', (text, name) => {
     expect(checkName(text)).toEqual({ ok: true, value: name })
   })
 
-  it('either rejects a text or round-trips it through bytes', () => {
+  it('either rejects a name or decodes it unchanged from its encoding', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'grapheme', maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 })),
@@ -78,26 +78,29 @@ describe('name validation and encoding', () => {
     )
   })
 
-  it('rejects bytes after the padding starts, surrounding spaces and invalid UTF-8', () => {
+  it('rejects an encoded name with non-zero bytes in its padding, surrounding spaces or invalid UTF-8', () => {
     const padded = (bytes: number[]) => Uint8Array.of(...bytes, ...new Uint8Array(32 - bytes.length))
     expect(nameFromBytes(padded([65]))).toBe('A')
     for (const wrong of [[65, 0, 65], [32, 65], [65, 32], [0xff], [0xc3], [0xc0, 0x80], [0x65, 0xcc, 0x81], []])
       expect(nameFromBytes(padded(wrong)), String(wrong)).toBeNull()
   })
 
-  it.each(Object.entries(TYPED_TEXT))('accepts only valid names among typed text: %s', (_, { verdict, make }) => {
-    fc.assert(
-      fc.property(fc.gen(), g => {
-        const text = make(below => g(fc.nat, { max: below - 1 }))
-        expectRejectedOrRoundTrips(text)
-        const isAccepted = verdict === 'plain' && utf8(text).length <= MAX_NAME_BYTES
-        if (verdict !== 'open')
-          expect(checkName(text)).toMatchObject(isAccepted ? { ok: true, value: text } : { ok: false })
-      })
-    )
-  })
+  it.each(Object.entries(TYPED_TEXT))(
+    'accepts only valid names from random user input of the kind "%s"',
+    (_, { verdict, make }) => {
+      fc.assert(
+        fc.property(fc.gen(), g => {
+          const text = make(below => g(fc.nat, { max: below - 1 }))
+          expectRejectedOrRoundTrips(text)
+          const isAccepted = verdict === 'plain' && utf8(text).length <= MAX_NAME_BYTES
+          if (verdict !== 'open')
+            expect(checkName(text)).toMatchObject(isAccepted ? { ok: true, value: text } : { ok: false })
+        })
+      )
+    }
+  )
 
-  it('generates valid default names and distinct test names', () => {
+  it('generates valid default names, and a different name for each test agent', () => {
     for (let i = 0; i < 256; i++) {
       expect(checkName(defaultName(new Uint8Array(32).fill(i)))).toMatchObject({ ok: true })
       expect(checkName(nameAt(i))).toMatchObject({ ok: true })

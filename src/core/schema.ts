@@ -110,21 +110,25 @@ export const ChainConfig = new ContainerType({
   mode: U8,
   blockIntervalMs: U32,
   /**
-   * The time that each rank waits for the previous one (R2). It is 2Δ, twice the assumed message
-   * delay.
+   * The length of a slot: how long each proposer waits for the proposer ranked before it (R2). It
+   * is twice the assumed message delay Δ.
    */
   slotMs: U32,
   parameters: new ByteListType(MAX_PARAMETER_BYTES)
 })
 export type ChainConfig = ValueOf<typeof ChainConfig>
 
-/** A founder. Its `deposit` is mature from the first block. */
+/**
+ * A founder, which is an agent named in the genesis. Its `deposit` counts from the first block,
+ * without the usual waiting period.
+ */
 const GenesisAgent = new ContainerType({ publicKey: Bytes32, name: Bytes32, balance: Amount, deposit: Amount })
 
 /**
- * Storage space that an agent has committed to. Leaf i is a function of (owner, seed, i), so no
- * other agent can use the plot. `root` is the Merkle root of the leaves. The plot counts from
- * height `registeredAt` plus the family's maturity period.
+ * A plot: precomputed data with which an agent proves disk space. Leaf i is a function of (owner,
+ * seed, i), so no other agent can use the plot. `root` is the Merkle root of the leaves. The plot
+ * starts to count after a waiting period, set by the consensus family, that begins at height
+ * `registeredAt`.
  */
 export const Plot = new RecordType({
   owner: Bytes32,
@@ -145,23 +149,23 @@ export const Genesis = new ContainerType({
   /** The version of the rules that applies to block 1. */
   schemaVersion: U16,
   name: Bytes32,
-  /** Milliseconds since 1970. The grid of block timestamps starts at this time. */
+  /** The genesis time, in milliseconds since 1970. Block intervals are counted from this time. */
   time: TimeMs,
   salt: Bytes32,
   config: ChainConfig,
   epochLength: U32,
-  /** Epochs between the block that decides a validator set and its first height (R9). */
+  /** The number of epochs by which validator sets are decided in advance (R9). */
   lookahead: U8,
   /** The number of blocks without a heartbeat after which an agent is considered absent. */
   heartbeatTtl: U32,
   /**
-   * With fewer members than this, only the longest-registered one validates, because a single
-   * closed tab would halt a set of two or three.
+   * The minimum size of a validator set. With fewer members, only the longest-registered one
+   * validates, because a single closed tab would halt a set of two or three.
    */
   minCommittee: U16,
   /**
-   * The number of heights without a final block after which a branch may use its own validator sets
-   * (R12). Zero disables the leak.
+   * The number of heights without a final block after which the inactivity leak lets the remaining
+   * validators continue alone (R12). Zero disables the leak.
    */
   leakAfter: U32,
   membership: U8,
@@ -169,7 +173,10 @@ export const Genesis = new ContainerType({
   treasury: Amount,
   registrationGrant: Amount,
   blockReward: Amount,
-  /** The penalty that an agent pays for missing its turn, in families that track missed turns. */
+  /**
+   * The penalty that an agent pays for missing its turn to propose, in consensus families that
+   * track missed turns.
+   */
   missedSlotPenalty: Amount,
   /** How conflicts between agents are resolved, as one of the `STRATEGY_*` values. */
   conflictStrategy: U8,
@@ -236,8 +243,8 @@ export const Vote = new ContainerType({ kind: U8, height: U32, hash: Bytes32, vo
 export type Vote = ValueOf<typeof Vote>
 
 /**
- * The signer abstains from `height` until it accepts a recovery checkpoint at or above `until`
- * (R13).
+ * The signer commits to stop voting from `height` on. It votes again once it accepts a recovery
+ * checkpoint at or above the height `until` (R13).
  */
 export const ABSTENTION_BEGIN = 1
 /** A validator that abstained has returned and asks the authority for permission to vote again. */
@@ -318,7 +325,8 @@ export type Presence = ValueOf<typeof Presence>
 export const VERDICT_APPROVE = 1
 export const VERDICT_REJECT = 2
 /**
- * Added to scores and points on the wire, because they can be negative and all fields are unsigned.
+ * An offset that is added to an opinion's score and points on the wire. They can be negative, but
+ * all fields are unsigned.
  */
 export const POINTS_OFFSET = 1 << 15
 
@@ -366,8 +374,9 @@ export const BodiesReply = new ContainerType({ blocks: new ListCompositeType(Blo
 export type BodiesReply = ValueOf<typeof BodiesReply>
 export const RangeRequest = new ContainerType({ from: U32, count: U16 })
 /**
- * Final blocks starting at `from`, with the finalisation certificate of the last one. A reply
- * exceeds `MAX_RANGE_BLOCKS` only across a leak (R12), where two certificates can be further apart.
+ * A reply with the final blocks from height `from` on, and the finalisation certificate of the last
+ * one. It exceeds `MAX_RANGE_BLOCKS` only during an inactivity leak (R12), when certificates can be
+ * further apart than that.
  */
 export const RangeReply = new ContainerType({
   blocks: new ListCompositeType(Block, HEIGHT_WINDOW),
@@ -450,7 +459,10 @@ export const AgentRecord = new RecordType({
 })
 export type AgentRecord = ValueOf<typeof AgentRecord>
 
-/** The agents subtree. `first` is 1 + the index of the agent with the lowest key. */
+/**
+ * The subtree of the state that holds the agents. `first` is 1 + the index of the agent with the
+ * lowest key.
+ */
 const AgentState = new ContainerType({
   treasury: Amount,
   first: U32,
@@ -519,10 +531,10 @@ const ConfigRecord = new ContainerType({
 export const RecentBlocks = new ListCompositeType(BlockRecord, RECENT_HASHES)
 
 /**
- * The blocks subtree. Each time `recent` has been completely refilled, its root is appended to
- * `history`, so entry e covers the heights from e·RECENT_HASHES to (e + 1)·RECENT_HASHES − 1. A
- * node that still has the headers of an era can rebuild its list and prove any of its blocks
- * against the current state root.
+ * The subtree of the state that describes past blocks. Each time `recent` has been completely
+ * refilled, its root is appended to `history`. Entry e of `history` covers era e, the heights from
+ * e·RECENT_HASHES to (e + 1)·RECENT_HASHES − 1. A node that still has the headers of an era can
+ * prove any of its blocks against the current state root.
  */
 const BlockState = new ContainerType({
   schemaVersion: U16,
@@ -538,7 +550,7 @@ export const ALLIANCE_OFFERED = 1
 export const ALLIANCE_ACTIVE = 2
 export const ALLIANCE_EXPIRED = 3
 export const ALLIANCE_BROKEN = 4
-/** An offer that a member declined or that not all members signed in time. */
+/** The status of an offer that a member declined or that not all members signed in time. */
 export const ALLIANCE_LAPSED = 5
 
 /**
@@ -627,8 +639,8 @@ export const MemeInfluence = new ContainerType({
 export type MemeInfluence = ValueOf<typeof MemeInfluence>
 
 /**
- * `kind` is a value from `DRAMA`, `level` ranges from 0 to 10, and `refs` holds the ids of the
- * event's subjects.
+ * A notable incident between agents, such as a broken alliance. `kind` is a value from `DRAMA`, and
+ * `level` is its intensity from 0 to 10. `refs` holds the ids of the items that the event is about.
  */
 export const DramaEvent = new RecordType({
   height: U32,
@@ -660,9 +672,10 @@ export const STRATEGY_SOCIAL = 3
 const Ballot = new InnerRecordType({ agent: U32, choice: U8 })
 
 /**
- * `first` and `second` identify the disputed items by transaction hash, record hash or alliance id.
- * `outcome` is 0 while opinions are being collected, and afterwards the winning choice. The record
- * is at the index of its sequence number mod `MAX_CONFLICTS`.
+ * The state's record of a conflict between agents. `first` and `second` identify the disputed items
+ * by transaction hash, record hash or alliance id. `outcome` is 0 while opinions are being
+ * collected, and afterwards the winning choice. The record is at the index of its sequence number
+ * mod `MAX_CONFLICTS`.
  */
 export const ConflictRecord = new RecordType({
   id: Bytes32,
@@ -691,16 +704,17 @@ export type AgendaEntry = ValueOf<typeof AgendaEntry>
 export const CustomRecord = new ContainerType({ kind: U16, data: new ByteListType(MAX_CUSTOM_BYTES) })
 
 /**
- * `agent` is a registry index, and `last` is the height of the latest challenge that the agent
- * answered. `space` is its recently proved space in 1/256 pages, which decays over time.
+ * The disk space that one agent has proved. `agent` is a registry index, and `last` is the height
+ * of the latest challenge for which it submitted proofs. `space` is measured in 1/256 plot pages
+ * and decays over time.
  */
 const Prover = new ContainerType({ agent: U32, last: U32, space: Count })
 
 /**
- * Tracks how much space each agent has recently proved. The state stores it as the data of a custom
- * kind.
- *
- * - `difficulty` is the space per share, in 1/256 pages, for the challenge two heights ahead.
+ * Tracks how much disk space each agent has recently proved with shares (small proofs of space).
+ * The state stores it as a custom record.
+ * - `difficulty` is the disk space that yields one share, in 1/256 pages, for the challenge two
+ *   heights ahead.
  * - `before` is the difficulty for the challenge one height ahead.
  * - `counted` is the number of shares in the current block so far.
  * - `decides` is 1 once proved space determines voting weight.
@@ -797,17 +811,19 @@ export type EvidencePayload = ValueOf<typeof EvidencePayload>
 export const VoteEvidencePayload = new ContainerType({ first: Vote, second: Vote })
 export type VoteEvidencePayload = ValueOf<typeof VoteEvidencePayload>
 export const DepositPayload = new ContainerType({ amount: Amount })
-/** `on` is 1 to join the proposer ranking and 0 to leave it. */
+/** `on` is 1 if the sender wants to propose blocks, and 0 if it wants to stop. */
 export const ProducerPayload = new ContainerType({ on: U8 })
 export const PlotPayload = new ContainerType({ seed: Bytes32, leaves: U32, leafFunction: U8, root: Bytes32 })
 /**
- * Identifies a leaf that answers a challenge by its plot's index in the register and its page. The
- * challenge determines the leaf within the page. Lists of shares are sorted and have no duplicates.
+ * A share: a plot leaf that scores well enough against a challenge to count as proof of disk space.
+ * It is identified by its plot's index in the register and by its page. The challenge determines
+ * the leaf within the page. Lists of shares are sorted and have no duplicates.
  */
 const Share = new ContainerType({ plot: U32, page: U32 })
 /**
- * The shares that the sender's plots found for the challenge of `height`. `seed` holds the first
- * bytes of the beacon value behind that challenge, which differs between branches.
+ * The shares (small proofs of disk space) that the sender found for the challenge of `height`.
+ * `seed` holds the first bytes of the beacon value from which that challenge was derived. It tells
+ * competing branches apart.
  */
 export const SharesPayload = new ContainerType({
   height: U32,

@@ -265,9 +265,9 @@ export interface SealedKey {
 }
 
 /**
- * Summarises all votes and proposals that one key has signed in one network. The count in
- * `promises` reveals a stale database even when the height cannot, because one height has several
- * vote records.
+ * Summarises all votes and proposals that one key has signed in one network. `promises` is the
+ * total number of vote records. It reveals a stale database even when the height is unchanged,
+ * because one height can have several records.
  */
 export interface SigningWatermark {
   /**
@@ -284,8 +284,9 @@ export interface SigningWatermark {
  */
 export type StoreFinding =
   /**
-   * The database is older than the key's external watermark, because it was restored, or erased
-   * before the key was imported. The node does not vote up to `closedUpTo`.
+   * The database is older than the signing watermark stored outside it. It was restored from a
+   * backup, or erased before the key was imported. The node does not vote at heights up to
+   * `closedUpTo`.
    */
   | { code: 'older-than-mark'; closedUpTo: number }
   /**

@@ -142,7 +142,7 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     ['node.file', null],
     ['node-with-key.file', null],
     ['node-with-sealed-key.file', PASSPHRASE]
-  ])('imports %s', async (name, passphrase) => {
+  ])('imports the node file %s', async (name, passphrase) => {
     const contents = await readNodeFile(file(name), passphrase, verifier, index.at)
     if (!contents.ok) throw new Error(contents.detail)
     const store = new MemoryStore()
@@ -154,7 +154,7 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     expect((await store.load())?.final).toEqual({ height: index.server.height, hash: index.server.hash })
   })
 
-  it('reads the key file together with its signing watermark', () => {
+  it('reads the key file together with the height up to which the key must no longer sign', () => {
     const key = readKeyFile(file('key.json').toString())
     expect(key).toMatchObject({
       ok: true,
@@ -175,7 +175,7 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     }
   })
 
-  it('replays the recording to the same final block', () => {
+  it('replays the saved recording of a node’s inputs and reaches the same final block', () => {
     const lines = gunzipSync(file('recording.jsonl.gz')).toString().split('\n')
     const { core } = playBack(lines, {
       signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign),

@@ -128,7 +128,7 @@ export class NodeService implements NodeApi {
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
       for (const entry of this.#listeners.values()) entry.runtimeId = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
-      // The first call starts the recording that "Look back" shows.
+      // The first call starts recording the received messages for the app's "Look back" view.
       roomHistoryOf(this.#node, 0)
       return { ok: true, value: this.#node.runtime.status(), place: this.#node.slotName }
     } catch (error) {
@@ -329,7 +329,8 @@ export class NodeService implements NodeApi {
 
   importKey(text: string): Promise<Result<{ agentId: string; replaced: string | null }>> {
     return this.#withNode(async node => {
-      // The key takes effect at the next start, which a store in memory does not survive.
+      // An imported key takes effect only at the next start, and an in-memory store would be gone
+      // by then.
       if (isInMemory(node)) return MEMORY_ONLY
       const { runtime, store } = node
       return replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase)
@@ -409,8 +410,8 @@ export class NodeService implements NodeApi {
       await runtime.halt()
       await store.erase()
       await this.stop()
-      // Delete the plots too, since only this key can use them and they take up most of the
-      // storage. Ignore failures, which would wrongly suggest that the agent was not erased.
+      // Delete the proof-of-space plots too, since only this key can use them and they take up most
+      // of the storage. Ignore failures, which would wrongly suggest that the agent was not erased.
       await removePlots(fromHex(publicKey)!).catch(() => undefined)
       return { ok: true, value: null }
     })

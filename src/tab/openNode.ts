@@ -107,11 +107,12 @@ export async function openNode(
   const read = async (): Promise<StartState> => {
     await unlockKey(store, options)
     if (options.afresh) await store.forgetChain()
-    // Errors are ignored, because the node can still start from its own chain.
+    // In a browser-only network, take over a longer chain from this browser's other agents. Errors
+    // are ignored, because the node can still start from its own chain.
     else if (options.networkId === null && slot?.slot === 0)
       await adoptNewestChain(networkId, store, founder, onProgress).catch(() => undefined)
-    // This must use the same store handle that will vote. Opening the store again would compare it
-    // with the watermark file and close the heights again.
+    // Lower the signing watermark on the same store handle that will vote. Opening the store again
+    // would compare it with the watermark file and block signing at those heights again.
     if (options.reopenHeights) await store.reopenHeights()
     return loadStartState(store, networkId, options, missing, onProgress)
   }

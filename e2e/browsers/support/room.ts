@@ -22,7 +22,10 @@ export interface Room {
   url: string
 }
 
-/** Registers the hooks. The fields of the result are set once the tests run. */
+/**
+ * Registers the test hooks that start and stop the room. The fields of the returned object are set
+ * only once the tests run.
+ */
 export function useRoom(engines: readonly Engine[], host: string): Room {
   const room = { tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined

@@ -30,7 +30,8 @@ export async function takeScreenshots(tab: Tab, folder: string, screen: string, 
         for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
       },
       theme,
-      // The pages overlap, because the header and the phone's navigation cover part of each.
+      // Consecutive screenshots overlap, because the header and the phone's navigation bar cover
+      // part of each.
       page * size.height * 0.8
     )
     await waitForStableLayout(tab)

@@ -12,12 +12,16 @@ import { scaleTimeout, waitFor, withinMs } from '../../support/wait'
 import { COMMAND_MS, LAPTOP, type Driver, type Size } from './driver'
 
 /**
- * Screen pixels per CSS pixel. MiniBrowser's toolbar keeps its window wider than a phone, but
- * WebKitGTK zooms pages by the display's resolution, and the toolbar's icons do not grow with it.
+ * Screen pixels per CSS pixel. MiniBrowser's toolbar stops its window from being as narrow as a
+ * phone. A higher display resolution zooms the page but not the toolbar, which makes the viewport
+ * narrow enough.
  */
 const ZOOM = 1.25
 const DEFAULT_DPI = 96
-/** Wide enough that the X pointer, which rests in the middle, does not hover over the window. */
+/**
+ * The size and colour depth of the virtual X display. It is wide enough that the mouse pointer,
+ * which rests in the middle, is not over the browser window.
+ */
 const SCREEN = '3300x1200x24'
 
 /** Adds a deadline: WebKitWebDriver sometimes never answers. */

@@ -21,9 +21,15 @@ import { MESSAGE_MEANINGS, RECORD_MEANINGS } from './meanings'
 import type { RecordName } from './meanings'
 import { TRANSACTION_MEANINGS } from './transactions'
 
-/** Limits an example to a screen or two. A range of blocks would otherwise be far too long. */
+/**
+ * The most byte ranges (spans) shown for one encoded example, which limits it to a screen or two.
+ * An example with several blocks would otherwise be far too long.
+ */
 const MAX_EXAMPLE_SPANS = 64
-/** The number of bytes shown per span, which is enough for a whole signature. */
+/**
+ * The number of bytes shown for each field of an encoded example, which is enough for a whole
+ * signature.
+ */
 const MAX_SPAN_BYTES = 64
 /** The first message ids of requests and of replies (see wire.ts). */
 const FIRST_REQUEST_ID = 32

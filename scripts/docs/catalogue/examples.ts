@@ -70,7 +70,10 @@ const toBlock = ({ header, signature, transactions }: BlockEntry): Block => ({
   signature,
   transactions: transactions!
 })
-/** Builds a chain of two blocks with four founders, and one example of every message about it. */
+/**
+ * Builds a two-block chain with four genesis members, and one example of every message about that
+ * chain.
+ */
 function messageExamples(): {
   messages: Examples['messages']
   records: Partial<Record<RecordName, unknown>>

@@ -203,7 +203,10 @@ export const newestAlliance = (room: Room): Uint8Array =>
 
 type GovernanceName = 'invite' | 'configure' | 'reanchor' | 'upgrade' | 'shares'
 
-/** Creates, in a room of six, one example of each transaction that needs no authority. */
+/**
+ * Creates, in a room of six agents, one example of each transaction kind that an ordinary agent may
+ * send.
+ */
 export function agentTransactions(room: Room): Omit<Record<TransactionName, Transaction>, GovernanceName> {
   const { networkId } = room.network
   const newcomer = signerAt(NEWCOMER_INDEX)
@@ -320,7 +323,8 @@ export function governanceTransactions(): {
   const validators = [0, 1].map(index => ({ publicKey: room.key(index), weight: 1 }))
   const reanchor = accept(room, room.sign(0, TX_REANCHOR, ReanchorPayload, { height, hash: hashBytes, validators }))
   const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: RULES_VERSION }))
-  // No shares have been submitted yet, so any page meets the target.
+  // No proofs of disk space (shares) have been submitted yet, so any page of the plot meets the
+  // difficulty target.
   const pages = [3, 14].map(page => ({ plot: 0, page }))
   const shares = accept(
     room,

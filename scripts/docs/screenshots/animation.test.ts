@@ -9,7 +9,7 @@ function stillImage(data: string): Buffer {
   return file
 }
 
-it('writes the canvas size and each frame’s position and duration into one file', () => {
+it('combines frames into one animated WebP file that records the canvas size and each frame’s position and duration', () => {
   const first = { x: 0, y: 0, width: 640, height: 480, durationMs: 150, webp: stillImage('odd') }
   const second = { x: 20, y: 42, width: 3, height: 5, durationMs: 400, webp: stillImage('even') }
   const file = animatedWebp(640, 480, [first, second])

@@ -3,7 +3,7 @@ import { renderOverview } from './overviewPage'
 
 const taken = ['room-dark.png', 'room-phone-dark.png', 'why-won-light.png']
 
-it('groups screenshots by state and shows each drawing next to the matching states', () => {
+it('groups screenshots by the UI state that they show, and puts each design drawing next to the matching screenshots', () => {
   const page = renderOverview(taken, ['/drawn/room-phone.png', '/drawn/why-waiting "1".png', '/drawn/wall.png'])
   const order = [
     '<h2>room<',
@@ -24,5 +24,5 @@ it('groups screenshots by state and shows each drawing next to the matching stat
   expect(page.match(/<img/g)).toHaveLength(6)
 })
 
-it('omits the drawing sections if there are no drawings', () =>
+it('omits the sections for design drawings if none are given', () =>
   expect(renderOverview(taken, [])).not.toMatch(/drawing/i))

@@ -32,7 +32,10 @@ const docsFolder = join(root, 'docs', 'screenshots')
 const TABS = 4
 /** A short interval, so that all tabs become validators within half a minute. */
 const BLOCK_INTERVAL_MS = 1500
-/** Allows for two epochs and a heartbeat lifetime on a busy machine. */
+/**
+ * The timeout for each wait. It covers two epochs plus the lifetime of a validator's heartbeat, on
+ * a busy machine.
+ */
 const TIMEOUT_MS = 120_000
 /**
  * How many blocks all five validators finalise before the room is captured, so that the lists and
@@ -49,7 +52,10 @@ const MAX_SCREENSHOT_BYTES = 200 * 1024
  */
 const QUIET_SETTINGS = JSON.stringify({ announcements: false })
 
-/** The README's animation shows the practice room at two thirds of its screen size. */
+/**
+ * Browser settings for the README's animation, which shows the simulated room at two thirds of its
+ * on-screen size.
+ */
 const ANIMATION_CONTEXT = {
   viewport: { width: 1280, height: 800 },
   deviceScaleFactor: 2 / 3,

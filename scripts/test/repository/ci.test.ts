@@ -20,18 +20,18 @@ function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }
   return { status, stdout, lastLine: stdout.trimEnd().split('\n').at(-1) }
 }
 
-it('sums the three steps and runs the shard that the commit hash selects', () => {
+it('the CI script adds up the test counts of its three steps, and picks the test shard from the commit hash', () => {
   const { status, stdout, lastLine } = runCi({})
   expect([status, lastLine]).toEqual([0, '23 passed, 0 failed'])
   expect(stdout).toContain('To rerun it: npm run test:all -- --shard 3/8')
   expect(stdout).toContain('ran run test:all -- --shard 3/8')
 })
 
-it('runs the first shard outside a repository', () => {
+it('the CI script runs the first test shard when there is no git repository', () => {
   expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run test:all -- --shard 1/8')
 })
 
-it('repeats the replay command of a failed step in the summary', () => {
+it('the CI script’s summary includes the command that reruns a failed step', () => {
   const { stdout } = runCi({ browsers: 'echo "To replay: this"; echo "1 passed, 2 failed"; exit 1' })
   expect(stdout.slice(stdout.indexOf('FAIL'))).toContain('To replay: this')
 })
@@ -41,6 +41,6 @@ it.each([
   ['crashes', 'exit 1', '20 passed, 1 failed'],
   ['prints no summary', 'true', '20 passed, 1 failed'],
   ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '23 passed, 1 failed']
-])('fails, and still runs the shard, when a step %s', (_, browsers, lastLine) => {
+])('the CI script fails but still runs the test shard when an earlier step %s', (_, browsers, lastLine) => {
   expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
 })

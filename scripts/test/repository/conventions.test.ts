@@ -99,7 +99,7 @@ describe('documentation', () => {
         .replaceAll(/\s/g, '-')
     )
 
-  it.each(documents)('%s has no broken relative links', path => {
+  it.each(documents)('the document %s has no broken relative links', path => {
     const targets = [...withoutCode(read(path)).matchAll(/\]\(\s*<?([^)\s>]+)/g)]
       .map(match => match[1]!)
       .filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
@@ -112,7 +112,7 @@ describe('documentation', () => {
     expect(broken).toEqual([])
   })
 
-  it.each(documents)('%s mentions only npm scripts that exist', path => {
+  it.each(documents)('the document %s mentions only npm scripts that exist', path => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
     const shown = [...read(path).matchAll(/\bnpm (?:run ([\w:-]+)|(start|test)\b)/g)].map(
       ([, run, short]) => (run ?? short)!

@@ -47,7 +47,7 @@ describe('Containerfile', () => {
     new RegExp(`^${keyword} (.+)$`, 'm').exec(stageText)?.[1] ?? ''
   const { options, known } = readServerOptions(parseSettings(instruction('ENV')))
 
-  it('sets only variables that the server reads, and configures the declared volume and port', () => {
+  it('sets only environment variables that the server reads, and points the server at the declared volume and port', () => {
     expect(known).toEqual(expect.arrayContaining(Object.keys(parseSettings(instruction('ENV')))))
     expect(options).toMatchObject({
       host: '0.0.0.0',
@@ -61,7 +61,7 @@ describe('Containerfile', () => {
     expect(last).toContain(`chown ${instruction('USER')}:${instruction('USER')} ${instruction('VOLUME')}\n`)
   })
 
-  it('starts the command from its npm install path on a supported Node version', () => {
+  it('starts the quorumble command from where npm installs it, on a supported Node version', () => {
     const prefix = /npm install --global --prefix (\S+)/.exec(stages[0]!)![1]!
     expect(instruction('COPY')).toBe(`--from=build ${prefix} ${prefix}`)
     expect(JSON.parse(instruction('ENTRYPOINT'))).toEqual([`${prefix}/bin/${command}`])
@@ -73,7 +73,7 @@ describe('Containerfile', () => {
   it.each([
     [200, 0],
     [503, 1]
-  ])('maps status %i from /healthz to health check exit code %i', async (status, code) => {
+  ])('has a health check that turns HTTP status %i from /healthz into exit code %i', async (status, code) => {
     const [program, ...args] = JSON.parse(/^HEALTHCHECK .*?CMD (\[.+\])$/m.exec(last)![1]!) as string[]
     const server = createServer((request, response) =>
       response.writeHead(request.url === '/healthz' ? status : 404).end()
@@ -97,14 +97,14 @@ describe('quorumble.service', () => {
     expect(entry('ExecStart')).toBe(`${prefix}/bin/${command}`)
   })
 
-  it('sets only variables that the server reads, and stores data in its state directory', () => {
+  it('sets only environment variables that the server reads, and stores data in the service’s state directory', () => {
     const { options, known } = readServerOptions(parseSettings(entry('Environment')))
     const examples = [...unit.matchAll(/\b((?:QUORUMBLE_)?[A-Z]{4,})=\S/g)].map(match => match[1]!)
     expect(known).toEqual(expect.arrayContaining([...Object.keys(parseSettings(entry('Environment'))), ...examples]))
     expect(options).toMatchObject({ host: '127.0.0.1', dataDirectory: `/var/lib/${entry('StateDirectory')}` })
   })
 
-  it('runs as an unprivileged user, with a stop timeout longer than the server’s own', () => {
+  it('runs the server as an unprivileged user, and waits longer for it to stop than the server’s own shutdown timeout', () => {
     expect([entry('DynamicUser'), entry('User'), entry('CapabilityBoundingSet')]).toEqual(['yes', '', ''])
     const stopTimeoutMs = Number(/STOP_TIMEOUT_MS = ([\d_]+)/.exec(read('server/cli/run.ts'))![1]!.replaceAll('_', ''))
     expect(Number(entry('TimeoutStopSec')) * 1000).toBeGreaterThan(stopTimeoutMs)

@@ -209,7 +209,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('import rules', () => {
   it.each(CASES.map((each, index) => [...each, index] as const))(
-    '%s importing %s as a %s violates: %s',
+    'when %s imports %s as a %s, the violated rule is %s',
     (from, to, _kind, rule, index) => {
       const file = caseFile(from, index)
       const violated = [...violatedRules]
@@ -283,8 +283,8 @@ it('the page bundles no core, node, agent or simulator code except the lazily lo
 })
 
 /**
- * The modules of the miner in the original design. Each row lists a module's entry files here and
- * the files that it must not load.
+ * The modules of the proof-of-space miner, as the original design divides them. Each row gives a
+ * module's name, its entry files and a pattern for the files that it must not load.
  */
 const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   ['blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],
@@ -301,9 +301,10 @@ const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]
 
-it('the miner’s modules are independent of each other, even through indirect imports', async () => {
+it('the modules of the proof-of-space miner do not import each other, even indirectly', async () => {
   const modules = await loadModules('src/core', 'src/node', 'src/platform')
-  // Validation uses the plot rules, but core must not depend on plot storage or on networking.
+  // Block validation may use the proof-of-space rules, but the core must not depend on plot storage
+  // or on networking.
   for (const [row, starts, forbidden] of MINER_MODULES)
     expect(
       reachableFrom(modules, starts, true).filter(source => forbidden.test(source)),

@@ -305,41 +305,41 @@ const reportedRules = (path: string, rules: string[]) =>
     .sort(([a], [b]) => Number(a) - Number(b))
     .map(([, rule]) => rule)
 
-it('has a violating snippet for every enabled rule', () => {
+it('this file has an example violation for every enabled lint rule', () => {
   expect(Object.keys(VIOLATIONS).sort()).toEqual([...new Set(ENABLED_RULES)].sort())
 })
 
-it.each(violations)('%s reports its violating snippet', (rule, path) => {
+it.each(violations)('the lint rule %s reports its example violation', (rule, path) => {
   expect(reportedRules(path, [rule])).toContain(rule)
 })
 
-describe.each(pure)('pure code in $folder', ({ hostAccess, unportable, node, language }) => {
-  it.each(hostAccess)('may not access the host environment: %s', (_, path) => {
+describe.each(pure)('the linter, for deterministic code in $folder,', ({ hostAccess, unportable, node, language }) => {
+  it.each(hostAccess)('rejects access to the host environment through %s', (_, path) => {
     expect(reportedRules(path, PURITY_RULES)).toContain('eslint/no-restricted-globals')
   })
 
-  it.each(unportable)('may not use machine-dependent functions: %s', (_, path) => {
+  it.each(unportable)('rejects the machine-dependent call %s', (_, path) => {
     expect(reportedRules(path, PURITY_RULES)).toEqual(['eslint/no-restricted-properties'])
   })
 
-  it('may not import Node.js modules', () => {
+  it('rejects imports of Node.js modules', () => {
     expect(reportedRules(node, PURITY_RULES)).toEqual(['eslint/no-restricted-imports'])
   })
 
-  it('may use deterministic built-ins', () => {
+  it('allows deterministic built-in functions', () => {
     expect(reportedRules(language, PURITY_RULES)).toEqual([])
   })
 })
 
-it.each(SYNCHRONOUS)('rejects asynchronous code in %s', path => {
+it.each(SYNCHRONOUS)('the linter rejects asynchronous code in the file %s', path => {
   expect(reportedRules(path, PURITY_RULES)).toEqual(ASYNC_CODE.map(() => 'quorumble/synchronous'))
 })
 
-it.each(WITH_CLOCK)('allows clocks and randomness in %s', path => {
+it.each(WITH_CLOCK)('the linter allows clocks and randomness in the file %s', path => {
   expect(reportedRules(path, PURITY_RULES)).toEqual([])
 })
 
-it('reports floating promises in source and tests, but untyped values only in source', () => {
+it('the linter reports floating promises in source and test files, but untyped values only in source files', () => {
   const lines = (path: string) =>
     diagnostics
       .get(path)!

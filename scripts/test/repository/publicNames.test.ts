@@ -1,6 +1,7 @@
 /**
- * Stored and public names may be added but never removed or renamed.
- * `UPDATE_VECTORS=1 npx vitest run scripts/test/repository/publicNames.test.ts` records new names and drops none.
+ * Checks that names in stored data and public interfaces are never removed or renamed. New names
+ * may be added, and `UPDATE_VECTORS=1 npx vitest run scripts/test/repository/publicNames.test.ts`
+ * records them.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -48,7 +49,7 @@ function collectFromTables(add) {
     mutants: [...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name),
     flawedRules: FLAWED_RULES.map(({ id }) => id),
     visitors: HABIT_NAMES,
-    // Progress in localStorage is keyed by these names.
+    // A user's progress through the lab levels is stored in localStorage under these names.
     levels: LEVELS.map(({ name }) => name),
     lessons: LESSONS.map(({ name }) => name)
   }
@@ -75,7 +76,7 @@ function format(entries) {
   return `${block(names, '', groups => block(groups, '  ', list => JSON.stringify([...list].sort())))}\n`
 }
 
-it('keeps every recorded stored or public name', () => {
+it('every recorded name from stored data or a public interface still exists in the source', () => {
   const current = []
   const add = (...entry) => current.push(entry)
   collectFromRoots(REPOSITORY, add)
@@ -116,12 +117,12 @@ it.each([
     `memes/remix/${ID}`,
     `room/${ID}`
   ]
-])('recognises the route #/%s', path => {
+])('the app still recognises the URL route #/%s', path => {
   expect(parseRoute(`#/${path}`).screen).not.toBe(parseRoute('#/no-such-screen').screen)
 })
 
 it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])(
-  'recognises the route #/lab/%s',
+  'the app still recognises the URL route #/lab/%s',
   path => {
     expect(parseLabPath(path)).not.toEqual(parseLabPath('no-such-page'))
   }

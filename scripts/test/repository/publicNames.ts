@@ -1,6 +1,7 @@
 /**
- * Collects stored and public names from the source. Fields are grouped by the field that holds
- * them, so renaming a type, a constant or a file does not change the result.
+ * Collects the names that appear in stored data and public interfaces from the source. Each field
+ * is grouped under its parent field, so renaming a type, a constant or a file does not change the
+ * result.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,7 +9,10 @@ import ts from 'typescript'
 import { OPAQUE_FIELDS, ROOTS, SOURCE_FOLDERS, TAGGED_HASH_FUNCTION } from './publicRoots'
 import type { Root } from './publicRoots'
 
-/** `group` is a root's label or a parent field. A name that starts with `=` is a string value. */
+/**
+ * Receives one collected name. `group` is the label of an entry in `ROOTS`, or the name of the
+ * parent field. A name that starts with `=` is a string value, not a field.
+ */
 export type AddName = (category: string, group: string, name: string) => void
 
 const OPTIONS: ts.CompilerOptions = {
@@ -19,7 +23,10 @@ const OPTIONS: ts.CompilerOptions = {
   lib: ['lib.es2023.d.ts'],
   types: []
 }
-/** Other packages contribute no field names, and loading their types is slow. */
+/**
+ * The imports that the type checker follows. Other packages contribute no field names, and loading
+ * their types is slow.
+ */
 const RESOLVED_IMPORTS = /^(\.|@chainsafe\/ssz)/
 const COLLECTIONS = ['Array', 'ReadonlyArray', 'Map', 'ReadonlyMap', 'Set', 'ReadonlySet', 'Promise']
 const TEST_CODE = /\.test\.ts$|(^|[\\/])(testing|contract)[\\/]/
@@ -54,7 +61,10 @@ function callsTo(name: string, nodes: readonly ts.Node[]): ts.CallExpression[] {
   })
 }
 
-/** Prefers a top-level declaration, then nested variables, then properties, then calls. */
+/**
+ * Finds the syntax node with the given name. It prefers a top-level declaration, then nested
+ * variables, then properties, then calls.
+ */
 function findNamed(source: ts.SourceFile, name: string): ts.Node[] {
   const nodes = descendants(source)
   const named = nodes.filter(node => {
@@ -195,7 +205,10 @@ export function collectFromRoots(repository: string, add: AddName, onField?: (fi
   }
 }
 
-/** Reports hash tags, environment variables and every name that contains the product's name. */
+/**
+ * Reports the domain-separation tags of hashes, the environment variables, and every name that
+ * contains the product's name.
+ */
 export function collectFromSources(repository: string, add: AddName): void {
   for (const folder of SOURCE_FOLDERS) {
     for (const file of readdirSync(join(repository, folder), { recursive: true, encoding: 'utf8' })) {
@@ -211,7 +224,7 @@ export function collectFromSources(repository: string, add: AddName): void {
       for (const name of strings) if (/^\/?quorumble[-/.]/.test(name)) add('strings', 'prefixed', name)
       for (const name of [...strings, ...nodes.filter(ts.isIdentifier).map(identifier => identifier.text)])
         if (/^QUORUMBLE_[A-Z_]+$/.test(name)) add('strings', 'environment', name)
-      // The `env` column of a table of flags.
+      // Collect environment variable names from the `env` property in tables of command-line flags.
       for (const { name, initializer } of nodes.filter(ts.isPropertyAssignment))
         if (ts.isIdentifier(name) && name.text === 'env' && ts.isStringLiteral(initializer))
           add('strings', 'environment', initializer.text)

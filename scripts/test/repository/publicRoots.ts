@@ -20,13 +20,16 @@ export type Root =
   | readonly [kind: 'json' | 'ssz' | 'flags' | 'exports', file: string]
 
 /**
- * The folders to search for hash tags, environment variables and names that contain the product's
- * name.
+ * The folders to search for domain-separation tags of hashes, environment variables and names that
+ * contain the product's name.
  */
 export const SOURCE_FOLDERS = ['src', 'server', 'workers']
-/** The function whose first argument is a hash tag. */
+/** The hash function whose first argument is a domain-separation tag. */
 export const TAGGED_HASH_FUNCTION = 'taggedHash'
-/** Run files store a mutant by name, so the fields of the object are internal. */
+/**
+ * Fields whose nested names are not public. A saved simulator run stores only the name of its
+ * injected bug (`mutant`), not that object's fields.
+ */
 export const OPAQUE_FIELDS = ['mutant']
 
 export const ROOTS: Record<string, Record<string, Root>> = {
@@ -93,7 +96,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     message: ['objects', 'src/sim/engine/recording.ts', 'encodeMessages'],
     opening: ['data', 'src/node/storage/openCore.ts', 'Opening'],
     input: ['data', 'src/node/full/messages.ts', 'Input'],
-    // A recording holds the hash of each effect's JSON, so the order of its keys matters too.
+    // A recording of a node stores the hash of each effect's JSON, so the order of an effect's keys
+    // must not change either.
     effect: ['data', 'src/node/full/messages.ts', 'Effect']
   },
   simulator: {
@@ -154,7 +158,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     tabMessage: ['data', 'src/platform/browser/tabNetwork.ts', 'TabMessage'],
     slotProbe: ['data', 'src/platform/browser/slotPresence.ts', 'Probe']
   },
-  // Proof paths, audits, the message catalogue and `--family` parameters show these field names.
+  // The field names of SSZ schemas are public, because they appear in proof paths, audits, the
+  // message catalogue and `--family` parameters.
   ssz: {
     core: ['ssz', 'src/core/schema.ts'],
     light: ['ssz', 'src/core/light/schema.ts'],

@@ -11,7 +11,7 @@ const app = fileURLToPath(new URL('../../../src/app', import.meta.url))
 const DATA_FILES = ['features/lab/customRules/examples.ts', 'features/memes/art/templates.ts']
 
 describe('UI text', () => {
-  it('is defined only in the catalogue', () => {
+  it('is defined only in the text catalogue, src/app/i18n', () => {
     const files = readdirSync(app, { recursive: true, encoding: 'utf8' })
       .map(path => path.replaceAll(sep, '/'))
       .filter(path => /\.(ts|svelte)$/.test(path) && !/^(i18n|testing)\/|\.test\./.test(path))
@@ -24,12 +24,12 @@ describe('UI text', () => {
     expect(found, 'Move this text to src/app/i18n').toEqual([])
   }, 60_000)
 
-  it('is found in string and template literals, but not in errors or class lists', () => {
+  it('is detected by the scanner in string and template literals, but not in error messages or CSS class lists', () => {
     const source = "f('Try again', `${n} blocks are final.`, 'card stack wide', new Error('The id is missing.'))"
     expect(textInScript(source)).toEqual(["'Try again'", '`${n} blocks are final.`'])
   })
 
-  it('is found in the script, markup, labels and expressions of a component', () => {
+  it('is detected by the scanner in the script, markup, labels and expressions of a Svelte component', () => {
     const source = `<script lang="ts">const a: string = 'Not yet'</script>
       <p class="small muted" title="close">Save {a ? 'No peers' : t.peers}</p>`
     expect(textInComponent(source)).toEqual(["'Not yet'", 'close', 'Save', "'No peers'"])

@@ -25,7 +25,10 @@ export interface ProducerConfig {
   readonly peers: readonly string[]
   /** Null selects the default personality for the agent's key. */
   readonly personality: Personality | null
-  /** The minimum time between the starts of two production attempts. Zero uses every turn. */
+  /**
+   * The minimum time between the starts of two attempts to propose a block. With zero, the agent
+   * proposes whenever it may.
+   */
   readonly blockIntervalMs: number
   /** The maximum size, in bytes, of the encoded transaction list in this agent's blocks. */
   readonly maxBlockSize: number
@@ -35,7 +38,10 @@ export interface ProducerConfig {
     /** The minimum quality of a published meme, in permille. */
     readonly qualityThreshold: number
     readonly creationStrategy: MemeStrategy
-    /** The personalities that memes target and allies are chosen from. Empty means all. */
+    /**
+     * The personality types at which the agent aims its memes and among which it chooses allies. An
+     * empty list means all types.
+     */
     readonly targetPersonalities: readonly PersonalityType[]
   }
   readonly social: {

@@ -156,7 +156,8 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     kind: { type: 'choices', options: PERSONALITY_TYPES },
     effect: 'next-height',
     doc: 'Personalities that memes target and allies are chosen from. Empty means all.',
-    // The original design declares this key in `meme_config` but reads it from `social_config`.
+    // The original design declares this key in `meme_config` but reads it from `social_config`, so
+    // a file may put it in either table.
     aliases: [
       'social_config.target_personalities',
       'meme.targets',

@@ -27,7 +27,7 @@ it.each([
   ['name = "a"\nname = "b"', 'twice'],
   ['[meme_config', 'bracket is not closed'],
   ['name = "“Moth”" + 1', 'This is not valid TOML: ']
-])('explains the syntax error in %j', (text, cause) => {
+])('explains the syntax error in the TOML text %j', (text, cause) => {
   const { config, problems } = parseConfig(`# mine\n${text}\n`)
   expect(config).toBeNull()
   // The error is always on the last line.

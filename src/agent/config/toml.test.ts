@@ -54,11 +54,14 @@ describe('preset files', () => {
     }
   )
 
-  it.each(PRESETS)('formats the %s preset back to exactly its file, including the comments', name => {
-    const text = file(name)
-    const heading = text.split('\n')[0]!.replace(/^# /, '')
-    expect(formatConfig(configOf(text), [heading])).toBe(text)
-  })
+  it.each(PRESETS)(
+    'regenerates the exact file of the %s preset from its parsed values, including the comments',
+    name => {
+      const text = file(name)
+      const heading = text.split('\n')[0]!.replace(/^# /, '')
+      expect(formatConfig(configOf(text), [heading])).toBe(text)
+    }
+  )
 })
 
 describe('parseConfig', () => {
@@ -89,15 +92,17 @@ describe('parseConfig', () => {
       { social: { ...DEFAULT_CONFIG.social, influenceThreshold: 1000 } }
     ],
     ['spend_limit', '[script_config]\nspend_limit = 2.5', { script: { spendLimit: 2500 } }]
-  ])('parses %s from %s', (_rule, text, change) => expect(configOf(text)).toEqual({ ...DEFAULT_CONFIG, ...change }))
+  ])('parses the setting %s from the TOML text %s', (_rule, text, change) =>
+    expect(configOf(text)).toEqual({ ...DEFAULT_CONFIG, ...change })
+  )
 
   it.each(MEME_STRATEGIES)('parses the meme strategy %s in any letter case', name => {
     expect(configOf(`[meme_config]\ncreation_strategy = "${name.toUpperCase()}"`).meme.creationStrategy).toBe(name)
   })
-  it.each(RELATIONSHIP_STRATEGIES)('parses the relationship strategy %s', name => {
+  it.each(RELATIONSHIP_STRATEGIES)('parses the relationship strategy named %s', name => {
     expect(configOf(`[social_config]\nrelationship_strategy = "${name}"`).social.relationshipStrategy).toBe(name)
   })
-  it.each(PERSONALITY_TYPES)('parses the personality %s', name =>
+  it.each(PERSONALITY_TYPES)('parses the built-in personality named %s', name =>
     expect(configOf(`personality = "${name}"`).personality).toEqual(personalityOf(name))
   )
 
@@ -150,7 +155,7 @@ describe('parseConfig', () => {
     ['a date used as a name', 'name = 2024-01-01', 'name', 1],
     ['invalid TOML syntax', 'name = "Moth"\nmax = = 3', '', 2],
     ['a table in place of a value', '[max_transactions]\nx = 1', 'max_transactions.x', 2]
-  ])('rejects %s and reports the key and line', (_what, text, key, line) => {
+  ])('rejects a file that contains %s, and reports the offending key and line', (_what, text, key, line) => {
     const { config, problems } = parseConfig(text)
     expect(config).toBeNull()
     expect(problems[0]).toMatchObject({ severity: 'error', key, line })
@@ -183,7 +188,7 @@ describe('parseConfig', () => {
   })
 })
 
-it('parses 1.000 as one and warns that the point is not a thousands separator', () => {
+it('parses the number 1.000 as one, and warns that the point is not a thousands separator', () => {
   const { config, problems } = parseConfig('max_transactions = 5.0\n[script_config]\nspend_limit = 1.000 # for now\n')
   expect(config?.script.spendLimit).toBe(1000)
   expect(problems).toMatchObject([
@@ -199,11 +204,11 @@ describe('key aliases', () => {
     '[social_config]\ntarget_personalities = ["memetic"]',
     '[meme]\ntargets = ["Memetic"]',
     '[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = ["Memetic"]'
-  ])('reads the target personalities from %j', text =>
+  ])('reads the list of target personalities from the TOML text %j', text =>
     expect(configOf(text).meme.targetPersonalities).toEqual(['memetic'])
   )
 
-  it('reports an error at the second of two conflicting aliases', () => {
+  it('reports an error at the second line when two aliases of one key have conflicting values', () => {
     const { config, problems } = parseConfig(
       '[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = []'
     )
@@ -211,7 +216,7 @@ describe('key aliases', () => {
     expect(problems).toMatchObject([{ key: 'social_config.target_personalities', line: 4 }])
   })
 
-  it('formats an aliased key under its canonical path', () => {
+  it('writes a key under its canonical name even if it was read through an alias', () => {
     const config = configOf('[social_config]\ntarget_personalities = ["Lawful"]\n[social]\nrelationship = "Rival"')
     const text = formatConfig(config)
     expect(findKeyLine(text, 'meme_config.target_personalities')).toBeGreaterThan(findKeyLine(text, 'meme_config')!)
@@ -288,7 +293,7 @@ describe('changeValue', () => {
     expect(changed).toBe(TEXT.replace('= 9', '= 12'))
   })
 
-  it('edits in place even if the value has trailing whitespace or is invalid', () => {
+  it('edits a line in place even if the new value has trailing whitespace or is invalid', () => {
     for (const [path, value, expectedLine] of [
       ['name', 'Ada ', 'name = "Ada "'],
       ['peers', ['host:1'], 'peers = [ "host:1" ]'],

@@ -45,7 +45,7 @@ describe('validateDecision', () => {
     })
   })
 
-  it('accepts memes, gestures and alliance answers, and fills in omitted fields', () => {
+  it('accepts a decision with social actions and fills in its omitted fields', () => {
     const social = {
       meme: { text: 'gm', tags: ['calm'] },
       words: [{ to: KEY, what: 'oppose' }],
@@ -129,7 +129,7 @@ describe('validateDecision', () => {
     ]
   ])('rejects %s', (_what, answer) => expect(validate(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
 
-  it('returns a decision within the bounds, or a rejection, for any text', () => {
+  it('returns either an in-bounds decision or a rejection for arbitrary input text', () => {
     fc.assert(
       fc.property(
         fc.oneof(

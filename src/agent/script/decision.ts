@@ -50,7 +50,7 @@ export interface SocialDecision {
 }
 
 export interface Decision {
-  /** False skips the turn. */
+  /** Whether to propose a block. False skips this proposer turn. */
   readonly produce: boolean
   readonly maxTransactions: number | null
   readonly ordering: Ordering | null
@@ -65,7 +65,10 @@ export interface Decision {
 }
 
 export interface DecisionBounds {
-  /** The configured personality, from whose weights any shift is measured. */
+  /**
+   * The configured personality. Its weights are the baseline for the limit on how far a script may
+   * shift them.
+   */
   readonly personality: Personality
   /** The remaining spend limit, in thousandths of a unit. */
   readonly spendLeft: number

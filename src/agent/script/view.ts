@@ -104,7 +104,7 @@ export interface ScriptView {
     readonly blockIntervalMs: number
     readonly slotMs: number
   }
-  /** This agent's turn, or null if it has none at this height. */
+  /** This agent's rank among the proposers, or null if it is not a proposer at this height. */
   readonly turn: { readonly rank: number } | null
   readonly mempool: {
     readonly count: number
@@ -119,8 +119,8 @@ export interface ScriptView {
   /** Null while this agent is not active on the chain. */
   readonly social: ScriptSocial | null
   /**
-   * The limits set by the user. Each weight may differ from `weights` by at most `weightShift`, in
-   * permille.
+   * The limits that the user has set for the script. The script may move each personality weight
+   * away from `weights` by at most `weightShift`, in permille.
    */
   readonly limits: {
     readonly maxTransactions: number
@@ -140,7 +140,7 @@ export interface ScriptRun {
   readonly result:
     | { readonly ok: true; readonly json: string }
     | { readonly ok: false; readonly code: ScriptFailure; readonly message: string; readonly line: number | null }
-  /** The share of the fuel budget that the call used, in permille. */
+  /** The fraction of the sandbox's execution budget (fuel) that the call used, in permille. */
   readonly fuelMilli: number
   readonly memoryBytes: number
   /** The call's duration on the host's clock. */

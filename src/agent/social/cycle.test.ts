@@ -25,7 +25,7 @@ const kinds = (intents: readonly TransactionIntent[]): string[] => intents.map((
 describe('SocialCycle alliances', () => {
   const social = configOf({}, { allianceFormation: true, influenceThreshold: 400, relationshipStrategy: 'loyal' })
 
-  it('proposes a one-hour block production alliance to the best candidate, on tailored terms', () => {
+  it('offers a one-hour block production alliance to the best candidate, with terms tailored to that candidate', () => {
     const [intent, ...more] = step(new SocialCycle(), social, moment(10))
     expect(more).toEqual([])
     expect(intent).toMatchObject({
@@ -43,14 +43,14 @@ describe('SocialCycle alliances', () => {
     expect((other[0] as { terms: unknown }).terms).not.toEqual((intent as { terms: unknown }).terms)
   })
 
-  it('proposes to a candidate at the influence threshold but not below it', () => {
+  it('offers an alliance only to a candidate whose influence reaches the threshold', () => {
     const at = (influence: number) =>
       kinds(step(new SocialCycle(), social, moment(10, { agents: [otherAgent('2', 'lawful', { influence })] })))
     expect(at(400)).toEqual(['propose-alliance'])
     expect(at(399)).toEqual([])
   })
 
-  it('does not propose to a recently asked agent, to an ally, or while an offer is open', () => {
+  it('offers no alliance to an existing ally, to a recently asked agent, or while another offer is open', () => {
     const cycle = new SocialCycle()
     const only = { agents: [otherAgent('2', 'lawful')] }
     expect(kinds(step(cycle, social, moment(10, only)))).toEqual(['propose-alliance'])
@@ -65,7 +65,7 @@ describe('SocialCycle alliances', () => {
     ).toEqual([])
   })
 
-  it('answers each offer once, deferring those that exceed the per-height limit', () => {
+  it('answers each alliance offer once, and postpones answers that exceed the limit on actions per height', () => {
     const cycle = new SocialCycle()
     const ids = ['a', 'b', 'c', 'd', 'e', 'f']
     const alliances = ids.map(id => alliance(id, '2', 'offered-to-me'))
@@ -79,7 +79,7 @@ describe('SocialCycle alliances', () => {
     expect(answeredIds.toSorted()).toEqual(alliances.map(({ id }) => id).toSorted())
   })
 
-  it('defers a meme to the next height when answers use up the per-height limit', () => {
+  it('postpones a meme to the next height when answers to alliance offers use up the limit on actions per height', () => {
     const cycle = new SocialCycle()
     const config = configOf(
       { enabled: true, qualityThreshold: 0 },
@@ -90,7 +90,7 @@ describe('SocialCycle alliances', () => {
     expect(kinds(step(cycle, config, moment(11, { agents: [], hasTurn: true })))).toContain('meme')
   })
 
-  it('chooses allies only among the target personalities', () => {
+  it('offers an alliance only to agents with one of the configured target personalities', () => {
     const targeted = configOf(
       { targetPersonalities: ['neutral'] },
       { allianceFormation: true, relationshipStrategy: 'loyal' }
@@ -113,7 +113,7 @@ describe('SocialCycle alliances', () => {
     expect(kinds(step(cycle, social, moment(11, { alliances: offers })))).toEqual([])
   })
 
-  it('proposes nothing and declines offers when alliance formation is disabled', () => {
+  it('makes no alliance offers and declines incoming ones when alliance formation is disabled', () => {
     const off = configOf({}, { allianceFormation: false, relationshipStrategy: 'cooperative' })
     const intentKinds = kinds(
       step(new SocialCycle(), off, moment(10, { alliances: [alliance('a', '2', 'offered-to-me')] }))
@@ -155,13 +155,13 @@ describe('SocialCycle relationship strategies', () => {
     expect(intentsFor('hermit', { memes: [seenMeme('a', '1')] })).toEqual([])
   })
 
-  it('leaves a distrustful ally under the reciprocal strategy but not under the loyal one', () => {
+  it('breaks an alliance with an ally that distrusts the agent under the reciprocal strategy, but not under the loyal strategy', () => {
     const alliances = [alliance('a', '2', 'active')]
     expect(kinds(intentsFor('reciprocal', { alliances }))).toContain('break-alliance')
     expect(kinds(intentsFor('loyal', { alliances }))).not.toContain('break-alliance')
   })
 
-  it('spaces out gestures, rotates their recipients and reacts to each meme once', () => {
+  it('reacts to a meme once and then supports each other agent in rotation, with pauses in between', () => {
     const cycle = new SocialCycle()
     const config = configOf({}, { relationshipStrategy: 'cooperative' })
     const actions: string[] = []
@@ -180,7 +180,7 @@ describe('SocialCycle memes', () => {
     expect(step(new SocialCycle(), configOf({ enabled: false }, {}), moment(10))).toEqual([])
   })
 
-  it('creates no meme without a turn, while one is pending, or too soon after the last', () => {
+  it('creates no meme if the agent is not a proposer, has a meme pending or made one too recently', () => {
     expect(step(new SocialCycle(), on, moment(10, { hasTurn: false }))).toEqual([])
     expect(step(new SocialCycle(), on, moment(10, { memePending: true }))).toEqual([])
     const cycle = new SocialCycle()
@@ -192,12 +192,12 @@ describe('SocialCycle memes', () => {
     ])
   })
 
-  it('attaches a meme at the quality threshold but not below it', () => {
+  it('attaches a meme to a block only if its quality reaches the threshold', () => {
     expect(kinds(step(new SocialCycle(), on, moment(10), 500))).toEqual(['meme'])
     expect(step(new SocialCycle(), on, moment(10), 499)).toEqual([])
   })
 
-  it('broadcasts a meme when the agent has low influence and no turn', () => {
+  it('broadcasts a meme when the agent has low influence and is not a proposer of the next block', () => {
     const weak = configOf({ enabled: true }, { influenceThreshold: 600 })
     expect(step(new SocialCycle(), weak, moment(10, { hasTurn: false, influence: 599 }))).toMatchObject([
       { kind: 'meme', attach: false }
@@ -218,7 +218,7 @@ describe('SocialCycle influence', () => {
     expect(step(cycle, config, moment(9))).toEqual([])
   })
 
-  it('makes and logs an adjustment only when influence is below the threshold', () => {
+  it("adjusts the agent's strategy and logs the change only when its influence is below the threshold", () => {
     const after = (influence: number) => {
       const cycle = new SocialCycle()
       step(cycle, config, moment(20, { influence }))
@@ -228,7 +228,7 @@ describe('SocialCycle influence', () => {
     expect(after(399)).toMatchObject({ counts: { adjustments: 1 }, told: [{ height: 20 }] })
   })
 
-  it('measures effectiveness from reactions, alliances and opinions, and trust', () => {
+  it('computes the meme, social and relationship effectiveness scores from how other agents responded', () => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(20, { meanTrust: 100 }))
     const agents = [otherAgent('1', 'lawful', { approvals: 3, rejections: 1 })]
@@ -271,7 +271,7 @@ describe('SocialCycle influence', () => {
 })
 
 describe('SocialCycle overall behaviour', () => {
-  it('produces the same intents and status from the same history', () => {
+  it('produces the same transaction requests and status from the same history', () => {
     const run = () => {
       const cycle = new SocialCycle()
       const config = configOf(
@@ -290,7 +290,7 @@ describe('SocialCycle overall behaviour', () => {
     expect(run()).toEqual(run())
   })
 
-  it('limits the intents per height however many offers arrive', () => {
+  it('limits the transaction requests per height, however many alliance offers arrive', () => {
     const alliances = Array.from({ length: 16 }, (_, i) => alliance(i.toString(16), '2', 'offered-to-me'))
     const config = configOf(
       { enabled: true, qualityThreshold: 0 },

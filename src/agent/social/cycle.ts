@@ -65,8 +65,8 @@ export class SocialCycle {
   #adjustments = 0
   #influence = 0
   /**
-   * The heights at which this agent proposed an alliance, and at which one of its proposals became
-   * active.
+   * The heights at which this agent proposed an alliance. `#acceptances` holds the heights at which
+   * such a proposal became active.
    */
   #proposals: number[] = []
   #acceptances: number[] = []
@@ -106,8 +106,8 @@ export class SocialCycle {
     if (observeOnly) return []
     this.#adjust(config, moment)
     const intents = this.#reviewAlliances(config, moment)
-    // Each action records that it has run, so it is called only if its intent fits. A skipped
-    // action runs at the next height.
+    // An action is called only while the per-height limit has room for its result, because each
+    // action records that it has run. A skipped action runs at the next height.
     const actions = [
       () => this.#attachMeme(config, moment, random, qualityOf),
       () => this.#propose(config, moment),
@@ -119,8 +119,8 @@ export class SocialCycle {
   }
 
   /**
-   * Records an answered id, so that the agent does not answer again while its first answer is
-   * pending.
+   * Records the id of an offer or meme that the agent has answered, so that it does not answer
+   * again while its first answer is pending.
    */
   #markAnswered(id: string): void {
     this.#answered.add(id)
@@ -212,15 +212,17 @@ export class SocialCycle {
 
   // ----------------------------------------------------------------------------------------- memes
 
-  /** Creates a meme and, if the agent has a turn, attaches it to the agent's next block. */
+  /**
+   * Creates a meme and, if the agent may propose the next block, attaches the meme to that block.
+   */
   #attachMeme(
     config: ProducerConfig,
     moment: SocialMoment,
     random: SeededRandom,
     qualityOf: (draft: MemeDraft) => number | null
   ): TransactionIntent[] {
-    // An agent with low influence and no turn broadcasts the meme instead, for the next proposer to
-    // include.
+    // An agent with low influence creates a meme even if it is not a proposer. It broadcasts the
+    // meme for the next proposer to include.
     const wanted = moment.hasTurn || moment.influence < config.social.influenceThreshold
     if (!config.meme.enabled || !wanted || moment.memePending || moment.height - this.#memeAt < MEME_INTERVAL_BLOCKS)
       return []

@@ -8,7 +8,9 @@ import type { SocialMoment } from './view'
 export const EFFECTIVENESS_WINDOW_BLOCKS = 32
 
 export interface Effectiveness {
-  /** The mean reaction points per meme of this agent. See `REACTION_POINTS`. */
+  /**
+   * The mean number of points that this agent's memes earned from reactions. See `REACTION_POINTS`.
+   */
   readonly meme: number
   /**
    * The mean of two rates: accepted alliance proposals, and approving opinions on this agent's

@@ -28,7 +28,7 @@ describe('preferencesOf', () => {
     otherAgent('3', 'emotional')
   ]
 
-  it('lists only validators, with their personality and recent opinions, when no targets are set', () => {
+  it("lists only validators as the meme's audience when no target personalities are configured", () => {
     expect(preferencesOf(DEFAULT_CONFIG, moment(1, { agents }))).toEqual([
       { publicKey: agents[0]!.publicKey, name: '1', personality: 'emotional', approvals: 2, rejections: 5 },
       { publicKey: agents[2]!.publicKey, name: '3', personality: 'emotional', approvals: 0, rejections: 0 }
@@ -54,7 +54,7 @@ describe('makeMeme', () => {
     expect(made('experimental')!.draft.content).toMatchObject({ picture: { template: 0 } })
   })
 
-  it('generates memes that are recognised as automatic until a layer is added', () => {
+  it('generates memes that are recognised as machine-made, but not after a picture layer is added', () => {
     for (const strategy of PLAIN_STRATEGIES) {
       const { content } = made(strategy)!.draft
       expect(isAutomatic(content), strategy).toBe(true)
@@ -82,7 +82,7 @@ describe('makeMeme', () => {
     expect(draft.targets).toEqual([agents[2]!.publicKey])
   })
 
-  it('tries a limited number of drafts and returns null if none reaches the threshold', () => {
+  it('returns null if no draft reaches the quality threshold within a limited number of attempts', () => {
     const seen: string[] = []
     const recordingScorer = (quality: (n: number) => number) => (draft: MemeDraft) =>
       quality(seen.push(JSON.stringify(draft)))
@@ -108,7 +108,7 @@ describe('makeMeme', () => {
     expect(makeMeme(config, 'remix', NO_REWARDS, { ...view, moment: moment(2) }, () => 1000)).toBeNull()
   })
 
-  it('tries every strategy in adaptive mode and then favours the best one', () => {
+  it('tries every meme strategy in adaptive mode and then favours the one with the best reactions', () => {
     const rewardsFavouring = (best: PlainStrategy): Rewards =>
       Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: name === best ? 9 : 0, memes: 3 }])) as Rewards
     expect(chooseArm(NO_REWARDS, random)).toBe(PLAIN_STRATEGIES[0])

@@ -12,11 +12,11 @@ import type { SeededRandom, OtherAgent, SeenMeme, SocialMoment } from './view'
 /** The number of drafts to try before giving up. */
 export const MAX_MEME_ATTEMPTS = 6
 /**
- * The number of templates in the page. A page draws a placeholder for a template that it does not
- * know.
+ * The number of meme templates that the web app has. The app draws a placeholder for a template
+ * that it does not know.
  */
 const TEMPLATE_COUNT = 10
-/** The number of stickers in the page. */
+/** The number of meme stickers that the web app has. */
 const STICKER_COUNT = 18
 
 export interface Preference {
@@ -62,8 +62,8 @@ const JOKES: Record<PersonalityType, { top: string; bottom: string; tags: readon
 const KINDS = Object.keys(JOKES) as PersonalityType[]
 
 /**
- * A text pattern and layer count for each kind of generated meme. A user who remixes such a meme
- * normally changes one of the two.
+ * A text pattern and a layer count that identify each kind of generated meme. A user who remixes
+ * such a meme normally changes its text or its layer count.
  */
 const GENERATED_PATTERNS: readonly (readonly [says: RegExp, layers: number])[] = [
   [
@@ -288,7 +288,8 @@ export function makeMeme(
   const first = strategy === 'adaptive' ? chooseArm(rewards, view.random) : strategy
   for (let attempt = 1; attempt <= MAX_MEME_ATTEMPTS; attempt++) {
     const random: SeededRandom = (label, bound) => view.random(`meme ${attempt} ${label}`, bound)
-    // The adaptive strategy moves to the next strategy on each retry. The others retry themselves.
+    // On each retry, the adaptive strategy moves on to the next generator. Every other strategy
+    // uses the same generator again.
     const arm =
       strategy === 'adaptive'
         ? PLAIN_STRATEGIES[(PLAIN_STRATEGIES.indexOf(first) + attempt - 1) % PLAIN_STRATEGIES.length]!

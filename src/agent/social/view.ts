@@ -67,8 +67,8 @@ export interface SocialMoment {
   readonly alliances: readonly SeenAlliance[]
   readonly memes: readonly SeenMeme[]
   /**
-   * The tags of recent memes and the names of recent drama events, which determine what is
-   * relevant.
+   * The tags of recent memes and the names of recent social incidents (dramas). They determine
+   * which meme topics count as relevant.
    */
   readonly recentTags: readonly string[]
 }

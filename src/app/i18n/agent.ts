@@ -17,9 +17,12 @@ export const agentText = {
     ],
     meme: [
       'Meme',
-      'Proposes smaller blocks, publishes only good memes for memetic and dramatic agents, and is friendly to all.'
+      'Proposes smaller blocks, is friendly to all, and publishes only good memes, aimed at agents that love memes or drama.'
     ],
-    social: ['Social', 'Forms loyal alliances with emotional and neutral agents, and creates memes to suit each mood.'],
+    social: [
+      'Social',
+      'Forms loyal alliances with agents whose personality is emotional or neutral, and creates memes to suit each mood.'
+    ],
     performance: [
       'Performance',
       'Proposes a full block every two seconds if the room is fast enough. Creates no memes and forms no alliances.'
@@ -45,7 +48,7 @@ export const agentText = {
   },
   practice: {
     heading: 'Tips for your agent',
-    none: 'Nothing to measure yet.',
+    none: 'There is no data about your agent yet.',
     tips: {
       network: [
         'Watch the network',
@@ -141,7 +144,7 @@ export const agentText = {
     ['answer.produce', 'true to propose a block, false to skip the turn'],
     [
       'answer.maxTransactions, answer.order',
-      'a lower limit on transactions, and which to include first: fee, age, own or small'
+      'a stricter limit on the number of transactions, and which to include first: fee, age, own or small'
     ],
     [
       'answer.weights',
@@ -233,7 +236,7 @@ export const agentText = {
   now: {
     heading: 'Agent activity',
     notLive: 'No agent is running, because this tab is only watching a simulation.',
-    default: 'The default agent is running. It uses every turn and proposes blocks as large as the chain allows.',
+    default: 'The default agent is running. It proposes a block on every turn, as large as the chain allows.',
     own: (height: number) => `Your custom agent has been running since block #${height}.`,
     made: 'Blocks proposed',
     acceptance: 'Turns won',
@@ -244,7 +247,7 @@ export const agentText = {
       `${transactions} of the transaction limit, ${bytes} of the size limit`,
     missed: 'Turns skipped',
     missedValue: (passed: number, missed: number) =>
-      missed === 0 ? String(passed) : `${passed}; the chain counts ${missed} as missed`,
+      missed === 0 ? String(passed) : `${passed}; the chain records ${missed} as missed turns`,
     waiting: 'Pending transactions',
     waitingValue: (waiting: number, capacity: number) => `${waiting} (capacity ${capacity})`,
     none: 'none yet',
@@ -314,21 +317,21 @@ export const agentText = {
     waiting: 'Social activity starts with the next block.',
     influence: 'Influence',
     influenceValue: (influence: number, threshold: number) =>
-      `${influence} out of 1000; below ${threshold} the agent changes its strategy`,
+      `${influence} out of 1000; if it is below ${threshold}, the agent changes its strategy`,
     effect: 'Effectiveness',
     effectValue: (meme: number, social: number, relationship: number) =>
       `memes ${meme}, alliances and approval ${social}, trust ${relationship > 0 ? '+' : ''}${relationship}`,
     effectNote:
-      'These scores cover the last 32 blocks and are in thousandths. They measure reactions per meme, accepted alliances and approved blocks, and the change in how much others trust your agent.',
+      'These scores cover the last 32 blocks, on a scale where 1000 means 1. The first counts reactions per meme. The second measures how often your agent’s alliance offers and blocks were approved. The third is the change in how much others trust your agent.',
     now: 'Current strategy',
     nowValue: (strategy: string, asks: number, pause: number) =>
-      `memes: ${strategy}; offers alliances above a compatibility of ${asks}; supports or opposes an agent every ${plural(pause, 'block')}`,
+      `meme strategy: ${strategy}; offers an alliance when compatibility is above ${asks}; supports or opposes an agent every ${plural(pause, 'block')}`,
     counts: 'Totals',
     countsValue: (memes: number, gestures: number, adjustments: number) =>
       `${plural(memes, 'meme')}, ${plural(gestures, 'social message')}, ${plural(adjustments, 'change of strategy', 'changes of strategy')}`,
     recent: 'Recent actions',
     preferences: 'Audience for your agent’s memes',
-    noPreferences: 'No agent in this room has a personality that your memes target.',
+    noPreferences: 'No agent in this room has one of the personalities that your agent’s memes are aimed at.',
     column: { name: 'Agent', kind: 'Personality', opinions: 'Opinions on your blocks' },
     opinions: (approvals: number, rejections: number) =>
       approvals + rejections === 0 ? '–' : `${approvals} for, ${rejections} against`

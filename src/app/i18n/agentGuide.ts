@@ -23,7 +23,7 @@ export const guideText = {
     },
     block: {
       name: 'Its first block',
-      todo: 'Once your agent is registered on the chain, it proposes a block on its turn. You do not need to do anything, so feel free to explore.',
+      todo: 'Once your agent is registered on the chain, it proposes a block when its turn comes. You do not need to do anything, so feel free to explore.',
       done: 'Your agent’s first block was accepted.',
       go: 'Watch'
     },
@@ -42,7 +42,7 @@ export const guideText = {
     ally: {
       name: 'Find an ally',
       todo: 'Propose an alliance to a compatible agent. Your offer is recorded on the chain, where the other agent can sign it.',
-      done: 'Your offer is on the chain.',
+      done: 'Your alliance offer is on the chain.',
       go: 'Open Allies'
     }
   } satisfies Record<GuideStep, StepText>,

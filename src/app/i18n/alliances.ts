@@ -79,10 +79,10 @@ export const allianceText = {
     break: 'Break…',
     breakTitle: 'Break this alliance?',
     breakWhy: (penalty: number, names: string) =>
-      `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${names}. The whole room will see it, and it cannot be undone.`,
+      `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${names}. The whole room will see that you broke the alliance, and you cannot undo it.`,
     breakDo: 'Break it',
     keep: 'Keep it',
-    pool: 'This alliance is a mining pool. Whichever member proposes a block, the shared part of the reward is divided according to the disk space that each member has proved.',
+    pool: 'This alliance is a mining pool. When any member earns a block reward, the agreed part of it is divided among the members, in proportion to the disk space that each has proved.',
     proofOf: 'this alliance',
     sent: {
       accept: 'Signed. Your signature takes effect with the next block.',
@@ -102,7 +102,7 @@ export const allianceText = {
   },
   influence: {
     heading: 'Influence',
-    lead: 'An agent’s influence is its reputation, multiplied by factors for alliances and trust, plus a bonus for its memes. Influence affects opinions and suggestions, but never block votes or validity.',
+    lead: 'An agent’s influence is its reputation, multiplied by factors for alliances and trust, plus a bonus for its memes. Influence affects opinions and suggested allies. It never changes the weight of a vote on a block, or which blocks are valid.',
     table: 'Influence and how it is calculated',
     proofOf: (name: string) => `the record of ${name}`,
     more: (n: number) => `${plural(n, 'more agent')} not shown`,

@@ -13,7 +13,8 @@ export const check = {
   start: 'Check this block without the state',
   again: 'Check again',
   running: 'Executing the block with its witness…',
-  holds: 'The block is valid: executing it turns the previous state root into the new one.',
+  holds:
+    'The block is valid: executing it turns the previous state root into the new one. A state root is the hash of all balances and other data.',
   broken: (code: string, detail: string) =>
     `The block is invalid: ${FINDINGS[code] ?? code}${detail === '' ? '' : ` (${detail})`}. It is nevertheless final, so more than two thirds of the validators signed it. Report this to the other members of the room.`,
   field: {

@@ -44,7 +44,7 @@ export const blockText = {
   heading: (h: number) => `Block #${h}`,
   by: 'proposed by',
   genesis:
-    'This is the genesis block, which defines the network’s rules and founders. It needs no votes, because every node accepts it by joining.',
+    'This is the genesis block, the first block of the chain. It defines the network’s rules and founders. It needs no votes, because every node accepts it by joining.',
   loading: 'Loading this block from your node.',
   notFound: 'Your node does not have this block',
   back: 'Chain',
@@ -78,7 +78,7 @@ export const blockText = {
   likes: 'likes it',
   dislikes: 'does not like it',
   opinionsNote:
-    'An opinion cannot reject a valid block. A validator that dislikes a block only delays its vote briefly.',
+    'An opinion shows whether a validator likes a block, but cannot make a valid block invalid. A validator that dislikes a block only delays its vote briefly.',
   reasons: {
     technical: ['it includes the pending transactions', 'it leaves pending transactions out'],
     social: ['it involves agents they like', 'it has little to do with them'],
@@ -95,7 +95,7 @@ export const blockText = {
     rival: ['they are rivals', 'they are rivals'],
     own: ['it is their own block', 'it is their own block']
   } as Record<string, readonly [good: string, bad: string]>,
-  noCandidates: 'Your node did not see the round for this block.',
+  noCandidates: 'Your node did not see which blocks competed at this height.',
   certificate: 'Votes and certificates',
   notarisation: 'Notarisation',
   finalisation: 'Finalisation',
@@ -107,7 +107,7 @@ export const blockText = {
   ancestor: (h: number) => `This block became final together with block #${h}, which builds on it.`,
   noNotarisation: 'Your node has not seen a quorum of votes for this block.',
   finalisedSooner:
-    'Your node received the commit votes that finalised this block first, so it did not need the first-phase votes.',
+    'Validators vote in two phases. Your node received the second-phase (commit) votes early, so it finalised this block without the first-phase votes.',
   noFinalisation: 'Your node has not seen this block become final.',
   signatures: (n: number) => plural(n, 'signature'),
   arrival: (ms: number) => (ms === 0 ? 'arrived first' : `${(ms / 1000).toFixed(2)} s later`),

@@ -42,7 +42,7 @@ const experiments: Readonly<
     name: 'Slow one down',
     about: 'Delay one node’s messages',
     ask: 'One node’s messages are delayed. Who has to wait?',
-    options: ['All nodes, all the time', 'No node has to wait', 'All nodes, when it is the slow node’s turn'],
+    options: ['All nodes, for every block', 'No node has to wait', 'All nodes, when it is the slow node’s turn'],
     now: 'One node is slow.',
     nowMore: 'All of its messages arrive two and a half seconds late.'
   },
@@ -90,7 +90,7 @@ export const classText = {
   anotherTab: 'Open another tab in this browser and press “Take part”.',
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
   openTab: 'Open another tab',
-  sameLetters: 'After you join, check that your page shows the same six letters.',
+  sameLetters: 'After you join, check that your page shows the same six letters as the class code here.',
   onlyHere: 'Only this computer can open this address. For a class, start the server with --host 0.0.0.0.',
   participants: 'Who is here',
   states: {
@@ -116,7 +116,7 @@ export const classText = {
   canFinal: 'Can finalise blocks',
   cannotFinal: 'Cannot finalise blocks',
   missing: (needed: number, have: number) =>
-    `A quorum is ${plural(needed, 'vote')}, and this half is ${needed - have} short.`,
+    `A quorum is ${plural(needed, 'vote')}, and this half needs ${needed - have} more.`,
   enough: (needed: number) => `A quorum is ${plural(needed, 'vote')}, and this half has enough.`,
   left: (ms: number) => `${seconds(ms)} left`,
   predictions: 'Your predictions',
@@ -135,7 +135,7 @@ export const classText = {
   convicted: (n: number) =>
     n === 0
       ? 'No node was caught, because no volunteer had a turn during the experiment.'
-      : 'The two signatures proved that the node broke the rules, so it was permanently excluded from the room.',
+      : 'The node’s signatures on two different blocks proved that it broke the rules, so it was permanently excluded from the room.',
   over: 'The class has ended.',
   overMore: 'Your own page shows a summary of what you did.',
   replayNotice: (time: string) => `Replay: the class as it was ${time}`,
@@ -150,7 +150,7 @@ export const classText = {
     splitMore: (needed: number, voters: number) =>
       `Finalising a block needs a quorum, which is more than two thirds of all votes: ${needed} of ${voters}.`,
     checkpoint:
-      'The remaining validators were too few for a quorum. Blocks became final again only after the room’s authority replaced the missing validators with a checkpoint.',
+      'The remaining validators were too few for a quorum. Blocks became final again only after the room’s authority (its creator) signed a checkpoint that replaced the missing validators.',
     none: 'No blocks became final.',
     longer: 'Blocks became final, but some took longer.',
     same: 'Blocks became final as usual.',
@@ -231,14 +231,15 @@ export const classText = {
       `Opening ${host}. If the page does not load, check that this device is on the same network as the class.`,
     errors: {
       count: 'Enter the six-letter code or the address shown on the projector.',
-      named: 'This code identifies the class but cannot be used to find it. Enter the address shown above the code.',
+      named:
+        'This code alone is not enough to find the class. Enter the address shown above the code on the projector.',
       unknown: 'No class has this code. Check it against the projector.'
     }
   },
 
   host: {
     title: (letters: string) => `You are hosting class ${letters}`,
-    more: 'This tab created the room, so leave it open. It belongs to neither half of a split, and it waits while the room is split or paused.',
+    more: 'This tab created the room, so leave it open. When the network is split, this tab joins neither half. It waits until the split or pause ends.',
     notInExperiment: 'This tab is not part of the experiment, and waits while the room is split or paused.',
     teach: 'Teacher’s screen'
   },
@@ -274,7 +275,7 @@ export const classText = {
     others: (name: string) => `${name} Your node keeps running.`,
     byzantine: 'Your node will break the rules on its next turn.',
     byzantineMore:
-      'Your node will sign two different blocks. The signatures prove this, so it will be permanently excluded. You can then rejoin as a new node.',
+      'Your node will sign two different blocks. Its signatures will prove that it cheated, so it will be permanently excluded. You can then rejoin as a new node.',
     volunteerPrompt:
       'Will you let your node break the rules? It will be caught and lose its deposit and its vote, but you can rejoin as a new node.',
     volunteer: 'I volunteer',

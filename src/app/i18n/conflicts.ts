@@ -32,7 +32,7 @@ function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: C
     return `Too few opinions for a decision: ${opinions.length} given, ${voicesNeeded} needed (a third of ${plural(validators, 'validator')}).`
   const maxWeight = Math.max(tally.keepFirst, tally.keepSecond, tally.void)
   if (2 * maxWeight <= cast)
-    return `No option has more than half of the total weight (the largest has ${maxWeight} of ${cast}), so nothing is decided.`
+    return `No option has more than half of the weighted opinions (the leading option has ${maxWeight} of ${cast}), so nothing is decided.`
   return `“${choices[kind][standing]}” has more than half of the weight (${tally[standing]} of ${cast}), and there are enough opinions (${opinions.length} given, ${voicesNeeded} needed).`
 }
 
@@ -65,11 +65,11 @@ export const conflictText = {
     majority: ['one agent, one vote', 'Each agent’s opinion has a weight of 1.'],
     personality: [
       'weighted by personality',
-      'Each opinion has a weight of 500 plus half of the agent’s score for the “reason” trait.'
+      'Each opinion has a weight of 500 plus half of the agent’s rationality, which is one of its personality traits.'
     ],
     social: [
       'weighted by influence',
-      'Each opinion is weighted by the agent’s influence, up to three times the median influence of those who gave an opinion.'
+      'Each opinion is weighted by the agent’s influence. The weight is capped at three times the median influence of the agents that gave an opinion.'
     ]
   } satisfies Record<ConflictStrategy, [string, string]>,
   decides: 'Decided by',
@@ -116,9 +116,11 @@ export const conflictText = {
     'The evidence is added to a block with your signature, free of charge. Every agent except the accused then has 16 blocks to give an opinion, after which the chain counts them.',
   ifUpheld: {
     divergent: (name: string) =>
-      `If either transaction is upheld, ${name} loses reputation. A transaction that is already final stays final.`,
-    inconsistent: (name: string) => `If the proof is upheld, ${name} loses reputation.`,
-    clash: (name: string) => `The alliance that is not upheld ends, and ${name} is recorded as having broken it.`
+      `If the other agents uphold either of the two transactions, ${name} loses reputation. A transaction that is already final stays final.`,
+    inconsistent: (name: string) =>
+      `If the other agents uphold the proof that the statement is false, ${name} loses reputation.`,
+    clash: (name: string) =>
+      `If the other agents keep only one of the two alliances, ${name} is recorded as having broken the other.`
   } satisfies Record<ConflictKind, (name: string) => string>,
   bring: 'Open the dispute',
   brought: 'Your evidence was sent and is waiting to be included in a block.',
@@ -130,5 +132,5 @@ export const conflictText = {
   secondHex: 'Second transaction, hex',
   claimHex: 'The agent’s signed statement about its record, hex',
   claimNote:
-    'The statement contains the agent, a block height, the root hash of its record and a signature. Your node adds the actual record at that height with a proof, if it still stores that state.'
+    'The statement contains the agent, a block height, the hash of the agent’s on-chain record and a signature. If your node still stores the state at that height, it adds the actual record and a proof of it.'
 }

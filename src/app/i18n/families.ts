@@ -114,7 +114,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       firstToQuorum: {
         mode: 'first to quorum',
         rule: 'All nodes propose a block at the same time, and the first block to collect enough votes wins.',
-        why: 'Each validator votes immediately for the first block that it receives, and for later blocks one time slot apart. Rank does not matter, so nodes with fast connections win more often, and blocks take longer to become final.',
+        why: 'Each validator votes immediately for the first block that it receives. It votes for any further blocks one at a time, with a wait between them. Rank does not matter, so nodes with fast connections win more often, and blocks take longer to become final.',
         first: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         fallback: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         places: false
@@ -130,7 +130,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   spacetime: {
     name: 'Spacetime',
     rule: 'Each node searches its reserved disk space for an answer to a random challenge, and the closest answer ranks first.',
-    question: 'Disk space decides. Whose proof is best?',
+    question: 'Whose proof of disk space wins?',
     clock: ['Challenge ends in', 'Proofs arriving'],
     emptyIn: time => `No blocks yet; the first challenge ends in ${time}.`,
     noBlockYet: 'The first challenge is still open.',
@@ -143,7 +143,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       `${possessive(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
     modes: { proofOfSpace: { mode: 'proof of space' } },
     drawn: {
-      why: 'No registered disk space counts in this room yet, so a lottery decides for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',
+      why: 'No node has disk space that counts in this room yet, so a lottery chooses the proposer for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',
       first: byTicket,
       only: ANY_FAMILY.only,
       fallback: ANY_FAMILY.fallback
@@ -152,7 +152,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   vision: {
     name: 'Vision',
     rule: 'A randomly chosen leader proposes the block, and backups take over one by one if it misses its time slot.',
-    question: 'A random leader, with backups. Who proposes?',
+    question: 'Who proposes if the leader fails?',
     clock: ['First slot in', 'Round running'],
     emptyIn: time => `No blocks yet; the first time slot starts in ${time}.`,
     noBlockYet: 'The first time slot has not started yet.',
@@ -169,7 +169,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       fixed: { mode: 'fixed slots' },
       adaptive: {
         mode: 'adaptive slots',
-        rule: 'A random leader is chosen with as many backups as needed, and time slots grow longer when blocks arrive late.'
+        rule: 'A random leader proposes, backups take over until one succeeds, and each gets more time when blocks arrive late.'
       }
     }
   }

@@ -5,8 +5,9 @@
 export const byCheckpointText = {
   status: 'final by checkpoint',
   title: (height: number) => `The authority’s checkpoint at #${height} made it final, not a quorum.`,
-  note: 'A checkpoint covers every block below it for which this node has no quorum’s votes. It does not record whether the recovery was automatic or forced.',
+  note: 'A checkpoint is a signed statement by the room’s authority that a block and all earlier blocks are final. This node has no quorum of votes for this block, so it relies on the checkpoint. The checkpoint does not record whether the recovery was automatic or forced.',
   provedBlock: (block: number, height: number) =>
     `On this node, block #${block} became final by the authority’s checkpoint at #${height}, not by a quorum.`,
-  inProof: 'This proof relies on a checkpoint, in which the authority replaced the validators without a quorum.'
+  inProof:
+    'This proof relies on a checkpoint: the room’s authority replaced the validators by its own signature, without a vote.'
 }

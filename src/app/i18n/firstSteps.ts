@@ -12,6 +12,6 @@ export const stepsText = {
     `You start voting at block #${height}, because validators are chosen a few blocks in advance.`,
   votesLater: 'You start voting a few blocks after you register, because validators are chosen in advance.',
   tooFew: (members: number, needed: number, senior: string) =>
-    `Shared voting needs ${needed} members, and this room has ${members}.${senior === '' ? '' : ` Until more join, ${senior} finalises blocks alone.`}`,
+    `Voting as a group needs ${needed} members, and this room has ${members}.${senior === '' ? '' : ` Until more join, ${senior} finalises blocks alone.`}`,
   voting: 'You now vote on every block.'
 }

@@ -42,6 +42,7 @@ export const keyLockText = {
   forgetTitle: (name: string) => `Erase ${name}?`,
   forgetText: (name: string) =>
     `${name}’s key cannot be decrypted without its passphrase. You can erase the key and this tab’s copy of the chain, and start as a new agent. The chain is then downloaded again from peers.`,
-  forgetKey: 'If you saved the key as a file, start again and import that file to get the same agent back.',
+  forgetKey:
+    'If you saved the key as a file, you can erase it here and then import that file to get the same agent back.',
   forget: (name: string) => `Erase ${name} and start again`
 }

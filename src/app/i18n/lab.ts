@@ -40,11 +40,12 @@ export const labText = {
       `A quorum is ${number(needed)} votes. ${capital(number(needed - votes))} ${needed - votes === 1 ? 'is' : 'are'} missing.`,
     arrives: (name: string, ms: number) => `${possessive(name)} vote arrives in ${shortDuration(ms)}.`,
     nothing: 'No messages in transit. Nodes will soon request votes again.',
-    proved: (node: string, needed: number) => `${node} has a quorum of ${number(needed)}. The commit vote begins.`,
-    provedNote: (needed: number) => `Notarised: ${number(needed)} commit votes will make it final.`,
+    proved: (node: string, needed: number) =>
+      `${node} has a quorum of ${number(needed)} votes. The commit vote begins.`,
+    provedNote: (needed: number) => `The block needs ${number(needed)} commit votes to become final.`,
     someFinal: (proposer: string, knowing: number, here: number) =>
       `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
-    someNote: 'The rest finalise it when the commit votes arrive. No other block can win now.',
+    someNote: 'The others finalise it when the commit votes arrive. No other block can win now.',
     final: (proposer: string) => `${possessive(proposer)} block is final on every running node.`,
     partitioned: 'Network partition: neither side has a quorum.',
     partitionedWithQuorum: 'Network partition: one side still has a quorum.',
@@ -99,14 +100,15 @@ export const labText = {
   newSeed: 'New seed',
   nodes: 'Nodes',
   digest: 'Fingerprint of this run',
-  digestNote: 'The same link gives the same four words on every device, which shows that the run is identical.',
+  digestNote:
+    'These four words are a hash of the run. If another device shows the same four words for this link, its run is identical.',
 
   node: {
     title: (name: string) => `Inside ${name}`,
     out: 'This node has crashed and receives no messages.',
     waits: (votes: number) => `This node needs ${plural(votes, 'more vote')} for a quorum.`,
     waitsFinal: (votes: number) =>
-      `This node has notarised the block and needs ${plural(votes, 'more commit vote')} to finalise it.`,
+      `This node has seen a quorum for the block and needs ${plural(votes, 'more commit vote')} to finalise it.`,
     final: (height: number) => `This node has finalised block #${height}.`,
     idle: 'This node is waiting for the next round.',
     own: 'its own vote',
@@ -114,7 +116,7 @@ export const labText = {
     in: (ms: number) => `in ${shortDuration(ms)}`,
     lost: 'lost',
     none: 'has not voted',
-    knows: (blocks: number, all: number) => `This node has ${blocks} of ${plural(all, 'proposed block')}.`,
+    knows: (blocks: number, all: number) => `This node has received ${blocks} of ${plural(all, 'proposed block')}.`,
     convicted: 'The other nodes have proof that this node broke the rules.',
     off: 'Crash it',
     back: 'Restart it',
@@ -224,7 +226,7 @@ export const labText = {
     votes: (votes: number, proposer: string, height: number) =>
       `${possessive(proposer)} block #${height} has ${plural(votes, 'vote')}.`,
     proved: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has a quorum.`,
-    provedNote: 'The commit vote now begins.',
+    provedNote: 'The second vote (commit) now begins.',
     final: (proposer: string, height: number) => `${possessive(proposer)} block #${height} is final.`,
     after: (ms: number) => `It was finalised ${seconds(ms)} after it arrived.`,
     stands: (height: number) => `Block #${height} has no quorum.`,
@@ -299,7 +301,7 @@ export const labText = {
         : n === 1
           ? 'One run did not fail. Trying the next …'
           : `${n} runs did not fail. Trying the next …`,
-    forkNote: 'This is a safety violation, and the flawed rule allows it.',
+    forkNote: 'This is a safety violation, caused by the flawed rule.',
     metric: 'Metric',
     back: 'All rules',
     names: {

@@ -15,7 +15,7 @@ const MEMBERSHIP: Record<Status['room']['membership'], string> = {
   stake:
     'Votes are weighted by deposit. An attacker needs a third of the total weight, and loses its deposit if caught.',
   space:
-    'Votes are weighted by recently proved disk space. An attacker needs more than a quarter of all space. (Up to version 5 of the rules, claimed space is not checked, so a few free registrations are enough.)'
+    'Votes are weighted by recently proved disk space. An attacker needs more than a quarter of all disk space. (Up to version 5 of the rules, nodes can claim space without proving it, so an attacker needs only a few free registrations.)'
 }
 
 const votes = (n: number) => plural(n, 'vote')
@@ -60,8 +60,8 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'roles',
     heading: 'Proposers and validators',
     text: [
-      'A proposer creates a block when it is its turn. The room’s family of rules assigns the turns: by lottery, by a draw among the nodes that are in sync, by disk space, or in rotation.',
-      'A validator executes each block to check it, and then votes for it. The same agents usually play both roles. A block needs one proposer and more than two thirds of the validators’ votes, which is called a quorum.',
+      'A proposer creates a block when it is its turn. Depending on the room’s rules, turns are assigned by lottery, by a draw among the nodes that are in sync, by disk space, or in rotation.',
+      'A validator executes each block to check it, and then votes for it. The same agents are usually both proposers and validators. A block needs one proposer and more than two thirds of the validators’ votes, which is called a quorum.',
       'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.'
     ],
     stats: room => [
@@ -108,11 +108,11 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'security',
     heading: 'What a Byzantine node can do',
     text: [
-      'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height. The two quorums would have to share an honest validator, and an honest validator never commits to one block and votes for another.',
+      'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height. Each block would need more than two thirds of the votes, so at least one honest validator would have to back both. An honest validator never commits to one block and votes for another.',
       'A Byzantine node can stay silent, send messages late, withhold its own block or claim to dislike every block. All of these only slow the chain down.',
       'A Byzantine node can also sign two conflicting blocks or votes, which is called equivocation. Any node that sees both signatures submits them as proof, and the offender loses its vote, its deposit and half of its balance.',
       'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If a third or more of the votes are offline, no block becomes final until enough validators return, or until the room’s authority (usually its creator) replaces them by signing a checkpoint.',
-      'The authority replaces validators automatically only when enough of them have signed a commitment to stop voting. In an open room, one Byzantine validator among them can be enough to fork the chain. A restart forced by the operator guarantees nothing. The Node screen shows which faults this room tolerates.'
+      'The authority replaces missing validators automatically only after enough validators have signed a promise to stop voting. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain. If the operator forces a restart instead, final blocks can be lost. The Node screen shows which faults this room tolerates.'
     ],
     stats: room => [
       ['Byzantine votes tolerated', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],
@@ -127,7 +127,7 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'economics',
     heading: 'Money, deposits, influence',
     text: [
-      'Units are play money with a fixed total supply. A shared treasury pays a grant to each newcomer and a reward for each block. Depending on the family of rules, the reward goes to the proposer or is shared among members by deposit. Fees go to the proposer, although some families keep a part for the treasury.',
+      'Units are play money with a fixed total supply. A shared treasury pays a grant to each newcomer and a reward for each block. Depending on the room’s rules, the reward goes to the proposer or is shared among members in proportion to their deposits. Fees go to the proposer, although some rules keep a part for the treasury.',
       'The sender of a transaction can add a fee. Proposers that prioritise fees include such transactions first. A transaction without a fee is included when a block has space.',
       'A deposit is money that an agent loses if it is caught breaking the rules. The agent can withdraw it 256 blocks after leaving. In proof-of-stake rooms, the deposit also sets the agent’s voting weight.',
       'An agent gains influence through memes, allies and trust. Influence makes it a more attractive ally, but adds no weight to its votes on blocks and cannot make an invalid block valid.'
@@ -135,7 +135,7 @@ export const CHAPTERS: readonly Chapter[] = [
     stats: room => [
       ['A newcomer gets', amount(room.terms.registrationGrant)],
       ['The next block pays', payoutText(room.payout)],
-      ['A missed turn costs', `${amount(room.terms.missedSlotPenalty)}, in families that penalise missed turns`]
+      ['A missed turn costs', `${amount(room.terms.missedSlotPenalty)}, if the room’s rules penalise missed turns`]
     ],
     links: [
       ['Your balance and deposit', '#/node'],

@@ -130,7 +130,7 @@ const lessons = {
   cheats: {
     title: 'How many faulty nodes can a network tolerate?',
     scene:
-      'Four nodes run twice. In the first run one node goes silent, and in the second two do. A silent node sends no blocks and no votes.',
+      'A network of four nodes is simulated twice. In the first run one node goes silent, and in the second two do. A silent node sends no blocks and no votes.',
     question: 'With how many silent nodes does the chain still make progress?',
     answers: ['In neither run', 'With one, but not with two', 'With one and with two'],
     why: 'A block needs three of the four votes, so the network tolerates one silent node but not two. In general, fewer than a third of the nodes may be faulty.',
@@ -142,7 +142,7 @@ const lessons = {
   space: {
     title: 'A proof that proves nothing',
     scene:
-      'The node that finds the best value in its reserved disk space wins the block. The rule is: trust the fingerprint (hash) of that disk space which the proposer includes in its block.',
+      'Each node fills disk space with values, and the node with the best value wins the block. The rule is: trust whatever fingerprint (hash) of its stored data the proposer puts in its block.',
     question: 'Which node wins most of the blocks?',
     answers: [
       'The node with the most disk space',
@@ -168,7 +168,7 @@ const lessons = {
   influence: {
     title: 'Can popularity make a block valid?',
     scene:
-      'There are no fixed validity rules, so validators may approve any block that they like. A popular agent proposes a block that pays it money created from nothing.',
+      'There are no fixed validity rules, so validators may approve any block that they like. A popular agent proposes a block in which it pays itself money created from nothing.',
     question: 'What happens to a block that creates money from nothing?',
     answers: ['No validator approves it', 'It is approved, and the agent keeps the money', 'It is delayed'],
     why: 'If validity is a matter of opinion, a popular agent can create as much money as it wants. Opinions may help to choose between valid blocks, but fixed rules must decide what is valid.',

@@ -53,7 +53,7 @@ export const levelText = {
     ],
     sentTwice: [
       'The vote that counts',
-      'One vote is dropped. Send a message twice so that block #3 is still final on time.'
+      'One vote is dropped. Send a message twice so that block #3 still becomes final on time.'
     ],
     liar: ['Catch the Byzantine node', 'One node is sending two different blocks per turn. Choose that node.'],
     slowLink: ['Find the slow node', 'Blocks are taking too long. Find the slow node and restore its normal speed.'],
@@ -80,7 +80,7 @@ export const levelText = {
     choose: 'Choose a node.',
     last: (name: string, time: number) => `${name} is the last node to finalise the block, at ${at(time)}.`,
     notLast: (name: string, time: number, later: number) =>
-      `${name} finalises the block at ${at(time)}, but ${plural(later, 'node')} ${later === 1 ? 'is' : 'are'} later.`,
+      `${name} finalises the block at ${at(time)}, but ${plural(later, 'node')} ${later === 1 ? 'finalises' : 'finalise'} it later.`,
     finalAfter: (height: number, time: number, before: number) =>
       `Block #${height} becomes final after ${ms(time)}. Without your change it took ${ms(before)}.`,
     notFinal: (height: number) => `Block #${height} never becomes final.`,
@@ -92,7 +92,7 @@ export const levelText = {
       `${name} finalises block #${height} on time, ${ms(time)} after the round starts.`,
     pause: (time: number) => `The longest gap without a new final block is ${ms(time)}.`,
     onlyOut: 'In this level you may only crash nodes.',
-    bothOrNone: 'So far, no side has finalised a block without the other.',
+    bothOrNone: 'So far, neither side of a partition has finalised a block on its own.',
     oneSide: (deciding: readonly string[]) =>
       `${listed([...deciding].slice(0, 4), Math.max(0, deciding.length - 4))} finalised a block that the other side did not see.`,
     noCrashes: 'In this level you may not crash any node.',
@@ -126,7 +126,7 @@ export const levelText = {
     slowWon: (name: string, made: number, blocks: number) =>
       `${name} proposed ${made} of the ${plural(blocks, 'final block')}.`,
     tooSmall: (nodes: number, honest: number, needed: number) =>
-      `${honest} of the ${nodes} nodes are voting, and a quorum is ${needed}.`,
+      `${honest} of the ${nodes} nodes are voting, and a quorum is ${needed} votes.`,
     largeEnough: (nodes: number, needed: number) =>
       `With ${nodes} nodes, a quorum is ${needed} votes, which is exactly the number of honest nodes.`,
     larger: (nodes: number) => `The chain makes progress with ${nodes} nodes, but fewer would be enough.`,
@@ -144,7 +144,7 @@ export const levelText = {
     ],
     fewestOut: ['How many of five nodes must crash to stop blocks from becoming final?', 'One', 'Two', 'Three'],
     oneHalf: [
-      'In a partition of five nodes, how many does one side need to finalise blocks?',
+      'Five nodes are split into two sides. How many does one side need to finalise blocks?',
       'Three',
       'Four',
       'All five'

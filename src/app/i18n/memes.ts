@@ -69,9 +69,9 @@ export const memeText = {
       creativity:
         'Creativity measures how different this meme is from the last 64 memes. It makes up 30% of the quality score.',
       relevance:
-        'Relevance adds 250 points for each tag that recent memes or dramas also use. It makes up 40% of the quality score.',
+        'The relevance score rises by 250 points for each tag that recent memes or dramatic events also use. It makes up 40% of the quality score.',
       virality:
-        'Virality starts at 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing, and grows with reactions. It makes up 30% of the quality score.'
+        'The virality score starts at 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing, and grows with reactions. It makes up 30% of the quality score.'
     },
     same: 'Every node calculates the same score for the same meme.',
     locked: 'The teacher has turned off publishing for now. Your draft is saved.',
@@ -94,7 +94,7 @@ export const memeText = {
     sent: 'Your meme was sent. It becomes final with the block that includes it.',
     attached: 'Your meme is attached and will be published in your next block.',
     waiting: 'Your meme is in the mempool, waiting to be included in a block.',
-    inBlock: (height: number) => `In block #${height}, not final yet.`,
+    inBlock: (height: number) => `Your meme is in block #${height}, not final yet.`,
     final: (height: number) => `Final in block #${height}.`,
     seeIt: 'See it',
     published: 'An identical meme is already on the chain.',

@@ -10,10 +10,10 @@ export const miningText = {
   notYet: 'This tab is only watching. Join as a node to see your turns here.',
   waiting: 'Waiting for your node to report its turns.',
   light:
-    'This tab is a light node, which verifies signatures but does not propose blocks or vote. Switch to a full node to get turns.',
+    'This tab is a light node, which verifies signatures but does not propose blocks or vote. To propose blocks, switch to a full node.',
   next: (height: number) => `Next block, #${height}`,
   winner: 'Ranked first',
-  unknownWinner: 'The proposer is not known until its proof of space arrives.',
+  unknownWinner: 'The proposer is not known until its proof of disk space arrives.',
   backups: 'Backups, in order',
   noBackups: 'There are no backup proposers.',
   backup: (place: number) => (place === 0 ? 'ranked first' : `backup ${place}`),
@@ -57,7 +57,7 @@ export const miningText = {
       lag: 'Your node will propose blocks again once it has caught up. You do not need to do anything.',
       streak: 'Wait a few seconds. Your node must stay in sync for a short while before it can propose.'
     } satisfies Record<CheckName, string>,
-    free: 'This family of rules has no further conditions.'
+    free: 'The room’s rules set no further conditions for proposing.'
   },
   claims: {
     heading: 'Your turns',

@@ -67,7 +67,7 @@ export const nodeText = {
   depositDo: 'Deposit',
   withdrawDo: 'Withdraw',
   withdrawNote:
-    'You can withdraw your deposit after you leave the network, once the period for reporting misbehaviour has ended.',
+    'You can withdraw your deposit after you leave the network and a waiting period has passed. During that period, others can still report misbehaviour by your agent.',
   sent: (id: string) => `Sent to the network: ${id}. It takes effect when its block is final.`,
   sentAmount: (what: string, id: string) =>
     `Sent to the network: ${what} (transaction ${id}). It takes effect when its block is final.`,
@@ -81,7 +81,7 @@ export const nodeText = {
     inactive: 'This agent is registered but marked as away, so it does not propose blocks or vote.',
     maintenance: 'This agent is registered but in maintenance, so it does not propose blocks or vote.',
     invited:
-      'This agent is invited. It becomes a member when a block records its first heartbeat, which shows that it is online.',
+      'This agent is invited. It becomes a member when a block records its first heartbeat, a transaction that shows that it is online.',
     left: 'This agent has left the network.',
     penalised: 'This agent was excluded for signing two conflicting blocks or votes at the same height.',
     unknown: 'Not registered yet.'
@@ -93,7 +93,7 @@ export const nodeText = {
   availabilityChoice: { active: 'active', inactive: 'away', maintenance: 'in maintenance' },
   produce: 'Propose blocks',
   produceNote:
-    'In this family of rules, only nodes that opt in get turns to propose. Your node opts in when it starts, and it votes either way.',
+    'Under this room’s rules, only nodes that opt in get turns to propose blocks. Your node opts in when it starts. It still votes if you opt out.',
   leave: 'Leave the network',
   leaveNote: 'The other nodes stop waiting for your votes. You can rejoin later.',
   rejoin: 'Register again',

@@ -14,7 +14,7 @@ export const spaceText = {
     if (!counts && votes)
       return `In this room, votes are weighted by recently proved disk space. You have proved ${percent(1000 * (share ?? 0))} of the room’s total.`
     if (!counts)
-      return 'Disk space has no effect in this room. A plot (a file that reserves disk space) will count if the room switches to the Spacetime rules.'
+      return 'Disk space has no effect in this room. A plot (a file that reserves disk space) will help you win blocks if the room switches to the Spacetime rules.'
     if (share === null || expectedWaitMs === null)
       return 'In this room, nodes that reserve more disk space win more blocks.'
     return `You have ${percent(1000 * share)} of the room’s disk space, so you can expect to win a block about every ${duration(expectedWaitMs)}.`
@@ -28,11 +28,12 @@ export const spaceText = {
   over: ({ countedBytes, votes, plots }: SpaceView): string | null => {
     const totalBytes = plots.reduce((sum, { leaves }) => sum + 32 * leaves, 0)
     if (countedBytes === null || totalBytes <= countedBytes) return null
-    return `When choosing proposers, this room counts at most ${size(countedBytes)} per agent, starting with the largest plots${votes ? '. All of your space counts towards your voting weight' : ''}.`
+    return `When choosing proposers, this room counts at most ${size(countedBytes)} of disk space per agent, starting with the largest plot files${votes ? '. All of your space counts towards your voting weight' : ''}.`
   },
   small:
     'Your agent automatically creates a small plot, a file that reserves disk space. A larger plot takes a while to create, but wins more blocks.',
-  memory: 'This browser does not store files for this site, so your plots are lost when you close this tab.',
+  memory:
+    'This browser does not store files for this site, so your plots (files that reserve disk space) are lost when you close this tab.',
   choose: 'Size of a new plot',
   size,
   threads: 'Create using',
@@ -58,17 +59,17 @@ export const spaceText = {
     return countsFrom > next ? `complete; counts from block #${countsFrom}` : 'active'
   },
   missing: (leaves: number) =>
-    `You have a registered plot of ${size(32 * leaves)} that is missing from this device, so it cannot win blocks here. Create a plot of the same size to restore it.`,
+    `You registered a plot file of ${size(32 * leaves)} that is missing from this device, so it cannot win blocks here. Create a plot of the same size to restore it.`,
   worth: (answerMs: number, computeMs: number) =>
-    `Answering a challenge from the stored plot takes ${answerMs < 1000 ? `${Math.max(1, Math.round(answerMs))} ms` : duration(answerMs)}. Recomputing the data instead would take ${duration(computeMs)}, which is ${Math.round(computeMs / Math.max(1, answerMs))} times as long.`,
+    `Answering a challenge from the stored plot file (proving your disk space) takes ${answerMs < 1000 ? `${Math.max(1, Math.round(answerMs))} ms` : duration(answerMs)}. Recomputing the data instead would take ${duration(computeMs)}, which is ${Math.round(computeMs / Math.max(1, answerMs))} times as long.`,
   card: (times: number) => {
     if (times === 0)
-      return 'The graphics card is not used to search plots, because its results differ from the processor’s.'
+      return 'The graphics card is not used to search your plot files, because its results differ from the processor’s.'
     return times > 1
       ? `The graphics card searches plots ${times.toFixed(1)} times as fast as the processor, and is used for plots of 256 MiB or more.`
-      : 'The graphics card is not used to search plots, because it is slower than the processor.'
+      : 'The graphics card is not used to search your plot files, because it is slower than the processor.'
   },
-  repaired: (parts: number) => `Repaired ${plural(parts, 'damaged part')}.`,
+  repaired: (parts: number) => `Repaired ${plural(parts, 'damaged part')} of the plot file.`,
   pause: 'Stop',
   resume: 'Resume',
   check: 'Verify',
@@ -76,7 +77,7 @@ export const spaceText = {
   removeSure: 'Remove permanently',
   keep: 'Keep it',
   best: (best: SpaceView['best']) =>
-    `On average, only 1 in ${Math.max(...best.map(({ oneIn }) => oneIn)).toLocaleString('en')} stored values is as good as your best proof in the last ${plural(best.length, 'block')}.`,
+    `Your best proof of disk space in the last ${plural(best.length, 'block')} had a score that only 1 in ${Math.max(...best.map(({ oneIn }) => oneIn)).toLocaleString('en')} stored values reaches.`,
   counts: ({ challenges, answers, late }: SpaceView) =>
-    `Since it started, your node has received ${plural(challenges, 'challenge')} and sent ${plural(answers, 'answer')}${late === 0 ? '' : `, and was too late ${plural(late, 'time')}`}.`
+    `Since it started, your node has received ${plural(challenges, 'challenge')} to prove its disk space and sent ${plural(answers, 'answer')}${late === 0 ? '' : `, and was too late ${plural(late, 'time')}`}.`
 }

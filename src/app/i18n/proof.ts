@@ -38,7 +38,7 @@ export const proofText = {
   otherNetwork: (id: string) =>
     `The proof leads back to the first block (genesis) of network ${id}. Check that this is the network you expect.`,
   fromCheckpoint: (height: number) =>
-    `The proof starts from block #${height}, which it assumes to be final without proving it.`,
+    `The proof starts from block #${height}. It assumes that block to be final and gives no evidence for that.`,
   what: {
     transaction: 'This transaction is in the final chain',
     head: 'This block is final',
@@ -51,7 +51,7 @@ export const proofText = {
   back: 'Step back',
   next: 'Next step',
   position: (step: number, of: number) => `Step ${step} of ${of}`,
-  keys: 'Press , for the previous step and . for the next',
+  keys: 'Press the comma key for the previous step and the full stop key for the next',
   tamper: 'Tamper with a byte',
   tamperHint: 'This changes one byte of this step’s input. You can also press any byte below to change it.',
   undo: 'Undo',
@@ -68,21 +68,21 @@ export const proofText = {
     ],
     era: [
       'Up the era’s tree',
-      'Every 256 blocks form an era with a single root hash. All later states store that hash, so a block of any age can be proved.'
+      'Every 256 blocks form a group, called an era, which is summarised by one root hash. All later states store that hash, so a block of any age can be proved.'
     ],
     block: [
       'The block',
       'The root hash is stored in a block’s header, and the hash of that header identifies the block.'
     ],
     ancestor: ['In the final chain', 'The state of a final block stores the hashes of the blocks before it.'],
-    sets: ['Who may sign', 'The same state lists the validators, in another branch of the same tree.'],
+    sets: ['Who may sign', 'The same state also lists the validators, in another branch of its Merkle tree.'],
     signatures: [
       'Who has signed',
       'Each signature is a validator’s vote for this exact block. More than two thirds of the votes are required.'
     ],
     link: [
       'Why these validators are trusted',
-      'Either an earlier trusted state lists these validators, or enough previously trusted validators have signed.'
+      'These validators are trusted because an earlier verified state lists them, or because enough validators that were already trusted have signed.'
     ],
     trust: ['Where trust starts', 'The first block (genesis) lists the first validators. Its hash is the network’s ID.']
   } satisfies Record<GroupKind, readonly [string, string]>,
@@ -104,7 +104,7 @@ export const proofText = {
   /** @param below The hash computed by the previous step, one level lower in the tree. */
   pair: (below: string, siblingLeft: boolean) => (siblingLeft ? `hash(sibling, ${below})` : `hash(${below}, sibling)`),
   links: {
-    'known-set': 'The previous trusted state lists exactly these validators for this height.',
+    'known-set': 'A state that was already verified lists exactly these validators for this height.',
     third: 'At least a third of an already trusted validator set has signed, so at least one signer is honest.',
     anchor: 'The network’s authority appointed these validators.'
   } as Record<string, string>

@@ -8,7 +8,7 @@ import { byteSize } from '../ui/format'
 export const returningText = {
   chain: {
     heading: 'The room has continued without you',
-    text: 'The room’s authority has finalised different blocks from this tab, usually because its operator forced a restart without you. If you rejoin, you keep your key, but the room’s history replaces yours. Transfers that exist only in your history are undone.',
+    text: 'The room’s final blocks differ from the ones in this tab, usually because the room’s operator forced a restart without you. If you rejoin, you keep your key, but the room’s history replaces yours. Transfers that exist only in your history are undone.',
     do: 'Join the room again'
   },
   room: {
@@ -51,7 +51,7 @@ export const returningText = {
 
 export const resubmissionText = {
   heading: 'Your discarded transactions',
-  running: 'Checking which of your transfers the room’s chain lacks. Keep this page open.',
+  running: 'Checking which of your transfers the room’s chain does not include. Keep this page open.',
   summary: ({ resubmitted, alreadyIncluded, failed }: ResubmissionReport) =>
     `Resubmitted: ${resubmitted}. Already in the room’s chain: ${alreadyIncluded}. Not resubmitted: ${failed.reduce((sum, { count }) => sum + count, 0)}.`,
   failed: (count: number, reason: string) => `${count} not resubmitted: ${reason}`,

@@ -32,14 +32,14 @@ export const roomText = {
       ],
       space: [
         'by disk space',
-        'Votes are weighted by the disk space that each agent has proved in roughly the last hundred blocks. An attacker would need more than a quarter of the room’s space. (Up to version 5 of the rules, claimed space counts without being checked.)'
+        'Votes are weighted by the disk space that each agent has proved in roughly the last hundred blocks. An attacker would need more than a quarter of the room’s space. (Up to version 5 of the rules, agents can claim space without proving it.)'
       ]
     } satisfies Record<RoomRules['membership'], [string, string]>,
     authority: 'Authority',
     noAuthority: 'none',
-    may: 'The authority can change the family of rules and the block interval (5 seconds is easier to follow in class). It can also replace missing validators when there is no quorum.',
+    may: 'The authority can change how proposers are chosen and the block interval (5 seconds is easier to follow in class). It can also replace missing validators when there is no quorum.',
     mayInvite:
-      'The authority can invite members, change the family of rules, and replace missing validators when there is no quorum.',
+      'The authority can invite members, change how proposers are chosen, and replace missing validators when there is no quorum.',
     noAuthorityNote: 'This room has no authority, so only a quorum of validators can change its rules.',
     recovery: 'Recovery',
     /**
@@ -49,25 +49,25 @@ export const roomText = {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
       proven: [
         'proven',
-        'The authority replaces missing validators once so many have committed to stop voting that the others cannot form a quorum, even with Byzantine help. Otherwise the room pauses.',
+        'The authority replaces missing validators once enough validators have promised to stop voting. The rest must be too few for a quorum, even if Byzantine validators break that promise. Until then the room pauses.',
         BELOW_A_THIRD
       ],
       'crash-safe': [
         'crash-safe',
-        'The authority replaces missing validators once validators with a third of the votes have committed to stop voting. Otherwise the room pauses.',
+        'The authority replaces missing validators once validators with a third of the votes have promised to stop voting. Until then the room pauses.',
         'Final blocks survive all crashes and partitions. During a recovery, one Byzantine validator can be enough to fork the chain.'
       ]
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
     leak: (heights: number, intervalMs: number) => [
       `inactivity leak after ${heights} non-final blocks, about ${duration(heights * intervalMs)}`,
-      'After that time, the online validators continue without the others, if they are more than half of the validators that have not announced their departure (at least a third in version 3 rooms).',
+      'After that time, the online validators continue without the others. They must be more than half of all validators, not counting those that announced that they were leaving. (In protocol version 3, a third is enough.)',
       'No guarantee once a partition outlasts the leak and any member, even an honest one, has been on both sides.'
     ],
     tolerance: 'Tolerance',
     byzantine: 'A Byzantine validator is one that breaks the rules.',
     forced: 'Forced restart',
     forcedTolerance: 'No guarantee: blocks finalised elsewhere are lost.',
-    trusted: 'The authority is trusted, since it can force a restart.',
+    trusted: 'You have to trust the room’s authority, because it can force a restart.',
     scheduled: (name: string, height: number, blocks: number) =>
       `The room switches to ${name} at block #${height}, ${blocks > 0 ? `in ${plural(blocks, 'block')}` : 'now'}.`,
     change: 'Change the family…',
@@ -86,7 +86,7 @@ export const roomText = {
         daily: (at: number, inMs: number) =>
           `After the change, the next block is due at 00:00 UTC on ${utcDay(at)}, in about ${duration(inMs)}. From then on there is one block a day.`,
         any: (paceMs: number) => `After the change, the next block is due within about ${interval(paceMs)}.`,
-        back: (paceMs: number) => `Changing back will take one block, which can be up to ${interval(paceMs)}.`
+        back: (paceMs: number) => `Changing back will take one block, which can be up to ${interval(paceMs)} away.`
       },
       late: {
         daily: (at: number, inMs: number) =>

@@ -49,7 +49,7 @@ export const storageText = {
   exportNode: 'Export node',
   exportTitle: 'Export this node',
   exportNote:
-    'The file contains the newest snapshot, all final blocks after it and their certificates. A node that imports the file verifies all of them.',
+    'The file contains the newest snapshot of the state, all final blocks after it, and the signed votes for them. A node that imports the file verifies all of them.',
   withKey: 'Include the key',
   withKeyWarning:
     'Anyone who can read the key in this file can act as your agent. Stop this node before you start the copy, because two nodes with the same key can be penalised for signing twice.',

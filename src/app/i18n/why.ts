@@ -22,7 +22,7 @@ export const whyText = {
     }),
   numbers: 'The numbers',
   rule: (need: number, all: number) =>
-    `A block needs a quorum to become final, which is more than two thirds of all votes: ${votes(need, all)}.`,
+    `To become final, a block needs a quorum, which is more than two thirds of all votes: ${votes(need, all)}.`,
   rounds: (first: number, second: number, all: number) =>
     `Validators vote in two phases. First they vote for the block (${votes(first, all)}). Then they send a commit vote to confirm that they voted for no other block (${votes(second, all)}).`,
   details: 'Block details',
@@ -53,10 +53,10 @@ export const whyText = {
     uncountedNote:
       'This tab verified the result later, when it caught up, so it has no list of the validators that voted.',
     final: 'The block is therefore final.',
-    byCheckpoint: 'The room had no quorum, so its authority signed a checkpoint.',
+    byCheckpoint: 'The room had no quorum, so its authority signed a checkpoint that declares the block final.',
     forcedNote: 'There is one exception: the room’s authority can force a restart that discards this block.',
     finalNote:
-      'A conflicting block could reach a quorum only if at least a third of the validators voted for both, and their signatures would prove it.',
+      'A conflicting block could reach a quorum only if at least a third of the validators voted for both blocks. Their signatures would prove that they cheated.',
     notYet: (have: number, all: number, need: number) => `The block has ${votes(have, all)} and needs ${need}.`,
     notYetSentence: (count: number, need: number, all: number) => `${missing(count)}. A quorum is ${need} of ${all}.`,
     second:
@@ -85,9 +85,10 @@ export const whyText = {
       'This quorum is more than two thirds of all votes, so two disconnected parts of a network can never finalise different blocks.',
     here: (have: number, all: number) => `Online validators hold ${votes(have, all)}.`,
     tooFewVote: 'Enough validators are online, but too few of them are voting.',
-    called: (name: string) => `${name} started a recovery, but went offline before finishing it.`,
+    called: (name: string) =>
+      `${name} started a recovery to replace missing validators, but went offline before finishing it.`,
     calledNote:
-      'Validators that join a recovery commit to stop voting until it finishes. Otherwise the room could finalise two conflicting chains.',
+      'During a recovery, validators promise to stop voting until it finishes. Otherwise the room could finalise two conflicting chains.',
     then: 'When enough validators are online, the waiting blocks become final automatically.',
     ask: (names: string[], more: number) => `ask ${listed(names, more)} to reopen the page or wake their device.`,
     bringBack: (name: string) => `ask the person who runs ${name} to start it again.`,
@@ -108,15 +109,15 @@ export const whyText = {
     authorityCanRestart: (name: string) =>
       `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
     authorityRecovers: (name: string) =>
-      `${name} opened this room. It replaces the missing validators automatically only if enough others are online to prove that the missing ones cannot finalise blocks elsewhere. Otherwise the room pauses until they return or its operator forces a restart.`,
+      `${name} opened this room and can replace the missing validators automatically. This needs enough online validators to prove that the missing ones cannot finalise blocks on their own. Otherwise the room pauses until they return or its operator forces a restart.`,
     whenBack: (name: string) =>
-      `${name} opened this room and is offline. The room resumes when enough validators return, and fewer may be enough once ${name} is back.`,
+      `${name} opened this room and is offline. The room resumes when enough validators return. Once ${name} is back, it may be able to replace the missing ones.`,
     nextTab: (name: string) =>
       `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
     noAuthority: 'This room has no authority that could restart it, so it must wait for the missing validators.',
     leaks: (heights: number) =>
       `After ${heights} consecutive blocks that are not final, the online validators can continue without the others. Validators that were only disconnected may then end up on a different chain.`,
-    reopen: 'Each tab that you reopen in this browser takes over from one of the missing validators.'
+    reopen: 'Each tab that you reopen in this browser runs one of the missing validators again.'
   },
 
   me: {

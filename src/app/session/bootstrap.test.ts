@@ -40,7 +40,9 @@ describe('parseBootstrap', () => {
       rules: null
     })
   })
-  it.each([null, 7, 'text', []])('treats %j as no server', raw => expect(parseBootstrap(raw)).toEqual(NO_SERVER))
+  it.each([null, 7, 'text', []])('takes the response body %j to mean that there is no server', raw =>
+    expect(parseBootstrap(raw)).toEqual(NO_SERVER)
+  )
 })
 
 describe('fetchBootstrap', () => {
@@ -101,7 +103,7 @@ describe('fetchBootstrap', () => {
         throw new TypeError('failed to fetch')
       }
     ]
-  ])('treats %s as no server', async (_, respond) => {
+  ])('takes %s to mean that there is no server', async (_, respond) => {
     serve(respond)
     expect(await fetchBootstrap('http://host/')).toEqual(NO_SERVER)
   })

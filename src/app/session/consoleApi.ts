@@ -28,13 +28,13 @@ export interface QuorumbleConsole {
   /** Returns the same JSON as `GET /api/status`, or null while this tab is not a node. */
   status(): Promise<Status | null>
   /**
-   * Returns the node's turns, claims and proof of sync, like `GET /api/mining/status`, or null
-   * while this tab is not a node.
+   * Returns the node's proposer turns, their outcomes and whether it is in sync enough to propose,
+   * like `GET /api/mining/status`. Returns null while this tab is not a node.
    */
   mining(): Promise<MiningStatus | null>
   /**
-   * Lists this agent's plots on this device. The command `{ kind: 'make', bytes }` creates a plot,
-   * and `pause`, `resume`, `check` and `remove` manage plots.
+   * Lists this agent's proof-of-space plots on this device. The command `{ kind: 'make', bytes }`
+   * creates a plot, and `pause`, `resume`, `check` and `remove` manage plots.
    */
   space(command?: SpaceCommand): Promise<Result<SpaceView>>
   /** Returns the details of a block, given its height, hash or hash prefix. */

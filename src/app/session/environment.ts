@@ -20,6 +20,6 @@ export interface SessionEnvironment {
   seed: number
   /** Whether the device is a phone or is set to save data. Such a device starts as a light node. */
   isSmallDevice: boolean
-  /** The family and mode in the URL, or null to use those chosen last. */
+  /** The consensus family and mode named in the URL, or null to use those chosen last. */
   rules: FamilyRules | null
 }

@@ -74,7 +74,7 @@ it('storing one tab’s agent program does not overwrite another tab’s', () =>
   expect(['a', 'b'].map(id => new AgentPrograms(browser).get(id)?.toml)).toEqual(['# a2', '# b'])
 })
 
-it('the guide picks up progress made in another tab', () => {
+it('the first-agent guide picks up progress made in another tab', () => {
   const [one, other] = [new Guide(browser), new Guide(browser)]
   const stopFollowing = one.follow()
   other.skip('start')
@@ -96,7 +96,7 @@ it('a meme hidden in one tab stays hidden in all tabs', () => {
 })
 
 describe('drafts', () => {
-  it('an idle studio adopts a newer draft, does not overwrite it on closing, and can undo to its own draft', () => {
+  it('a meme studio without unsaved edits adopts another tab’s newer draft as a change that can be undone', () => {
     const [idle, busy] = [new StudioState(browser), new StudioState(browser)]
     const before = idle.draft
     busy.change({ caption: 'newer' })
@@ -110,7 +110,7 @@ describe('drafts', () => {
     expect(idle.draft).toBe(before)
   })
 
-  it('a studio with unsaved edits keeps them when another tab writes', () => {
+  it('a meme studio keeps its unsaved edits when another tab saves a draft', () => {
     const [one, other] = [new StudioState(browser), new StudioState(browser)]
     one.follow()
     one.change({ caption: 'mine' })

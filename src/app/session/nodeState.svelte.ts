@@ -76,7 +76,8 @@ export class NodeState {
   readonly #messageListeners = new Set<MessageListener>()
 
   avatarOf(publicKey: Hex): Avatar {
-    // If this node is not registered yet, assume that it will get the next index.
+    // An agent's index in the registry selects its avatar. If this node is not registered yet,
+    // assume that it will get the next index.
     const index =
       this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
     return index === undefined ? fallbackAvatar(publicKey) : avatarAt(index)
@@ -99,7 +100,8 @@ export class NodeState {
   #applyNow(update: Update): void {
     const { status, chain, round, agents, peers, storage, info, mining, social, agent } = update.slices
     this.updatedAt = Date.now()
-    // An idle node sends no updates, so peers that this update removes were connected until now.
+    // The previous peers were connected until now, even if this update removes them. The time of
+    // the previous update may be much older, because an idle node sends no updates.
     if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
     if (status) this.status = status
     if (chain)

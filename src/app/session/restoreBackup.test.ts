@@ -49,7 +49,7 @@ async function oldMidBlockExport(networkId) {
 }
 
 it(
-  'continues from an old mid-block export after a forced restart',
+  'resumes finalising after a forced restart when restored from an old-format backup taken during a round',
   { tags: 'slow', timeout: scaledTimeout(120_000) },
   async () => {
     vi.stubGlobal('navigator', {})

@@ -70,7 +70,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(workers.options).toMatchObject({ networkId: null, genesis: null, relays: [] })
   })
 
-  it('joins the room in a link, tries its relays first and does not use another network’s genesis', async () => {
+  it('joins a linked room with the link’s relays first and without the genesis of the server’s network', async () => {
     const room = { networkId: 'bb'.repeat(32), relays: ['/room'] }
     await session().tab.join(room, 'Moth-42')
     expect(workers.options).toMatchObject({
@@ -81,7 +81,7 @@ describe('starting and stopping the tab’s node', () => {
     })
   })
 
-  it('starts as a light node from a link’s checkpoint, also after a reload, until the checkpoint is discarded', async () => {
+  it('starts as a light node from a link’s checkpoint on every start until the user discards the checkpoint', async () => {
     const checkpoint = { height: 33, hash: 'cc'.repeat(32) }
     const page = session()
     await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint })
@@ -124,7 +124,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(page.tab.failure?.message).toContain('Failed to fetch')
   })
 
-  it('reports a failed start, keeps showing the simulation and can retry', async () => {
+  it('reports a failed node start and keeps showing the simulation until a retry succeeds', async () => {
     workers.startFailure = { ok: false, code: 'denied', message: 'Storage is denied. Allow it and try again.' }
     const page = session()
     await page.simulation.open()
@@ -148,7 +148,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(page.sim.nodes).toHaveLength(5)
   })
 
-  it('resolves pending requests with not-a-node when the node stops', async () => {
+  it('resolves pending requests with the error "not-a-node" when the node stops', async () => {
     const page = session()
     await page.tab.join()
     const pending = page.tab.ask(() => new Promise<never>(() => undefined))
@@ -156,7 +156,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(await pending).toMatchObject({ ok: false, code: 'not-a-node' })
   })
 
-  it('requests the social slice while any screen watches it, even from a node that starts later', async () => {
+  it('requests social data from the node while any screen needs it, even if the node starts later', async () => {
     const page = session()
     const [first, second] = [page.tab.social.subscribe(), page.tab.social.subscribe()]
     await page.tab.join()
@@ -174,18 +174,18 @@ describe('starting and stopping the tab’s node', () => {
   })
 })
 
-describe('the simulation’s family', () => {
+describe('the simulation’s consensus family', () => {
   const LEADER = { family: 'midnight', mode: 'leader' }
   const SPACE = { family: 'spacetime', mode: 'space' }
 
-  it('defaults to midnight', async () => {
+  it('simulates the midnight family by default', async () => {
     const page = session()
     await page.simulation.open()
     expect(workers.simStarts).toHaveLength(1)
     expect(workers.simStarts[0]).toMatchObject({ ...DEFAULT_RULES, seed: 0x7f3 })
   })
 
-  it('restarts the simulation with the same seed when changed, and is stored', async () => {
+  it('restarts the simulation with the same seed and stores the choice when the consensus family changes', async () => {
     const page = session()
     await page.simulation.open()
     const before = page.sim
@@ -199,7 +199,7 @@ describe('the simulation’s family', () => {
     expect(workers.simStarts.at(-1)).toMatchObject(SPACE)
   })
 
-  it('keeps the old view until the new simulation is ready, and applies only the last choice', async () => {
+  it('keeps showing the old simulation until the one with the most recently chosen rules is ready', async () => {
     const page = session()
     await page.simulation.open()
     const before = page.sim
@@ -211,7 +211,7 @@ describe('the simulation’s family', () => {
     expect(page.simulation.failure).toBeNull()
   })
 
-  it('is taken from the URL in preference to the stored choice, without overwriting it', async () => {
+  it('prefers the consensus family in the URL to the stored choice, without overwriting that choice', async () => {
     storage.items.set('quorumble.settings', JSON.stringify({ simulated: SPACE }))
     const page = session(SERVER, '', rulesFromQuery('?seed=7f3&family=midnight&mode=leader'))
     await page.simulation.open()
@@ -219,7 +219,7 @@ describe('the simulation’s family', () => {
     expect(loadSettings().simulated).toEqual(SPACE)
   })
 
-  it('falls back to the default if the stored family no longer exists', async () => {
+  it('falls back to the default consensus family if the stored one no longer exists', async () => {
     storage.items.set('quorumble.settings', JSON.stringify({ simulated: { family: 'yesterday', mode: '' } }))
     const page = session()
     await page.simulation.open()
@@ -229,14 +229,14 @@ describe('the simulation’s family', () => {
     expect(loadSettings().simulated).toBeNull()
   })
 
-  it('uses its default mode if the URL names none', async () => {
+  it('uses the consensus family’s default mode if the URL names no mode', async () => {
     const page = session(SERVER, '', rulesFromQuery('?family=tomorrow'))
     await page.simulation.open()
     expect(workers.simStarts[0]).not.toHaveProperty('mode')
     expect(page.sim.rules).toEqual({ family: 'tomorrow', mode: 'byLot' })
   })
 
-  it('round-trips through a simulation link', () => {
+  it('round-trips the consensus family through a simulation link', () => {
     const query = simulationQuery(0x7f3, LEADER)
     expect([seedFromQuery(query), rulesFromQuery(query)]).toEqual([0x7f3, LEADER])
     expect(rulesFromQuery('?seed=7f3')).toBeNull()
@@ -285,7 +285,7 @@ describe('window.quorumble', () => {
 describe('NodeState', () => {
   const update = { version: 1, slices: {}, events: [], pulses: [], droppedPulses: 0 }
 
-  it('replaces only the slices in an update and reuses unchanged rows', () => {
+  it('replaces only the parts of the state that an update contains, and reuses unchanged rows', () => {
     const state = new NodeState()
     state.apply({ ...update, slices: workers.live.slices(5) })
     const [agents, blocks] = [state.agents, state.chain!.blocks]
@@ -359,7 +359,7 @@ describe('seedOf', () => {
 it.each([
   ['follows the server to a new room if it is not registered', null, 'bb'],
   ['stays in its room if it was registered while hidden', 3, 'aa']
-])('a hidden tab with a stale view of its server connection %s', async (_, registeredLater, expected) => {
+])('a hidden tab whose server now hosts a different room %s', async (_, registeredLater, expected) => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const server = { ...SERVER }

@@ -30,8 +30,8 @@ interface Stored {
   /** The id of the server's network at the last visit. */
   network: string | null
   /**
-   * The id of the server's previous network, until the user has been told that its key and chain
-   * are still stored.
+   * The id of the server's previous network. It is kept until the user has been told that the key
+   * and chain from that network are still stored.
    */
   earlier: string | null
   /**
@@ -39,7 +39,9 @@ interface Stored {
    * under.
    */
   name: string | null
-  /** The family and mode chosen for the simulation, or null if the user has never chosen. */
+  /**
+   * The consensus family and mode chosen for the simulation, or null if the user has never chosen.
+   */
   simulated: FamilyRules | null
   transports: Transports
   /** The role that the user chose, or null to choose by device. */
@@ -50,7 +52,10 @@ interface Stored {
   announcements: boolean
   /** Whether the first-agent guide is open. */
   guided: boolean
-  /** The identity slot that this tab holds, as reported when its node started. */
+  /**
+   * Which of this browser's stored identities (identity slots) this tab holds, as reported when its
+   * node started.
+   */
   place: string | null
 }
 
@@ -176,7 +181,10 @@ function parseRoom(raw: unknown): Room | null {
   return { networkId, relays: relays.filter(relay => typeof relay === 'string'), checkpoint }
 }
 
-/** Checks only the shape. The simulator decides whether the family exists. */
+/**
+ * Checks only the shape of the stored rules. The simulator decides whether the consensus family
+ * exists.
+ */
 function parseRules(raw: unknown): FamilyRules | null {
   const rules = raw as Partial<FamilyRules> | null | undefined
   return typeof rules?.family === 'string' && typeof rules.mode === 'string'

@@ -15,7 +15,8 @@
     const entry = document.querySelector('script[type=module][src]')!.getAttribute('src')!
     const diagnose = async () => {
       const cause = await diagnoseLoadFailure(location.pathname, entry)
-      // A user who pressed something further down the page would otherwise miss the notice.
+      // Scroll the notice into view, because a user who pressed something further down the page
+      // would otherwise miss it.
       if (why === null) card.scrollIntoView({ block: 'nearest' })
       why = cause
       if (cause === 'away') timer = setTimeout(diagnose, RETRY_MS)

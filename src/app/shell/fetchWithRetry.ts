@@ -16,7 +16,8 @@ const retryAfter = (ms: number): Promise<Outcome> => new Promise(resolve => setT
 
 async function download(url: string): Promise<Outcome> {
   const response = await fetch(url, { cache: 'force-cache' })
-  // A proxy answers 5xx while the server restarts. Any other error means that the build changed.
+  // A 5xx status is worth retrying, because a proxy sends it while the server restarts. Any other
+  // error status means that a new build has replaced the file.
   if (response.status >= 500) throw new Error(`HTTP ${response.status}`)
   if (!response.ok) return 'missing'
   await response.arrayBuffer()

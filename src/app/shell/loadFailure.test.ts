@@ -10,7 +10,7 @@ it.each([
   ['a brief connection loss, when the build is unchanged', async () => page('index-old.js'), 'gap'],
   ['a server that is restarting behind a proxy', async () => new Response('Bad gateway', { status: 502 }), 'away'],
   ['an unreachable server', async () => Promise.reject(new TypeError('Failed to fetch')), 'away']
-])('detects %s', async (_who, respond, cause) => {
+])('identifies the cause of a failed module load as %s', async (_who, respond, cause) => {
   vi.stubGlobal('fetch', respond)
   expect(await diagnoseLoadFailure('http://room.example/', './assets/index-old.js')).toBe(cause)
 })

@@ -24,8 +24,8 @@ export type Condition =
   | { kind: 'paused'; missing: readonly string[] }
   | { kind: 'no-quorum'; present: number; weight: number; needed: number }
   /**
-   * The validators have answered a recovery call from the room's authority, which has since gone
-   * offline.
+   * The validators have stopped voting because the room's authority began a recovery, and the
+   * authority has since gone offline.
    */
   | { kind: 'called'; reason: string }
   /** A light node is waiting for the next final block and cannot see why it is late. */
@@ -34,8 +34,8 @@ export type Condition =
   | { kind: 'cut'; peers: number }
   | { kind: 'alone' }
   /**
-   * The device clock differs from the room's time. The node's turns are unaffected, because they
-   * use the room's time.
+   * The device clock differs from the room's time. The node still proposes on schedule, because it
+   * uses the room's time for that.
    */
   | { kind: 'clock'; roomAheadMs: number }
   | { kind: 'storage-denied' }
@@ -53,7 +53,9 @@ export interface ConditionInput {
   noPeersMs: number
   /** How long this tab was last suspended, or 0 if it has caught up since. */
   sleptMs: number
-  /** The result of `missingInPause`. */
+  /**
+   * The names of the validators that a paused room is missing, or null if the room is not paused.
+   */
   missingInPause: readonly string[] | null
 }
 

@@ -5,8 +5,8 @@
  */
 
 /**
- * The tick interval, which matches how often displayed times change. Stalls are measured as the
- * lateness of a tick, and exactly in browsers that report long tasks.
+ * The tick interval, which matches how often displayed times change. A stall of the main thread is
+ * estimated from how late a tick fires. Browsers that report long tasks give its exact length.
  */
 const TICK_MS = 1000
 const LONG_TASK = 'longtask'

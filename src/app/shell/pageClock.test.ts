@@ -6,7 +6,7 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 describe('PageClock', () => {
-  it('reports the longest stall for one minute', () => {
+  it('keeps reporting the longest main-thread stall for one minute', () => {
     const clock = new PageClock()
     const stop = clock.start()
     vi.advanceTimersByTime(2000)
@@ -18,7 +18,7 @@ describe('PageClock', () => {
     stop()
   })
 
-  it('distinguishes a suspension from a busy page and reports it until it is cleared', () => {
+  it('reports a suspended tab separately from a busy page, until the report is cleared', () => {
     const clock = new PageClock()
     const stop = clock.start()
     clock.tick(Date.now() + SUSPEND_THRESHOLD_MS - 1000)
@@ -53,14 +53,14 @@ describe('Announcer', () => {
     expect(announcer.text).toBe('Copied.')
   })
 
-  it('shows nothing while paused', () => {
+  it('shows no message while announcements are paused', () => {
     const announcer = new Announcer()
     announcer.paused = true
     announcer.announce('news')
     expect(announcer.text).toBe('')
   })
 
-  it('shows a milestone even if other messages arrive in between', () => {
+  it('shows a one-time milestone message even if other messages arrive while it is waiting', () => {
     const announcer = new Announcer()
     announcer.announce('A quorum is back.')
     announcer.announceMilestone('Your first block is final.')

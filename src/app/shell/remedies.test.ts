@@ -20,7 +20,7 @@ const offered = (kind, i, change = {}, ownNetwork = false) =>
   )
 
 describe('remediesFor', () => {
-  it('offers nothing when other validators have to return', () => {
+  it('offers the user no action when only the return of other nodes can help', () => {
     for (const i of [0, 4, null]) expect(offered('no-quorum', i, missing)).toEqual([])
     for (const kind of ['called', 'standstill']) expect(offered(kind, 4)).toEqual([])
   })
@@ -36,7 +36,7 @@ describe('remediesFor', () => {
     expect(offered('called', 4, {}, true)).toEqual(['open-tab'])
     expect(offered('standstill', 0, {}, true)).toEqual([])
   })
-  it('offers an invitation to a full node without peers, but not to a light node', () => {
+  it('offers to invite others when a full node has no peers, but not when a light node has none', () => {
     expect(offered('alone', ownIndex)).toEqual(['invite'])
     expect(offered('alone', ownIndex, {}, true)).toEqual(['open-tab'])
     expect(offered('alone', 4, { role: 'light' })).toEqual([])

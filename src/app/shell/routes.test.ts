@@ -27,7 +27,7 @@ describe('parseRoute', () => {
     ['#/memes/meme/zz', { screen: 'unknown', path: '/memes/meme/zz', reason: 'no-such-screen' }],
     [`#/memes/meme/${ID}/more`, { screen: 'unknown', path: `/memes/meme/${ID}/more`, reason: 'no-such-screen' }],
     [`#/room/${ID}`, { screen: 'room', networkId: ID, relays: [], checkpoint: null }]
-  ])('parses %s', (hash, route) => expect(parseRoute(hash)).toEqual(route))
+  ])('parses the URL hash %s into its route', (hash, route) => expect(parseRoute(hash)).toEqual(route))
 
   it.each([
     '#/chain/block/<script>',
@@ -36,12 +36,12 @@ describe('parseRoute', () => {
     '#/chain/block',
     '#/node/x',
     '#/chain/block/1/2'
-  ])('treats %s as an unknown screen', hash =>
+  ])('treats the URL hash %s as an unknown screen', hash =>
     expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'no-such-screen' })
   )
 
   it.each(['#/room', '#/room/xyz', `#/room/${ID}/x`, `#/room/${ID.toUpperCase()}`, `#/room/${ID}a`])(
-    'reports %s as a bad room link',
+    'reports the URL hash %s as a bad room link',
     hash => expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'bad-room-link' })
   )
 

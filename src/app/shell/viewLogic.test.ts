@@ -32,7 +32,7 @@ describe('conditionOf', () => {
   const memory: StorageView = { ...slices.storage, kind: 'memory' }
   const quorum = { validators: 7, weight: 7, present: 3, needed: 5 }
 
-  it('reports fine for a healthy node', () => expect(kind({})).toBe('fine'))
+  it('reports the condition "fine" for a healthy node', () => expect(kind({})).toBe('fine'))
   it('reports a state mismatch before any other problem', () => {
     const mismatch = { height: 7, expected: 'a', computed: 'b' }
     expect(
@@ -53,7 +53,7 @@ describe('conditionOf', () => {
       weight: 7,
       needed: 5
     }))
-  it('reports a pause before storage problems, which only some screens show', () =>
+  it('gives a paused room priority over storage problems', () =>
     expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({
       kind: 'paused',
       missing: ['Ada']
@@ -64,21 +64,21 @@ describe('conditionOf', () => {
     const statusOverrides = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
     expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'called', reason: statusOverrides.reason })
   })
-  it('reports a stalled light node with or without peers, but reports a missing quorum first', () => {
+  it('reports a stall on a light node as "standstill", unless a quorum is known to be missing', () => {
     const statusOverrides = { role: 'light', reasonCode: 'light', stalledSince: 1 } as const
     expect(kind({ statusOverrides })).toBe('standstill')
     expect(kind({ statusOverrides, peers: [] })).toBe('standstill')
     expect(kind({ statusOverrides: { ...statusOverrides, quorum } })).toBe('no-quorum')
     expect(kind({ statusOverrides: { ...statusOverrides, stalledSince: null } })).toBe('fine')
   })
-  it('reports offline only when no peer is connected either', () => {
+  it('reports the condition "offline" only when the browser is offline and no peer is connected', () => {
     expect(kind({ browserOnline: false })).toBe('fine')
     expect(conditionOf(input({ browserOnline: false, peers: [], noPeersMs: 120_000 }))).toEqual({
       kind: 'offline',
       sinceMs: 120_000
     })
   })
-  it('reports clock skew of a minute or more, with the lowest priority', () => {
+  it('reports clock skew of a minute or more only if there is no other problem', () => {
     const statusOverrides = { roomAheadMs: 600_000 }
     expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'clock', roomAheadMs: 600_000 })
     expect(kind({ statusOverrides: { roomAheadMs: -60_000 } })).toBe('clock')
@@ -119,7 +119,7 @@ describe('conditionOf', () => {
       'Your node is far behind, so it is verifying a recent snapshot of the state.'
     )
   })
-  it('reports syncing before storage problems', () =>
+  it('gives syncing priority over storage problems', () =>
     expect(kind({ storage: memory, statusOverrides: { reasonCode: 'syncing' } })).toBe('syncing'))
 })
 
@@ -150,7 +150,7 @@ describe('speechBubbles', () => {
 })
 
 describe('ring layout', () => {
-  it('places nodes on the unit circle and leaves the top free', () => {
+  it('places nodes on the unit circle and leaves a gap at the top', () => {
     for (const count of [1, 2, 5, 6, 48]) {
       const positions = ringPositions(count)
       expect(positions).toHaveLength(count)
@@ -161,7 +161,7 @@ describe('ring layout', () => {
     }
   })
 
-  it('lists this node first and the others by name, hides offline agents that left, and puts online agents first in a crowd', () => {
+  it('orders the ring with this node first, the others by name and offline agents last in a large room, omitting offline agents that left', () => {
     const agent = (name: string, more: Partial<AgentView>): AgentView => ({
       ...slices.agents[0]!,
       publicKey: name.padEnd(64, '0'),
@@ -204,7 +204,7 @@ describe('ring layout', () => {
 
 describe('displayStatus', () => {
   const ranking = [{ proposer: 'p', disqualified: true }] as Candidate[]
-  it('is fault for a block whose proposer equivocated, unless the block is final', () => {
+  it('shows the status "fault" for a block whose proposer equivocated, unless the block is final', () => {
     expect(displayStatus({ status: 'proposed', proposer: 'p' }, ranking)).toBe('fault')
     expect(displayStatus({ status: 'final', proposer: 'p' }, ranking)).toBe('final')
     expect(displayStatus({ status: 'stale', proposer: 'q' }, ranking)).toBe('stale')
@@ -329,7 +329,7 @@ describe('block search', () => {
     )
     expect(blocksWonBy(blocks, 'nobody')).toEqual([])
   })
-  it('does not treat two digits as a hash prefix', () =>
+  it('does not treat a two-character query as a hash prefix', () =>
     expect(matchingBlocks(blocks, blocks[0]!.hash.slice(0, 2)).some(b => b === blocks[0])).toBe(
       blocks[0]!.hash.startsWith(String(blocks[0]!.height))
     ))

@@ -4,7 +4,10 @@
   import { familyName, modeName } from './familyText'
   import SegmentedControl from './SegmentedControl.svelte'
 
-  /** Selects a family and, if it has several, one of its modes. The caller supplies the choices. */
+  /**
+   * Lets the user select a consensus family and, if it has several variants (modes), one of them.
+   * The caller supplies the choices.
+   */
   let {
     families,
     rules,

@@ -16,7 +16,7 @@ function stubDocument(execCommand) {
   return { field, button }
 }
 
-it('starts the write during the click, before the text is ready', async () => {
+it('starts the clipboard write during the click, before the text to copy is ready', async () => {
   const write = vi.fn(async () => undefined)
   vi.stubGlobal('navigator', { clipboard: { write } })
   vi.stubGlobal('ClipboardItem', function (parts) {

@@ -9,21 +9,21 @@ const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] })
 const all = families.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
 const lotteryRanking = [{ ticket: '03a1bc00' }] as Candidate[]
 
-describe('family text', () => {
-  it('exists for every family and mode', () => {
+describe('UI text for consensus families', () => {
+  it('has UI text for every consensus family and each of its modes', () => {
     for (const { family, mode } of all) {
       expect(Object.hasOwn(t.families, family), family).toBe(true)
       expect(t.families[family]?.modes?.[mode]?.mode, `${family}, ${mode}`).toBeTruthy()
     }
   })
 
-  it('describes no mode that does not exist', () => {
+  it('has no UI text for a consensus mode that does not exist', () => {
     for (const [name, { modes = {} }] of Object.entries(t.families)) {
       expect(families.find(each => each.name === name)?.modes ?? []).toEqual(expect.arrayContaining(Object.keys(modes)))
     }
   })
 
-  it('gives each family a distinct one-sentence rule that fits on a phone', () => {
+  it('gives each consensus family a distinct one-sentence summary that fits on a phone', () => {
     const sentences = families.map(({ name, modes }) => familyText({ family: name, mode: modes[0]! }).rule)
     expect(new Set(sentences).size).toBe(families.length)
     for (const { rule } of all.map(rules => familyText(rules))) {
@@ -32,7 +32,7 @@ describe('family text', () => {
     }
   })
 
-  it('mentions midnight and tickets only in the midnight family', () => {
+  it('uses the words "midnight" and "ticket" only in the text for the midnight family', () => {
     for (const rules of all.filter(({ family }) => family !== 'midnight')) {
       const text = familyText(rules)
       const allText = [
@@ -49,7 +49,7 @@ describe('family text', () => {
     }
   })
 
-  it('falls back to generic text for unknown names and inherited property names', () => {
+  it('falls back to generic text for an unknown family name, even one that is an inherited object property', () => {
     expect(familyText({ family: 'tomorrow', mode: 'byLot' })).toMatchObject({ ...t.anyFamily, name: 'Tomorrow' })
     for (const family of ['constructor', '__proto__', 'toString', ''])
       expect(familyText({ family, mode: family }).rule).toBe(t.anyFamily.rule)
@@ -57,7 +57,7 @@ describe('family text', () => {
     expect(modeName({ family: 'midnight', mode: 'constructor' })).toBe('constructor')
   })
 
-  it('describes a lottery in the spacetime family while no space is registered', () => {
+  it('describes a lottery in the spacetime family while no disk space is registered', () => {
     const rules = { family: 'spacetime', mode: 'proofOfSpace' }
     expect(familyText(rules, lotteryRanking).why).toMatch(/ticket/)
     expect(familyText(rules, []).why).not.toMatch(/ticket/)
@@ -66,7 +66,7 @@ describe('family text', () => {
     )
   })
 
-  it('names the mode only if the family has several modes', () => {
+  it('includes the mode in a consensus family’s label only if the family has several modes', () => {
     const one = [{ name: 'midnight', modes: ['lowestHash'] }]
     const two = [{ name: 'midnight', modes: ['lowestHash', 'leader'] }]
     expect(rulesName({ family: 'midnight', mode: 'lowestHash' }, one)).toBe('Midnight')
@@ -76,7 +76,7 @@ describe('family text', () => {
 })
 
 describe('isKnownInAdvance', () => {
-  it('is true for a ranking by tickets, and false for a ranking by claims or an empty ranking', () => {
+  it('treats a proposer ranking as known in advance only if it is non-empty and based on lottery tickets', () => {
     expect(isKnownInAdvance(lotteryRanking)).toBe(true)
     expect(isKnownInAdvance([{ ticket: '' }] as Candidate[])).toBe(false)
     expect(isKnownInAdvance([])).toBe(false)

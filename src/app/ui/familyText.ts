@@ -1,6 +1,6 @@
 /**
- * Looks up the UI text for a family and mode. Unknown names get generic text instead of causing an
- * error.
+ * Looks up the UI text for a consensus family and its mode. Unknown names get generic text instead
+ * of causing an error.
  */
 import type { Candidate, FamilyRules, Status } from '../../bridge/views'
 import { t } from '../i18n'
@@ -17,8 +17,9 @@ const getOwn = <Value>(record: Record<string, Value> | undefined, key: string): 
   record && Object.hasOwn(record, key) ? record[key] : undefined
 
 /**
- * @param ranking the proposer ranking that the text describes, if any. A claim-based family falls
- *   back to a lottery while there is nothing to claim, which needs different text.
+ * @param ranking the proposer ranking that the text describes, if any. A family that ranks by
+ *   proofs of disk space falls back to a lottery while no disk space is registered, and the lottery
+ *   needs different text.
  */
 export function familyText({ family, mode }: FamilyRules, ranking: readonly Candidate[] = []): FamilyText {
   const known = getOwn(t.families, family)

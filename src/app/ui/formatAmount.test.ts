@@ -7,4 +7,4 @@ it.each([
   ['1000', '1'],
   ['12500', '12.5'],
   ['123456789012345678', '123456789012345.678']
-])('formats %s thousandths as %s', (thousandths, text) => expect(formatAmount(thousandths)).toBe(text))
+])('formats an amount of %s thousandths as %s', (thousandths, text) => expect(formatAmount(thousandths)).toBe(text))

@@ -12,7 +12,7 @@ function runGlide({ hidden = false, reduced = false } = {}) {
 describe('glide', () => {
   afterEach(() => void vi.unstubAllGlobals())
 
-  it('ends at the element’s current position', () => {
+  it('ends the animation at the element’s current position', () => {
     const { animate, animation } = runGlide()
     expect(animation).toBe('moving')
     const [keyframes, { duration }] = animate.mock.lastCall as unknown as [Keyframe[], { duration: number }]
@@ -62,7 +62,7 @@ describe('frame batching', () => {
     expect(shown).toEqual(['next', 'at once'])
   })
 
-  it('applies a scheduled change with a nearby paint, or alone once the batch window has passed', () => {
+  it('applies a scheduled UI change together with another paint near its due time, or alone if none happens', () => {
     vi.useFakeTimers()
     vi.stubGlobal('document', { hidden: false })
     const shown: string[] = []

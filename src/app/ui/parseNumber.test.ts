@@ -89,7 +89,7 @@ describe('parsing a whole number', () => {
     ['65 536', '65536']
   ])('parses %j as %s', (text, value) => expect(valueOf(text, rule)).toBe(value))
 
-  it('rejects input as ambiguous if both interpretations are whole and in range', () =>
+  it('rejects "1.000" as ambiguous when both 1 and 1000 are valid values', () =>
     expect(messageOf('1.000', rule)).toContain('1000 or 1.'))
   it.each(['2.5', '0', '100001'])('rejects %j', text =>
     expect(messageOf(text, rule)).toBe('Enter a whole number from 1 to 100000.')

@@ -21,7 +21,7 @@ function browser() {
 
 afterEach(() => void vi.unstubAllGlobals())
 
-it('holds one lock, and takes a new one when the page is shown again', async () => {
+it('holds one screen wake lock, and requests a new one when the page becomes visible again', async () => {
   const { locks, page, fire } = browser()
   keepScreenOn()
   await fire('click')
@@ -35,7 +35,7 @@ it('holds one lock, and takes a new one when the page is shown again', async () 
   expect(locks).toHaveLength(2)
 })
 
-it('retries a rejected request on the next tap', async () => {
+it('retries a rejected wake lock request on the next tap', async () => {
   const { locks, request, fire } = browser()
   request.mockRejectedValueOnce(new DOMException('no user activation', 'NotAllowedError'))
   keepScreenOn()
@@ -45,7 +45,7 @@ it('retries a rejected request on the next tap', async () => {
   expect(locks).toHaveLength(1)
 })
 
-it('releases a lock that is granted after it was stopped', async () => {
+it('releases a wake lock that is granted after the caller has already cancelled it', async () => {
   const { locks, fire } = browser()
   keepScreenOn()()
   await settle()
@@ -54,7 +54,7 @@ it('releases a lock that is granted after it was stopped', async () => {
   expect(locks[0].release).toHaveBeenCalled()
 })
 
-it('does nothing without the API', () => {
+it('does nothing in a browser without the Wake Lock API', () => {
   vi.stubGlobal('navigator', {})
   expect(() => keepScreenOn()()).not.toThrow()
 })

@@ -59,7 +59,7 @@ describe('auditBlock', () => {
     expect(find(end!, 'blocks', 'chain', 'transactions')).toMatchObject({ before: 0n, after: 3n })
   })
 
-  it('covers every difference between the two states, and finds none between equal states', () => {
+  it('reports every difference between the states before and after a block, and none between equal states', () => {
     const room = new Room(4)
     const parent = room.tip
     room.submit(room.meme(0, 'once upon a chain', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()

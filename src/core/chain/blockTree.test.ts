@@ -50,7 +50,7 @@ function altered(network: TestNetwork, block: BlockEntry, change: Partial<Header
 }
 
 describe('BlockTree.add', () => {
-  it('requires a known parent and the next height, above the final block', () => {
+  it('accepts a block only if its parent is known and its height follows the parent’s and is above the final block', () => {
     const network = createNetwork(4)
     const { tree } = network
     const block = makeBlock(network, tree.final)
@@ -66,7 +66,7 @@ describe('BlockTree.add', () => {
     expect(tree.size).toBe(2)
   })
 
-  it('completes a header-only entry when its body arrives', () => {
+  it('can execute a block that was added as a header only, once its body arrives', () => {
     const network = createNetwork(4)
     const block = makeBlock(network, network.tree.final)
     const entry = network.tree.add(block.hashBytes, block.header, block.signature, null, 0)
@@ -91,8 +91,8 @@ describe('BlockTree.add', () => {
     expect(add(1000)).toMatchObject({ code: 'height-full' })
     expect(network.tree.at(2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
     expect(add(1000, true), 'a block certified by a quorum is always accepted').toMatchObject({ ok: true })
-    // Once the parent is executed, out-of-turn blocks are evicted one by one, and the valid,
-    // executed block stays.
+    // Once the parent is executed, the tree can tell which blocks have an invalid rank. It evicts
+    // those one by one and keeps the valid, executed block.
     addBlock(network.tree, parent)
     expect(network.tree.stateOf(network.tree.get(parent.hash)!)).not.toBeNull()
     addBlock(network.tree, block)
@@ -128,7 +128,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     const header = { ...block.header, proposer, rank, timestamp: block.header.timestamp + turn }
     return tree.add(blockHash(networkId, header), header, block.signature, null, 0)
   }
-  /** Makes every proposer's turn valid, so that only the capacity limits apply. */
+  /** Accepts any rank from any proposer, so that only the tree's capacity limits apply. */
   const allowAllTurns = (made: TestNetwork): TestNetwork => {
     const family = { ...made.tree.rules.familyOf(made.tree.final.state!), checkTurn: () => null }
     Object.assign(made.tree.rules, { familyOf: () => family })
@@ -147,7 +147,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(made.tree.at(1)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
   })
 
-  it('accepts a block at a height filled by 256 agents only if it outranks one of their headers', () => {
+  it('accepts a block at a full height only if it outranks one of the 256 headers already there', () => {
     const made = allowAllTurns(network())
     const [first, last] = [makeBlock(made, made.tree.final, { rank: 0 }), makeBlock(made, made.tree.final, { rank: 3 })]
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) expect(headerOnly(made, first, i, 1 + (i % 2)).ok).toBe(true)
@@ -185,7 +185,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(add()).toMatchObject({ code: 'height-full' })
     const isTrunk: Wanted = (_, hash) => hash === trunk.hash
     expect(add(isTrunk)).toMatchObject({ ok: true })
-    // Blocks on other parents never evict it either, even if they have a better rank.
+    // Blocks on other parents never evict the honest block, even if they have a better rank.
     expect(made.tree.stateOf(made.tree.get(honest.hash)!)).not.toBeNull()
     const { header, signature } = makeBlock(made, branches[0]!)
     for (const node of [1000, 1001, 1002]) {
@@ -202,7 +202,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(made.tree.get(honest.hash)).toBeDefined()
   })
 
-  it('evicts an executed block for a better-ranked block whose turn is valid', () => {
+  it('evicts an executed block from a full height to make room for one with a better, verified rank', () => {
     const made = network()
     const first = makeBlock(made, made.tree.final, { rank: 0 })
     const last = makeBlock(made, made.tree.final, { rank: 3 })
@@ -220,7 +220,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     })
   })
 
-  it('evicts a block on an unexecuted parent for a block on an executed parent', () => {
+  it('makes room for a block whose parent is executed by evicting one whose parent is not', () => {
     const made = allowAllTurns(network())
     const parents = Array.from({ length: 130 }, (_, i) => {
       const added = headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1)
@@ -240,7 +240,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     })
   })
 
-  it('limits the blocks of one proposer across different parents (S10)', () => {
+  it('limits how many blocks one proposer can add at a height, even on different parents (S10)', () => {
     const made = allowAllTurns(network())
     const parents = Array.from({ length: MAX_PROPOSALS_PER_PROPOSER + 4 }, (_, i) =>
       headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1)
@@ -278,7 +278,7 @@ describe('block validation', () => {
     ['bad-seed', { seed: new Uint8Array(32) }],
     ['bad-vrf', { vrf: new Uint8Array(80) }],
     ['bad-claim', { claim: Uint8Array.of(1) }]
-  ])('rejects an altered header with %s', (code, change) => {
+  ])('rejects an altered header with the error code %s', (code, change) => {
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, ...change })).toMatchObject({
       code
     })
@@ -331,7 +331,7 @@ describe('timestamp grid (R10)', () => {
   const network = createNetwork(1)
   const state = network.tree.final.state!
 
-  it("uses the parent's time plus one interval, or the current grid point after a long pause", () => {
+  it('dates a block one interval after its parent, or at the latest interval boundary after a long pause', () => {
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 2000)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 9999)).toBe(TEST_TIME + 8000)
@@ -347,7 +347,7 @@ describe('timestamp grid (R10)', () => {
 })
 
 describe('BlockTree.isAncestor and BlockTree.path', () => {
-  it('follow only the branch of the given block', () => {
+  it('find ancestors and paths only along the given block’s own branch', () => {
     const network = createNetwork(4)
     const trunk = grow(network, network.tree.final, 3)
     const fork = grow(network, trunk[0]!, 3, 1)
@@ -363,7 +363,7 @@ describe('BlockTree.isAncestor and BlockTree.path', () => {
 })
 
 describe('finalisation (S2)', () => {
-  it('finalises a block with its ancestors, and keeps stale blocks only at final heights', () => {
+  it('finalises a block with its ancestors, and removes competing branches only above the final height', () => {
     const network = createNetwork(4)
     const { tree } = network
     const trunk = grow(network, tree.final, 3)
@@ -394,7 +394,7 @@ describe('finalisation (S2)', () => {
     expect(network.tree.final).toBe(trunk[1])
   })
 
-  it('restarts from a snapshot block and reports all other unfinalised blocks as dropped', () => {
+  it('restarts from a snapshot’s block and reports every other unfinalised block as dropped', () => {
     const network = createNetwork(4)
     const { tree } = network
     const [first, second, third] = grow(network, tree.final, 3) as [BlockEntry, BlockEntry, BlockEntry]

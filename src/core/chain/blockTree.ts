@@ -193,11 +193,11 @@ export class BlockTree {
   /**
    * Evicts one block to make space for a new one, so that a flood cannot shut out the block that
    * should win.
-   *
-   * Invalid and out-of-turn blocks are evicted first. After those, the victim is the block least
-   * likely to get votes: one on an unexecuted parent, then one from the proposer with the most
-   * blocks, then one with the worst rank. An executed block is spared if it has children or if the
-   * new block's turn is not verified. An evicted block is accepted again if a quorum votes for it.
+   * Invalid blocks and blocks whose proposer has no right to its rank are evicted first. Next is
+   * the block least likely to get votes: one on an unexecuted parent, then one from the proposer
+   * with the most blocks, then one with the worst rank. An executed block is spared if it has
+   * children or if the new block's rank is not verified. An evicted block is accepted again if a
+   * quorum votes for it.
    * @returns False if the new block is no better than any block that could be evicted.
    */
   #evictFor(rivals: readonly BlockEntry[], parent: BlockEntry, header: Header): boolean {
@@ -288,8 +288,8 @@ export class BlockTree {
     const known = executions?.get(step.hash)
     if (known !== undefined) return known
     const result = executeBlock(this.rules, state, parent.hashBytes, step.header, transactions)
-    // Failures of a body that may not belong to the header are not cached, because the same hash
-    // may arrive again with the correct body.
+    // Do not cache a failure that may only mean that the body does not belong to the header. The
+    // same block may arrive again with the correct body.
     if (result.ok || (result.code !== 'bad-transaction-root' && result.code !== 'block-too-large'))
       executions?.set(step.hash, result)
     return result

@@ -10,7 +10,8 @@ const transaction = fc.record({
   sender: bytes(32),
   nonce: fc.nat(0xffff_ffff),
   fee: fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
-  // Covers lengths around chunk and pair boundaries, and one much longer payload.
+  // Payload lengths around the 32-byte and 64-byte boundaries of SSZ hashing, and one much longer
+  // payload.
   payload: fc.oneof(
     fc.uint8Array({ maxLength: 70 }),
     fc.constantFrom(0, 31, 32, 33, 63, 64, 65, 96, 97).chain(bytes),
@@ -20,7 +21,7 @@ const transaction = fc.record({
 })
 
 describe('bodyRoot', () => {
-  it('equals the SSZ root for arbitrary transactions and payloads', () => {
+  it('computes the same body root as the SSZ library for arbitrary transactions and payloads', () => {
     fc.assert(
       fc.property(fc.array(transaction, { maxLength: 40 }), transactions => {
         expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))
@@ -30,7 +31,7 @@ describe('bodyRoot', () => {
   })
 
   it.each([0, 1, 7, 8, 9, 63, 64, 65, MAX_BLOCK_TRANSACTIONS - 1, MAX_BLOCK_TRANSACTIONS])(
-    'equals the SSZ root for %i transactions',
+    'computes the same body root as the SSZ library for %i transactions',
     count => {
       const transactions = fc.sample(transaction, { numRuns: Math.max(1, count), seed: count }).slice(0, count)
       expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))

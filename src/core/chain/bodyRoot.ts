@@ -12,7 +12,10 @@ import type { Transaction } from '../schema'
 /** Size of one SSZ Merkle leaf (a chunk) and of two adjacent chunks. */
 const CHUNK_BYTES = 32
 const PAIR_BYTES = 2 * CHUNK_BYTES
-/** Tree depth above the chunks of a payload, and above the transactions of a list. */
+/**
+ * The depths of two Merkle trees: the one over a payload's chunks, and the one over a block's
+ * transactions.
+ */
 const PAYLOAD_LEVELS = 32 - Math.clz32(MAX_PAYLOAD_BYTES / CHUNK_BYTES - 1)
 const LIST_LEVELS = 32 - Math.clz32(MAX_BLOCK_TRANSACTIONS - 1)
 /** Bodies with fewer transactions are hashed by the SSZ library instead of in batches. */

@@ -13,18 +13,22 @@ import type { WorldState } from '../state/worldState'
 import { CHAIN_LIMITS, OFFSET_BYTES } from './execute'
 import type { BodyLimits } from './execute'
 
-/** Duties are the transactions that keep the validator sets accurate. They pay no fee. */
+/**
+ * The kinds of duty. A duty is a transaction, such as a heartbeat, that keeps the validator sets
+ * accurate and pays no fee.
+ */
 const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
 
 const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 
 /**
- * Returns the public keys (hex) of the senders whose duties have priority: the members of all
- * decided validator sets, and agents that would qualify if they sent a heartbeat.
- *
+ * Returns the public keys (hex) of the senders whose duties, such as heartbeats, have priority.
+ * These are the members of all decided validator sets, and absent agents that would qualify if they
+ * sent a heartbeat.
  * Absent agents must be able to return, or a fee-paying attacker could outlast the validators one
- * by one. Two groups of them are included: the earliest registered, whom a flood of new keys cannot
- * displace, and the most recently active, in case the earliest have left.
+ * by one. Two groups of them are included. The earliest registered are included because a flood of
+ * new keys cannot displace them. The most recently active are included in case the earliest have
+ * left.
  * @param state The state of a final block or of a block to build on.
  */
 export function prioritySenders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {
@@ -44,10 +48,11 @@ export function prioritySenders(state: WorldState, { membership }: Pick<Genesis,
 }
 
 /**
- * Moves members' duties to the front of the candidate list (R9). Membership depends on heartbeats,
- * so under pure fee ordering one member could fill every block, censor the others and become the
- * whole set two epochs later. Each member therefore gets an equal share of the block for its duties
- * and the transactions that precede them. The member with the oldest heartbeat goes first.
+ * Moves members' duties, such as heartbeats, to the front of the candidate list (R9).
+ * Membership depends on heartbeats, which pay no fee. If fees alone decided, one member could fill
+ * every block and become the only validator two epochs later. Each member therefore gets an equal
+ * part of the block for its duties and the transactions that precede them. The member with the
+ * oldest heartbeat goes first.
  * @param candidates The transactions in the order in which they would be tried.
  * @param state The parent block's state.
  * @returns The reordered list, or `candidates` itself if everything fits.
@@ -73,8 +78,8 @@ export function prioritiseDuties(
   const bySender = new Map<string, Transaction[]>()
   for (const transaction of candidates) {
     const sender = cachedHex(transaction.sender)
-    // Transactions already included in a tentative block stay in the mempool until that block is
-    // final, so skip used nonces.
+    // Skip nonces that are already used. A transaction stays in the mempool until the block that
+    // includes it is final.
     if (!members.has(sender) || transaction.nonce < (state.agent(transaction.sender)?.nonce ?? 0)) continue
     const known = bySender.get(sender)
     if (known === undefined) bySender.set(sender, [transaction])
@@ -94,9 +99,10 @@ export function prioritiseDuties(
 const sizeOf = (transaction: Transaction): number => Transaction.value_serializedSize(transaction) + OFFSET_BYTES
 
 /**
- * Returns one sender's transactions, in nonce order, up to the last duty that fits in its share. A
- * duty needs the transactions with earlier nonces, but a duty with the next nonce is included
- * however small the share is.
+ * Returns one sender's transactions in nonce order, up to the last duty (such as a heartbeat) that
+ * fits in the sender's part of the block. The earlier transactions are included because the duty's
+ * nonce depends on them. A duty that has the sender's next nonce is included however small that
+ * part is.
  */
 function upToDuties(transactions: readonly Transaction[], share: { bytes: number; count: number }): Transaction[] {
   const byNonce = [...transactions].sort((a, b) => a.nonce - b.nonce).slice(0, share.count)

@@ -49,7 +49,7 @@ describe('buildBlock transaction selection', () => {
     expect(built.transactions).toEqual([small[0], shorter])
   })
 
-  it('reports the encoded body size and respects both limits for any candidates', () => {
+  it('reports the body’s encoded size and stays within the byte and count limits for any candidate transactions', () => {
     const pool = [...small, shorter, compose.transfer(networkId, signers[0]!, 1, signers[1]!.publicKey, 1n)]
     fc.assert(
       fc.property(fc.shuffledSubarray(pool), fc.nat(1000), fc.nat(7), (candidates, maxBytes, maxTransactions) => {
@@ -62,13 +62,13 @@ describe('buildBlock transaction selection', () => {
     )
   })
 
-  it('accepts proposer limits above the chain limits, which leave space for the header', () => {
+  it('builds a block when the proposer’s own size limits exceed those of the chain', () => {
     expect(CHAIN_LIMITS.maxBytes).toBe(MAX_BLOCK_BYTES - BLOCK_HEADROOM_BYTES)
     const built = build(small, { maxBytes: Infinity, maxTransactions: Infinity })
     expect(built.transactions).toEqual(small)
   })
 
-  it('changes the state root with the transactions and the transaction root with their order', () => {
+  it('gives a different state root for different transactions, and a different transaction root for a different order', () => {
     expect(build(small).header.stateRoot).not.toEqual(build([...small.slice(0, 2)]).header.stateRoot)
     expect(build(small).header.txRoot).not.toEqual(build([...small].reverse()).header.txRoot)
   })

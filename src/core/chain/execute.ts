@@ -1,7 +1,7 @@
 /**
  * The block state transition. Building and validating a block run the same steps, so they cannot
- * disagree: the transactions in order, then fees and reward, the next validator set if an epoch
- * ends, and the chain record.
+ * disagree. The steps apply the transactions in order, pay the fees and the reward, select the next
+ * validator set if an epoch ends, and update the state's record of the chain.
  */
 import { equalBytes, u32le } from '../encoding/bytes'
 import { selectCommittee, epochOf, isLastOfEpoch } from '../consensus/validatorSet'
@@ -35,7 +35,10 @@ const SILENT_INTERVALS = 15
 export interface ChainRules {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
-  /** Returns the family that governs the block built on a given state. */
+  /**
+   * Returns the consensus family (the rule for ranking proposers) for the block built on a given
+   * state.
+   */
   readonly familyOf: FamilyOf
   readonly vrf: VrfScheme
   /** Overrides the transaction rules. The simulator uses this to inject deliberate bugs. */
@@ -84,11 +87,10 @@ function vrfInput(networkId: Uint8Array, parent: WorldState): Uint8Array {
 }
 
 /**
- * Computes the beacon: seed(h) = H("seed", seed(h − 1), VRF output, h).
- *
- * The block's contents are not an input, so a proposer cannot grind them, and other nodes cannot
- * predict the value before the proposer reveals its proof. By withholding its block, a proposer can
- * only choose between two values.
+ * Computes the random beacon value of height h: seed(h) = H("seed", seed(h − 1), VRF output, h).
+ * The block's contents are not an input, so a proposer cannot vary them to get a favourable value.
+ * Other nodes cannot predict the value before the proposer reveals its VRF proof. By withholding
+ * its block, a proposer can only choose between two values.
  */
 function nextSeed(parent: WorldState, output: Uint8Array): Uint8Array {
   return taggedHash('seed', parent.chain.seed, output, u32le(parent.height + 1))
@@ -115,8 +117,8 @@ function payRewards(edit: StateEdit, rules: ChainRules, parent: WorldState, head
 }
 
 /**
- * Distributes part of the proposer's payout to the other members of its alliance with the highest
- * reward share.
+ * Distributes part of the proposer's payout to the other members of its alliance. If it is in
+ * several alliances, the one that shares the largest part of rewards applies.
  * @returns The total amount distributed.
  */
 function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bigint {
@@ -171,8 +173,9 @@ function closeEpoch(edit: StateEdit, rules: ChainRules, height: number): void {
 }
 
 /**
- * Advances the family's memory. If a scheduled configuration starts with the next epoch, activates
- * it and initialises the memory of the incoming family instead.
+ * Updates the data that the consensus family carries from block to block (its memory). If a
+ * scheduled configuration starts with the next epoch, activates it and initialises the new family's
+ * memory instead.
  */
 function updateFamilyMemory(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader): void {
   const { scheduled } = edit

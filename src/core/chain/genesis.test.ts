@@ -84,7 +84,7 @@ describe('genesis validation', () => {
     ).toBe('ok')
   })
 
-  it('round-trips through its encoding and accepts the maximum number of founders', () => {
+  it('decodes an encoded genesis unchanged, and accepts one with the maximum number of founders', () => {
     const decoded = decodeGenesis(encode(Genesis, genesis))
     expect(decoded).toEqual({ ok: true, value: genesis })
     const founders = Array.from({ length: MAX_GENESIS_AGENTS }, (_, i) => ({
@@ -115,7 +115,7 @@ describe('genesis validation', () => {
 })
 
 describe('genesis state', () => {
-  it('derives the same root from equal geneses, and a different network id when a parameter changes', () => {
+  it('gives the same state root for the same genesis, and a different network id when a parameter changes', () => {
     expect(toHex(genesisState(genesis, new StateIndex()).root)).toBe(
       toHex(genesisState(structuredClone(genesis), new StateIndex()).root)
     )
@@ -129,7 +129,7 @@ describe('genesis state', () => {
     expect(new Set(ids).size).toBe(ids.length)
   })
 
-  it('makes all founders validators if they reach the minimum committee size, and otherwise only the first', () => {
+  it('makes only the first founder a validator unless there are enough founders for the minimum committee size', () => {
     expect(genesisState(genesis, new StateIndex()).currentSet.total).toBe(4)
     for (const founders of [1, 2, 3]) expect(createNetwork(founders).tree.final.state!.currentSet.total).toBe(1)
     expect(createNetwork(2, { minCommittee: 1 }).tree.final.state!.currentSet.total).toBe(2)

@@ -29,15 +29,18 @@ const DEFAULT_TREASURY = 1_000_000_000_000n
 const DEFAULT_GRANT = 100_000n
 const DEFAULT_REWARD = 1_000n
 const DEFAULT_PENALTY = 100n
-/** Block interval of a playground room. A family's default of ten seconds is too slow to watch. */
+/**
+ * The block interval of a playground room. The ten seconds that consensus families use by default
+ * are too slow to watch.
+ */
 const PLAYGROUND_INTERVAL_MS = 2000
 
 /** Parameters of networks that were opened under version 3 of the rules. */
 export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
 /**
  * Parameters of a network whose authority issues a recovery checkpoint when validators leave. Such
- * a network needs only a short look-ahead, so a newcomer votes four to six blocks after it
- * registers.
+ * a network can decide its validator sets only a short time ahead. A newcomer therefore votes four
+ * to six blocks after it registers.
  */
 export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
 
@@ -63,11 +66,15 @@ export interface Founder {
   deposit?: bigint
 }
 
-/** The family of a new room unless another is chosen. Midnight is the simplest to explain. */
+/**
+ * The consensus family of a new room unless another is chosen. The midnight family is the simplest
+ * to explain.
+ */
 const DEFAULT_FAMILY = 'midnight'
 
 /**
- * Returns `config`, or the first mode of the default family, with the playground's block interval.
+ * Returns `config` with the playground's block interval. Without `config`, it uses the default
+ * consensus family in its first mode.
  */
 export function playgroundConfig(config?: ChainConfig): ChainConfig {
   const first = FAMILIES.find(({ name }) => name === DEFAULT_FAMILY)
@@ -108,8 +115,8 @@ export function createGenesis(options: NetworkOptions): Genesis {
     balance: DEFAULT_GRANT,
     deposit: founder.deposit ?? 0n
   }))
-  // Stake rooms give no registration grant, because keys are free and an attacker could pool the
-  // grants of many keys into a deposit.
+  // Rooms that weight votes by stake pay nothing to newly registered agents. Keys are free, so an
+  // attacker could otherwise combine the grants of many keys into one deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
   return {
     ...DEFAULT_PARAMETERS,
@@ -158,8 +165,9 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
 }
 
 /**
- * Returns the minimum leak length (R12). After this many heights, the validator sets of a branch no
- * longer contain any member that has been silent throughout.
+ * Returns the smallest allowed `leakAfter`, the number of heights without finality before an
+ * inactivity leak starts (R12). It is long enough for a silent member to drop out of all validator
+ * sets of a branch.
  */
 export function minLeakHeights({
   heartbeatTtl,
@@ -173,8 +181,8 @@ function checkLeak(genesis: Genesis): string | null {
   const { leakAfter, minCommittee, authority } = genesis
   if (leakAfter === 0) return null
   if (!isZeroKey(authority)) return 'a room can have an authority or a leak, but not both'
-  // With a higher minimum, a set could fall back to its longest-registered member alone, while the
-  // other members might still form a quorum.
+  // A leak requires a minimum committee size of 1. With a higher minimum, the set could shrink to
+  // its longest-registered member while the other members still form a quorum of their own.
   if (minCommittee !== 1) return `a room with a leak needs a minimum committee size of 1 (got ${minCommittee})`
   const minHeights = minLeakHeights(genesis)
   return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS
@@ -230,7 +238,8 @@ function makeGenesisState(genesis: Genesis, index: StateIndex): WorldState {
   value.blocks.schemaVersion = genesis.schemaVersion
   value.blocks.chain.timestamp = genesis.time
   value.blocks.chain.seed = seed
-  // Heights 1 and 2 must rank their proposers with different beacon values, like all later heights.
+  // Derive a second beacon value, so that heights 1 and 2 rank their proposers with different
+  // values, as all later heights do.
   value.blocks.chain.previousSeed = taggedHash('seed', seed)
   value.blocks.config.active = genesis.config
   const validators = [

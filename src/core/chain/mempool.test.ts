@@ -100,7 +100,7 @@ describe('Mempool admission', () => {
     expect(pool.has(idOf(worst))).toBe(false)
   })
 
-  it('reserves each member an equal share of a full pool for transactions without a fee (R9)', () => {
+  it('reserves an equal part of a full mempool for each member’s transactions, even if they pay no fee (R9)', () => {
     const members = new Set([1000, 1001].map(number => toHex(sender(number))))
     const pool = new Mempool({ transactions: 200, perSender: 150 }, () => members)
     for (const transaction of [
@@ -121,7 +121,7 @@ describe('Mempool admission', () => {
 })
 
 describe('Mempool indexes', () => {
-  it('stays consistent under any sequence of additions, removals and pruning', () => {
+  it('keeps its indexes consistent under any sequence of additions, removals and pruning', () => {
     const steps = fc.array(
       fc.record({
         act: fc.constantFrom('add', 'add', 'add', 'remove', 'prune'),
@@ -159,7 +159,7 @@ describe('Mempool indexes', () => {
 })
 
 describe('Mempool resizing and arrival order', () => {
-  it('evicts the lowest-paying transactions when it shrinks, and still admits better ones', () => {
+  it('evicts the lowest-paying transactions when its capacity is reduced, and still admits better-paying ones', () => {
     const pool = new Mempool()
     for (let i = 0; i < 200; i++) pool.add(make(i, 0, BigInt(i)))
     pool.resize(100)

@@ -176,9 +176,9 @@ export class Mempool {
   }
 
   /**
-   * Returns whether the sender is a member within its quota (R9). Each member has an equal share of
-   * the pool regardless of fees. The heartbeats that maintain membership pay no fee, so an attacker
-   * with a few funded keys could otherwise crowd them out.
+   * Returns whether the sender is a member within its quota (R9). Each member has an equal quota in
+   * the pool regardless of fees. Without quotas, an attacker who pays fees could crowd out the free
+   * heartbeats that maintain membership.
    * @param extra Additional transactions of this sender to count on top of its pending ones.
    */
   #isWithinQuota(sender: string, members: ReadonlySet<string>, extra = 0): boolean {
@@ -189,8 +189,9 @@ export class Mempool {
   }
 
   /**
-   * Evicts the lowest-paying transaction that no member's quota protects, provided that `entry`
-   * sorts before it or is itself protected.
+   * Makes room for `entry` by evicting the lowest-paying transaction that no member's quota
+   * protects. It does so only if `entry` sorts before that transaction or is itself protected by a
+   * quota.
    * @returns Whether a transaction was evicted.
    */
   #evictFor(entry: MempoolEntry): boolean {

@@ -25,7 +25,7 @@ describe('StateCache', () => {
     expect({ hits: tree.states.hits, misses: tree.states.misses }).toEqual({ hits: 3, misses: 1 })
   })
 
-  it('evicts the least recently used state when it exceeds HOT_STATES', () => {
+  it('evicts the least recently used state when the cache holds more than HOT_STATES states', () => {
     const states = new StateCache()
     const at = (number: number) => ({ root: Uint8Array.of(number >> 8, number & 255) }) as WorldState
     for (let i = 0; i < HOT_STATES; i++) states.put(at(i))

@@ -16,7 +16,7 @@ const ADDRESSES = [
   '127.0.0.1'
 ]
 
-it.each(ADDRESSES)('round-trips %s through a join code of six consonants', address => {
+it.each(ADDRESSES)('encodes the address %s as a join code of six consonants and decodes it back', address => {
   const letters = joinCodeOfAddress(address)!
   expect(letters).toMatch(/^[B-DF-HJ-NP-TV-Z]{6}$/)
   expect(addressOfJoinCode(letters)).toBe(address)
@@ -44,7 +44,7 @@ it('returns no address for a malformed join code', () => {
 })
 
 it.each(['127.0.0.1:65536', '192.168.1.256:8080', '10.0.300.1', '9.256.0.1:8080', '126.255.255.257:3000'])(
-  'returns no join code for "%s", which has an octet or port out of range',
+  'returns no join code for the address "%s", which has an octet or port out of range',
   address => {
     expect(joinCodeOfAddress(address)).toBeNull()
   }

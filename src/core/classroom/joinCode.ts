@@ -8,8 +8,9 @@ const ALPHABET = 'BCDFGHJKLMNPQRSTVWXYZ'
 const CODE_LENGTH = 6
 const CODE_COUNT = ALPHABET.length ** CODE_LENGTH
 /**
- * Multiplying by the first number gives neighbouring addresses dissimilar codes, so most typing
- * errors do not reach another server. The second number is its inverse modulo `CODE_COUNT`.
+ * Addresses are multiplied by `MULTIPLIER` so that neighbouring ones get dissimilar codes. Most
+ * mistyped codes therefore reach no other server. `INVERSE_MULTIPLIER` undoes the multiplication
+ * modulo `CODE_COUNT`.
  */
 const [MULTIPLIER, INVERSE_MULTIPLIER] = [53_006_378, 56_687_942] as const
 

@@ -1,7 +1,7 @@
 /**
- * Abstentions (R13), called `rest` on the wire and in the database. A validator that abstains from
- * height h finalises no block at or above h and notarises none above h, until the abstention
- * expires.
+ * An abstention is a validator's signed commitment to stop voting (R13). It is called `rest` on the
+ * wire and in the database. A validator that abstains from height h finalises no block at or above
+ * h and notarises none above h, until the abstention expires.
  */
 import type { Genesis } from '../schema'
 import { decodeAbstention, encodeAbstention } from './abstentionRow'
@@ -12,14 +12,14 @@ import type { VoteRow } from './voteGuard'
 export type { AbstentionRange } from './abstentionRow'
 
 /**
- * The `until` value of a validator that leaves. No checkpoint ends such an abstention; only a
- * release from the authority does.
+ * The `until` value in the abstention of a validator that leaves the room. A recovery checkpoint
+ * does not end such an abstention; only a release from the authority does.
  */
 export const GOODBYE = 0xffff_ffff
 
 /**
  * Returns whether the abstention covers this height. It expires after `lastVoteHeight`, because the
- * sets above that height were decided after it began.
+ * validator sets of greater heights are decided after the abstention began.
  */
 export function abstainsAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
   return abstention !== null && height >= abstention.from && height <= lastVoteHeight(abstention.from, genesis)
@@ -27,8 +27,8 @@ export function abstainsAt(abstention: AbstentionRange | null, height: number, g
 
 /**
  * Returns whether the abstention stops the validator from voting at this height. Unlike
- * `abstainsAt`, this includes heights below `from`. A restart can put the validator there, and the
- * authority may still rely on an earlier abstention that this one replaced.
+ * `abstainsAt`, this includes heights below `from`, where a validator can find itself after a
+ * restart. The authority may still rely on an earlier abstention that covered those heights.
  */
 export function forbidsVoteAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
   return abstention !== null && height <= lastVoteHeight(abstention.from, genesis)
@@ -37,9 +37,9 @@ export function forbidsVoteAt(abstention: AbstentionRange | null, height: number
 // -------------------------------------------------------------------------------- persistence (R6)
 
 /**
- * Encodes an abstention as a vote record. The row is stored at the last height that the abstention
- * covers, so advancing finality cannot prune it while it still applies. An `until` of 0 records
- * that the abstention has ended.
+ * Encodes an abstention as a vote record. The row is stored under the last height that the
+ * abstention covers, so it is not pruned while it still applies. An `until` of 0 records that the
+ * abstention has ended.
  */
 export function abstentionToRow(
   abstention: AbstentionRange,

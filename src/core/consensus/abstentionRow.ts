@@ -1,4 +1,7 @@
-/** Encodes an abstention (R13) into the block hash field of a vote record. */
+/**
+ * Encodes an abstention, a validator's commitment to stop voting (R13), into the block hash field
+ * of a stored vote record.
+ */
 
 export interface AbstentionRange {
   /** The first height that the abstention covers. */

@@ -4,7 +4,7 @@ import { toHex } from '../encoding/bytes'
 import { validatorSet } from '../state/worldState'
 import { Ballot } from './ballot'
 
-it('Ballot behaves like a map keyed by voter, including for voters outside its initial set (R4, R12)', () => {
+it('a Ballot stores and finds votes like a map keyed by voter, even for voters outside its initial validator set (R4, R12)', () => {
   for (let seed = 1; seed <= 100; seed++) {
     const random = new Random(seed)
     const keys = Array.from({ length: 8 }, () => random.bytes(32))

@@ -17,7 +17,10 @@ const voterIndicesOf = memo(
 export class Ballot {
   /** The votes in order of arrival. */
   readonly votes: Vote[] = []
-  /** The total weight of the votes, each weighted by the set under which it was counted. */
+  /**
+   * The total weight of the votes. Each vote has the weight that its voter had in the validator set
+   * used to count it.
+   */
   weight = 0
   readonly #voterIndices: ReadonlyMap<string, number>
   /** Maps each voter index to the position of that voter's vote in `votes`. */

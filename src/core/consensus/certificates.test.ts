@@ -26,18 +26,21 @@ const block = (fill: number, height = 1) => ({ height, hashBytes: new Uint8Array
 const MIN_QUORUMS = [0, 1, 2, 3, 3, 4, 5, 5, 6, 7, 7]
 
 describe('quorum threshold', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('requires strictly more than two thirds of %i validators', n => {
-    const minQuorum = MIN_QUORUMS[n]!
-    expect(quorumWeight(n)).toBe(minQuorum)
-    for (let weight = 0; weight <= n; weight++) expect(isQuorum(weight, n)).toBe(weight >= minQuorum)
-    const set = setOf(n)
-    expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum), block(1)), set)).toBeNull()
-    expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum - 1), block(1)), set)).toMatchObject({
-      code: 'certificate-weight'
-    })
-  })
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+    'requires votes from strictly more than two thirds of the validators in a set of %i',
+    n => {
+      const minQuorum = MIN_QUORUMS[n]!
+      expect(quorumWeight(n)).toBe(minQuorum)
+      for (let weight = 0; weight <= n; weight++) expect(isQuorum(weight, n)).toBe(weight >= minQuorum)
+      const set = setOf(n)
+      expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum), block(1)), set)).toBeNull()
+      expect(checkCertificate(certificateFor(network, signers.slice(0, minQuorum - 1), block(1)), set)).toMatchObject({
+        code: 'certificate-weight'
+      })
+    }
+  )
 
-  it('counts weight rather than signers, measured against the total weight of the set', () => {
+  it('measures a quorum by the signers’ fraction of the total weight, not by their number', () => {
     const set = setOf(4, [7, 1, 1, 1])
     expect(set.total).toBe(10)
     expect(checkCertificate(certificateFor(network, [signers[0]!], block(1)), set)).toBeNull()
@@ -54,7 +57,7 @@ describe('quorum threshold', () => {
 describe('certificate validation (S3)', () => {
   const good = certificateFor(network, signers.slice(0, 3), block(1))
 
-  it('sorts signers by key, and each signature covers the kind, height and hash', () => {
+  it('builds a certificate whose signatures are sorted by key and cover the vote kind, height and block hash', () => {
     for (let i = 1; i < good.signatures.length; i++)
       expect(compareBytes(good.signatures[i - 1]!.voter, good.signatures[i]!.voter)).toBeLessThan(0)
     expect(certificateChecks(network.networkId, good).every(check => verifyZip215(check))).toBe(true)
@@ -142,7 +145,7 @@ describe('RoundRecord vote counting', () => {
     expect(count(record, 3, 1)).toBeNull()
   })
 
-  it('limits the number of unknown block hashes that one voter can introduce (S10)', () => {
+  it('limits how many unknown block hashes one voter can vote for at a height (S10)', () => {
     const record = new RoundRecord(1)
     for (let i = 0; i < MAX_HASHES_PER_VOTER; i++) expect(count(record, 0, i + 1)).toBeNull()
     expect(count(record, 0, 200)).toBe('too-many')
@@ -151,13 +154,13 @@ describe('RoundRecord vote counting', () => {
     expect(count(record, 0, 200), 'a hash introduced by another voter does not count against the limit').toBeNull()
   })
 
-  it('counts votes for known blocks beyond that limit, because an honest node may notarise that many (R3)', () => {
+  it('counts a voter’s votes for known blocks even beyond the limit for unknown hashes (R3)', () => {
     const record = new RoundRecord(1)
     for (let i = 0; i < 2 * MAX_HASHES_PER_VOTER; i++) expect(count(record, 0, i + 1, VOTE_NOTARISE, true)).toBeNull()
     expect(count(record, 0, 200)).toBe('too-many')
   })
 
-  it('forms a certificate while fewer than a third of the members flood other hashes', () => {
+  it('still forms a certificate when fewer than a third of the validators flood it with votes for other hashes', () => {
     const members = Array.from({ length: 64 }, (_, i) => ({ publicKey: new Uint8Array(32).fill(i + 1), weight: 1 }))
     const large = validatorSet(0, members)
     const cast = (member: number, hash: number) =>

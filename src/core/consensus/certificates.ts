@@ -34,8 +34,8 @@ export interface Members {
 }
 
 /**
- * A certificate's weight is computed on receipt and again by the consensus rules, almost always
- * against the same set, so the last result is cached.
+ * Caches the last weight computed for each certificate. The weight is needed on receipt and again
+ * by the consensus rules, almost always for the same validator set.
  */
 const weightCache = new WeakMap<Certificate['signatures'], { weights: Members['weights']; weight: number }>()
 
@@ -57,8 +57,8 @@ export function certificateWeight({ signatures }: Certificate, { weights }: Memb
 }
 
 /**
- * Checks that the signers form a quorum of the set (S3). Ingress has already verified the
- * signatures.
+ * Checks that the signers form a quorum of the validator set (S3). The signatures were already
+ * verified when the message arrived.
  */
 export function checkCertificate(certificate: Certificate, set: ValidatorSet): Failure | null {
   const weight = certificateWeight(certificate, set)

@@ -15,5 +15,5 @@ export type ConsensusAction =
   | { do: 'evidence'; first: BlockEntry; second: BlockEntry }
   | { do: 'voteEvidence'; first: Vote; second: Vote }
   | { do: 'leaked'; height: number; set: ValidatorSet }
-  /** A recovery checkpoint has ended this node's abstention (R13). */
+  /** A recovery checkpoint has ended this node's abstention, so the node may vote again (R13). */
   | { do: 'restEnded'; abstention: AbstentionRange }

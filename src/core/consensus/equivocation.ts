@@ -35,7 +35,7 @@ export function hasVotedForEquivocation(tree: BlockTree, record: RoundRecord, en
 }
 
 /**
- * Disqualifies each proposer that this node voted for and that has since produced a second block.
+ * Disqualifies each proposer that has produced a second block since this node voted for its first.
  * This runs before voting, so the result does not depend on which block is examined first.
  */
 export function disqualifyEquivocators(tree: BlockTree, record: RoundRecord): void {

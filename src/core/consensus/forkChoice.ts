@@ -9,14 +9,17 @@ import type { Family } from '../families/family'
 /** Returns whether this node's clock has reached the given time. */
 export type IsTimeReached = (time: number) => boolean
 
-/** Returns the family that was in force when this block was proposed. */
+/**
+ * Returns the consensus family (the rule for ranking proposers) that was in force when this block
+ * was proposed.
+ */
 export function familyAt(tree: BlockTree, entry: BlockEntry): Family {
   return tree.rules.familyOf((tree.get(entry.parent) ?? tree.final).state!)
 }
 
 /**
- * Returns the time from which a block is considered. A block may be at most one slot ahead of the
- * node's clock (R10).
+ * Returns the local time from which the node takes a block into account. That is when the block's
+ * timestamp is at most one slot ahead of the node's clock (R10).
  */
 export function countsFrom(entry: BlockEntry, parent: BlockEntry): number {
   return entry.header.timestamp - parent.state!.config.slotMs
@@ -67,8 +70,8 @@ export class ForkChoice {
   }
 
   /**
-   * Returns the valid children whose time has been reached, best first. A chain built in advance
-   * therefore takes effect only one block at a time (R10).
+   * Returns the valid children whose timestamps are no longer too far in the future, best first. A
+   * chain built in advance therefore takes effect only one block at a time (R10).
    */
   #validChildren(parent: BlockEntry, isTimeReached: IsTimeReached): BlockEntry[] {
     return childrenOf(this.tree, parent)

@@ -160,8 +160,8 @@ export class KnownRounds {
     if (row.kind === 'propose') record.proposedOn.add(row.parent)
     else if (row.kind === 'notarise') record.ownNotarisations.add(row.hash)
     else record.ownFinalisation = row.hash
-    // A vote at a height with no decided set was cast during an inactivity leak, so the node had
-    // already abandoned all lower rounds (R12).
+    // A stored vote at a height with no decided validator set must have been cast during an
+    // inactivity leak. It shows that the node had already abandoned all lower rounds (R12).
     if (this.leak.after > 0 && row.kind !== 'propose' && this.sets.at(row.height) === null)
       this.leak.closeBelow(row.height)
   }

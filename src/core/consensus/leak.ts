@@ -1,8 +1,9 @@
 /**
- * The inactivity leak (R12), which lets a room resume without an authority when more than a third
- * of its weight never returns. Once a tentative chain has grown by `leakAfter` heights, votes above
- * it are counted against the set in that branch's own state, which no longer includes the members
- * that were inactive on the branch.
+ * The inactivity leak (R12), which lets a room without an authority resume when more than a third
+ * of its voting weight never returns.
+ * Without a quorum, nodes build a tentative chain. Once it has grown by `leakAfter` heights,
+ * further votes are counted against the validator set in that branch's own state. That set no
+ * longer includes the members that were inactive on the branch.
  */
 import { fromHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
@@ -22,11 +23,14 @@ const LEAK_SLACK_HEIGHTS = 8
 
 export class Leak {
   /**
-   * The height whose tentative blocks are accepted as parents until a higher block is final, or 0
-   * if no leak is in progress.
+   * The height at which the current leak started, or 0 if there is none. Tentative blocks of this
+   * height are accepted as parents until a higher block is final.
    */
   #height = 0
-  /** The node signs nothing below this height, because it now votes under a branch's own set. */
+  /**
+   * The node signs nothing below this height, because it has started to vote with the reduced
+   * validator set of a leak.
+   */
   #closedBelow = 0
 
   /** @param bestFirst Compares blocks of the same height. */
@@ -36,7 +40,8 @@ export class Leak {
   ) {}
 
   /**
-   * The number of heights between the newest final block and a leak, or 0 if the leak is disabled.
+   * The number of heights without a final block after which a leak starts, or 0 if the leak is
+   * disabled.
    */
   get after(): number {
     return this.tree.rules.genesis.leakAfter
@@ -68,7 +73,8 @@ export class Leak {
   }
 
   /**
-   * Returns the set for a height without a specific block, taken from the best available parent.
+   * Returns the validator set of a height when no specific block is given. It is read from the
+   * state of the best available parent.
    */
   setAt(height: number): ValidatorSet | null {
     if (this.after === 0) return null
@@ -88,12 +94,12 @@ export class Leak {
   }
 
   /**
-   * Returns the set that votes on this block's children, or null if the branch may not leak here.
-   *
-   * The block must be `leakAfter` heights above the final block, less the tolerance. The set must
-   * also hold more than half of the last decided set's weight, excluding members that left
-   * explicitly on this branch, so that two sides of a partition cannot both continue. Older rule
-   * versions require only a third.
+   * Returns the validator set that votes on this block's children, or null if a leak cannot start
+   * at this block.
+   * The block must be `leakAfter` heights above the final block, less `LEAK_SLACK_HEIGHTS`. The set
+   * must also hold more than half of the last decided set's weight, so that only one side of a
+   * partition can continue. Members that left explicitly on this branch do not count towards that
+   * weight. Older rule versions require only a third.
    */
   #setOn(parent: BlockEntry): ValidatorSet | null {
     const { final } = this.tree
@@ -110,8 +116,8 @@ export class Leak {
   }
 
   /**
-   * Returns the greatest height at which the tentative chain with this head may leak, or null if
-   * the chain is too short.
+   * Returns the greatest height at which a leak can start on the tentative chain with this head, or
+   * null if the chain is too short.
    */
   heightUnder(head: BlockEntry): number | null {
     const { final } = this.tree

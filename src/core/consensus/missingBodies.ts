@@ -27,8 +27,9 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
 }
 
 /**
- * In a compact family, only the top-ranked proposer sends its body unprompted. The other bodies are
- * fetched shortly before their vote time.
+ * Returns the blocks whose body this node must fetch in order to vote. In a `compact` consensus
+ * family, only the top-ranked proposer sends its body unprompted. The other bodies are fetched
+ * shortly before their vote time.
  */
 function bodiesNeededToVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
   const all = tree.at(height)
@@ -45,8 +46,8 @@ function bodiesNeededToVote(tree: BlockTree, { height, wanted }: RoundRecord): s
 }
 
 /**
- * Caches the scan of a height, because it is needed for every incoming block and a block that can
- * wait never becomes urgent later. The key is the tree's array for that height, which is appended
- * to in place and replaced when a block is removed.
+ * Caches how far the blocks of a height have been scanned, because the scan runs for every incoming
+ * block. A block whose body was not urgent never needs a second look. The key is the tree's array
+ * for that height, which is appended to in place and replaced when a block is removed.
  */
 const scanOf = memo((_all: readonly BlockEntry[]) => ({ count: 0, urgent: [] as BlockEntry[] }))

@@ -26,9 +26,9 @@ export class PendingAnchor {
   }
 
   /**
-   * Returns whether this unfinalised branch carries the pending checkpoint, or none is pending
-   * (R15). Votes do not name their set, so this rule ensures that a node following the branch
-   * learns of the checkpoint before it could count the votes against an old set.
+   * Returns whether this unfinalised branch contains the pending checkpoint, or true if none is
+   * pending (R15). Votes do not say which validator set they belong to. A node must therefore learn
+   * of the checkpoint from the branch, or it could count the votes against the old set.
    */
   isOnBranch(branch: () => readonly BlockEntry[]): boolean {
     const anchor = this.#anchor
@@ -36,8 +36,8 @@ export class PendingAnchor {
   }
 
   /**
-   * Returns the sets decided by a new final block. While a checkpoint is pending, its set replaces
-   * each of those in the block's state.
+   * Returns the validator sets decided by a new final block. While a checkpoint is pending, the
+   * checkpoint's set replaces all sets in the block's state.
    */
   setsAfter(final: BlockEntry): readonly ValidatorSet[] {
     if (this.#anchor?.isCarriedBy(final) === true) this.#anchor = null

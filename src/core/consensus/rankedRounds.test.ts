@@ -143,7 +143,7 @@ describe('a sole validator (R3)', () => {
     return { node, last: node.receive(makeBlock(node.network, node.network.tree.final, { rank: 7 })) }
   }
 
-  it('waits at most two slots for better-ranked proposers', () => {
+  it('waits at most two slots for better-ranked proposers when it is the only validator', () => {
     const { node, last } = alone(RULES_VERSION)
     node.advance(START + 2 * SLOT - 1)
     expect(node.storedVotes()).toEqual([])
@@ -152,7 +152,7 @@ describe('a sole validator (R3)', () => {
     expect(node.storedVotes()[0]).toBe(notarise(last))
   })
 
-  it('waits one slot per rank under older rule versions', () => {
+  it('waits one slot for each better-ranked proposer under older rule versions, even as the only validator', () => {
     const { node, last } = alone(LONE_RULES - 1)
     node.advance(START + 7 * SLOT - 1)
     expect(node.storedVotes()).toEqual([])
@@ -162,7 +162,7 @@ describe('a sole validator (R3)', () => {
 })
 
 describe('proposing (R2)', () => {
-  it('proposes once, at the start of the round, one interval after the parent', () => {
+  it('proposes exactly once per round, one block interval after the parent', () => {
     const { node } = setUpRound()
     expect(actionsOfKind(node.advance(START - 1), 'propose')).toEqual([])
     expect(node.wakeAt).toBe(START)
@@ -170,7 +170,7 @@ describe('proposing (R2)', () => {
     expect(actionsOfKind(node.advance(START + 1), 'propose'), 'once per parent').toEqual([])
   })
 
-  it('starts a round late on a node that enters it late', () => {
+  it('counts a round from the moment the node enters it, if the node is late', () => {
     const { node, r0, certificate } = setUpRound()
     node.receive(r0)
     node.rounds.addCertificate(certificate(r0))
@@ -180,7 +180,7 @@ describe('proposing (R2)', () => {
     expect(node.rounds.startOf(node.network.tree.get(r0.hash)!)).toBe(late)
   })
 
-  it('lets all four ranks propose at the start of the round', () => {
+  it('lets all four proposers propose at the start of the round, whatever their rank', () => {
     for (let number = 0; number < 4; number++) {
       const node = new TestNode(number, 4)
       expect(actionsOfKind(node.advance(START - 1), 'propose')).toEqual([])
@@ -202,7 +202,7 @@ describe('proposing (R2)', () => {
 })
 
 describe('notarising (R3)', () => {
-  it('votes for the best rank at the start of the round and never for a worse one afterwards', () => {
+  it('votes for the best-ranked block at the start of the round and never for a worse-ranked one afterwards', () => {
     const { node, r0, r1, r2, r3 } = setUpRound()
     for (const block of [r3, r1, r0, r2]) node.receive(block)
     node.advance(START)
@@ -210,7 +210,7 @@ describe('notarising (R3)', () => {
     expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
-  it('waits one slot per rank before it votes for a block', () => {
+  it('waits one slot for each better rank before it votes for a block', () => {
     for (const rank of [1, 2, 3] as const) {
       const made = setUpRound()
       const block = [made.r0, made.r1, made.r2, made.r3][rank]!
@@ -223,7 +223,7 @@ describe('notarising (R3)', () => {
     }
   })
 
-  it('votes for the best eligible block, and for a later arrival only if it has a better rank', () => {
+  it('votes for the best block that is due, and votes again only if a better-ranked block arrives', () => {
     const { node, r0, r1, r2, r3 } = setUpRound()
     node.receive(r2)
     node.receive(r1)
@@ -235,7 +235,7 @@ describe('notarising (R3)', () => {
     expect(node.storedVotes()).toEqual([notarise(r1), notarise(r0)])
   })
 
-  it('skips an invalid block and votes for the next rank', () => {
+  it('skips an invalid block and votes for the next-ranked block', () => {
     const { node, r0, r1 } = setUpRound()
     const header = { ...r0.header, stateRoot: new Uint8Array(32) }
     node.receive({ ...r0, header, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
@@ -274,10 +274,10 @@ describe('notarising (R3)', () => {
   })
 })
 
-describe('taste, the per-agent vote delay (R8)', () => {
+describe('a validator’s vote delay for blocks that it dislikes (taste, R8)', () => {
   const dislike = (rank: number, slots: number) => ({ taste: (header: Header) => (header.rank === rank ? slots : 0) })
 
-  it('halves as finality lags and stays at zero for large lags', () => {
+  it('halves the vote delay for each further round without finality, down to zero', () => {
     expect([0, 1, 2, 3, 4, 33, 65].map(lag => fadedTaste(7, lag))).toEqual([7, 7, 3, 1, 0, 0, 0])
   })
 
@@ -290,7 +290,7 @@ describe('taste, the per-agent vote delay (R8)', () => {
     expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
-  it('still prefers a better-ranked block once its delay has passed', () => {
+  it('prefers a disliked but better-ranked block once its vote delay has passed', () => {
     const { node, r0, r1 } = setUpRound(dislike(0, 2))
     node.receive(r0)
     node.receive(r1)
@@ -298,7 +298,7 @@ describe('taste, the per-agent vote delay (R8)', () => {
     expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
-  it('votes for a worse rank during the delay and for the better block afterwards', () => {
+  it('votes for a worse-ranked block while its vote for the best block is delayed, and for the best block afterwards', () => {
     const { node, r0, r1 } = setUpRound(dislike(0, 2))
     node.receive(r0)
     node.receive(r1)
@@ -307,7 +307,7 @@ describe('taste, the per-agent vote delay (R8)', () => {
     expect(node.storedVotes()).toEqual([notarise(r1), notarise(r0)])
   })
 
-  it('never causes a vote for an invalid block', () => {
+  it('never votes for an invalid block, even with a vote delay of zero', () => {
     const { node, r0 } = setUpRound({ taste: () => 0 })
     node.receive({
       ...r0,
@@ -333,7 +333,7 @@ describe('ending a round (R4, R5)', () => {
     expect(node.rounds.record(2).enteredAt).toBe(START + 30)
   })
 
-  it('stays in the round with two votes out of four, however often one is repeated', () => {
+  it('stays in the round when only two of four validators vote, even if one repeats its vote', () => {
     const { node, r0 } = setUpRound()
     node.receive(r0)
     node.advance(START)
@@ -345,7 +345,7 @@ describe('ending a round (R4, R5)', () => {
     expect(node.rounds.weights(node.network.tree.get(r0.hash)!)).toEqual({ notarised: 2, finalised: 0, total: 4 })
   })
 
-  it('finalises the winner if it notarised no other block', () => {
+  it('votes to finalise the round’s winning block if the validator notarised no other block', () => {
     const { node, r0, certificate } = setUpRound()
     node.receive(r0)
     node.advance(START)
@@ -354,7 +354,7 @@ describe('ending a round (R4, R5)', () => {
     expect(node.storedVotes()).toEqual([notarise(r0), finalise(r0)])
   })
 
-  it('finalises the winner if it notarised no block at all', () => {
+  it('votes to finalise the round’s winning block if the validator notarised no block at all', () => {
     const { node, r0, certificate } = setUpRound()
     node.receive(r0)
     node.rounds.addCertificate(certificate(r0))
@@ -362,7 +362,7 @@ describe('ending a round (R4, R5)', () => {
     expect(node.storedVotes()).toEqual([finalise(r0)])
   })
 
-  it('does not finalise if it notarised another block, even before a restart', () => {
+  it('does not vote to finalise the winning block after notarising another one, even across a restart', () => {
     const first = setUpRound()
     first.node.receive(first.r1)
     first.node.advance(START + SLOT)
@@ -379,7 +379,7 @@ describe('ending a round (R4, R5)', () => {
     expect(restarted.node.storedVotes()).toEqual([])
   })
 
-  it('never notarises at a height after leaving the round or voting to finalise', () => {
+  it('never notarises a block in a round that it has left or in which it has voted to finalise', () => {
     const { node, r0, r1, certificate } = setUpRound()
     node.receive(r1)
     node.rounds.addCertificate(certificate(r1))
@@ -406,7 +406,7 @@ describe('ending a round (R4, R5)', () => {
     expect(node.rounds.round).toBe(2)
   })
 
-  it('finalises a block and its ancestors on a quorum of finalisations', () => {
+  it('finalises a block and its ancestors once a quorum has voted to finalise it', () => {
     const { node, r0, certificate } = setUpRound()
     node.receive(r0)
     node.rounds.addCertificate(certificate(r0))
@@ -421,7 +421,7 @@ describe('ending a round (R4, R5)', () => {
 })
 
 describe('validator set of a height (R9)', () => {
-  it('rejects votes and certificates for non-members, unknown epochs, low weight and final heights', () => {
+  it('rejects votes and certificates that come from non-members, lack a quorum, or name an unknown epoch or a final height', () => {
     const { node, r0, certificate } = setUpRound()
     const far = { height: 17, hashBytes: new Uint8Array(32) }
     expect(node.rounds.addVote(voteFor(node.network, signerAt(77), r0))).toMatchObject({ code: 'not-a-member' })
@@ -445,7 +445,7 @@ describe('validator set of a height (R9)', () => {
 })
 
 describe('block timestamps (R10)', () => {
-  it('votes for a future-dated block only once it is at most one slot ahead', () => {
+  it('votes for a block dated in the future only once its timestamp is at most one slot ahead of the clock', () => {
     const { node } = setUpRound()
     const future = makeBlock(node.network, node.network.tree.final, { rank: 0, timestamp: TEST_TIME + 20_000 })
     node.receive(future)
@@ -517,7 +517,7 @@ describe('a cluster of validators', () => {
     ['two validators', 2],
     ['three validators', 3],
     ['five validators', 5]
-  ])('finalises the top-ranked block when %s all propose', (_, size) => {
+  ])('finalises the top-ranked block when every member of a cluster of %s proposes', (_, size) => {
     const { nodes, run } = createCluster(size, { parameters: { minCommittee: 1, heartbeatTtl: 1000 } })
     run(20_000)
     const finals = finalsOf(nodes[0]!)
@@ -530,7 +530,7 @@ describe('a cluster of validators', () => {
       expect(nodes[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
   })
 
-  it('lets only the senior of two members vote below minCommittee, while the other follows', () => {
+  it('lets only the earlier-registered of two members vote when two is below the minimum committee size', () => {
     const { nodes, run } = createCluster(2, { parameters: { heartbeatTtl: 1000 } })
     run(12_000)
     expect(finalsOf(nodes[0]!).length).toBeGreaterThanOrEqual(5)
@@ -538,7 +538,7 @@ describe('a cluster of validators', () => {
     expect(nodes.map(node => node.votes.length > 0).filter(Boolean)).toHaveLength(1)
   })
 
-  it.each([0, 1, 2, 3])('keeps finalising when validator %i of four is offline', silent => {
+  it.each([0, 1, 2, 3])('keeps finalising blocks when one of four validators (number %i) is offline', silent => {
     const { clearSleep: online, run } = createCluster(4, { mute: [silent], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
     const finals = finalsOf(online[0]!)
@@ -546,7 +546,7 @@ describe('a cluster of validators', () => {
     for (const node of online) expect(finalsOf(node)).toEqual(finals)
   })
 
-  it('notarises nothing and grows a tentative chain when two of four validators are offline', () => {
+  it('notarises nothing and builds only tentative blocks when two of four validators are offline', () => {
     const { clearSleep: online, run } = createCluster(4, { mute: [2, 3], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
     for (const node of online) {

@@ -51,8 +51,8 @@ import type { VoteRow } from './voteGuard'
 export type { ConsensusAction } from './consensusAction'
 
 /**
- * After a partition heals, a proposer defers to better-ranked existing blocks for one slot plus one
- * per rank. This caps the per-rank part of that wait.
+ * Caps the part of a proposer's wait that grows with rank. After a partition heals, a proposer
+ * waits one slot, plus one per rank, in favour of a better-ranked block that already exists.
  */
 const MAX_DEFERRAL_SLOTS = 7
 
@@ -69,8 +69,9 @@ const MAX_SOLO_WAIT_SLOTS = 2
 export const TENTATIVE_AFTER_SLOTS = 6
 
 /**
- * Above this many unfinalised rounds, voting by arrival order falls back to voting by rank. Arrival
- * order differs between validators, and if each votes for several blocks, none can finalise.
+ * The number of unfinalised rounds above which validators vote by rank instead of by order of
+ * arrival. Blocks reach validators in different orders, which makes them vote for several blocks
+ * and prevents finalisation.
  */
 const MAX_ARRIVAL_LAG = 1
 
@@ -121,20 +122,21 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * The number of ended rounds above the final block. A lag of one is normal, because finalisations
-   * trail by one message delay.
+   * The number of rounds that have ended but are not yet final. A lag of one is normal, because
+   * finalisation votes trail by one message delay.
    */
   get lag(): number {
     return this.#round - 1 - Math.max(this.tree.final.height, this.leak.height)
   }
 
-  /** The family that governs the current round. */
+  /** The consensus family (the rule for ranking proposers) of the current round. */
   get family(): Family {
     return this.#familyOn(this.notarisedAt(this.#round - 1)[0] ?? this.tree.final)
   }
 
   /**
-   * Networks on older rule versions run without R15 and R16 until their authority upgrades them.
+   * Whether rules R15 and R16 of docs/PROTOCOL.md apply. Networks on older rule versions run
+   * without them until their authority upgrades them.
    */
   get #hasLeavingRules(): boolean {
     return this.tree.final.state!.knowsLeaving
@@ -166,8 +168,8 @@ export class RankedRounds extends KnownRounds {
   ): void {
     this.dirty = true
     if (entry.height > this.tree.final.height) {
-      // A node that is catching up may have missed earlier checkpoints and counted these votes
-      // against sets that were replaced.
+      // A node that is catching up may have missed earlier checkpoints. It may therefore have
+      // counted votes against validator sets that those checkpoints replaced.
       if (this.#hasLeavingRules)
         for (const record of this.records.open()) if (record.height <= entry.height) record.forgetVotes()
       this.#makeFinal(entry, null)
@@ -205,7 +207,7 @@ export class RankedRounds extends KnownRounds {
 
   // ------------------------------------------------------------------------------- R13: abstention
 
-  /** This node's current abstention, or null if it has none. */
+  /** This node's current abstention (its commitment to stop voting), or null if it has none. */
   get abstention(): AbstentionRange | null {
     return this.#abstention
   }
@@ -231,8 +233,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns the lowest height from which this node can truthfully abstain. After a restart or a
-   * checkpoint, the current round may be below heights at which it has already voted.
+   * Returns the lowest height from which this node can commit to abstain without contradicting a
+   * vote that it has cast. After a restart or a checkpoint, it may have voted at heights above the
+   * current round.
    */
   #firstUnsigned(): number {
     let height = this.#round
@@ -269,8 +272,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Avoids re-evaluating the rules for a header whose body will not be needed before the next
-   * wake-up. In families where all proposers announce together, that applies to most blocks.
+   * Registers a new block. It skips re-evaluating the rules if the block is only a header whose
+   * body is not needed before the next wake-up. That applies to most blocks in consensus families
+   * where all proposers announce at the same time.
    */
   override noteBlock(entry: BlockEntry): void {
     const { dirty } = this
@@ -328,9 +332,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns every set that could vote at this height (R14). If no local final block decides the
-   * set, the candidates come from the notarised branches. That list is complete, because a deciding
-   * block that is final elsewhere is the only notarised block of its height and so is on every
+   * Returns every validator set that could vote at this height (R14). If no final block on this
+   * node decides the set, each notarised branch supplies a candidate. No set is missed: a block
+   * that is final on another node is the only notarised block of its height, so it is on every
    * branch.
    */
   possibleSets(height: number): ValidatorSet[] {
@@ -385,15 +389,16 @@ export class RankedRounds extends KnownRounds {
       ? clock.start + this.#arrivalRank(entry) * clock.slotMs
       : family.voteTime(parent.state!, entry.header, clock)
     const time = Math.min(ranked, this.#soloDeadline(parent, clock))
-    // The taste delay runs from when the block was first seen, so blocks that waited through a
-    // stall do not delay the recovery again.
+    // The vote delay (taste) counts from when the block was first seen. A block that has already
+    // waited through a stall is therefore not delayed again.
     const delayed = Math.min(time, entry.seenAt) + this.tasteOf(entry) * clock.slotMs
     return Math.max(time, delayed, countsFrom(entry, parent))
   }
 
   /**
-   * Returns the time at which a sole validator stops waiting for better ranks, or Infinity if no
-   * such limit applies. After a break, twenty better-ranked proposers may have left.
+   * Returns the time at which a sole validator stops waiting for better-ranked proposers, or
+   * Infinity if no such limit applies. Without the limit, it would wait one slot for each of them,
+   * even if they have all left.
    */
   #soloDeadline(parent: BlockEntry, { start, slotMs }: RoundClock): number {
     const height = parent.height + 1
@@ -430,8 +435,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Clears the cached turns of the current round, because this node's new proof of space may change
-   * them.
+   * Clears this node's cached turns to propose in the current round, because a new proof of disk
+   * space may change them.
    */
   noteSpaceProof(): void {
     this.record(this.#round).turns.clear()
@@ -439,8 +444,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns this node's turn on a parent, or null if it has none. The result is cached, because
-   * only a new proof of space can change it during the round.
+   * Returns this node's turn to propose on a parent, or null if it has none. The result is cached,
+   * because only a new proof of disk space can change it during the round.
    */
   turnOn(parent: BlockEntry): Turn | null {
     const { turns } = this.record(parent.height + 1)
@@ -480,10 +485,10 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns when this node may propose. It defers to a better-ranked block left on this parent by a
-   * tentative chain, so that a healed network reuses the blocks that both sides built. It never
-   * defers to a worse block. If several proposers share a rank (spacetime), it defers to a better
-   * one in the same way.
+   * Returns when this node may propose. It waits longer if a tentative chain has left a
+   * better-ranked block on this parent, so that existing blocks are reused after a partition heals.
+   * It never waits for a worse block. In the spacetime family several proposers can share a rank,
+   * and the node waits for a better one of those in the same way.
    */
   #proposalTime(parent: BlockEntry, turn: Turn, now: number): number {
     const enteredAt = this.record(this.#round).enteredAt ?? now
@@ -501,8 +506,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns the time one slot after voting opens for a known block with a better claim to the same
-   * rank, or 0 if there is no such block.
+   * Returns until when this node defers to a rival, which is a known block with the same rank but a
+   * better proof. That is one slot after voting on the rival starts. Returns 0 if there is no
+   * rival.
    */
   #afterRivals(parent: BlockEntry, turn: Turn, clock: RoundClock): number {
     const family = this.#familyOn(parent)
@@ -569,8 +575,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * In compact families, where bodies are sent on request, requests each body half a slot before
-   * its vote time. It goes through the blocks best first and stops at one that already has a body.
+   * Requests each missing block body half a slot before the block's vote time. It goes through the
+   * blocks best first and stops at one that already has a body. This applies only to `compact`
+   * consensus families, in which bodies are sent on request.
    */
   #wantBodies(now: number): void {
     if (!this.family.compact) return
@@ -655,13 +662,17 @@ export class RankedRounds extends KnownRounds {
     this.#store('finalise', winner)
   }
 
-  /** Both persisted notarisations and those still being written count. */
+  /**
+   * Returns whether this node has notarised no block other than the winner. Notarisations that are
+   * still being written to storage count too.
+   */
   protected mayFinalise(record: RoundRecord, winner: string): boolean {
     return [...record.ownNotarisations].every(hash => hash === winner)
   }
 
   /**
-   * After a recovery checkpoint, a validator votes only for blocks whose branch carries it (R15).
+   * Returns whether this block's branch contains the pending recovery checkpoint, if there is one.
+   * A validator votes only for such blocks (R15).
    */
   protected followsAnchor(entry: BlockEntry): boolean {
     return !this.#hasLeavingRules || this.pendingAnchor.isOnBranch(() => this.tree.path(this.tree.final, entry))
@@ -732,9 +743,9 @@ export class RankedRounds extends KnownRounds {
       this.record(height).proposedOn.has(parent.hash)
     )
       return
-    // No node has entered this round, so its turns are timed from when this node could first have
-    // built the block. Turns that passed while the node was offline are not caught up, because the
-    // parent may have only just arrived.
+    // No node has entered this tentative round, so proposer turns are timed from when this node
+    // could first have built the block. The node does not make up turns that passed while it was
+    // offline, because the parent may have only just arrived.
     const anchor = this.dueAt(parent)
     const clock = { start: Math.max(stalled, anchor, parent.seenAt), anchor, slotMs: parent.state!.config.slotMs }
     const family = this.#familyOn(parent)

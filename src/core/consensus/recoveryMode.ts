@@ -4,13 +4,15 @@ import type { Genesis } from '../schema'
 import { LEAVING_RULES } from '../state/version'
 import { MEMBERSHIP_OPEN } from './validatorSet'
 
-/** From the strictest to the most permissive. */
+/** The recovery modes, from the strictest to the most permissive. */
 export const RECOVERY_MODES = ['none', 'proven', 'crash-safe'] as const
 export type RecoveryMode = (typeof RECOVERY_MODES)[number]
 
 /**
- * The genesis sets the most permissive mode, so every node knows the room's Byzantine tolerance.
- * Only open rooms are crash-safe: there, one user can register a third of the keys anyway.
+ * Returns the room's recovery mode. The genesis fixes the most permissive mode allowed, so every
+ * node knows how many Byzantine validators the room tolerates. Only open rooms allow `crash-safe`,
+ * which assumes no Byzantine validators. In an open room, one user could register a third of the
+ * keys anyway.
  * @param limit the operator's choice, which can only make the mode stricter
  */
 export function recoveryModeOf(
@@ -23,9 +25,9 @@ export function recoveryModeOf(
 }
 
 /**
- * Whether the abstaining weight denies the rest of the set a quorum. Honest abstainers must hold a
- * third of the total, and `proven` allows for the largest Byzantine weight below a third among
- * them.
+ * Returns whether enough weight abstains that the other validators cannot form a quorum. That
+ * requires honest abstainers with a third of the total weight. The `proven` mode assumes that just
+ * under a third of the total weight is Byzantine and only pretends to abstain.
  */
 export function blocksQuorum(mode: RecoveryMode, abstaining: number, total: number): boolean {
   const byzantine = mode === 'proven' ? Math.ceil(total / 3) - 1 : 0

@@ -10,10 +10,10 @@
 const MAX_SLOT_GROWTH_STEPS = 10
 
 /**
- * Returns the slot length (2Δ) for the current lag. Rounds that end without finality suggest that
- * the assumed delay bound Δ is too short, so the slot grows, as in the adaptive variant of Internet
- * Computer Consensus. Growth is geometric, so the slot exceeds the real delay long before the
- * look-ahead window (R9) runs out.
+ * Returns the slot length for the current lag. A slot is twice the assumed bound Δ on message
+ * delay. Rounds that end without finality suggest that Δ is too short, so the slot grows, as in the
+ * adaptive variant of Internet Computer Consensus. Geometric growth lets the slot exceed the real
+ * delay long before the chain runs out of decided validator sets (R9).
  * @param slotMs The configured slot length.
  * @param lag The number of ended rounds above the final block. A lag of one is normal.
  */

@@ -49,14 +49,17 @@ export class RoundRecord {
   readonly wanted = new Set<string>()
   /** The hashes of the parents on which this node has proposed. */
   readonly proposedOn = new Set<string>()
-  /** This node's turn by parent hash, or null where it has none. */
+  /**
+   * This node's turn to propose on each parent, by parent hash. The value is null where it has no
+   * turn.
+   */
   readonly turns = new Map<string, Turn | null>()
   readonly ranked = new RankedBlocks()
   /** Voters whose conflicting votes have already been reported. */
   readonly #reportedVoters = new Set<string>()
   /**
-   * The block hash of the first vote, and whether any vote named another block. Conflicting votes
-   * are possible only in that case.
+   * The block hash named by the first vote, and whether any later vote named another block. Until
+   * one does, there is no need to look for conflicting votes.
    */
   #firstHash: string | null = null
   #isContested = false

@@ -29,7 +29,7 @@ const numbers = (agents: AgentRecord[], height = 1, limits = rules) =>
   selectCommittee(alive(agents, height), [], height, limits).map(member => member.publicKey[0])
 
 describe('epochs', () => {
-  it('assigns heights 1 to E to epoch 0 and heights E + 1 to 2E to epoch 1', () => {
+  it('assigns heights 1 to E to epoch 0 and heights E + 1 to 2E to epoch 1, where E is the epoch length', () => {
     expect([0, 1, 8, 9, 16, 17].map(height => epochOf(height, 8))).toEqual([0, 0, 0, 1, 1, 2])
     expect([0, 1, 7, 8, 9, 16].map(height => isLastOfEpoch(height, 8))).toEqual([
       false,
@@ -51,13 +51,13 @@ describe('epochs', () => {
 })
 
 describe('selectCommittee', () => {
-  it('selects only the longest-registered live member below minCommittee, and all members otherwise', () => {
+  it('selects all live members if there are at least minCommittee of them, and otherwise only the longest-registered one', () => {
     const agents = [agent(3, { registeredAt: 5 }), agent(1, { registeredAt: 9 }), agent(2, { registeredAt: 7 })]
     expect(numbers(agents)).toEqual([3])
     expect(numbers([...agents, agent(4, { registeredAt: 6 })])).toEqual([3, 4, 2, 1])
   })
 
-  it('keeps the previous set below minCommittee as long as one of its members is present', () => {
+  it('keeps the previous validator set when fewer than minCommittee agents are live, as long as one of its members remains', () => {
     const agents = [1, 2, 3, 4].map(number => agent(number, { registeredAt: number }))
     const members = (present: number[], last: number[]) =>
       selectCommittee(
@@ -100,7 +100,7 @@ describe('selectCommittee', () => {
     expect(numbers(agents, 96, { ...rules, minCommittee: 1 })).toEqual([1, 2])
   })
 
-  it('selects at most MAX_VALIDATORS members by seniority, each with weight 1', () => {
+  it('selects at most MAX_VALIDATORS members, longest-registered first, each with weight 1', () => {
     const agents = Array.from({ length: MAX_VALIDATORS + 40 }, (_, i) =>
       agent(i, { publicKey: new Uint8Array(32).fill(i & 255).fill(i >> 8, 0, 1), registeredAt: 1000 - i })
     )
@@ -120,7 +120,7 @@ const weights = (agents: AgentRecord[], plots: Plot[], height: number, membershi
     { minCommittee: 1, membership }
   ).map(({ publicKey, weight }) => [publicKey[0], weight])
 
-describe('voting weight by registered space', () => {
+describe('voting weight by registered disk space', () => {
   const plot = (owner: number, leaves: number, registeredAt = 0): Plot => ({
     owner: new Uint8Array(32).fill(owner),
     seed: new Uint8Array(32),
@@ -132,7 +132,7 @@ describe('voting weight by registered space', () => {
   const agents = [1, 2, 3, 4].map(number => agent(number))
   const bySpace = (plots: Plot[], height = 1) => weights(agents, plots, height, MEMBERSHIP_SPACE)
 
-  it("gives one unit per 64 leaves across an owner's plots, and no vote for fewer", () => {
+  it('gives an owner one unit of weight per 64 leaves of registered disk space, and no vote for less', () => {
     const plots = [plot(1, 256), plot(2, 256), plot(2, 128), plot(3, LEAVES_PER_WEIGHT / 2)]
     expect(bySpace(plots)).toEqual([
       [1, 4],
@@ -145,7 +145,7 @@ describe('voting weight by registered space', () => {
     ])
   })
 
-  it('caps weight at twice the median, so one huge plot among eight stays below a third', () => {
+  it('caps weight at twice the median, so that the largest of eight disk space owners holds less than a third', () => {
     const room = Array.from({ length: 8 }, (_, i) => agent(i + 1))
     const plots = room.map(({ publicKey }) => plot(publicKey[0]!, publicKey[0] === 8 ? 1 << 21 : 256))
     expect(weights(room, plots, 1, MEMBERSHIP_SPACE).map(([, weight]) => weight)).toEqual([4, 4, 4, 4, 4, 4, 4, 8])
@@ -155,7 +155,7 @@ describe('voting weight by registered space', () => {
     ])
   })
 
-  it('counts a plot 16 blocks after its registration, and a genesis plot immediately', () => {
+  it('counts disk space only from 16 blocks after its registration, unless it is in the genesis', () => {
     const plots = [plot(1, 64), plot(2, 64, 5)]
     expect(bySpace(plots, 4 + STAKE_MATURITY_BLOCKS)).toEqual([[1, 1]])
     expect(bySpace(plots, 5 + STAKE_MATURITY_BLOCKS)).toEqual([
@@ -164,7 +164,7 @@ describe('voting weight by registered space', () => {
     ])
   })
 
-  it('ignores deposits and the plots of departed, penalised or unregistered owners', () => {
+  it('gives no weight for deposits, or for disk space whose owner has left, is penalised or is unregistered', () => {
     const some = [
       agent(1, { deposit: 1_000_000n }),
       agent(2, { status: AGENT_LEFT }),
@@ -178,7 +178,7 @@ describe('voting weight by stake', () => {
   const BRONZE = TIERS[1]!.deposit
   const byStake = (agents: AgentRecord[], height = 1) => weights(agents, [], height, MEMBERSHIP_STAKE)
 
-  it("uses the tier of the deposit, starting exactly at each tier's threshold", () => {
+  it('gives an agent the weight of the highest tier whose threshold its deposit reaches', () => {
     const agents = TIERS.flatMap(({ deposit }, i) => [
       agent(10 * i + 1, { deposit }),
       agent(10 * i + 2, { deposit: deposit === 0n ? 0n : deposit - 1n })
@@ -194,7 +194,7 @@ describe('voting weight by stake', () => {
     )
   })
 
-  it('counts a deposit 16 blocks after its last change', () => {
+  it('counts a deposit towards voting weight only from 16 blocks after its last change', () => {
     const agents = [agent(1, { deposit: BRONZE }), agent(2, { deposit: BRONZE, depositedAt: 7 })]
     expect(byStake(agents, 6 + STAKE_MATURITY_BLOCKS)).toEqual([[1, 1]])
     expect(byStake(agents, 7 + STAKE_MATURITY_BLOCKS)).toEqual([
@@ -203,7 +203,7 @@ describe('voting weight by stake', () => {
     ])
   })
 
-  it('gives no vote for the registration grant, however many agents register', () => {
+  it('gives no voting weight for the funds granted at registration, however many agents register', () => {
     const { registrationGrant } = createNetwork(1).genesis
     expect(byStake(Array.from({ length: 50 }, (_, i) => agent(i + 1, { deposit: registrationGrant })))).toEqual([])
   })
@@ -219,7 +219,7 @@ describe('voting weight by stake', () => {
 })
 
 describe('validator set look-ahead (R9)', () => {
-  it('lets an agent that registers in epoch 0 vote from epoch 2 with a look-ahead of one', () => {
+  it('lets an agent that registers in epoch 0 vote from epoch 2 when the look-ahead is one epoch', () => {
     const network = createNetwork(1, { epochLength: 3, lookahead: 1, minCommittee: 1, heartbeatTtl: 100 })
     const newcomer = signerAt(50)
     const sets: number[][] = []
@@ -237,7 +237,8 @@ describe('validator set look-ahead (R9)', () => {
       const [current, next] = parent.state!.sets
       sets.push([current!.epoch, current!.total, next!.total])
     }
-    // After height 3 the registry with the newcomer decides epoch 2, which begins at height 7.
+    // The registry at height 3 includes the newcomer. It decides the validator set of epoch 2,
+    // which begins at height 7.
     expect(sets).toEqual([
       [0, 1, 1],
       [0, 1, 1],
@@ -251,7 +252,7 @@ describe('validator set look-ahead (R9)', () => {
     ])
   })
 
-  it('lets that agent vote from epoch 4 with a look-ahead of three, and lists every set in between', () => {
+  it('lets an agent that registers in epoch 0 vote from epoch 4 when the look-ahead is three epochs', () => {
     const network = createNetwork(1, { epochLength: 2, lookahead: 3, minCommittee: 1, heartbeatTtl: 100 })
     let parent = network.tree.final
     const totals: number[][] = []
@@ -267,7 +268,8 @@ describe('validator set look-ahead (R9)', () => {
       totals.push(parent.state!.sets.map(({ total }) => total))
     }
     expect(totals[0]).toEqual([1, 1, 1, 1])
-    // Height 2 ends epoch 0, and its registry decides epoch 4, which begins at height 9.
+    // Height 2 ends epoch 0. The registry at that height decides the validator set of epoch 4,
+    // which begins at height 9.
     expect(totals[1]).toEqual([1, 1, 1, 2])
     expect(totals[6]).toEqual([1, 2, 2, 2])
     expect(totals[7]).toEqual([2, 2, 2, 2])

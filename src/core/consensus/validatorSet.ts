@@ -1,8 +1,6 @@
 /**
- * Selects the validator sets (R9). The agent registry at the last block of an epoch decides the set
- * of a later epoch, `lookahead` epochs after the next, so every node knows a set well before it
- * takes effect.
- *
+ * Selects the validator sets (R9). The agent registry at the last block of epoch e decides the set
+ * of epoch e + 1 + `lookahead`. Every node therefore knows a set well before it takes effect.
  * A set of two or three tolerates no Byzantine member (f = 0) and halts when a single tab closes.
  * The longest-registered live member therefore validates alone until `minCommittee` members are
  * present, and from then on all of them vote.
@@ -16,28 +14,32 @@ import { votingPower } from '../state/stake'
 export const MEMBERSHIP_OPEN = 1
 /** Only genesis agents and those invited by the authority are members, each with weight 1. */
 export const MEMBERSHIP_INVITED = 2
-/** An agent's weight is the voting power of its deposit's tier, once the deposit has matured. */
+/**
+ * An agent's weight depends on the size class (tier) of its deposit, once the deposit is old enough
+ * to count.
+ */
 export const MEMBERSHIP_STAKE = 3
 /**
- * An agent's weight is the space that its plots have recently proved. Before rules version 6, it is
- * the capped number of registered leaves, whose existence was not verified.
+ * An agent's weight is the disk space that it has recently proved. Before rules version 6, it is
+ * the disk space that the agent has registered, which is capped but not verified.
  */
 export const MEMBERSHIP_SPACE = 4
 export const MEMBERSHIPS: readonly number[] = [MEMBERSHIP_OPEN, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, MEMBERSHIP_SPACE]
 
 /** The number of blocks before a new deposit or plot adds voting weight. */
 export const STAKE_MATURITY_BLOCKS = 16
-/** The number of registered plot leaves that give one unit of voting weight. */
+/** The amount of registered disk space, in plot leaves, that gives one unit of voting weight. */
 export const LEAVES_PER_WEIGHT = 64
 /**
- * Caps an agent's registered space at this multiple of the median. Registering a plot is free, so
- * without a cap one agent could halt the room.
+ * Caps an agent's registered disk space at this multiple of the median. Registering disk space is
+ * free, so without a cap one agent could halt the room.
  */
 const MAX_SPACE_MEDIANS = 2
 
 /**
- * The input for space-based weights. Older rules use the registered plots. Newer rules use the
- * recently proved pages by public key (hex), which is null until enough proofs exist.
+ * The data from which voting weights by disk space are computed. Older rules use the registered
+ * plots. Newer rules use the number of plot pages that each public key (hex) has recently proved,
+ * which is null until enough proofs exist.
  */
 export type Space = readonly Plot[] | { readonly proved: ReadonlyMap<string, number> | null }
 
@@ -77,7 +79,10 @@ export function hasMatured(since: number, height: number): boolean {
   return since === 0 || since + STAKE_MATURITY_BLOCKS <= height
 }
 
-/** Returns the voting weight of each owner's mature plots, by public key (hex). */
+/**
+ * Returns each owner's voting weight from its registered disk space, by public key (hex). Only
+ * plots that are old enough count.
+ */
 function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<string, number> {
   const leaves = new Map<string, number>()
   for (const plot of plots) {
@@ -97,7 +102,7 @@ function weightFunction(space: Space, height: number, membership: number): (agen
   if (membership !== MEMBERSHIP_SPACE) return () => 1
   if (isProved(space)) {
     const { proved } = space
-    // Until enough space has been proved, the founders vote with equal weight.
+    // Until enough disk space has been proved, the founders vote with equal weight.
     return proved === null
       ? agent => Number(agent.registeredAt === 0)
       : agent => proved.get(toHex(agent.publicKey)) ?? 0
@@ -129,11 +134,11 @@ export function agentsWithWeight(
  * @param present The agents that are currently live.
  * @param height The height of the block whose registry is being read.
  * @param last The previous set. It is reused while too few agents are present for a new set and one
- *   of its members remains, so that a departure does not leave one agent deciding alone. If null,
- *   the senior agent takes over instead.
- * @returns At most MAX_VALIDATORS entries, by seniority or, for proved space, largest first. The
- *   result is empty only if no present agent has weight, in which case the caller reuses the old
- *   set.
+ *   of its members remains. This prevents a departure from leaving one agent to decide alone. If
+ *   null, the longest-registered agent takes over instead.
+ * @returns At most MAX_VALIDATORS entries. The longest-registered agents come first or, if weight
+ *   is proved disk space, the largest. The result is empty only if no present agent has weight, in
+ *   which case the caller reuses the old set.
  */
 export function selectCommittee(
   present: readonly AgentRecord[],
@@ -142,7 +147,8 @@ export function selectCommittee(
   rules: CommitteeRules,
   last: readonly ValidatorEntry[] | null = null
 ): readonly ValidatorEntry[] {
-  // Sort proved space by size, so that small early plots cannot keep large ones out of a full set.
+  // If weight is proved disk space, select the largest owners first. Otherwise small owners that
+  // joined early could keep large ones out of a full set.
   const isBySize = rules.membership === MEMBERSHIP_SPACE && isProved(space)
   const alive = agentsWithWeight(present, space, height, rules.membership).sort(
     (a, b) => (isBySize ? b.weight - a.weight : 0) || bySeniority(a.agent, b.agent)

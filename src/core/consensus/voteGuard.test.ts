@@ -60,7 +60,7 @@ describe('admitVote (R5, R6)', () => {
     expect(codeOf([...rows].reverse(), next), 'with the rows in reverse order').toBe(expected)
   })
 
-  it('rejects an abstention from a closed height unless it extends one that is in force (R13)', () => {
+  it('rejects an abstention that starts at an already closed height, unless it extends an abstention still in force (R13)', () => {
     const abstention = (from: number, until: number, serial: number): VoteRow =>
       row('rest', encodeAbstention({ from, until }, serial), 9)
     const [original, longer, ended] = [abstention(5, 5, 1), abstention(5, 7, 2), abstention(5, 0, 2)]
@@ -72,7 +72,7 @@ describe('admitVote (R5, R6)', () => {
     expect(codeOf([original], ended, 8)).toBe('ok')
   })
 
-  it('returns the conflicting row with a rejection', () => {
+  it('returns the conflicting vote record when it rejects a vote', () => {
     expect(admitVote([row('notarise', 'A'), row('notarise', 'B')], 0, row('finalise', 'A'))).toEqual({
       ok: false,
       code: 'notarised-another',
@@ -80,7 +80,7 @@ describe('admitVote (R5, R6)', () => {
     })
   })
 
-  it('rejects proposals and votes at or below the watermark', () => {
+  it('rejects proposals and votes at or below the height up to which signing is closed (the watermark)', () => {
     for (const kind of ['propose', 'notarise', 'finalise'] as const) {
       expect(codeOf([], row(kind, 'A'), 5)).toBe('below-watermark')
       expect(codeOf([row(kind, 'A')], row(kind, 'A'), 6)).toBe('below-watermark')
@@ -89,7 +89,7 @@ describe('admitVote (R5, R6)', () => {
   })
 })
 
-describe('admitVote over arbitrary sequences of rows (S5)', () => {
+describe('admitVote over arbitrary sequences of vote records (S5)', () => {
   const rows = fc.record({
     kind: fc.constantFrom<VoteRow['kind']>('propose', 'notarise', 'finalise'),
     height: fc.integer({ min: 1, max: 2 }),
@@ -97,7 +97,7 @@ describe('admitVote over arbitrary sequences of rows (S5)', () => {
     parent: fc.constantFrom('P', 'Q')
   })
 
-  it('never admits a finalisation beside a vote for another block, or two proposals on one parent', () => {
+  it('never admits two conflicting votes at one height, or two proposals on one parent', () => {
     fc.assert(
       fc.property(fc.array(rows, { maxLength: 40 }), asked => {
         const stored: VoteRow[] = []

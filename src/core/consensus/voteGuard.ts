@@ -38,8 +38,8 @@ export type VoteOutcome =
     }
 
 /**
- * The row was written, but another database has used this key in the meantime, so the message must
- * not be signed.
+ * The outcome when the vote record was written but a node with another database has used the same
+ * key in the meantime. The message must not be signed.
  */
 export const KEY_IN_USE: VoteOutcome = { ok: false, code: 'key-in-use', existing: null }
 
@@ -73,9 +73,9 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
 }
 
 /**
- * Abstaining is always safe above the watermark. At or below it, the validator may already have
- * voted, so it can only extend an abstention that has been in force from the same height without
- * interruption.
+ * Decides whether an abstention may be stored. One that starts above the watermark is always safe.
+ * At or below the watermark, the validator may already have voted. There it can only extend an
+ * abstention that started at the same height and has never ended.
  */
 function admitAbstention(rows: readonly VoteRow[], { hash }: VoteRow, watermark: number): VoteOutcome {
   const { from, until } = decodeAbstention(hash)

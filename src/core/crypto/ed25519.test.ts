@@ -56,12 +56,15 @@ const secrets = fc.uint8Array({ minLength: KEY_BYTES, maxLength: KEY_BYTES })
 const messages = fc.uint8Array({ maxLength: 200 })
 
 describe('RFC 8032 §7.1 test vectors', () => {
-  it.each(RFC_8032)('derives the key, signs and verifies $name', vector => {
-    const [secret, message] = [hex(vector.secret), hex(vector.message)]
-    expect(toHex(publicKeyOf(secret))).toBe(vector.publicKey)
-    expect(toHex(sign(message, secret))).toBe(vector.signature)
-    expect(verifyZip215({ publicKey: hex(vector.publicKey), message, signature: hex(vector.signature) })).toBe(true)
-  })
+  it.each(RFC_8032)(
+    'reproduces the public key and signature of the test vector $name and verifies the signature',
+    vector => {
+      const [secret, message] = [hex(vector.secret), hex(vector.message)]
+      expect(toHex(publicKeyOf(secret))).toBe(vector.publicKey)
+      expect(toHex(sign(message, secret))).toBe(vector.signature)
+      expect(verifyZip215({ publicKey: hex(vector.publicKey), message, signature: hex(vector.signature) })).toBe(true)
+    }
+  )
 })
 
 describe('signing', () => {
@@ -113,7 +116,7 @@ describe('isWellFormed', () => {
     return { publicKey: new Uint8Array(KEY_BYTES), message: new Uint8Array(), signature }
   }
 
-  it('accepts a signature exactly when S < L', () => {
+  it('treats a signature as well-formed exactly when its scalar S is below the group order L', () => {
     expect(isWellFormed(withScalar(0n))).toBe(true)
     expect(isWellFormed(withScalar(L - 1n))).toBe(true)
     expect(isWellFormed(withScalar(L))).toBe(false)
@@ -191,7 +194,7 @@ describe('isAcceptableKey', () => {
     }
   })
 
-  it('rejects points off the curve and the non-canonical encodings y + p that ZIP215 decodes', () => {
+  it('rejects keys that are not on the curve, and non-canonical encodings (y + p) that ZIP215 would accept', () => {
     let decodable = 0
     for (let y = 0n; y < 19n; y++) {
       for (const bit of [0, 1] as const) {

@@ -40,14 +40,14 @@ function expectMatchesBigInt(first, j, second, k) {
   expect(results).toEqual([x * y, x * x, x + y, x - y].map(mod))
 }
 
-it('matches BigInt arithmetic for operands up to the largest allowed size', () => {
+it('gives the same field arithmetic results as BigInt for operands up to the largest allowed size', () => {
   for (const x of EDGES)
     for (const y of EDGES) for (const j of [-4, -1, 1, 4]) expectMatchesBigInt(x, j, y, Math.abs(j))
   const times = fc.integer({ min: -4, max: 4 })
   fc.assert(fc.property(numbers, times, numbers, times, expectMatchesBigInt), { seed: 1, numRuns: 2000 })
 })
 
-it('computes inverses, and finds a square root for exactly one of u/v and 2u/v', () => {
+it('inverts field elements, and finds a square root for exactly one of the ratios u/v and 2u/v', () => {
   const units = numbers.filter(number => mod(number) !== 0n)
   fc.assert(
     fc.property(units, units, (u, v) => {

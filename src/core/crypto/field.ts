@@ -1,7 +1,7 @@
 /**
  * Arithmetic on elements of the curve's field. An element is identified by its address in the
- * WebAssembly memory of fieldCode.ts. Callers reserve each element once and reuse it. An output may
- * be the same element as an input.
+ * WebAssembly memory of fieldCode.ts. Callers allocate each element once with `reserve` and reuse
+ * it. An output may be the same element as an input.
  */
 import { assert } from '../result'
 import { instantiate } from './wasm/instance'

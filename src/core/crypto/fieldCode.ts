@@ -22,7 +22,10 @@ const each = (count: number, code: (i: number) => Code): Code => Array.from({ le
 const [I64_ADD, I64_MUL, I64_AND, I64_SHR_S] = [0x7c, 0x7e, 0x83, 0x87]
 const times = (factor: number): Code => (factor === 1 ? [] : [...constant(factor, I64), I64_MUL])
 
-/** Interleaves two carry chains, so that the processor can run them in parallel. */
+/**
+ * The order in which limbs pass on their carries. It interleaves two carry chains, so that the
+ * processor can run them in parallel.
+ */
 const CARRY_ORDER = [0, 4, 1, 5, 2, 6, 3, 7, 4, 8, 9, 0]
 
 /**

@@ -14,7 +14,7 @@ describe('sha256', () => {
       'abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq',
       '248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1'
     ]
-  ])('matches the FIPS 180-4 example %j', (text, digest) => {
+  ])('computes the SHA-256 digest that FIPS 180-4 gives for the input %j', (text, digest) => {
     expect(toHex(sha256(utf8(text)))).toBe(digest)
   })
 
@@ -39,14 +39,14 @@ describe('taggedHash', () => {
     expect(taggedHash('tag/é', a, b)).toEqual(nodeSha256(concat(Uint8Array.of(6), utf8('tag/é'), a, b)))
   })
 
-  it('matches a golden vector, because a change of framing would fork the chain', () => {
+  it('matches a recorded hash, because any change to the layout of its input would fork the chain', () => {
     // Preimage 0e 71756f72756d626c652f74657374 00ff, hashed with coreutils' sha256sum.
     expect(toHex(taggedHash('quorumble/test', Uint8Array.of(0, 0xff)))).toBe(
       '3a9961b54faccaed4907088b855cd53b87252b4d64fa301a905ad00236a83bf2'
     )
   })
 
-  it('gives different hashes when bytes move between the tag and the parts', () => {
+  it('gives a different hash when the same bytes are split differently between the tag and the data', () => {
     const tag = fc.constantFrom('a', 'ab', 'abc', 'b', '')
     fc.assert(
       fc.property(tag, tag, fc.string({ maxLength: 3 }), fc.string({ maxLength: 3 }), (tagA, tagB, partA, partB) => {
@@ -56,7 +56,7 @@ describe('taggedHash', () => {
     )
   })
 
-  it('rejects a tag over 255 bytes and too many distinct tags', async () => {
+  it('throws for a tag longer than 255 bytes, and when too many distinct tags are used', async () => {
     expect(taggedHash('x'.repeat(255))).toHaveLength(HASH_BYTES)
     expect(() => taggedHash('x'.repeat(256))).toThrow(RangeError)
     // Load a separate copy of the module, because this test fills its tag table.

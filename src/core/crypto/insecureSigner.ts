@@ -18,7 +18,10 @@ import { challengeOf, hashToCurve } from './vrfSuite'
 const point = newPoint()
 const baseTable = new MultiplesTable(16, 8)
 if (HAS_WASM_FIELD) baseTable.fill(decodeBasePoint(point))
-/** A VRF proof multiplies H twice, which makes a table with a few rows worthwhile. */
+/**
+ * A table of multiples of H, the curve point to which a VRF input is hashed. Each proof multiplies
+ * H twice, which makes a small table worthwhile.
+ */
 const hTable = new MultiplesTable(4)
 
 const multiply = (table: MultiplesTable, scalar: bigint): Uint8Array =>
@@ -63,8 +66,8 @@ export function createInsecureSigner(seed: Uint8Array, fastSign?: FastSign, vrf:
   if (!HAS_WASM_FIELD) return createSigner(seed, fastSign, vrf)
   const signer = wasmSigner(seed)
   if (fastSign) signer.sign = fastSign(seed.slice())
-  // `wasmSigner` already proves ECVRF; only another scheme, such as the model, brings its own
-  // prover.
+  // `wasmSigner` already creates ECVRF proofs. Replace its prover only if a different VRF scheme is
+  // in use.
   if (vrf.prover !== ECVRF.prover) signer.prove = vrf.prover(seed.slice())
   return signer
 }

@@ -15,7 +15,7 @@ function byLibrary(bytes) {
   }
 }
 
-it('accepts the same encodings as the library and decodes them to the same points', () => {
+it('accepts the same point encodings as the reference library and decodes them to the same points', () => {
   const aroundP = Array.from({ length: 80 }, (_, i) =>
     toLittleEndian(2n ** BigInt(255 + (i & 1)) - 1n - BigInt(i >> 1))
   )
@@ -31,7 +31,7 @@ it.each([
   [32, 4],
   [16, 8]
 ])(
-  'matches reference multiplication with %i rows and %i-bit digits, including for mixed-order points',
+  'multiplies points like the reference library, even mixed-order ones, using a table of %i rows and %i-bit digits',
   (rows, width) => {
     const table = new MultiplesTable(rows, width)
     const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))

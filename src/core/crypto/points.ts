@@ -69,12 +69,12 @@ function double(p: number, times: number): void {
     multiply(p + Y, a, d)
     multiply(p + Z, c, a)
   }
-  // Doubling does not read T, so it is computed only once at the end.
+  // Doubling does not read the coordinate T, so T is computed only once, after the last doubling.
   multiply(p + T, e, d)
 }
 
 /**
- * Multiplies `p` by 8 in place. Among multiples of 8, only the neutral point has x = 0.
+ * Multiplies `p` by the cofactor 8 in place. The result has x = 0 only if it is the neutral point.
  * @returns false if `p` had small order
  */
 export function clearCofactor(p: number): boolean {
@@ -201,8 +201,8 @@ export class MultiplesTable {
     makeAddend(addend, p)
     for (let row = 0; row < this.rows; row++) {
       if (row > 0) {
-        // The previous row ended at 2^(width − 1) times its base. Double that up to this row's
-        // base.
+        // The accumulator holds 2^(width − 1) times the previous row's base point. Keep doubling it
+        // until it reaches this row's base point.
         double(accumulator, this.width * (this.#digitsPerRow - 1) + 1)
         makeAddend(addend, accumulator)
       }

@@ -25,7 +25,8 @@ export const publicKeyOf = (secret: Uint8Array): Uint8Array => getPublicKey(secr
 export const sign = (message: Uint8Array, secret: Uint8Array): Uint8Array => nobleSign(message, secret)
 
 /**
- * RFC 9381 §5.1 with the deterministic nonce of §5.4.2.2, so equal arguments give equal bytes.
+ * Creates a VRF prover as in RFC 9381 §5.1. It uses the deterministic nonce of §5.4.2.2, so the
+ * same input always gives the same proof.
  * @returns a function from an input of any length to the 80-byte proof Gamma ‖ c ‖ s
  */
 export function vrfProver(secret: Uint8Array): (alpha: Uint8Array) => Uint8Array {

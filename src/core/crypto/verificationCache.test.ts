@@ -54,7 +54,7 @@ describe('VerificationCache', () => {
     )
   })
 
-  it('caches valid and invalid verdicts, calls the fast verifier once per check, and counts hits and misses', () => {
+  it('verifies a repeated signature only once, whether it is valid or invalid, and counts cache hits and misses', () => {
     let fastCalls = 0
     const fast: SyncFastVerifier = {
       verify: () => {
@@ -74,7 +74,7 @@ describe('VerificationCache', () => {
     expect(cache.stats()).toEqual({ hits: 4, misses: 2, entries: 2 })
   })
 
-  it('gives two checks the same cache key only if their key, signature and message are equal', () => {
+  it('gives two signature checks the same cache key only if their public key, signature and message are equal', () => {
     const cache = new VerificationCache()
     const fixed = (length: number) => fc.uint8Array({ minLength: length, maxLength: length, max: 1 })
     const check = fc.record({
@@ -92,7 +92,7 @@ describe('VerificationCache', () => {
     )
   })
 
-  it('computes a cache key that is unaffected by an earlier, longer check in the scratch buffer', () => {
+  it('computes the same cache key even after a longer message has left bytes in the shared buffer', () => {
     const [used, fresh] = [new VerificationCache(), new VerificationCache()]
     const check = (length: number) => ({
       publicKey: new Uint8Array(32).fill(1),
@@ -104,7 +104,7 @@ describe('VerificationCache', () => {
     expect(used.keyOf(check(0))).toBe(fresh.keyOf(check(0)))
   })
 
-  it('stays bounded and does not let a flood of invalid signatures evict valid ones (S10)', () => {
+  it('keeps the cache bounded and does not let a flood of invalid signatures evict valid ones (S10)', () => {
     const cache = new VerificationCache()
     cache.set('accepted', true)
     for (let i = 0; i < 200_000; i++) cache.set(`bad ${i}`, false)
@@ -116,7 +116,7 @@ describe('VerificationCache', () => {
     expect(cache.get('good 199999')).toBe(true)
   })
 
-  it('verifies each prefetched check once and then serves its verdict from the cache', async () => {
+  it('verifies a prefetched signature once and then returns the result from the cache', async () => {
     let fastCalls = 0
     const cache = new VerificationCache()
     const prefetch = createPrefetch({

@@ -103,8 +103,8 @@ interface CraftedProofOptions {
   /** The first nonce to try. Different nonces give different proofs. */
   nonce?: bigint
   /**
-   * The challenge must be a multiple of this. A multiple of 8 cancels small-order components in the
-   * equations.
+   * The proof's challenge must be a multiple of this number. A multiple of 8 cancels small-order
+   * components in the verification equations.
    */
   challengeDivisor?: bigint
 }
@@ -170,7 +170,7 @@ const OUTPUT = vrfOutput(PROOF)!
 const OWNER = { publicKey: KEY, scalar: utils.getExtendedPublicKey(SECRET).scalar }
 
 describe('ECVRF test vectors from RFC 9381 Appendix B.3', () => {
-  it.each(RFC_9381)('reproduces the proof and output of $name', vector => {
+  it.each(RFC_9381)('reproduces the proof and output of the test vector $name', vector => {
     const [secret, publicKey, alpha, pi] = [
       hex(vector.secret),
       hex(vector.publicKey),
@@ -183,7 +183,7 @@ describe('ECVRF test vectors from RFC 9381 Appendix B.3', () => {
     expect(toHex(vrfOutput(pi)!)).toBe(vector.beta)
   })
 
-  it('reproduces each example’s H with the reference implementation, including one with a non-zero counter', () => {
+  it('hashes each example’s input to the expected curve point H, including an input that needs more than one attempt', () => {
     const found = RFC_9381.map(vector => slowHashToCurve(hex(vector.publicKey), hex(vector.alpha)))
     expect(found.map(({ h }) => toHex(h.toBytes()))).toEqual(RFC_9381.map(vector => vector.h))
     expect(Math.max(...found.map(({ counter }) => counter))).toBeGreaterThan(0)
@@ -191,7 +191,7 @@ describe('ECVRF test vectors from RFC 9381 Appendix B.3', () => {
 })
 
 describe('VRF proving and verification', () => {
-  it('creates proofs that verify with the prover’s output and satisfy the reference equations', () => {
+  it('creates proofs that pass both the verifier and the reference equations, and yield the prover’s output', () => {
     fc.assert(
       fc.property(secrets, inputs, (secret, alpha) => {
         const publicKey = publicKeyOf(secret)
@@ -297,7 +297,7 @@ describe('VRF output uniqueness', () => {
     )
   })
 
-  it('gives the same output when Gamma has a small-order component that the challenge cancels', () => {
+  it('gives the same output when the prover adds a small-order point to the proof’s Gamma point and the proof still verifies', () => {
     for (const extra of SMALL_ORDER.slice(1)) {
       const hidden = craftProof(ALPHA, { ...OWNER, extra, challengeDivisor: 8n })
       expect(hidden.subarray(0, 32)).not.toEqual(PROOF.subarray(0, 32))
@@ -318,7 +318,7 @@ describe('VRF output uniqueness', () => {
     expect(new Set(outputs.map(output => toHex(output!))).size).toBe(1)
   })
 
-  it('rejects a proof whose Gamma differs by more than a small-order point', () => {
+  it('rejects a proof whose Gamma point differs from the correct one by more than a small-order point', () => {
     const other = { publicKey: KEY, scalar: OWNER.scalar + 1n }
     expect(verifyVrf(KEY, ALPHA, craftProof(ALPHA, other))).toBeNull()
     expect(verifyVrf(KEY, ALPHA, craftProof(ALPHA, { ...OWNER, extra: Point.BASE }))).toBeNull()
@@ -327,7 +327,7 @@ describe('VRF output uniqueness', () => {
 })
 
 describe('VRF rejections required by RFC 9381', () => {
-  it('rejects s + L, s + 2L and so on, although they satisfy the equations modulo L', () => {
+  it('rejects a proof whose scalar s has a multiple of the group order added, although it satisfies the equations', () => {
     const s = number(PROOF.subarray(48))
     const withS = (value: bigint) => concat(PROOF.subarray(0, 48), littleEndian(value, 32))
     expect(verifyVrf(KEY, ALPHA, withS(s))).toEqual(OUTPUT)
@@ -341,7 +341,7 @@ describe('VRF rejections required by RFC 9381', () => {
     expect([L, L + 1n, 2n ** 256n - 1n].map(value => vrfOutput(withS(value)))).toEqual([null, null, null])
   })
 
-  it('rejects a proof with missing or extra bytes, including zeros that leave s unchanged', () => {
+  it('rejects a proof with missing or extra bytes, even zero bytes that leave its scalar unchanged', () => {
     const [zero, part] = [Uint8Array.of(0), PROOF.subarray(0, 79)]
     for (const bytes of [
       concat(PROOF, zero),
@@ -356,7 +356,7 @@ describe('VRF rejections required by RFC 9381', () => {
     }
   })
 
-  it('rejects every encoding of a small-order key, although the forged proof satisfies the equations', () => {
+  it('rejects every encoding of a small-order key, even with a forged proof that satisfies the equations', () => {
     expect(SMALL_ORDER_BYTES.length).toBe(14)
     for (const publicKey of SMALL_ORDER_BYTES) {
       const forged = craftProof(ALPHA, { publicKey, scalar: 0n, challengeDivisor: 8n })
@@ -365,7 +365,7 @@ describe('VRF rejections required by RFC 9381', () => {
     }
   })
 
-  it('decodes a small-order Gamma as the RFC specifies, but rejects the proof for a real key', () => {
+  it('decodes a proof whose Gamma point has small order, as the RFC specifies, but rejects it for a real key', () => {
     const identityOutput = Uint8Array.from(frame(3, Point.ZERO.toBytes()))
     for (const gamma of SMALL_ORDER) {
       const forged = craftProof(ALPHA, { publicKey: KEY, scalar: 0n, extra: gamma, challengeDivisor: 8n })
@@ -376,7 +376,7 @@ describe('VRF rejections required by RFC 9381', () => {
     }
   })
 
-  it('rejects a non-canonical Gamma with y ≥ p or with the sign bit set for x = 0', () => {
+  it('rejects a proof whose Gamma point is not canonically encoded (y ≥ p, or the sign bit set for x = 0)', () => {
     const tooLarge = Array.from({ length: 19 }, (_, y) => P + BigInt(y)).flatMap(y => [
       littleEndian(y, 32),
       littleEndian(y + 2n ** 255n, 32)
@@ -391,7 +391,7 @@ describe('VRF rejections required by RFC 9381', () => {
     }
   })
 
-  it('rejects a Gamma that is not a curve point', () => {
+  it('rejects a proof whose Gamma bytes do not encode a curve point', () => {
     const noPoint = Array.from({ length: 40 }, (_, y) => littleEndian(BigInt(y + 2), 32)).find(
       bytes => !decodes(bytes, true)
     )!

@@ -19,7 +19,7 @@ it('round-trips scalars through little-endian bytes', () => {
 })
 
 describe('the WebAssembly curve', () => {
-  it('accepts a signature only under its own key, also after key tables were evicted', () => {
+  it('accepts a signature only under its own key, even after the cached tables for keys were evicted', () => {
     const message = Uint8Array.of(1)
     const signers = Array.from({ length: MAX_KEY_TABLES + 20 }, (_, i) =>
       createInsecureSigner(bigIntToBytes(BigInt(i)))
@@ -58,7 +58,7 @@ describe('the WebAssembly curve', () => {
     })
   })
 
-  it('gives the simulator the same keys, signatures and proofs as a real node', () => {
+  it('gives the simulator’s fast signer the same keys, signatures and VRF proofs as a real node’s signer', () => {
     fc.assert(
       fc.property(
         seeds,
@@ -114,7 +114,7 @@ describe('with a stubbed WebAssembly global', () => {
     expect([publicKey, new Uint8Array(32)].map(loaded.isAcceptableKey)).toEqual([true, false])
   })
 
-  it('never calls WebAssembly from a real signer', async () => {
+  it('never calls WebAssembly when a real node’s signer uses its secret key', async () => {
     const { Module, Instance } = WebAssembly
     let calls = 0
     const counted = value => (typeof value === 'function' ? (...given) => (calls++, value(...given)) : value)

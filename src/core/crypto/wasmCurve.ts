@@ -1,4 +1,7 @@
-/** `PublicCurve` on our own WebAssembly field arithmetic, with cached tables for known keys. */
+/**
+ * Implements `PublicCurve` with our own WebAssembly field arithmetic. It caches a table of
+ * precomputed multiples for each known key.
+ */
 import { toHex } from '../encoding/bytes'
 import {
   clearCofactor,
@@ -16,7 +19,10 @@ import type { PublicCurve } from './publicCurve'
  * three verifications.
  */
 export const MAX_KEY_TABLES = 256
-/** Rows in a key's table, which takes 23 kB. Twice as many would save only 5% of the time. */
+/**
+ * The number of rows in a key's table of precomputed multiples. Such a table takes 23 kB. Twice as
+ * many rows would save only 5% of the time.
+ */
 const KEY_ROWS = 16
 /** Rows of the base point's table, which every verification uses. */
 const BASE_ROWS = 32

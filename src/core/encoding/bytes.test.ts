@@ -16,13 +16,16 @@ describe('hex encoding', () => {
     )
   })
 
-  it.each(['0', 'abc', '0x00', ' 00', '00 ', '00\n', 'zz', '0g', '٠٠', '+1', '-1', '１２'])('rejects %j', text => {
-    expect(fromHex(text)).toBeNull()
-  })
+  it.each(['0', 'abc', '0x00', ' 00', '00 ', '00\n', 'zz', '0g', '٠٠', '+1', '-1', '１２'])(
+    'rejects the invalid hex string %j',
+    text => {
+      expect(fromHex(text)).toBeNull()
+    }
+  )
 })
 
 describe('byte comparison and concatenation', () => {
-  it('orders bytes like their hex forms and returns zero only for equal bytes', () => {
+  it('orders byte arrays like their hex strings and returns zero only for equal arrays', () => {
     const near = fc.tuple(fc.uint8Array({ maxLength: 4, max: 3 }), fc.uint8Array({ maxLength: 4, max: 3 }))
     fc.assert(
       fc.property(fc.oneof(near, fc.tuple(bytes(), bytes())), ([a, b]) => {
@@ -33,7 +36,7 @@ describe('byte comparison and concatenation', () => {
     )
   })
 
-  it('treats bytes as unsigned and sorts a prefix first', () => {
+  it('compares bytes as unsigned and sorts an array before any longer array that starts with it', () => {
     expect(compareBytes(Uint8Array.of(0x7f), Uint8Array.of(0x80))).toBeLessThan(0)
     expect(compareBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBeLessThan(0)
     expect(equalBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBe(false)
@@ -58,7 +61,7 @@ describe('UTF-8 encoding', () => {
     )
   })
 
-  it('accepts and rejects the same bytes as a fatal TextDecoder', () => {
+  it('accepts and rejects the same bytes as a TextDecoder in strict (fatal) mode', () => {
     const reference = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
     const decode = (value: Uint8Array) => {
       try {
@@ -95,7 +98,7 @@ describe('UTF-8 encoding', () => {
     ['a code point above U+10FFFF', [0xf4, 0x90, 0x80, 0x80]],
     ['a truncated sequence', [0xe2, 0x82]],
     ['a lone continuation byte', [0x80]]
-  ])('rejects %s', (_, list) => {
+  ])('rejects invalid UTF-8 that contains %s', (_, list) => {
     expect(fromUtf8(Uint8Array.from(list))).toBeNull()
   })
 

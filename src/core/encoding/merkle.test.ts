@@ -21,7 +21,7 @@ function referenceRoot(values: Uint8Array[]): Buffer {
 }
 
 describe('Merkle trees', () => {
-  it('matches golden roots that an independent program computed', () => {
+  it('matches recorded Merkle roots that an independent program computed', () => {
     expect([1, 2, 8].map(count => toHex(rootOf(treeOf(valuesOf(count)))))).toEqual([
       'f66f522505d2f58f48c5614eac0db48f0e7c639af060ff615e1808f12b04a9e0',
       '2959e446f7a9a12a6002b6133fcebc7d994ea11008b3c19badd7cc631d557a25',
@@ -30,7 +30,7 @@ describe('Merkle trees', () => {
   })
 
   it.each([1, 2, 4, 8, 64, 512])(
-    'computes the same root for %i values by tree, by streaming and by naive recursion',
+    'computes the same Merkle root for %i values with the full tree, the streaming method and naive recursion',
     count => {
       const values = valuesOf(count)
       expect(toHex(rootOf(treeOf(values)))).toBe(referenceRoot(values).toString('hex'))
@@ -67,7 +67,7 @@ describe('Merkle trees', () => {
     }
   })
 
-  it('does not accept an inner node as a value of a shorter tree', () => {
+  it('does not let an inner node pass as a leaf value of a shallower tree', () => {
     const values = valuesOf(4)
     const tree = treeOf(values)
     const [sibling, uncle] = merklePath(tree, 0) as [Uint8Array, Uint8Array]
@@ -82,7 +82,7 @@ describe('Merkle trees', () => {
     )
   })
 
-  it('throws if the count is not a power of two or the index is out of range', () => {
+  it('throws if the number of values is not a power of two or an index is out of range', () => {
     for (const count of [0, 3, 6, -2, 1.5])
       expect(() => merkleTree(count, () => new Uint8Array(1))).toThrow('power of two')
     expect(() => merkleRoot(3, () => new Uint8Array(1))).toThrow('power of two')

@@ -15,8 +15,9 @@ describe('cleanPastedHex', () => {
     `> ${HASH.slice(0, 40)}\n> ${HASH.slice(40)}`,
     `${HASH.slice(0, 32)} ${HASH.slice(32)}`,
     `\u200b${HASH}\ufeff`
-  ])('extracts the hash from %j', text => expect(cleanPastedHex(text)).toBe(HASH))
-  it('keeps characters that are not hex digits', () => expect(cleanPastedHex('5742 zz')).toBe('5742zz'))
+  ])('extracts the hash from the pasted text %j', text => expect(cleanPastedHex(text)).toBe(HASH))
+  it('leaves letters that are not hex digits in the cleaned text', () =>
+    expect(cleanPastedHex('5742 zz')).toBe('5742zz'))
 })
 
 describe('extractPastedJson', () => {
@@ -30,12 +31,12 @@ describe('extractPastedJson', () => {
     ['with curly quotes from a word processor', TEXT.replaceAll('“Z”', 'Z').replaceAll('"', '”')],
     ['with a line break inside the secret key', TEXT.replace(HASH, `${HASH.slice(0, 20)}\r\n${HASH.slice(20)}`)],
     ['followed by a full stop', `${TEXT}.`]
-  ])('extracts an object %s', (_, text) =>
+  ])('extracts a JSON object that was pasted %s', (_, text) =>
     expect(JSON.parse(extractPastedJson(text))).toEqual(
       text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }
     )
   )
-  it('returns the input unchanged if it contains no object', () =>
+  it('returns the pasted text unchanged if it contains no JSON object', () =>
     expect(extractPastedJson('> hello {')).toBe('> hello {'))
 })
 
@@ -55,5 +56,7 @@ describe('parsePastedBlock', () => {
     ['Moth', null],
     ['', null],
     ['abc', null]
-  ])('parses %j as a height, a hash or null', (text, name) => expect(parsePastedBlock(text)).toBe(name))
+  ])('parses the pasted text %j as a block height or hash, or returns null if it is neither', (text, name) =>
+    expect(parsePastedBlock(text)).toBe(name)
+  )
 })

@@ -49,8 +49,8 @@ export type { Node as MerkleNode } from '@chainsafe/persistent-merkle-tree'
 
 /**
  * A list that can be a field of a ContainerNodeStruct. Such a container stores its fields as plain
- * values and rejects types with mutable views, which the library declares all lists to have.
- * Encoding, root and proofs are the same as for any other list.
+ * values and rejects types with mutable views. The library marks all of its own list types as
+ * mutable. Encoding, root and proofs are the same as for any other list.
  */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the library's own bound for element types
 export class RecordListType<E extends CompositeType<any, any, any>> extends ListCompositeType<E> {
@@ -124,9 +124,9 @@ export class RecordType<Fields extends Record<string, Type<any>>> extends Contai
 }
 
 /**
- * A record nested in another record. It must be a plain container, because the outer record stores
- * it as part of its value and reads it from a proof through its child nodes, which a
- * ContainerNodeStruct lacks.
+ * A record nested in another record. The outer record stores it as part of its own value and reads
+ * it from a proof through its child nodes. A ContainerNodeStruct has no child nodes, so this type
+ * must be a plain container.
  */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the library's own bound for field types
 export class InnerRecordType<Fields extends Record<string, Type<any>>> extends ContainerType<Fields> {

@@ -28,7 +28,7 @@ const schemaOf = (name: MessageName) => MESSAGES[name].schema as unknown as Sche
 const encodeAny = (name: MessageName, value: unknown) => encodeMessage(name, value as never)
 
 describe('canonical message encoding', () => {
-  it.each(NAMES)('round-trips a %s message to the same value and the same bytes', name => {
+  it.each(NAMES)('round-trips a message of kind %s to the same value and the same bytes', name => {
     fc.assert(
       fc.property(drawn, draw => {
         const value = sampleOf(schemaOf(name), draw)
@@ -44,23 +44,26 @@ describe('canonical message encoding', () => {
     )
   })
 
-  it.each(NAMES)('rejects a truncated or extended %s message unless it canonically encodes another value', name => {
-    fc.assert(
-      fc.property(drawn, fc.nat(), fc.nat({ max: 255 }), (draw, at, extra) => {
-        const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
-        const changed = [bytes.slice(0, at % bytes.length), Uint8Array.of(...bytes, extra)]
-        for (const input of changed) {
-          const decoded = decodeMessage(input, NAMES)
-          if (decoded.ok) expect(toHex(encodeAny(name, decoded.value.value))).toBe(toHex(input))
-          else expect(['empty', 'malformed', 'not-canonical', 'too-large']).toContain(decoded.code)
-        }
-      }),
-      { numRuns: 60 }
-    )
-  })
+  it.each(NAMES)(
+    'rejects a truncated or extended message of kind %s, unless the bytes happen to encode another valid message',
+    name => {
+      fc.assert(
+        fc.property(drawn, fc.nat(), fc.nat({ max: 255 }), (draw, at, extra) => {
+          const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
+          const changed = [bytes.slice(0, at % bytes.length), Uint8Array.of(...bytes, extra)]
+          for (const input of changed) {
+            const decoded = decodeMessage(input, NAMES)
+            if (decoded.ok) expect(toHex(encodeAny(name, decoded.value.value))).toBe(toHex(input))
+            else expect(['empty', 'malformed', 'not-canonical', 'too-large']).toContain(decoded.code)
+          }
+        }),
+        { numRuns: 60 }
+      )
+    }
+  )
 
   it.each(Object.entries(SCHEMAS))(
-    'decodes arbitrary bytes as %s to a failure or a canonical value, and never throws',
+    'returns a failure or a canonical value, and never throws, when it decodes arbitrary bytes with the %s schema',
     (_, schema) => {
       fc.assert(
         fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
@@ -73,7 +76,7 @@ describe('canonical message encoding', () => {
     }
   )
 
-  it('decodes a message with one flipped bit to a failure or a canonical value', { tags: 'slow' }, () => {
+  it('returns a failure or a canonical value when it decodes a message with one flipped bit', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
         const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
@@ -118,7 +121,7 @@ describe('message kinds', () => {
         expect(decodeMessage(Uint8Array.of(kind, 1, 2), NAMES)).toMatchObject({ code: 'unknown-kind' })
   })
 
-  it('rejects a message on the wrong channel by its first byte', () => {
+  it('rejects a message whose first byte names a kind that the channel does not allow', () => {
     for (const name of NAMES) {
       for (const [channel, allowed] of Object.entries(CHANNELS)) {
         const decoded = decodeMessage(Uint8Array.of(MESSAGES[name].id), allowed)
@@ -130,7 +133,7 @@ describe('message kinds', () => {
 })
 
 describe('message size limits', () => {
-  it.each(NAMES)('rejects a %s message that is one byte over its limit before decoding it', name => {
+  it.each(NAMES)('rejects a message of kind %s without decoding it if it is one byte over its size limit', name => {
     const { id, maxBytes } = MESSAGES[name]
     const bytes = new Uint8Array(maxBytes + 2)
     bytes[0] = id
@@ -148,7 +151,7 @@ describe('message size limits', () => {
     signatures: Array.from({ length: MAX_VALIDATORS }, () => ({ voter: hash, signature }))
   }
 
-  it('accepts a certificate from all validators and transactions with the largest payload, alone and inside other messages', () => {
+  it('fits the largest certificate and the largest transactions within the size limits, alone and inside other messages', () => {
     const transaction = {
       kind: 1,
       sender: hash,
@@ -186,7 +189,7 @@ describe('message size limits', () => {
     ).toBe(true)
   })
 
-  it('rejects a certificate with more signers than the largest set as malformed', () => {
+  it('rejects a certificate as malformed if it has more signers than the largest validator set', () => {
     const bytes = encodeMessage('certificate', largestCertificate)
     const longer = Uint8Array.of(...bytes, ...new Uint8Array(96))
     expect(decodeMessage(longer, ['certificate'])).toMatchObject({ ok: false, code: 'malformed' })
@@ -208,14 +211,14 @@ describe('integer encoding', () => {
     return bytes
   }
 
-  it('decodes times up to 2⁵³ − 1 exactly', () => {
+  it('decodes timestamps up to 2⁵³ − 1 exactly', () => {
     for (const time of [0n, 1n, 2n ** 32n, 2n ** 53n - 1n]) {
       const decoded = decode(Presence, withTime(time))
       expect(decoded.ok && BigInt(decoded.value.time)).toBe(time)
     }
   })
 
-  it('rejects a time that a number cannot hold instead of rounding it', () => {
+  it('rejects a timestamp that a JavaScript number cannot hold exactly, instead of rounding it', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 2n ** 53n + 1n, max: 2n ** 64n - 1n }), time => {
         const decoded = decode(Presence, withTime(time))
@@ -226,7 +229,7 @@ describe('integer encoding', () => {
     expect(decode(Presence, withTime(2n ** 53n + 1n)).ok).toBe(false)
   })
 
-  it('rejects every time from 2⁵³ upwards, even one that a number can hold exactly', () => {
+  it('rejects every timestamp from 2⁵³ upwards, even one that a JavaScript number can hold exactly', () => {
     for (const time of [2n ** 53n, 2n ** 53n + 2n, 2n ** 60n, 2n ** 63n, 2n ** 64n - 1n])
       expect(decode(Presence, withTime(time)).ok, String(time)).toBe(false)
   })

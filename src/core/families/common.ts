@@ -19,11 +19,9 @@ const isUnpenalised = ({ status }: AgentRecord): boolean => status !== AGENT_PEN
 
 /**
  * Returns the agents that are alive. A chain must be able to resume after every heartbeat has
- * expired, so if no agent is alive, this falls back to the unpenalised agents that were alive last,
- * and then to all unpenalised agents.
- *
- * Before rules version 7 the state does not record which agents were alive last, so the only
- * fallback is all unpenalised agents.
+ * expired. If no agent is alive, this therefore returns the unpenalised agents that were alive last
+ * or, failing that, all unpenalised agents. Before rules version 7 the state does not record which
+ * agents were alive last, so only the second fallback applies.
  */
 export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const agents = expectedAgents(parent)
@@ -37,8 +35,8 @@ export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentR
 export const MAX_RANK = 0xffff_ffff
 
 /**
- * Blocks from an agent's registration until it is ranked. The beacon that ranks an agent must be
- * newer than its key.
+ * The number of blocks from an agent's registration until it is ranked as a proposer. The wait
+ * ensures that the agent chose its key before the beacon value that ranks it was known.
  */
 export const SETTLING_BLOCKS = 3
 
@@ -47,12 +45,11 @@ function isSettled({ registeredAt }: AgentRecord, parent: WorldState): boolean {
 }
 
 /**
- * Returns the agents that may be ranked for the next block h: the eligible agents that registered
- * at height h − 3 or earlier, or all eligible agents if there are none.
- *
- * R1 forbids a rank to depend on anything that a proposer can choose, and a proposer can choose its
- * key. Block h is ranked by seed(h − 2), so a key registered in block h − 1 could have been chosen
- * to rank first.
+ * Returns the agents that may be ranked for the next block h. These are the eligible agents that
+ * registered at height h − 3 or earlier, or all eligible agents if there are none.
+ * A rank must not depend on anything that a proposer can choose (R1), and a proposer can choose its
+ * key. The beacon value of height h − 2 ranks block h, so a key registered in block h − 1 could
+ * have been chosen to rank first.
  */
 export function settledAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const eligible = eligibleAgents(parent, ttl)
@@ -83,8 +80,8 @@ export function rankIn(ranking: readonly RankedProposer[], publicKey: Uint8Array
 }
 
 /**
- * The agents that come after those the family ranks. `positionOf` returns -1 for an agent that is
- * not among them.
+ * The last-resort proposers, which follow the agents that the consensus family ranks. `positionOf`
+ * returns -1 for an agent that is not among them.
  */
 interface LastResort {
   readonly count: number
@@ -92,18 +89,19 @@ interface LastResort {
 }
 
 /**
- * Orders all unpenalised agents that the family does not rank. Validators come first, by ticket,
- * because nothing can be finalised without them and the registry may hold thousands of departed
- * agents. The others follow in registration order, so that a key cannot be chosen to obtain a
- * better position.
+ * Orders the last-resort proposers, which are all unpenalised agents that the consensus family does
+ * not rank. Validators come first, by lottery ticket. Nothing can be finalised without them, and
+ * they should not wait behind thousands of departed agents. The others follow in registration
+ * order, so that a key cannot be chosen to obtain a better position.
  */
 function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
   return parent.knowsAttendance ? lastResortByRegistryIndex(parent, ranked) : lastResortByFullScan(parent, ranked)
 }
 
 /**
- * Positions each non-validator by its registry index, leaving gaps for agents that have no turn
- * here. A lookup therefore does not need the records of other non-validators.
+ * Orders the last-resort proposers so that a non-validator's position follows from its registry
+ * index alone. Agents that are not last-resort proposers leave gaps. A lookup therefore does not
+ * need the records of other non-validators.
  */
 function lastResortByRegistryIndex(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
   const validators = (parent.decidedSets().sets[0] ?? []).map(({ publicKey }) => publicKey)
@@ -150,20 +148,19 @@ function nextInSteps(start: number, step: number, min: number): number {
 type RankLookup = (publicKey: Uint8Array, minRank?: number) => number | null
 
 /**
- * Gives every unpenalised agent a turn (R1). The agents that the family ranks come first, and the
- * others follow as a last resort. An agent can meet a family's requirements (a heartbeat, a
- * producer registration) only through a block, so the remaining agents must be able to propose once
- * all ranked agents have left.
- *
- * The ranking repeats, because in some families a rank is a point in time and ranks never run out.
- * Each lap through the ranked agents is followed by up to the same number of last-resort turns, so
- * neither group waits long for the other, however many agents have left.
+ * Gives every unpenalised agent a turn to propose (R1). The agents that the consensus family ranks
+ * come first, and the others follow as a last resort. The others need a turn in case all ranked
+ * agents leave, because becoming ranked takes a transaction and therefore a block.
+ * The ranking repeats without end, because in some families a rank is a point in time. Each pass
+ * through the ranked agents is followed by up to the same number of last-resort turns. Neither
+ * group therefore waits long for the other, however many agents have left.
  * @param ranked best first; must not be empty while any agent is unpenalised
  * @param from the first rank to assign
  */
 export function createRankLookup(parent: WorldState, ranked: readonly RankedProposer[], from = 0): RankLookup {
   let others: LastResort | null = null
-  // An agent's next turn is at most four ranks per agent away, so this keeps it within MAX_RANK.
+  // The highest rank from which a search may start. An agent's next turn is at most four times the
+  // number of agents away, so the result stays within MAX_RANK.
   const maxStartRank =
     MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
   return (publicKey, minRank = 0) => {
@@ -183,8 +180,8 @@ export function createRankLookup(parent: WorldState, ranked: readonly RankedProp
 }
 
 /**
- * Implements `checkTurn` for families whose ranks are public. The header must carry the proposer's
- * rank and an empty claim.
+ * Implements `checkTurn` for families in which any node can compute the ranks. The header must
+ * carry the proposer's rank, and its `claim` (evidence for the rank) must be empty.
  */
 export function checkKnownRank(rank: number | null, header: Header): Failure | null {
   if (rank !== header.rank) return fail('bad-rank', 'the proposer does not hold this rank')
@@ -211,13 +208,13 @@ export function slotAfterStart(rank: number, clock: RoundClock): number {
 }
 
 /**
- * For slots that count from the parent's time, returns the first rank whose slot was still open
- * when this node entered the round. Earlier ranks count as missed. They keep their order but are
- * due immediately.
- *
- * The elapsed time is measured in the current, possibly grown, slot length. With shorter slots, two
- * validators that enter a late round slightly apart would disagree by several ranks. One would skip
- * ranks that the other still waits for, and both would notarise several blocks.
+ * Returns the first rank whose slot had not yet ended when this node entered the round. It applies
+ * to families whose slots count from the parent's time. Earlier ranks count as missed. They keep
+ * their order but are due immediately.
+ * The elapsed time is measured in the current slot length, which grows while finality lags. With
+ * shorter slots, two validators that enter a late round slightly apart would disagree by several
+ * ranks. One would skip ranks that the other still waits for, and both would notarise several
+ * blocks.
  */
 export function firstOpenRank({ start, anchor, slotMs }: RoundClock): number {
   return Math.max(0, Math.floor((start - anchor) / slotMs))
@@ -225,7 +222,7 @@ export function firstOpenRank({ start, anchor, slotMs }: RoundClock): number {
 
 /**
  * Returns the start time of a rank's slot when slots count from the parent's time (R2, R3). Works
- * like `slotAfterStart`, but counts from the first open rank.
+ * like `slotAfterStart`, but counts from the rank that `firstOpenRank` returns.
  */
 export function slotAfterAnchor(rank: number, clock: RoundClock): number {
   return clock.start + Math.max(0, rank - firstOpenRank(clock)) * clock.slotMs
@@ -236,7 +233,10 @@ export function allToProposer(reward: bigint, proposer: Uint8Array, fees: bigint
   return [{ to: proposer, amount: fees + (treasury < reward ? treasury : reward) }]
 }
 
-/** Returns the members that most families share. Spread the result and override what differs. */
+/**
+ * Returns default implementations of the `Family` properties that most families have in common.
+ * Spread the result and override what differs.
+ */
 export function familyDefaults(config: ChainConfig, genesis: Genesis) {
   const { blockIntervalMs } = config
   return {

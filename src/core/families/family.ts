@@ -32,11 +32,17 @@ export interface Turn {
 
 /** One node's timing of the round that builds on a given parent. All values are in milliseconds. */
 export interface RoundClock {
-  /** The later of `anchor` and the time at which this node entered the round (R2). */
+  /**
+   * When the round starts for this node: the later of `anchor` and the time at which it entered the
+   * round (R2).
+   */
   start: number
   /** The round's base time, `dueAt(parent)`. It is the same on every node. */
   anchor: number
-  /** The current slot length (2Δ). It exceeds the configured length while finality lags. */
+  /**
+   * The current slot length, which is twice the assumed message delay. It exceeds the configured
+   * length while finality lags.
+   */
   slotMs: number
 }
 
@@ -52,8 +58,9 @@ export interface Family {
   readonly name: string
   readonly config: ChainConfig
   /**
-   * How a validator orders blocks for voting. `rank` follows R3. With `arrival`, the validator
-   * treats the i-th valid block it received as rank i (midnight's `firstToQuorum` mode).
+   * How a validator orders blocks for voting. With `rank`, it uses the proposers' ranks (R3). With
+   * `arrival`, it treats the i-th valid block that it received as rank i, as in the midnight
+   * family's `firstToQuorum` mode.
    */
   readonly voting: 'rank' | 'arrival'
   /**
@@ -67,8 +74,8 @@ export interface Family {
   /** True if an agent must register as a producer (`producer` in its record) to be ranked. */
   readonly producersAsk: boolean
   /**
-   * Slots that a healthy round may take before its first block can be voted for. They are added to
-   * the wait after which a round counts as stalled.
+   * The number of slots that a healthy round may take before its first block can be voted for. A
+   * node waits this much longer before it treats a round as stalled.
    */
   readonly graceSlots: number
   /**
@@ -77,23 +84,23 @@ export interface Family {
    */
   readonly deadlineMs: number
   /**
-   * Maximum number of slots by which a personality may delay its own vote (R8). With 0,
-   * personalities have no effect.
+   * The maximum number of slots by which a validator may delay its vote for a block that its
+   * personality dislikes (R8). With 0, personalities have no effect.
    */
   readonly tasteSlots: number
   /**
    * Returns the ranked proposers, best first, as far as the parent state determines them (R1).
-   * Empty if ranks are revealed only by claims.
+   * Empty if a rank becomes known only when its proposer presents evidence for it.
    */
   ranking(parent: WorldState): readonly RankedProposer[]
   /**
-   * Returns this agent's first turn on `parent` that has not expired at `clock.start`, or null if
-   * it has none.
+   * Returns this agent's first turn to propose on `parent` that has not expired at `clock.start`,
+   * or null if it has none.
    */
   turnOf(parent: WorldState, self: Uint8Array, clock: RoundClock): Turn | null
   /**
-   * Checks that the header's claim entitles `header.proposer` to `header.rank`, and that the
-   * timestamp matches that turn (R1).
+   * Checks that the evidence in `header.claim` entitles the proposer to `header.rank`, and that the
+   * timestamp matches that rank (R1).
    */
   checkTurn(parent: WorldState, header: Header): Failure | null
   /**
@@ -130,14 +137,17 @@ export interface Family {
    * effect.
    */
   initialMemory(state: WorldState): Uint8Array
-  /** Returns the family's memory after this block, or null if it is unchanged. */
+  /**
+   * Returns the state that the family carries to the next block (its memory), or null if this block
+   * leaves it unchanged.
+   */
   advance(parent: WorldState, header: PendingHeader): Uint8Array | null
   /**
-   * Returns the public keys of all agents that may get a turn on `parent`, for display. If omitted,
-   * the pool is all live agents.
+   * Returns the public keys of all agents that may get a turn to propose on `parent`, for display.
+   * If omitted, all live agents are shown.
    */
   pool?(parent: WorldState): readonly Uint8Array[]
-  /** Conditions that a node checks locally before it uses a turn. If omitted, there are none. */
+  /** Conditions that a node checks locally before it proposes. If omitted, there are none. */
   readonly gate?: GateRules
 }
 
@@ -152,9 +162,12 @@ export interface GateRules {
    * Maximum distance in blocks between the node's height and the network's, in either direction.
    */
   readonly maxDesyncBlocks: number
-  /** Number of consecutive sync snapshots that must be within `maxDesyncBlocks`. */
+  /**
+   * The number of consecutive sync checks in which the node's height must be within
+   * `maxDesyncBlocks` of the network's.
+   */
   readonly eligibleStreak: number
-  /** Interval between sync snapshots. */
+  /** The interval between two checks of whether the node is in sync. */
   readonly snapshotMs: number
 }
 
@@ -163,7 +176,7 @@ export interface FamilyModule {
   /** The number that identifies the family in a chain configuration. */
   readonly id: number
   readonly name: string
-  /** Mode names, indexed by mode number. */
+  /** The names of the family's variants (modes), indexed by mode number. */
   readonly modes: readonly string[]
   /**
    * Schema of the family's configurable parameters, which are all integers. The family's README

@@ -16,9 +16,9 @@ export function gridFloor(origin: number, intervalMs: number, time: number): num
 }
 
 /**
- * Returns the grid period for the child of `parent`. From rules version 5, a scheduled faster pace
- * applies immediately instead of waiting for its epoch. This is safe because ranks, votes and
- * validator sets do not depend on the pace, so branches need not agree on it.
+ * Returns the spacing of the time grid for the child of `parent`. From rules version 5, a scheduled
+ * shorter block interval applies immediately instead of waiting for its epoch. Branches need not
+ * agree on the interval, because ranks, votes and validator sets do not depend on it.
  */
 function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
   const scheduled = parent.changesPacePromptly ? parent.scheduled : null
@@ -27,8 +27,8 @@ function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
 
 /**
  * Returns the minimum time between a parent and its child. This matters only after a change of
- * pace, which can leave the parent off the grid. From rules version 5, the parent's round gets one
- * slot for delivery and voting, and the child takes the next grid point after that.
+ * block interval, which can leave the parent off the grid. From rules version 5, the parent's round
+ * gets one slot for delivery and voting, and the child takes the next grid point after that.
  */
 function minGapMs(parent: WorldState, periodMs: number): number {
   return parent.changesPacePromptly ? Math.min(periodMs, parent.config.slotMs) : periodMs

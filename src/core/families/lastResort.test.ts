@@ -15,8 +15,8 @@ const FOUNDERS = 7
 const RULES = FAMILIES.flatMap(module => module.modes.map((name, mode) => [module.name, name, mode] as const))
 
 /**
- * Creates a network in which only the founders in `plotters` have a plot. Only spacetime uses
- * plots.
+ * Creates a network in which only the founders in `plotters` have a plot (registered disk space).
+ * Only the spacetime family uses plots.
  */
 function createRoom(family: string, mode = 0, plotters: readonly number[] = []): TestNetwork {
   const plots = plotters.map(number => plotOf(signerAt(number).publicKey, number, 32))
@@ -31,8 +31,9 @@ function editGenesisState({ tree }: TestNetwork, change: (edit: StateEdit) => vo
 }
 
 /**
- * Returns an agent's header and wait for a round that it enters `lateMs` late, or null if it has no
- * turn. Also asserts that other nodes accept the turn.
+ * Returns the header that an agent would propose and how long it would wait, if it entered the
+ * round `lateMs` late. Returns null if the agent has no turn to propose. Also asserts that other
+ * nodes accept the turn.
  */
 function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8Array, lateMs = 0) {
   const family = rules.familyOf(state)
@@ -49,8 +50,8 @@ function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8
   }
   expect(family.checkTurn(state, header), 'other nodes accept the turn').toBeNull()
   const time = family.proposalTime(state, turn, proposer, clock)
-  // Only spacetime proposes before the round starts, and only if the node entered the round on
-  // time.
+  // Only the spacetime family proposes before the round starts, and only if the node entered the
+  // round on time.
   const early = family.name === 'spacetime' && lateMs === 0 ? clock.slotMs : 0
   expect(time).toBeGreaterThanOrEqual(clock.start - early)
   const votes = family.voteTime(state, header, clock)
@@ -82,38 +83,41 @@ const history = fc.record({
   )
 })
 
-describe('turns of unpenalised agents (R1)', () => {
-  it.each(RULES)('%s, %s: gives every unpenalised agent a distinct, valid turn after any history', (name, _, mode) => {
-    const networks = [createRoom(name, mode), createRoom(name, mode, [0, 1, 2])]
-    fc.assert(
-      fc.property(history, fc.constantFrom(...networks), ({ height, lateMs, agents }, network) => {
-        const state = editGenesisState(network, edit => {
-          edit.chain.height = height
-          for (const [i, change] of agents.entries()) edit.update(signerAt(i).publicKey, change)
-        })
-        const family = network.rules.familyOf(state)
-        const headers: Header[] = []
-        for (const { publicKey, status } of state.agents()) {
-          const turn = turnOn(network, state, publicKey, lateMs)
-          expect(turn === null).toBe(status === AGENT_PENALISED)
-          if (turn !== null) headers.push(turn.header)
-        }
-        headers.sort((a, b) => family.compare(a, b))
-        for (const [i, header] of headers.entries())
-          if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two turns compare as equal').toBeLessThan(0)
-        // Last-resort agents come after all ranked agents and are never charged for a missed turn.
-        const ranked = family.ranking(state).map(({ publicKey }) => toHex(publicKey))
-        const accountable = family.pool?.(state).map(toHex) ?? ranked
-        for (const header of headers)
-          expect(accountable).toEqual(expect.arrayContaining(family.missed(state, header).map(toHex)))
-        if (lateMs === 0)
-          expect(headers.slice(0, ranked.length).map(({ proposer }) => toHex(proposer))).toEqual(
-            headers.length === 0 ? [] : ranked
-          )
-      }),
-      { numRuns: 60 }
-    )
-  })
+describe('proposer turns of unpenalised agents (R1)', () => {
+  it.each(RULES)(
+    'in the %s family (mode %s), gives every unpenalised agent its own valid turn to propose, whatever the chain’s history',
+    (name, _, mode) => {
+      const networks = [createRoom(name, mode), createRoom(name, mode, [0, 1, 2])]
+      fc.assert(
+        fc.property(history, fc.constantFrom(...networks), ({ height, lateMs, agents }, network) => {
+          const state = editGenesisState(network, edit => {
+            edit.chain.height = height
+            for (const [i, change] of agents.entries()) edit.update(signerAt(i).publicKey, change)
+          })
+          const family = network.rules.familyOf(state)
+          const headers: Header[] = []
+          for (const { publicKey, status } of state.agents()) {
+            const turn = turnOn(network, state, publicKey, lateMs)
+            expect(turn === null).toBe(status === AGENT_PENALISED)
+            if (turn !== null) headers.push(turn.header)
+          }
+          headers.sort((a, b) => family.compare(a, b))
+          for (const [i, header] of headers.entries())
+            if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two turns compare as equal').toBeLessThan(0)
+          // Last-resort agents come after all ranked agents and are never charged for a missed turn.
+          const ranked = family.ranking(state).map(({ publicKey }) => toHex(publicKey))
+          const accountable = family.pool?.(state).map(toHex) ?? ranked
+          for (const header of headers)
+            expect(accountable).toEqual(expect.arrayContaining(family.missed(state, header).map(toHex)))
+          if (lateMs === 0)
+            expect(headers.slice(0, ranked.length).map(({ proposer }) => toHex(proposer))).toEqual(
+              headers.length === 0 ? [] : ranked
+            )
+        }),
+        { numRuns: 60 }
+      )
+    }
+  )
 })
 
 describe('situations that could halt a room permanently', () => {
@@ -125,7 +129,7 @@ describe('situations that could halt a room permanently', () => {
     return changes.map((_, i) => turnOn(network, state, signerAt(i).publicKey)?.waitSlots ?? Infinity)
   }
 
-  it('chaos: lets other agents propose when the only registered producer is offline', () => {
+  it('in the chaos family, lets other agents propose when the only registered producer is offline', () => {
     const [first, ...others] = waitsIn(createRoom('chaos'), [
       { producer: 1 },
       { producer: 0 },
@@ -133,7 +137,8 @@ describe('situations that could halt a room permanently', () => {
       { producer: 0 }
     ])
     expect(first).toBe(0)
-    // Seven slots are reserved for validators that delay their vote on the producer's blocks.
+    // The other agents wait for the producer's slot, plus the seven slots by which validators may
+    // delay their votes for its block.
     expect(Math.min(...others)).toBe(1 + 7)
     expect(Math.max(...others)).toBeLessThan(16)
   })
@@ -141,11 +146,11 @@ describe('situations that could halt a room permanently', () => {
   it.each([
     ['has left', AGENT_LEFT],
     ['is inactive', AGENT_INACTIVE]
-  ])('vision: lets the only member propose although it %s', (_, status) => {
+  ])('in the vision family, lets a room’s only member propose even if that member %s', (_, status) => {
     expect(waitsIn(createRoom('vision'), [{ status }])[0]).toBeLessThan(1)
   })
 
-  it('vision: lets newcomers propose when all agents old enough to be drawn are offline', () => {
+  it('in the vision family, lets newcomers propose when all agents old enough for the lottery are offline', () => {
     const newcomer = { registeredAt: 30, lastHeartbeat: 40 }
     const waits = waitsIn(createRoom('vision'), [{ lastHeartbeat: 40 }, newcomer, newcomer, newcomer], 40)
     expect(waits[0]).toBeLessThan(1)
@@ -155,17 +160,20 @@ describe('situations that could halt a room permanently', () => {
   it.each<[string, number[]]>([
     ['with plots', [0, 1, 2, 3]],
     ['without plots', []]
-  ])('spacetime %s: lets agents with expired heartbeats propose when the only live agent is offline', (_, plotters) => {
-    const network = createRoom('spacetime', 0, plotters)
-    const waits = waitsIn(
-      network,
-      [{ lastHeartbeat: 17 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }],
-      17
-    )
-    expect(Math.max(...waits)).toBeLessThan(16 * 9 + 8)
-  })
+  ])(
+    'in a spacetime room %s of disk space, lets agents with expired heartbeats propose when the only live agent is offline',
+    (_, plotters) => {
+      const network = createRoom('spacetime', 0, plotters)
+      const waits = waitsIn(
+        network,
+        [{ lastHeartbeat: 17 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }],
+        17
+      )
+      expect(Math.max(...waits)).toBeLessThan(16 * 9 + 8)
+    }
+  )
 
-  it('spacetime without plots: ranks a key registered after the beacon was known behind all older keys', () => {
+  it('in a spacetime room without registered disk space, ranks a key last if it was registered after the random beacon was known', () => {
     const network = createRoom('spacetime')
     for (let registeredAt = 11; registeredAt + SETTLING_BLOCKS > 11 + 1; registeredAt--) {
       const ranks = Array.from({ length: FOUNDERS }, (_, chosen) => {

@@ -5,7 +5,7 @@ describe('configWith', () => {
   const vision = familyModule('vision')!
 
   it.each(FAMILIES.map(module => [module.name, module] as const))(
-    '%s: returns the defaults when nothing is overridden, and the defaults are valid',
+    'returns the valid default configuration of the %s family when nothing is overridden',
     (_, module) => {
       for (const mode of module.modes.keys()) {
         expect(configWith(module, mode, {})).toEqual({ ok: true, value: module.defaultConfig(mode) })
@@ -32,12 +32,12 @@ describe('configWith', () => {
     ['backups must be a whole number from 0 to 255 (got 256)', { backups: 256 }],
     ['backups must be a whole number', { backups: 1.5 }],
     ['backups must be a whole number', { backups: -1 }]
-  ])('fails with: %s', (reason, changes) => {
+  ])('rejects an invalid parameter override with the message "%s"', (reason, changes) => {
     const set = configWith(vision, 0, changes)
     expect(set.ok ? '' : set.detail).toContain(reason)
   })
 
-  it('leaves it to checkConfig to reject a value that fits its field but is outside the family’s range', () => {
+  it('accepts an out-of-range value that fits its field, which checkConfig then rejects', () => {
     const set = configWith(vision, 0, { backups: 200 })
     expect(set.ok && checkConfig(set.value)).toMatchObject({ code: 'bad-config' })
   })

@@ -1,6 +1,6 @@
 /**
- * Maps a chain configuration to the rules of its family. This is the only module that knows every
- * family.
+ * Maps a chain configuration to its consensus family, the rule for ranking proposers. This is the
+ * only module that knows every family.
  */
 import { toHex } from '../encoding/bytes'
 import { decodeTrusted, encode } from '../encoding/codec'
@@ -19,7 +19,10 @@ import { vision } from './vision/rules'
 /** All families, in the order in which the UI lists them. */
 export const FAMILIES: readonly FamilyModule[] = [chaos, midnight, spacetime, vision]
 
-/** Returns all families, with spacetime taking its proofs of space from `proofs`. */
+/**
+ * Returns all consensus families, with the spacetime family taking its proofs of disk space from
+ * `proofs`.
+ */
 export function familiesWithProofSource(proofs: ProofSource): readonly FamilyModule[] {
   const replacement = spacetimeWith(() => proofs)
   return FAMILIES.map(module => (module.id === replacement.id ? replacement : module))

@@ -1,11 +1,10 @@
 /**
- * A pure state machine that syncs state headers from a trusted state to a peer's newest one. It
- * emits queries and consumes the answers. It skips as far ahead as the link rule allows (see
- * stateHeader.ts) and bisects when a header does not link, so its cost depends on the number of
- * validator set changes and not on the number of blocks.
- *
- * Each session uses one peer. A header is trusted only if it links, so a Byzantine peer can only
- * waste a bounded number of answers.
+ * A pure state machine that syncs state headers, from a state that the node trusts up to a peer's
+ * newest state. It emits queries and consumes the answers. Each session uses one peer.
+ * A header is trusted only if it links, meaning that enough already trusted validators signed it
+ * (see stateHeader.ts). A Byzantine peer can therefore only waste a bounded number of answers.
+ * The sync skips as far ahead as it can, and bisects when a header does not link. Its cost depends
+ * on the number of validator set changes, not on the number of blocks.
  */
 import { equalBytes } from '../encoding/bytes'
 import { fail, ok } from '../result'
@@ -15,21 +14,21 @@ import type { InspectedHeader, LightNetwork, TrustedState } from './stateHeader'
 import type { StateHeader } from './schema'
 
 /**
- * The maximum number of headers waiting to be linked, each lower than the previous one. Bisecting
- * 2³² heights takes 32 steps.
+ * The maximum number of headers that wait for an earlier header to become trusted during bisection.
+ * Bisecting 2³² heights takes only 32 steps.
  */
 const MAX_PIVOTS = 40
 /**
- * The maximum number of answers per session. A validator set that is replaced completely needs one
- * answer per change.
+ * The maximum number of answers accepted from the peer in one session. Each complete replacement of
+ * the validator set costs one answer.
  */
 const MAX_ANSWERS = 1024
 /** The greatest possible height. A query for it returns the peer's newest header. */
 const MAX_HEIGHT = 0xffff_ffff
 
 /**
- * Requests the highest stored state header in (above, height] or, if there is none, the lowest one
- * higher than `above`.
+ * A query for the peer's highest stored state header whose height is in the range (above, height].
+ * If that range has none, the peer returns its lowest header higher than `above`.
  */
 export interface HeaderQuery {
   above: number

@@ -64,7 +64,7 @@ describe('state header verification', () => {
     expect(decode(StateHeader, bytes)).toEqual({ ok: true, value: good })
   })
 
-  it("requires a descendant's certificate at the end of an epoch, where the state names only later sets", () => {
+  it("proves the last block of an epoch only with a descendant's certificate, because its state no longer lists its own validators", () => {
     let block = first
     while (block.height < network.genesis.epochLength) {
       block = addBlock(network.tree, makeBlock(network, block))
@@ -125,14 +125,14 @@ describe('state header verification', () => {
 })
 
 describe('HeaderSync', () => {
-  it('needs one header while a third of a known set still signs', () => {
+  it('syncs with a single header if a third of a trusted validator set still signs', () => {
     const chain = createLightChain({ founders: 30, blocks: 10_000, changes: 10, replaced: 1 })
     const { sync, queries } = synchronise(chain)
     expect(queries).toBe(1)
     expect(sync.outcome.trusted.stateRoot).toEqual(chain.state.root)
   })
 
-  it('needs one header per change when the set is replaced completely', () => {
+  it('needs one header for each complete replacement of the validator set', () => {
     const chain = createLightChain({ founders: 30, blocks: 10_000, changes: 10, replaced: 30 })
     const { sync, bytes } = synchronise(chain)
     expect(sync.outcome.trusted.hash).toEqual(blockHash(chain.network.networkId, chain.headers.at(-1)!.header))
@@ -140,7 +140,7 @@ describe('HeaderSync', () => {
     expect(bytes).toBeLessThanOrEqual(64 * 1024)
   })
 
-  it('produces steps that each verify against the previous one, including their signatures', () => {
+  it('returns a chain of headers in which each header verifies against the previous one, including its signatures', () => {
     const chain = createLightChain({ founders: 8, blocks: 600, changes: 5, replaced: 8 })
     let trusted = genesisTrust(chain.genesis)
     for (const step of synchronise(chain).sync.outcome.steps) {
@@ -181,7 +181,7 @@ describe('HeaderSync', () => {
     expect(sync.outcome).toMatchObject({ trusted, steps: [] })
   })
 
-  it('links directly when a third of a known set signs, and needs an extra step with less', () => {
+  it('trusts a distant header directly if a third of a trusted validator set signed it, and otherwise needs an intermediate header', () => {
     const linked = [4, 5].map(replaced => {
       const chain = createLightChain({ founders: 6, blocks: 400, changes: 1, replaced })
       const far = inspectStateHeader(chain.network, chain.headers.at(-1)!)
@@ -205,7 +205,7 @@ describe('HeaderSync', () => {
     expect(gap.nextQuery).toBeNull()
   })
 
-  it('rejects a certificate signed by the old set after the set has changed (R9)', () => {
+  it('rejects a certificate signed by the old validator set after the set has changed (R9)', () => {
     const chain = createLightChain({ founders: 4, blocks: 400, changes: 1, replaced: 4 })
     const newest = chain.headers.at(-1)!
     const founders = genesisTrust(chain.genesis).sets[0]!

@@ -10,9 +10,9 @@ import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from
 import type { ValueOf } from '../encoding/ssz'
 
 /**
- * The maximum number of headers between a state and the block whose certificate finalises it.
- * Usually there are none. There is one if the state's block ends an epoch, because that state names
- * only later sets, and there are more if several heights are finalised together.
+ * The maximum number of block headers between a state and the block whose certificate finalises it.
+ * Usually there are none. The last block of an epoch needs one, because its state no longer lists
+ * the validators that signed it. More are needed if several heights are finalised together.
  */
 export const MAX_DESCENDANTS = 16
 /**
@@ -22,7 +22,10 @@ export const MAX_DESCENDANTS = 16
 const MAX_SETS_BRANCH = 16
 
 const Bytes32 = new ByteVectorType(32)
-/** A state holds the set of the next height plus the sets decided in advance. */
+/**
+ * The maximum number of validator sets in a state: the set of the next height, plus the sets
+ * decided in advance.
+ */
 const MAX_SETS = MAX_LOOKAHEAD_EPOCHS + 1
 
 /**
@@ -56,8 +59,8 @@ export const StateHeader = new ContainerType({
 export type StateHeader = ValueOf<typeof StateHeader>
 
 /**
- * Requests the highest stored state header in (above, height] or, if there is none, the lowest one
- * higher than `above`.
+ * A request for the peer's highest stored state header whose height is in the range (above,
+ * height]. If that range has none, the peer returns its lowest header higher than `above`.
  */
 export const StateHeaderRequest = new ContainerType({ above: new UintNumberType(4), height: new UintNumberType(4) })
 export type StateHeaderRequest = ValueOf<typeof StateHeaderRequest>
@@ -77,8 +80,8 @@ export function packSets({ epoch, sets }: ValidatorSets): PackedSets {
 }
 
 /**
- * Returns null unless every list is used and the lists are in order of first use, which keeps the
- * encoding canonical.
+ * Expands the packed form into one validator set per epoch. Returns null if the packing is not
+ * canonical, meaning that a list is unused or the lists are not in order of first use.
  */
 export function unpackSets({ epoch, lists, order }: PackedSets): ValidatorSets | null {
   let used = 0

@@ -70,7 +70,7 @@ export interface Checkpoint {
 export interface InspectedHeader {
   header: StateHeader
   state: TrustedState
-  /** The set of the certified height, according to the header's own state. */
+  /** The validator set of the certified height, according to the header's own state. */
   signedBy: ValidatorSet
   signers: readonly string[]
   /**
@@ -238,9 +238,10 @@ export function weightIn(set: ValidatorSet, signers: readonly string[]): number 
 }
 
 /**
- * With Byzantine weight below a third, any third of the weight includes an honest member. The
- * threshold cannot be higher, because a leak (R12) may continue with only a third and light clients
- * must follow it.
+ * Whether `weight` is at least a third of `total`. Byzantine validators hold less than a third, so
+ * such a group includes an honest member.
+ * The threshold cannot be higher. After an inactivity leak (R12), the chain may continue with only
+ * a third of the weight, and light clients must still follow it.
  */
 function holdsThird(weight: number, total: number): boolean {
   return 3 * weight >= total
@@ -257,9 +258,10 @@ export interface Link {
 }
 
 /**
- * Determines how `next` links to `trusted`. It fails with `not-later` if `next` is not higher, and
- * with `different-set` if it contradicts a trusted set. `not-linked` means that it is either forged
- * or just too far ahead, so that code does not prove misbehaviour.
+ * Determines why the header `next` can be trusted, given the state `trusted`. It fails with:
+ * - `not-later` if `next` is not higher than `trusted`
+ * - `different-set` if `next` contradicts a trusted validator set
+ * - `not-linked` if `next` is either forged or too far ahead, which does not prove misbehaviour
  */
 export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): Result<Link> {
   if (next.state.height <= trusted.height)
@@ -274,7 +276,8 @@ export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): R
     holdsThird(weightIn(anchor.set, next.signers), anchor.set.total)
   )
     return ok({ kind: 'anchor', set: anchor.set, weight: weightIn(anchor.set, next.signers) })
-  // A header that contradicts a known set must not fall back to the weaker one-third rule.
+  // Reject a header that contradicts a trusted validator set, even if a third of that set signed
+  // it.
   if (known !== null) return fail('different-set', `the trusted state names a different set for epoch ${known.epoch}`)
   for (const set of trusted.sets.toReversed()) {
     const weight = weightIn(set, next.signers)

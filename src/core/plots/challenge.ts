@@ -1,6 +1,7 @@
 /**
- * Derives the challenges for plots and scores their answers. The same rules apply to the proofs of
- * space in blocks and to the shares that determine voting weight.
+ * Derives the random challenges for proof-of-space plots, and scores a plot's leaves against them.
+ * The same rules apply to the proof of space in a block and to shares, the smaller proofs that
+ * determine voting weight.
  */
 import { concat, u32le } from '../encoding/bytes'
 import { HASH_BYTES, sha256, taggedHash } from '../crypto/hash'
@@ -10,35 +11,38 @@ import { plotLeaf } from './leaves'
 import { plotPage } from './pages'
 
 /**
- * Returns the challenge against which leaves are scored. It derives from the beacon and never from
- * a block hash, so a proposer cannot grind block contents to get a favourable next challenge. It is
- * known one block ahead, so a miner can scan while the previous block is still being voted on.
+ * Returns the challenge against which plot leaves are scored. It derives from the random beacon and
+ * never from a block hash, so a proposer cannot vary its block to get a favourable next challenge.
+ * It is known one block ahead, so a miner can scan while the previous block is still being voted
+ * on.
  * @param rankSeed the beacon value of height h − 2 on the block's own branch
- * @param window 0 for the first window after the parent; each window that passes without a block
- *   has its own challenge
+ * @param window the number of time windows that have passed since the parent without a block. Each
+ *   window has its own challenge.
  */
 export function challengeOf(rankSeed: Uint8Array, height: number, window: number): Uint8Array {
   return taggedHash('challenge', rankSeed, u32le(height), u32le(window))
 }
 
 /**
- * Returns the column that a challenge selects for a plot, which is a leaf position within every
- * page. A miner can therefore answer with one contiguous read of an eighth of the plot.
+ * Returns the column of a plot that a challenge selects. A column is the leaf at one position in
+ * every page of eight leaves. A miner therefore needs only one contiguous read, of an eighth of the
+ * plot.
  */
 export function columnOf(challenge: Uint8Array, root: Uint8Array): number {
   return taggedHash('plot-column', challenge, root)[0]! % PAGE_LEAVES
 }
 
 /**
- * Returns the number of leaves in each value of a plot's Merkle tree, whose values are either
- * single leaves or whole pages.
+ * Returns how many plot leaves make up one bottom-level value of the plot's Merkle tree: either one
+ * leaf or a whole page.
  */
 export function leavesPerValue(leafFunction: number): number {
   return leafFunction === PAGE_FUNCTION ? PAGE_LEAVES : 1
 }
 
 /**
- * Computes a leaf and the Merkle tree value that contains it, which is its page or the leaf itself.
+ * Computes a plot leaf and the bottom-level Merkle tree value that covers it. That value is either
+ * the leaf's page or the leaf itself.
  */
 export function leafWithTreeValue(
   { owner, seed, leafFunction }: Pick<Plot, 'owner' | 'seed' | 'leafFunction'>,
@@ -67,8 +71,8 @@ export function scoreOf(challenge: Uint8Array, leaf: Uint8Array): Uint8Array {
 }
 
 /**
- * Returns the threshold for the first 48 bits of a score. On average, one page in `difficulty /
- * PAGE_PARTS` scores below it.
+ * Returns the threshold below which the first 48 bits of a score count as a share. On average, one
+ * out of every `difficulty / PAGE_PARTS` pages scores below it.
  */
 const shareBound = (difficulty: number): number => Math.floor((2 ** 48 * PAGE_PARTS) / difficulty)
 
@@ -76,9 +80,10 @@ const shareBound = (difficulty: number): number => Math.floor((2 ** 48 * PAGE_PA
 export const maxShareFirstWord = (difficulty: number): number => Math.floor((shareBound(difficulty) - 1) / 2 ** 16)
 
 /**
- * Returns whether a score is low enough to count as a share. Shares are rare, so their number
- * measures the space that a miner stores.
- * @param difficulty the expected space per share, in units of 1/`PAGE_PARTS` of a page
+ * Returns whether a leaf's score is low enough to count as a share, a small proof of disk space.
+ * The number of shares that a miner finds is proportional to the disk space that it uses.
+ * @param difficulty the disk space that yields one share on average, in units of 1/`PAGE_PARTS` of
+ *   a page
  */
 export function isShare(score: Uint8Array, difficulty: number): boolean {
   const view = new DataView(score.buffer, score.byteOffset)

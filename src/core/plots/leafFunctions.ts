@@ -1,11 +1,11 @@
 /**
- * Constants that describe a plot's leaves, shared by the state and the families. The leaves
- * themselves are computed elsewhere.
+ * Constants that describe the leaves of a proof-of-space plot. Both the state and the consensus
+ * families use them. The leaves themselves are computed elsewhere.
  */
 
 /**
- * Leaf function 1 computes each leaf with one SHA-256. Computing a leaf costs no more than scoring
- * it, so an owner can commit to space without storing it.
+ * Leaf function 1 computes each plot leaf with one SHA-256. Computing a leaf costs no more than
+ * scoring it, so an owner can claim a plot without storing it on disk.
  */
 export const LEAF_FUNCTION = 1
 /**
@@ -15,7 +15,10 @@ export const LEAF_FUNCTION = 1
 export const PAGE_FUNCTION = 2
 /** The number of leaves in a page. */
 export const PAGE_LEAVES = 8
-/** Proved space is counted in this many parts per page, so that small rooms can be measured too. */
+/**
+ * Proved disk space is measured in fractions of a plot page, with this many parts per page. This
+ * keeps the measurement precise in rooms with little disk space.
+ */
 export const PAGE_PARTS = 256
 
 /**

@@ -23,7 +23,7 @@ const seed = taggedHash('test-plot', u32le(0))
 const CURRENT_RULES = { schemaVersion: RULES_VERSION }
 
 describe('plot pages', () => {
-  it('computes the same page alone and in a batch, and binds it to the owner, seed and page number', () => {
+  it('computes the same page alone as in a batch, and a different page for another owner, seed or page number', () => {
     const pages = plotPages(owner, seed, 3, 5)
     for (const number of [0, 1, 2, 3, 4])
       expect(plotPage(owner, seed, 3 + number)).toEqual(pages.slice(256 * number, 256 * (number + 1)))
@@ -41,7 +41,7 @@ describe('plot pages', () => {
 describe('a plot made of pages', () => {
   const plot = createPlot(owner, seed, 256, PAGE_FUNCTION)
 
-  it('proves the best leaf of the challenged column with a page whose path leads to the root', () => {
+  it('returns the best-scoring leaf among those that the challenge selects, with a valid Merkle path for its page', () => {
     expect(plotRoot(owner, seed, 256, PAGE_FUNCTION)).toEqual(plot.root)
     const columns = new Set()
     fc.assert(
@@ -98,7 +98,8 @@ describe('a network that requires plots made of pages', () => {
       }
       codes.add(network.rules.familyOf(on.state).checkTurn(on.state, late)?.code)
     }
-    // One challenge in eight selects the same column, and the proof then fails on its score.
+    // One in eight of the other challenges selects the same leaf position (column). The proof then
+    // fails on its score instead.
     expect([...codes].sort()).toEqual(['wrong-column', 'wrong-score'])
   })
 
@@ -130,10 +131,15 @@ describe('a network that requires plots made of pages', () => {
     return wins.reduce((chi, won, i) => chi + (won - (all * shares[i]!) / sum) ** 2 / ((all * shares[i]!) / sum), 0)
   }
 
-  it('distributes 2,000 blocks in proportion to space of 1 : 2 : 4 : 8', { tags: 'slow' }, () => {
-    // With three degrees of freedom, this threshold is exceeded with probability 0.001.
-    expect(chiSquare(winsOf([[64], [128], [256], [512]], 2000), [1, 2, 4, 8])).toBeLessThan(16.27)
-  })
+  it(
+    'lets four owners with disk space in the ratio 1 : 2 : 4 : 8 win 2,000 blocks in about that ratio',
+    { tags: 'slow' },
+    () => {
+      // A fair distribution exceeds this chi-square threshold with probability 0.001 (three degrees
+      // of freedom).
+      expect(chiSquare(winsOf([[64], [128], [256], [512]], 2000), [1, 2, 4, 8])).toBeLessThan(16.27)
+    }
+  )
 
   it('lets ten small plots win as often as one plot of the same total size', { tags: 'slow' }, () => {
     const small = [...Array.from({ length: 6 }, () => 64), ...Array.from({ length: 4 }, () => 32)]
@@ -159,7 +165,8 @@ describe('a network that requires plots made of pages', () => {
     expect(codeOf(PAGE_RULES, LEAF_FUNCTION)).toBe('bad-plot')
     expect(codeOf(PAGE_RULES - 1, LEAF_FUNCTION)).toBe('ok')
     expect(codeOf(PAGE_RULES - 1, PAGE_FUNCTION)).toBe('bad-plot')
-    // The maximum plot size is 64 MiB, or 512 MiB under the rules that count only proved space.
+    // The maximum plot size is 64 MiB under the older rules, and 512 MiB under the rules that count
+    // only proved disk space.
     const sizes = [21, 22, 24, 25].map(power =>
       [PAGE_RULES, SHARE_RULES].map(rules => codeOf(rules, PAGE_FUNCTION, 2 ** power))
     )
@@ -171,7 +178,7 @@ describe('a network that requires plots made of pages', () => {
     ])
   })
 
-  it('still accepts existing plots of basic leaves and challenges one column of them', () => {
+  it('still accepts a proof from an older plot without pages, using only the leaves that the challenge selects', () => {
     const plots = [0, 1].map(i => plotOf(signerAt(i).publicKey, i, 64))
     const old = createSpaceNetwork([0, 0], { ...CURRENT_RULES, plots })
     const { final } = old.tree

@@ -14,15 +14,15 @@ import { createRomix } from './romix'
 import type { Romix } from './romix'
 
 /**
- * The number of rows in the ROMix table. Both plotting time and verification time grow with it. A
- * page takes 0.1 ms in a batch and 0.2 ms alone, and every node in the room pays the latter for
- * every block.
+ * The number of rows in the ROMix table. Both plotting time and verification time grow with it.
+ * Computing a page takes 0.1 ms in a batch and 0.2 ms alone. Every node computes one page alone to
+ * verify each block.
  */
 export const PAGE_COST = 512
 /**
- * Maximum cached pages (4 MiB), from verified proofs and from small plots. A block is verified
- * several times, small plots answer challenges repeatedly, and a hundred agents can each submit up
- * to forty pages.
+ * The maximum number of cached pages (4 MiB). The cache holds the pages of verified proofs, because
+ * a block is verified several times. It also holds small plots, which are scanned for every
+ * challenge. Its size allows for a hundred agents that each submit up to forty pages.
  */
 const MAX_CACHED_PAGES = 16_384
 /**

@@ -14,7 +14,7 @@ const scryptWith = (romix, password, salt, cost) => {
 }
 
 describe.each([1, 4])('ROMix on %i pages at a time', lanes => {
-  it.each([2, 16, 512])('matches scrypt with a table of %i rows', cost => {
+  it.each([2, 16, 512])('matches the reference scrypt output for a table of %i rows', cost => {
     const romix = createRomix(lanes, cost)
     for (const salt of ['a', 'b'])
       expect(scryptWith(romix, utf8('password'), utf8(salt), cost)).toEqual(

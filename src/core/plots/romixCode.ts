@@ -212,8 +212,8 @@ function xorSelectedRow(word: WordOps): { parameters: number; locals: [number, n
  * starting at `rows`.
  */
 function gather(rows: number, offset: number): Code {
-  // A lane load takes its address below the vector on the stack, so push all addresses first, in
-  // reverse order.
+  // WebAssembly's lane load expects its address beneath the vector on the stack. All four addresses
+  // are therefore pushed first, in reverse order.
   const [a, b, c, d] = [0, 1, 2, 3].map(lane => get(rows + lane)) as [Code, Code, Code, Code]
   const into = (lane: number): Code => vector(86, 2, ...offsetOf(offset), lane)
   return [...d, ...c, ...b, ...a, ...vector(92, 2, ...offsetOf(offset)), ...into(1), ...into(2), ...into(3)]

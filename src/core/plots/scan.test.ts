@@ -49,7 +49,7 @@ describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
     }
   })
 
-  it('reports a best leaf only if its score is below the given bound', async () => {
+  it('reports the best leaf only if its score is below the given bound', async () => {
     const scan = await loadScanner()
     const challenge = taggedHash('test-challenge', u32le(0))
     const leaves = makeLeaves(64)
@@ -60,7 +60,7 @@ describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
     expect(scan(challenge, leaves, above).best).toEqual(best)
   })
 
-  it('finds shares up to the limit, regardless of the bound on the best score', async () => {
+  it('returns up to MAX_SHARES leaves that meet the difficulty, whatever bound is set for the best leaf', async () => {
     const scan = await loadScanner()
     for (const difficulty of [256, 300, 2560, 25_600]) {
       const challenge = taggedHash('test-challenge', u32le(difficulty))

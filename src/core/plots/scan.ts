@@ -1,6 +1,6 @@
 /**
- * Scans a range of leaves for the best answer to a challenge and for shares. This is a miner's
- * inner loop.
+ * Scores a range of plot leaves against a challenge. It finds the best leaf, and the leaves that
+ * score well enough to count as shares (small proofs of disk space). This is a miner's inner loop.
  */
 import { hashInto } from '@chainsafe/as-sha256'
 import { compareBytes, concat } from '../encoding/bytes'
@@ -57,9 +57,11 @@ const scoreAt = (challenge: Uint8Array, leaves: Uint8Array, index: number): Uint
   sha256(concat(challenge, leaves.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES)))
 
 /**
+ * Finds the best-scoring leaf and the shares among these leaves.
  * @param leaves the concatenated leaves
  * @param below the best leaf is reported only if its score is below this bound
- * @param difficulty the space per share, in 1/256 pages; 0 disables the search for shares
+ * @param difficulty the disk space that yields one share on average, in 1/256 pages; 0 disables the
+ *   search for shares
  * @param scorer computes the first word of each score
  */
 export function scanLeaves(
@@ -77,13 +79,13 @@ export function scanLeaves(
     const scorePrefixes = scorer(challenge, batch)
     for (let i = 0; i < scorePrefixes.length; i++) {
       const word = scorePrefixes[i]!
-      // The first word rules out most leaves. The full score is computed only for the remaining
-      // candidates.
+      // The first 32-bit word of the score rules out most leaves. The full score is computed only
+      // for the remaining candidates.
       if (word > bound && word > shareWord) continue
       const index = first / HASH_BYTES + i
       const score = scoreAt(challenge, leaves, index)
-      // Stop collecting at the limit. In a room that has measured little space so far, most leaves
-      // of a large plot would qualify.
+      // Stop collecting shares at the limit. A new room still has a low difficulty, at which most
+      // leaves of a large plot would qualify.
       if (word <= shareWord && isShare(score, difficulty) && result.shares.push(index) >= MAX_SHARES) shareWord = -1
       const scoreToBeat = result.best?.score ?? below
       if (word > bound || (scoreToBeat !== null && compareBytes(score, scoreToBeat) >= 0)) continue

@@ -22,12 +22,16 @@ export const RUN_LEAVES = 1 << 15
 /** Byte offsets of the regions in the module's memory. */
 export const SCORE_OFFSETS = {
   /**
-   * The 64 round constants. `padding` holds the same constants added to the message schedule of the
-   * second block, which is padding and never changes.
+   * The offset of the 64 round constants. The region at `padding` holds the same constants with the
+   * second block's message schedule already added. That block is only padding, so its schedule
+   * never changes.
    */
   constants: 0,
   padding: 256,
-  /** The challenge as eight 32-bit words. `start` holds the initial hash state in the same form. */
+  /**
+   * The offset of the challenge, stored as eight 32-bit words. The region at `start` holds the
+   * initial hash state in the same form.
+   */
   challenge: 512,
   start: 544,
   /** The message schedule, which has 64 words for each of the four lanes. */
@@ -72,8 +76,8 @@ const smallSigma = (local: number, [a, b, c]: readonly [number, number, number])
 ]
 
 /**
- * Indices of the locals of `run(count)`: the leaf count, the offset of the current leaves, the
- * round counter and the first vector.
+ * The indices of the local variables of `run(count)`: the leaf count, the offset of the current
+ * leaves, the round counter and the first vector variable.
  */
 const [COUNT, AT, ROUND, FIRST] = [0, 1, 2, 3]
 const TEMP = FIRST + STATE_WORDS

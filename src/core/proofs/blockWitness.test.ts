@@ -22,7 +22,8 @@ describe('block witnesses', () => {
   let steps: Step[]
   beforeAll(() => {
     ;({ room, steps } = socialHistory())
-    // Do not stop on the last block of an epoch, because its state lists only later validator sets.
+    // Do not stop on the last block of an epoch. Its state no longer lists the validators that
+    // signed it, so it cannot be proved alone.
     do {
       const parent = room.tip
       room.mine()
@@ -58,7 +59,7 @@ describe('block witnesses', () => {
     openBlockWitness(room.network.rules, request, witness)
   const reexecute = (witness: BlockWitness) => reexecuteBlock(room.network.rules, witness, check => verifyZip215(check))
 
-  it('re-executes every kind of transition, and the head block, from the old root to the new root', () => {
+  it('re-executes each block from its witness and reaches the state root in its header, for every kind of state transition', () => {
     for (const step of steps) {
       const witness = witnessOf(step)
       expect(open(witness).ok, `height ${step.block.height}`).toBe(true)
@@ -103,7 +104,7 @@ describe('block witnesses', () => {
     })
   })
 
-  it('reports an invalid finalised block as a finding rather than a failure', () => {
+  it('returns a verdict that blames the block, not the witness, when a finalised block is invalid', () => {
     const witness = witnessOf(steps[0]!)
     const { block } = witness
     const finding = (changed: Block) => {

@@ -39,8 +39,8 @@ export interface BlockVerdict {
 }
 
 /**
- * Returns the subject that proves a block's hash: the final head itself, or an ancestor's record in
- * the state.
+ * Returns what must be proved to confirm a block's hash: the newest final block itself or, for an
+ * older block, its record in the state.
  */
 export const blockHashSubject = (height: number, isHead: boolean): Subject =>
   isHead ? { kind: 'head' } : { kind: 'state', path: recentHashPath(height) }
@@ -104,8 +104,9 @@ export function reexecuteBlock(
 }
 
 /**
- * The transaction root covers the transaction signatures, so a bad one is the block's fault. No
- * hash covers the witness or the proposer's signature, so the sender could have altered them.
+ * Whether a failure is blamed on the peer that sent the witness, rather than on the block. No hash
+ * covers the witness or the proposer's signature, so the peer could have altered them. A bad
+ * transaction signature is the block's fault, because the transaction root covers it.
  */
 function isSendersFault({ code, detail }: Failure): boolean {
   const witnessErrors: readonly string[] = [

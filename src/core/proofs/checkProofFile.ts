@@ -381,7 +381,8 @@ class ProofChecker {
   }
 
   /**
-   * Checks the branch from an era's record to the era root, which is the value that `claim` proves.
+   * Checks the Merkle branch from an old block's record to the root of its era (a run of 256
+   * blocks). `claim` in turn proves that root.
    */
   #checkEra(era: FileClaim, claim: FileClaim | null): void {
     this.#checkClaim(

@@ -1,4 +1,7 @@
-/** Tests proofs of blocks so old that the state stores only the root of their era. */
+/**
+ * Tests proofs of old blocks. The state no longer holds their records, only one Merkle root for
+ * each era of 256 blocks.
+ */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
@@ -28,8 +31,8 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 /** The height of the block that contains the transfers. */
 const TRANSFER_AT = 3
 /**
- * More than one era above the transfers. It is not the last height of an epoch, because a state
- * header for such a height cannot be verified on its own.
+ * The height of the test chain, more than 256 blocks (one era) above the transfers. It must not end
+ * an epoch, because a state header for such a height cannot be verified on its own.
  */
 const HEIGHT = RECENT_HASHES + 9
 
@@ -82,7 +85,7 @@ const failed = (file: ProofFile): string[] =>
   checkProof(file, verifier).steps.flatMap(step => (step.ok ? [] : [`${step.section} ${step.kind} ${step.code}`]))
 
 describe('proofs of old blocks and transactions against the newest state', () => {
-  it('proves a transaction older than the recent block records, on the wire and as a file', () => {
+  it('proves a transaction whose block is too old to have a record in the state, both as a network message and as a file', () => {
     const proof = chain.proofOf(old)
     if (!proof.ok) throw new Error(proof.code)
     expect(proof.value.claim).toHaveLength(2)
@@ -101,7 +104,7 @@ describe('proofs of old blocks and transactions against the newest state', () =>
     expect(parseProofFile(formatProofFile(file))).toEqual({ ok: true, value: file })
   })
 
-  it('proves block records from genesis to either side of the recent-records boundary', () => {
+  it('proves the records of genesis, of old blocks and of blocks near the oldest height that the state still records', () => {
     const oldestRecent = HEIGHT - RECENT_HASHES
     for (const height of [
       0,
@@ -141,7 +144,7 @@ describe('proofs of old blocks and transactions against the newest state', () =>
 })
 
 describe('forged era proofs', () => {
-  it('rejects a record from the wrong index, era or list at the step that reads it', () => {
+  it('rejects a block record proved at the wrong position in the state, and names the verification step that failed', () => {
     const file = chain.fileOf(record(1))
     const two = chain.fileOf(record(2))
     // A valid proof of another record cannot be passed off under this record's path.
@@ -150,7 +153,7 @@ describe('forged era proofs', () => {
     expect(
       failed({ ...file, claim: chain.fileOf({ kind: 'state', path: ['blocks', 'chain', 'parent'] }).claim })
     ).toContain('era ancestor bad-path')
-    // Use one block's era claim for a transaction in another block.
+    // Combine a transaction's proof with the Merkle branch that belongs to a different old block.
     const transaction = chain.fileOf(old)
     const other = chain.proofOf(record(2))
     if (!other.ok) throw new Error(other.code)
@@ -168,7 +171,7 @@ describe('forged era proofs', () => {
     })
   })
 
-  it('rejects an era claim in a proof that is not about a block or transaction', () => {
+  it('rejects a Merkle branch for an old block in a proof that is about neither a block nor a transaction', () => {
     const agent: Subject = { kind: 'agent', key: chain.room.key(3) }
     const proof = chain.proofOf(agent)
     const era = chain.proofOf(old)
@@ -183,7 +186,7 @@ describe('forged era proofs', () => {
   it.each([
     ['a transaction', () => chain.fileOf(old)],
     ['a block record', () => chain.fileOf(record(5))]
-  ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
+  ])('locates an altered byte in any field of the proof file for %s', (_name, make) => {
     const file = make()
     const fields = jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value))
     expect(fields.filter(({ pointer }) => pointer.startsWith('/era/')).length).toBeGreaterThan(8)
@@ -196,7 +199,7 @@ describe('forged era proofs', () => {
     }
   })
 
-  it('rejects 4,000 random mutations without throwing', { tags: 'slow' }, () => {
+  it('rejects 4,000 randomly mutated proofs without throwing', { tags: 'slow' }, () => {
     const files = [chain.fileOf(old), chain.fileOf(record(4))]
     const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(
@@ -229,7 +232,7 @@ describe('forged era proofs', () => {
     )
   })
 
-  it('derives the era from the height alone', () => {
+  it('maps each height to its era of 256 blocks', () => {
     expect([0, 255, 256, 511, 512].map(eraOf)).toEqual([0, 0, 1, 1, 2])
   })
 })

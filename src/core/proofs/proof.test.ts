@@ -100,7 +100,7 @@ describe('state proofs', () => {
     ['a number in the social subtree', { kind: 'state', path: ['social', 'drama', 'count'] }, 'state'],
     ['the hash of an ancestor', { kind: 'state', path: ['blocks', 'recent', 2, 'hash'] }, 'state'],
     ['the final head', { kind: 'head' }, 'head']
-  ])('proves %s', (_name, subject, kind) => {
+  ])('builds and verifies a proof of %s', (_name, subject, kind) => {
     const file = chain.fileOf(subject)
     const report = checkProof(file, verifier)
     expect(failedSteps(report)).toEqual([])
@@ -117,7 +117,7 @@ describe('state proofs', () => {
     expect(parseSubject(formatSubject(subject))).toEqual({ ok: true, value: subject })
   })
 
-  it('yields the same value as a full node, in less than 4 KiB', () => {
+  it('proves the same value that a full node holds, with a proof smaller than 4 KiB', () => {
     const proof = chain.proofOf(agent)
     if (!proof.ok) throw new Error(proof.code)
     const bytes = encode(StateProof, proof.value)
@@ -129,7 +129,7 @@ describe('state proofs', () => {
     expect(bytes.length).toBeLessThan(4096)
   })
 
-  it('omits the state branch for a transaction in the newest final block', () => {
+  it('proves a transaction in the newest final block without a Merkle branch into the state', () => {
     const file = chain.fileOf(transaction, 3)
     expect(file.claim).toBeNull()
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, proved: { kind: 'transaction' } })
@@ -159,7 +159,7 @@ describe('state proofs', () => {
       expect(parseSubject(subject)).toMatchObject({ code: 'bad-subject' })
   })
 
-  it('links back to genesis across complete validator set changes', () => {
+  it('verifies a proof back to genesis even if the validator set was replaced completely in between', () => {
     const file = longFile()
     const report = checkProof(file, verifier)
     expect(failedSteps(report)).toEqual([])
@@ -183,7 +183,7 @@ describe('state proofs', () => {
 })
 
 describe('path resolution from the schema', () => {
-  it('produces one branch level for each level of the resolved index', () => {
+  it('computes one hash for each tree level between the state root and the value at a path', () => {
     for (const path of [
       SETS_PATH,
       treasury.kind === 'state' ? treasury.path : [],
@@ -204,7 +204,9 @@ describe('path resolution from the schema', () => {
     [[...AGENTS_PATH, 'length']],
     [[...AGENTS_PATH, 0, 'name', 3]],
     [[0]]
-  ])('rejects the path %j', path => expect(resolvePath(State, path)).toMatchObject({ ok: false, code: 'bad-path' }))
+  ])('rejects the invalid path %j', path =>
+    expect(resolvePath(State, path)).toMatchObject({ ok: false, code: 'bad-path' })
+  )
 })
 
 describe('forged proofs', () => {
@@ -249,7 +251,7 @@ describe('forged proofs', () => {
     expect(honest.block?.hash).not.toBe(toHex(hash))
   })
 
-  it('rejects a valid proof of a different subject', () => {
+  it('rejects a valid proof of a value other than the requested one', () => {
     const proof = chain.proofOf(agent)
     if (!proof.ok) throw new Error(proof.code)
     for (const subject of [
@@ -271,7 +273,7 @@ describe('forged proofs', () => {
     expect(failedSteps(checkProof(moved, verifier))[0]).toBe('chain/2 path bad-path')
   })
 
-  it('fails at the link step for unlinked validator sets and at the genesis step for another network', () => {
+  it('names the failing step when a proof skips a validator set change or claims another network', () => {
     const file = longFile()
     const skipped = { ...file, chain: file.chain.slice(2) }
     expect(failedSteps(checkProof(skipped, verifier))).toEqual(['chain/0 link not-linked'])
@@ -287,7 +289,7 @@ describe('locating tampered bytes', () => {
   it.each([
     ['a transaction', () => chain.fileOf(transaction)],
     ['an agent after two validator set changes', longFile]
-  ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
+  ])('locates an altered byte in any field of the proof file for %s', (_name, make) => {
     const file = make()
     const fields = jsonLeaves(file as unknown as Json).filter(({ pointer }) => !/^\/(format|version)$/.test(pointer))
     expect(fields.length).toBeGreaterThan(40)
@@ -304,17 +306,21 @@ describe('locating tampered bytes', () => {
     }
   })
 
-  it('pinpoints every altered byte of the value, the branch and the header', { tags: 'slow' }, () => {
-    const file = chain.fileOf(agent)
-    for (const { pointer, value } of jsonLeaves(file as unknown as Json)) {
-      if (!isHex(value) || !/^\/(claim\/(value|leaf|siblings|nodes)|chain\/0\/(header|hash)$)/.test(pointer)) continue
-      for (let byte = 0; byte < value.length / 2; byte++) {
-        const report = checkProof(withValueAt(file, pointer, flipBits(value, byte, 0x10)), verifier)
-        expect(report.ok).toBe(false)
-        expect(report.steps[report.failed!]!.inputs.map(input => input.pointer)).toContain(pointer)
+  it(
+    'locates an altered byte at every position of the value, the Merkle branch and the header',
+    { tags: 'slow' },
+    () => {
+      const file = chain.fileOf(agent)
+      for (const { pointer, value } of jsonLeaves(file as unknown as Json)) {
+        if (!isHex(value) || !/^\/(claim\/(value|leaf|siblings|nodes)|chain\/0\/(header|hash)$)/.test(pointer)) continue
+        for (let byte = 0; byte < value.length / 2; byte++) {
+          const report = checkProof(withValueAt(file, pointer, flipBits(value, byte, 0x10)), verifier)
+          expect(report.ok).toBe(false)
+          expect(report.steps[report.failed!]!.inputs.map(input => input.pointer)).toContain(pointer)
+        }
       }
     }
-  })
+  )
 
   it('detects an altered path, an altered index, or both', () => {
     const file = chain.fileOf(agent)
@@ -393,7 +399,9 @@ describe('parseProofFile', () => {
     ['null', 'null', 'bad-format'],
     ['an empty header chain', good.replace(/"chain": \[[\s\S]*\],\n "claim"/, '"chain": [],\n "claim"'), 'bad-field'],
     ['a file that is too large', ' '.repeat(9 * 1024 * 1024), 'too-large']
-  ])('rejects %s', (_name, text, code) => expect(parseProofFile(text)).toMatchObject({ ok: false, code }))
+  ])('rejects an invalid proof file: %s', (_name, text, code) =>
+    expect(parseProofFile(text)).toMatchObject({ ok: false, code })
+  )
 
   it('returns a result for any input without throwing', () => {
     fc.assert(fc.property(fc.json(), text => typeof parseProofFile(text).ok === 'boolean'))

@@ -28,8 +28,8 @@ import { formatPath, parsePath } from './subject'
 
 export const PROOF_FORMAT = 'quorumble-proof'
 /**
- * Version 2 is used only for files with an era claim, so version 1 readers can read all other
- * files.
+ * The versions of the file format. Version 2 is used only for proofs of old blocks, which need the
+ * `era` field. Version 1 readers can read all other files.
  */
 export const PROOF_VERSION = 1
 export const PROOF_VERSION_ERA = 2
@@ -90,7 +90,10 @@ export interface ProofFile {
   /** State headers in ascending order of height. The claim refers to the state of the last one. */
   chain: FileHeader[]
   claim: FileClaim | null
-  /** An old block's record or hash, proved against the era root that `claim` proves. */
+  /**
+   * The proof of an old block's record or hash within its era (a run of 256 blocks). `claim` proves
+   * the root of that era.
+   */
   era: FileClaim | null
   block: (FileBlock & { claim: FileClaim }) | null
 }
@@ -155,8 +158,8 @@ export function buildProofFile(
   const networkId = networkIdOf(genesis)
   const { height } = proof.header.header
   const hash = blockHash(networkId, proof.header.header)
-  // The header chain may hold a different certificate for this block than the proof does. Prefer
-  // the chain's, because its link has been verified.
+  // The header chain and the proof may hold different certificates for this block. Prefer the
+  // chain's certificate, which has already been verified against the previous header.
   const linked = steps.find(
     step => step.header.height === height && equalBytes(blockHash(networkId, step.header), hash)
   )

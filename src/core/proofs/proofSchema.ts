@@ -10,8 +10,8 @@ import { MAX_BRANCH_DEPTH } from './merkleBranch'
 import { MAX_SUBJECT_CHARS } from './subject'
 
 /**
- * The largest value that can be proved in one piece. It fits the validator sets even when they all
- * differ.
+ * The maximum size of a value that is proved in one piece. It is large enough for all validator
+ * sets of a state, even if no two are equal.
  */
 export const MAX_VALUE_BYTES = 64 * 1024
 /** The maximum length of the error code in a reply without a proof. */

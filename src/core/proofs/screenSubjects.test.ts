@@ -32,7 +32,7 @@ describe('proof subjects used by the UI', () => {
     'state/blocks/validators',
     `state/${formatPath(recentHashPath(2))}`,
     'head'
-  ])('proves %s', text => {
+  ])('builds a valid proof of %s', text => {
     const subject = parseSubject(text)
     if (!subject.ok) throw new Error(subject.code)
     const proof = prove(networkId, header, state, subject.value, () => null)

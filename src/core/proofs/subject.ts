@@ -20,8 +20,8 @@ export type Subject =
   /** The newest final block itself. */
   | { kind: 'head' }
   /**
-   * A whole record, identified by public key or id. A single field would not show which record it
-   * belongs to.
+   * A whole record, identified by public key or id. The whole record is proved because a proof of
+   * one field would not show whose record it is.
    */
   | { kind: 'agent' | 'alliance' | 'meme'; key: Uint8Array }
   | { kind: 'transaction'; block: Uint8Array; index: number }

@@ -84,7 +84,7 @@ describe('personality table', () => {
     ['rational', [650, 200, 150, 0, 550, 0]],
     ['emotional', [200, 600, 200, 0, 500, 120]],
     ['strategic', [300, 500, 200, 0, 520, 20]]
-  ])('gives the %s personality its specified weights, threshold and chaos', (type, row) => {
+  ])('gives the %s personality its specified weights, approval threshold and noise amplitude', (type, row) => {
     const { weights, threshold, chaos } = personalityOf(type)
     expect([weights.technical, weights.social, weights.meme, weights.extra, threshold, chaos]).toEqual(row)
   })
@@ -102,7 +102,7 @@ describe('personality table', () => {
     for (const personality of bad) expect(checkPersonality(personality)).toMatchObject({ code: 'bad-personality' })
   })
 
-  it('spreads default personalities evenly over all nine types by key', () => {
+  it('derives default personalities from public keys, spread evenly over all nine types', () => {
     const types = Array.from({ length: 256 }, (_, i) => defaultPersonality(Uint8Array.of(0, 0, 0, i)).type)
     expect(new Set(types).size).toBe(9)
     for (const type of PERSONALITY_TYPES)
@@ -131,7 +131,7 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
     )
   })
 
-  it('clamps out-of-range facts', () => {
+  it('clamps scoring inputs that are out of range', () => {
     const low = evaluate(withoutWhim('dramatic'), { technical: -5000, social: -1, meme: -99, drama: -3 })
     const high = evaluate(withoutWhim('dramatic'), { technical: 9999, social: 1001, meme: 5000, drama: 99 })
     expect([low.score, high.score]).toEqual([-500, 500])
@@ -156,18 +156,19 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
     expect(MAX_TASTE_SLOTS).toBe(7)
   })
 
-  it('returns reasons that sum to the score, apart from rounding', () => {
+  it('returns reasons whose points add up to the score, apart from rounding', () => {
     const othersBlocks = someFacts.map(facts => ({ ...facts, own: false }))
     fc.assert(
       fc.property(customPersonality, othersBlocks, (personality, facts) => {
-        // Without a whim there are at most four reasons, so none is truncated.
+        // With the noise turned off there are at most four reasons, so none is dropped from the
+        // list.
         const { score, reasons } = evaluateBlock({ ...personality, chaos: 0 }, facts, whim)
         expect(Math.abs(reasons.reduce((sum, { points }) => sum + points, 0) - score)).toBeLessThanOrEqual(4)
       })
     )
   })
 
-  it('orders reasons by magnitude and has no name for an unknown reason code', () => {
+  it('sorts reasons by the size of their points, and returns no name for an unknown reason code', () => {
     const { reasons } = evaluate(withoutWhim('lawful'), { technical: 0, social: 400, meme: 0 })
     expect(reasonNames(reasons)).toEqual(['technical', 'meme', 'social'])
     expect(reasons.map(({ points }) => points)).toEqual([-420, -60, -40])
@@ -177,7 +178,7 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
 })
 
 describe('whimOf', () => {
-  it('matches a SHA-256 of the length-prefixed tag, key and block hash computed with Node.js', () => {
+  it('derives the score noise from a SHA-256 of the tag, key and block hash, as recomputed with Node.js', () => {
     const digest = createHash('sha256')
       .update(Buffer.of(4))
       .update('vote')
@@ -188,7 +189,7 @@ describe('whimOf', () => {
       expect(whimOf(chaos, whim)).toBe(Number(digest.readBigUInt64LE(0) % BigInt(2 * chaos + 1)) - chaos)
   })
 
-  it('covers the whole range from -chaos to chaos without bias', () => {
+  it('spreads the score noise evenly over its whole range, from -chaos to +chaos', () => {
     const whims = Array.from({ length: 4000 }, (_, i) =>
       whimOf(30, { judge: bytes(3), block: Uint8Array.of(i & 255, i >> 8) })
     )
@@ -197,7 +198,7 @@ describe('whimOf', () => {
     expect(Math.abs(whims.reduce((sum, value) => sum + value, 0) / whims.length)).toBeLessThan(1.5)
   })
 
-  it('is zero for lawful and rational agents, whose scores do not depend on the block hash', () => {
+  it('adds no noise for the lawful and rational personalities, so their scores do not depend on the block hash', () => {
     for (const type of ['lawful', 'rational'] as const) {
       const scores = new Set(
         Array.from(
@@ -221,13 +222,13 @@ describe('scores for an unremarkable block from an unknown proposer', () => {
     ['rational', 275],
     ['emotional', 100],
     ['strategic', 130]
-  ])('gives a %s agent a score of %i before the whim', (type, score) => {
+  ])('makes the %s personality score the block as %i before noise is added', (type, score) => {
     expect(scoreOf(type)).toBe(score)
   })
 })
 
 describe('personality-specific rules', () => {
-  it('makes a lawful agent give the lowest score to a proposer that equivocated', () => {
+  it('makes a lawful agent give the lowest score to a block whose proposer equivocated', () => {
     const caught = evaluate(personalityOf('lawful'), { equivocated: true, technical: 1000, social: 1000, meme: 1000 })
     expect(caught).toEqual({
       score: -600,
@@ -260,7 +261,7 @@ describe('personality-specific rules', () => {
     ).toBe(100)
   })
 
-  it("shifts a chaotic agent's inputs according to its mood", () => {
+  it('changes the score that a chaotic agent gives according to its mood', () => {
     const baseline = scoreOf('chaotic')
     expect(scoreOf('chaotic', { mood: 'happy' }) - baseline).toBe(70)
     expect(
@@ -276,13 +277,13 @@ describe('personality-specific rules', () => {
     expect(scoreOf('lawful', { mood: 'frustrated' })).toBe(scoreOf('lawful'))
   })
 
-  it('rates a missing meme as 200 for a memetic agent and 500 for other agents', () => {
+  it('scores a block without a meme as meme quality 200 for the memetic personality and 500 for the others', () => {
     expect(scoreOf('memetic', { meme: null })).toBe(scoreOf('memetic', { meme: 200 }))
     expect(scoreOf('dramatic', { meme: null })).toBe(scoreOf('dramatic', { meme: 500 }))
     expect(reasonNames(evaluate(withoutWhim('memetic'), { meme: null }).reasons)[0]).toBe('meme')
   })
 
-  it('makes a greedy agent count fees, and count offers only once they are paid on the chain', () => {
+  it('makes a greedy agent value fees, and value an offered payment only once it is paid on the chain', () => {
     const none = scoreOf('greedy')
     expect(scoreOf('greedy', { fees: TARGET_FEES }) - none).toBe(350)
     expect(scoreOf('greedy', { fees: 100n * TARGET_FEES }) - none, 'fees above the target earn no more points').toBe(
@@ -294,7 +295,7 @@ describe('personality-specific rules', () => {
     expect(scoreOf('rational', { fees: TARGET_FEES })).toBe(scoreOf('rational'))
   })
 
-  it('makes a dramatic agent reward the drama level and add a bonus for split opinions', () => {
+  it('makes a dramatic agent score a block higher when the drama level is high or opinions are split', () => {
     expect(scoreOf('dramatic', { drama: 10 }) - scoreOf('dramatic', { drama: 0 })).toBe(300)
     const baseline = scoreOf('dramatic', { drama: 2 })
     const split = (approve: number, reject: number) =>
@@ -307,13 +308,13 @@ describe('personality-specific rules', () => {
     ).toBe(scoreOf('dramatic', { drama: 10 }))
   })
 
-  it("makes a rational agent use the proposer's track record instead of their relationship", () => {
+  it('makes a rational agent judge a proposer by its track record instead of by their relationship', () => {
     expect(scoreOf('rational', { social: 0 })).toBe(scoreOf('rational', { social: 1000 }))
     expect(scoreOf('rational', { acceptance: 1000 }) - scoreOf('rational', { acceptance: 0 })).toBe(200)
     expect(reasonNames(evaluate(withoutWhim('rational'), { acceptance: 0 }).reasons)).toContain('record')
   })
 
-  it('makes an emotional agent respond to its mood and resent a rejection for 20 blocks', () => {
+  it("makes an emotional agent's score depend on its mood and on whether the proposer rejected its block in the last 20 blocks", () => {
     const baseline = scoreOf('emotional')
     expect(scoreOf('emotional', { mood: 'happy' }) - baseline).toBe(100)
     expect(scoreOf('emotional', { mood: 'excited' }) - baseline).toBe(100)
@@ -367,7 +368,10 @@ describe('technicalScore', () => {
     [0, 5, 600],
     [1, 2, 800],
     [1, 3, 733]
-  ])('scores %i included and %i pending transactions as %i', (included, waiting, technical) => {
-    expect(technicalScore(included, waiting)).toBe(technical)
-  })
+  ])(
+    'gives a block that includes %i of %i pending transactions a technical score of %i',
+    (included, waiting, technical) => {
+      expect(technicalScore(included, waiting)).toBe(technical)
+    }
+  )
 })

@@ -17,23 +17,29 @@ import { MAX_OPINION_REASONS } from '../limits'
 import type { Personality, PersonalityType } from './personalities'
 
 /**
- * The maximum number of slots by which taste can delay a vote (R8), so that a vote is never
- * withheld indefinitely.
+ * The maximum number of slots by which a validator can delay its vote for a block that it dislikes
+ * (R8). A vote is never withheld indefinitely.
  */
 export const MAX_TASTE_SLOTS = 7
-/** Each multiple of this many points below the threshold adds one slot of delay. */
+/**
+ * The vote delay grows by one slot for every this many points that a block scores below the
+ * approval threshold.
+ */
 const POINTS_PER_SLOT = 100
 /** The fees, in thousandths of a unit, at which a block earns the full fee score. */
 export const TARGET_FEES = 10n
 /** A neutral agent follows the majority when its score is less than this far from zero. */
 const UNDECIDED_BELOW = 100
-/** The meme input of a memetic agent for a block without a meme. */
+/** The meme score that an agent with the memetic personality gives to a block without a meme. */
 const NO_MEME_SCORE_MEMETIC = 200
-/** The meme input of all other agents for a block without a meme: half the maximum. */
+/**
+ * The meme score that every personality except the memetic one gives to a block without a meme. It
+ * is half the maximum.
+ */
 const NO_MEME_SCORE = 500
 /**
- * The number of blocks for which an emotional agent resents a slight (a rejection of its own
- * block), followed by the points that the special rules add.
+ * The number of blocks for which an emotional agent resents a proposer that rejected one of its
+ * blocks. The constants below are the points that the personality-specific rules add to a score.
  */
 export const SLIGHT_BLOCKS = 20
 const SLIGHT_POINTS = -100
@@ -47,7 +53,7 @@ const SPLIT_MAX_PERMILLE = 600
 /** An agent's mood, which is local state. `MOODS` lists the effect of each mood. */
 export type Mood = 'neutral' | 'happy' | 'excited' | 'frustrated'
 
-/** What each mood adds to the inputs of a chaotic agent. */
+/** What each mood adds to the component scores of an agent with the chaotic personality. */
 const MOODS: Record<Mood, { technical: number; social: number; meme: number; chaos: number }> = {
   neutral: { technical: 0, social: 0, meme: 0, chaos: 0 },
   happy: { technical: 0, social: 100, meme: 100, chaos: 0 },
@@ -62,23 +68,23 @@ const MOODS: Record<Mood, { technical: number; social: number; meme: number; cha
 export interface EvaluationFacts {
   /** True if the evaluating agent proposed this block. */
   readonly own: boolean
-  /** The input T, in permille. See `technicalScore`. */
+  /** The block's technical score, in permille. See `technicalScore`. */
   readonly technical: number
-  /** The input S, in permille: the agent's relationship with the proposer. 500 is neutral. */
+  /** How good the agent's relationship with the proposer is, in permille. 500 is neutral. */
   readonly social: number
-  /** The input M, in permille: the quality of the block's meme, or null if it has none. */
+  /** The quality of the block's meme, in permille, or null if it has none. */
   readonly meme: number | null
   /** The block's total fees, in thousandths of a unit. */
   readonly fees: bigint
   /** Payments that the proposer has offered this agent. Only those paid on the chain count. */
   readonly offers: readonly { readonly amount: bigint; readonly paid: boolean }[]
-  /** The drama level, from 0 to 10. */
+  /** The intensity of the block's drama events (incidents between agents), from 0 to 10. */
   readonly drama: number
   /** The opinions on this block received from other agents so far. */
   readonly seen: { readonly approve: number; readonly reject: number }
   /** True if the proposer has been caught equivocating on a block or a vote. */
   readonly equivocated: boolean
-  /** The share of its turns that the proposer has used, in permille. */
+  /** The fraction of its turns in which the proposer actually produced a block, in permille. */
   readonly acceptance: number
   readonly standing: 'none' | 'ally' | 'rival'
   /** The evaluating agent's mood. */
@@ -144,21 +150,25 @@ export interface BlockEvaluation {
   /** The number of slots by which the agent delays its vote, from 0 to 7. */
   readonly tasteSlots: number
   /**
-   * At most `MAX_OPINION_REASONS` reasons, largest magnitude first. Points are relative to the
-   * threshold, so the untruncated list sums to the score, apart from rounding.
+   * The main reasons for the score, at most `MAX_OPINION_REASONS`, largest first. Each reason's
+   * points are relative to the approval threshold. Before the list is truncated, they add up to the
+   * score, apart from rounding.
    */
   readonly reasons: readonly Reason[]
 }
 
-/** The inputs that determine the whim: the evaluating agent's public key and the block hash. */
+/**
+ * The inputs that determine the whim (the deterministic noise in a score): the evaluating agent's
+ * public key and the block hash.
+ */
 export interface WhimSeed {
   readonly judge: Uint8Array
   readonly block: Uint8Array
 }
 
 /**
- * Returns the technical input T, in permille. Including the pending transactions earns up to 400.
- * The other 600 are for correct state transitions, which every valid block has.
+ * Returns a block's technical score, in permille. Including the pending transactions earns up to
+ * 400. The other 600 are for correct state transitions, which every valid block has.
  * @param included the number of transactions in the block
  * @param waiting the number of transactions that the evaluating agent would have included
  */
@@ -187,8 +197,8 @@ function divideByThousand(value: number): number {
 }
 
 /**
- * A block's component scores as one personality sees them, and the amplitude of the whim. Each
- * value ranges from 0 to 1000.
+ * A block's component scores as one personality sees them, and the amplitude of the noise added to
+ * the total. Each value ranges from 0 to 1000.
  */
 interface Inputs {
   technical: number

@@ -144,7 +144,7 @@ describe('meme recipes', () => {
     expect(codeOf(drawn(recipe))).not.toBe('ok')
   })
 
-  it('rejects a format that does not match the layers, unless it is a remix', () => {
+  it('rejects a meme whose declared format does not match its layers, unless the meme is a remix', () => {
     expect(codeOf({ format: FORMAT_DRAWN, recipe: { ...TYPICAL, layers: [] } })).toBe('wrong-format')
     const bytes = encodeContent(drawn(TYPICAL))
     expect(bytes.ok && decodeContent(FORMAT_REMIX, bytes.value)).toMatchObject({
@@ -196,7 +196,7 @@ describe('decodeContent fuzzing', () => {
     )
   })
 
-  it('rejects or round-trips a valid recipe with a bit flipped in any byte', () => {
+  it('either rejects a recipe with one flipped bit or re-encodes it to the same bytes', () => {
     const bytes = encodeContent(drawn(TYPICAL))
     if (!bytes.ok) throw new Error(bytes.code)
     for (let at = 0; at < bytes.value.length; at++)
@@ -211,7 +211,7 @@ describe('decodeContent fuzzing', () => {
 
 describe('user-typed text', () => {
   it.each(Object.entries(TYPED_TEXT))(
-    'preserves or rejects %s exactly as typed, and sanitises it to valid or blank text',
+    'never silently changes text of the kind "%s" when encoding it, and sanitises it to valid or blank text',
     (_, { verdict, make }) => {
       fc.assert(
         fc.property(fc.gen(), g => {

@@ -38,7 +38,7 @@ export const CANVAS = 1000
 export const ORIGIN = 500
 /** The number of colours in the page's palette. A colour is an index into it. */
 export const PALETTE_SIZE = 16
-/** The number of text styles: bold, outlined, monospaced and on a plate. */
+/** The number of text styles: bold, outlined, monospaced and on a solid background. */
 export const TEXT_STYLES = 4
 /** The resolution of a stroke, in canvas units. Finer detail is not visible on a phone. */
 export const STROKE_STEP = 4
@@ -116,7 +116,10 @@ const MAX_STICKER = 255
 export const formatOf = (recipe: Recipe): typeof FORMAT_TEMPLATE | typeof FORMAT_DRAWN =>
   recipe.layers.some(({ kind }) => kind === LAYER_STROKE) ? FORMAT_DRAWN : FORMAT_TEMPLATE
 
-/** A remix may contain any layers, because the remix format has its own quality points. */
+/**
+ * Whether the declared format fits the recipe's layers. A remix may contain any layers, because its
+ * format is scored separately.
+ */
 const matchesFormat = (format: number, recipe: Recipe): boolean =>
   format === FORMAT_REMIX || format === formatOf(recipe)
 

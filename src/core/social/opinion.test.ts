@@ -22,7 +22,7 @@ const evaluationOf = (seed: number, facts = {}) =>
   )
 
 describe('opinion messages', () => {
-  it('round-trips the score, verdict and reasons but omits the vote delay', () => {
+  it('preserves the score, verdict and reasons through encoding, but does not transmit the vote delay', () => {
     fc.assert(
       fc.property(fc.nat(255), fc.integer({ min: 0, max: 1000 }), (seed, technical) => {
         const { tasteSlots: _delay, ...expected } = evaluationOf(seed, { technical })
@@ -35,7 +35,7 @@ describe('opinion messages', () => {
     )
   })
 
-  it('signs the opinion tag, the network id and every field', () => {
+  it('covers the domain tag, the network id and every field with its signature', () => {
     const opinion = createOpinion(networkId, block, evaluationOf(4), signer)
     const unsigned = encode(Opinion, { ...opinion, signature: new Uint8Array(64) })
     expect(toHex(opinionBytes(networkId, opinion))).toBe(

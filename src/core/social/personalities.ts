@@ -34,7 +34,10 @@ export interface Personality {
     readonly meme: number
     readonly extra: number
   }
-  /** What the `extra` weight applies to. */
+  /**
+   * The property of a block that the `extra` weight applies to: nothing, its fees or its drama
+   * level.
+   */
   readonly extra: 'none' | 'fees' | 'drama'
   /** The number of points that a block needs for approval. */
   readonly threshold: number

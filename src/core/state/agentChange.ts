@@ -16,8 +16,9 @@ const isSame = (a: AgentChange, b: AgentChange): boolean => {
 }
 
 /**
- * The last change applied to each record. Competing blocks at one height give most agents the same
- * payment, so they can share the new record's root, which costs about thirty hashes.
+ * Caches the last change applied to each agent record. Competing blocks at one height give most
+ * agents the same payment. With the cache, they compute the changed record's root (about thirty
+ * hashes) only once.
  */
 const lastChange = new WeakMap<AgentRecord, ChangedAgent>()
 

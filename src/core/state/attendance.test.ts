@@ -33,8 +33,8 @@ describe.each(
   FAMILIES.flatMap(module =>
     module.modes.map((mode, number) => [`${module.name} ${mode}`, module.defaultConfig(number)] as const)
   )
-)('attendance list in %s', (_, config) => {
-  it('keeps agents that have left out of witnesses, so that witness size does not follow registry size', () => {
+)('attendance list in the family and mode "%s"', (_, config) => {
+  it("omits departed agents from a block's witness, so that the witness barely grows with the registry", () => {
     const [few, many] = [afterLeaving(8, config), afterLeaving(128, config)]
     // A larger registry has a deeper tree, and a lookup in key order may read a different
     // neighbour.
@@ -45,7 +45,7 @@ describe.each(
   })
 })
 
-it('includes every registered agent in a witness under rules without an attendance list', () => {
+it("includes every registered agent in a block's witness under older rules that have no attendance list", () => {
   const { defaultConfig } = FAMILIES[1]!
   const [few, many] = [8, 128].map(founders => afterLeaving(founders, defaultConfig(0), ATTENDANCE_RULES - 1).nodes)
   expect(many! - few!).toBeGreaterThan(120)

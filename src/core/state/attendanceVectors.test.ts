@@ -66,7 +66,7 @@ it('reproduces the stored attendance vectors byte for byte', () => {
 })
 
 it.each(JSON.parse(stored) as Vectors[])(
-  'in $family, unlists departed agents at the end of the epoch and relists returning agents immediately',
+  'removes departed agents from the attendance list at the end of the epoch and adds returning agents immediately, in the $family family',
   ({ blocks }) => {
     const all = Array.from({ length: FOUNDERS }, (_, place) => place)
     const without = (...gone: number[]) => all.filter(place => !gone.includes(place))

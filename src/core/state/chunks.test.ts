@@ -55,7 +55,7 @@ const refs = [...new Map(parts.manifest.chunkRefs.map(ref => [ref.root, ref])).v
 const multiElementRef = refs.find(({ count }) => count > 1)!
 
 describe('state chunks', () => {
-  it('reassembles a state byte for byte, with a working agent index', { tags: 'slow' }, () => {
+  it('reassembles a state byte for byte, and can look up its agents afterwards', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 300 }),
@@ -69,7 +69,8 @@ describe('state chunks', () => {
           expect(again.encode()).toEqual(state.encode())
           expect(again.root).toEqual(state.root)
           if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
-          // The reassembled state can be edited, and the result has the same root as a decoded copy.
+          // The reassembled state can be edited, and the result has the same root as a decoded
+          // copy.
           const edit = again.edit()
           edit.treasury = 5n
           expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)

@@ -40,7 +40,7 @@ export const CONFLICT_INCONSISTENT = 2
 /** One agent is a member of two exclusive alliances. */
 export const CONFLICT_CLASH = 3
 
-/** Values of both an agent's opinion and a conflict's outcome. */
+/** The choices in a conflict. The same values encode an agent's vote and the final outcome. */
 export const CHOICE_FIRST = 1
 export const CHOICE_SECOND = 2
 export const CHOICE_VOID = 3
@@ -56,12 +56,16 @@ export const OPINION_BLOCKS = 16
 export const DIVERGENCE_PENALTY = 100
 export const FALSE_CLAIM_PENALTY = 150
 /**
- * Ballot weights: the base weight under the personality strategy, which is all that an agent with
- * unknown traits gets, and the weight under simple majority.
+ * The base weight of a ballot when ballots are weighted by personality. An agent with unknown
+ * traits gets only this weight. The next constant is the weight of every ballot under simple
+ * majority.
  */
 const BASE_WEIGHT = 500
 const EQUAL_WEIGHT = 1
-/** Under the social strategy, a ballot weighs at most this multiple of the median influence. */
+/**
+ * When ballots are weighted by social influence, a ballot weighs at most this multiple of the
+ * voters' median influence.
+ */
 const MAX_MEDIAN_MULTIPLE = 3
 /** A vote counts as split if the leading choice has at most this share of the weight. */
 const MAX_SPLIT_VOTE_PERMILLE = 600

@@ -1,6 +1,6 @@
 /**
- * Numbered byte records for state that has no field of its own in the schema: the memories of
- * custom kinds, and data that later versions of the rules introduced.
+ * Numbered byte records for state that has no field of its own in the schema. They hold the data of
+ * custom transaction kinds, and data that later versions of the rules introduced.
  */
 import { CustomRecord } from '../schema'
 import type { StateEdit, StateReader } from './worldState'

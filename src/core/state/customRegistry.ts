@@ -20,7 +20,10 @@ export function customKind(number: number): CustomKind | null {
   return CUSTOM_KINDS.find(kind => kind.number === number) ?? null
 }
 
-/** Returns a kind's memory in this state, or its initial memory if none is stored. */
+/**
+ * Returns the data that a custom transaction kind has stored in this state, or its initial data if
+ * there is none.
+ */
 export function customMemory<M>(state: StateReader, kind: CustomKind<M>): M {
   const data = readCustomRecord(state, kind.number)
   return data === null ? kind.initial : decodeTrusted(kind.memory, data)

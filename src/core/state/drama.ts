@@ -9,8 +9,9 @@ import { DramaEvent } from '../schema'
 import type { StateEdit, StateReader } from './worldState'
 
 /**
- * The number and the intensity level (0 to 10) of each kind of event. A reorganisation has no
- * event, because it is not visible within any one chain. `splitVote` refers to votes on conflicts.
+ * The numeric code and the intensity level (0 to 10) of each kind of event. `splitVote` refers to a
+ * close vote on a conflict. A chain reorganisation has no event, because it is not visible within
+ * any one chain.
  */
 export const DRAMA = {
   allianceFormed: { kind: 1, level: 3 },

@@ -41,7 +41,7 @@ describe('state fields', () => {
     expect(offer.terms.breakPenalty).toBeGreaterThan(0)
   })
 
-  it('stores an alliance in the social state and lists its id, in ascending order, for each signer', () => {
+  it("lists the ids of an agent's alliances in its record, in ascending order", () => {
     const other = new Room(4)
     for (const purpose of [3, 1, 2]) {
       other.submit(other.alliance(0, [0, 1], { purpose })).mine()
@@ -63,7 +63,7 @@ describe('state fields', () => {
     expect(other.state.agent(other.tip.header.proposer)!.lastActivity).toBe(other.tip.height)
   })
 
-  it('records the height, hashes, time, proposer and roots of the parent block, but not of the current block', () => {
+  it("stores the parent block's record in the state, but not the record of the current block", () => {
     for (const { parent, block } of steps.slice(1)) {
       const record = block.state!.blockRecord(parent.height)!
       const { header } = parent
@@ -89,7 +89,7 @@ describe('state fields', () => {
     expect(toHex(transactionId({ ...first!, signature: new Uint8Array(64) }))).not.toBe(toHex(transactionId(first!)))
   })
 
-  it('has unique error codes and uses them for different kinds of rejection', () => {
+  it('rejects different kinds of invalid transactions with distinct error codes', () => {
     expect(new Set(STATE_ERRORS).size).toBe(STATE_ERRORS.length)
     const other = new Room(3)
     const rejections = [
@@ -105,7 +105,7 @@ describe('state fields', () => {
     for (const code of rejections) expect(STATE_ERRORS).toContain(code)
   })
 
-  it('keeps pending changes inside their edit and never modifies the parent state', () => {
+  it('keeps uncommitted changes in a separate overlay and never modifies the parent state', () => {
     const other = new Room(3)
     const { genesis, networkId } = other.network
     const root = toHex(other.state.root)

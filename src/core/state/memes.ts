@@ -16,8 +16,8 @@ import { activeAlliances, adjustTrust, fameAfter, TRUST_DELTA } from './trust'
 import type { StateEdit, StateReader, StateView } from './worldState'
 
 /**
- * `points` is the base virality of the format, in permille. A remix names its parent as its first
- * reference.
+ * The formats of a meme. `points` is the format's base virality score, in permille. A remix names
+ * the meme that it is based on as its first reference.
  */
 export const MEME_FORMATS = [
   { number: 1, name: 'text', points: 300 },
@@ -29,8 +29,9 @@ export const MEME_FORMATS = [
 export const FORMAT_REMIX = 5
 
 /**
- * `sentiment` ranges from −1000 to 1000. `trust` is the change in the reacting agent's trust in the
- * creator. Referring to a meme from another meme also counts as a reaction.
+ * The possible reactions to a meme. `sentiment` ranges from −1000 to 1000. `trust` is how much the
+ * reacting agent's trust in the creator changes. Referring to a meme from another meme also counts
+ * as a reaction.
  */
 export const REACTIONS = [
   { number: 1, name: 'love', sentiment: 1000, trust: TRUST_DELTA.love },
@@ -45,7 +46,10 @@ const REACTION_DISLIKE = 3
 
 /** Number of blocks for which a tag, reference or reaction counts as recent. */
 const RECENT_BLOCKS = 32
-/** Virality points per recent reaction or reference, and relevance points per trending tag. */
+/**
+ * The points that each recent reaction or reference adds to a meme's virality score. The next
+ * constant is what each trending tag adds to its relevance score.
+ */
 const PER_REACTION = 200
 const PER_TAG = 250
 /**
@@ -53,10 +57,14 @@ const PER_TAG = 250
  */
 const FULL_IMPACT_REACTIONS = 8
 /**
- * Each of the first eight reactions raises the impact by an eighth of the maximum, or quality/40.
+ * A meme's quality is divided by this number to get the impact that each of its first eight
+ * reactions adds. Eight such steps reach the maximum impact.
  */
 const IMPACT_DIVISOR = 40
-/** A meme war starts when a meme has this many dislikes and this many other reactions. */
+/**
+ * A "meme war" event is recorded when a meme has this many dislikes and also this many other
+ * reactions.
+ */
 const WAR_SIDE_REACTIONS = 3
 
 /** The id depends only on the format and the content, not on the author or the caption. */

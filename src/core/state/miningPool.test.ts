@@ -12,8 +12,8 @@ const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 
 
 describe('mining pool', () => {
   /**
-   * Runs three founders that submit shares for `heights` blocks, with plots in the ratio 1 : 2 : 2.
-   * The first two form a pool that shares the whole reward.
+   * Runs a chain of `heights` blocks in which three founders prove disk space in the ratio 1 : 2 :
+   * 2. The first two form a mining pool that divides the whole block reward.
    */
   function minePool(heights, change = {}) {
     const network = createSpaceNetwork([256, 512, 512], RULES)
@@ -46,7 +46,7 @@ describe('mining pool', () => {
   }
 
   it(
-    'divides each reward by proved space, regardless of which member proposed the block',
+    'divides each block reward by proved disk space, regardless of which member proposed the block',
     { tags: 'slow' },
     () => {
       const { room, made, earned } = minePool(60)
@@ -59,7 +59,7 @@ describe('mining pool', () => {
     60_000
   )
 
-  it('gives equal weights to all members except the proposer while no space is proved, for every purpose', () => {
+  it("divides the shared reward equally among the proposer's allies in any kind of alliance while no disk space is proved", () => {
     const { state } = makeBlock(createSpaceNetwork([256, 256], RULES), createSpaceNetwork([256, 256], RULES).tree.final)
     const members = [0, 1, 2].map(i => signerAt(i).publicKey)
     const others = [1, 2].map(i => ({ member: signerAt(i).publicKey, weight: 1n }))
@@ -67,7 +67,7 @@ describe('mining pool', () => {
       expect(rewardWeightsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
   })
 
-  it('lets a pool share the whole reward, but other alliances and pools under older rules only half', () => {
+  it('lets a mining pool share the whole block reward, but limits other alliances, and pools under older rules, to half', () => {
     const rejectionOf = (purpose, rewardShare, schemaVersion) => {
       const room = new Room(2, { schemaVersion })
       return room.rejectionCode(room.alliance(0, [0, 1], { purpose, terms: { ...TERMS, rewardShare } }))

@@ -1,9 +1,9 @@
 /**
  * Divides the shared part of a block reward among the members of an alliance.
- *
  * A block-production alliance that shares rewards is a mining pool. The shared part goes to all
- * members, including the proposer, in proportion to the space that each has recently proved.
- * Members need not trust each other, because the chain counts their shares (see provedSpace.ts).
+ * members, including the proposer, in proportion to the disk space that each has recently proved.
+ * Members need not trust each other, because the chain itself verifies their proofs (see
+ * provedSpace.ts).
  */
 import { equalBytes } from '../encoding/bytes'
 import type { AllianceOffer } from '../schema'
@@ -11,12 +11,15 @@ import { ALLIANCE_PURPOSES } from './alliances'
 import { ledgerOf } from './provedSpace'
 import type { StateReader } from './worldState'
 
-/** Offers number their purposes from 1. */
+/**
+ * The number that identifies the block-production purpose in an alliance offer. Purposes are
+ * numbered from 1.
+ */
 const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
 /**
- * Whether the alliance divides rewards by proved space.
- * @param knowsShares whether the current rules support shares
+ * Whether the alliance is a mining pool, which divides rewards by proved disk space.
+ * @param knowsShares whether the current rules let agents prove disk space with shares
  */
 export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, knowsShares: boolean): boolean =>
   knowsShares && purpose === BLOCK_PRODUCTION_PURPOSE
@@ -28,7 +31,8 @@ export interface RewardWeight {
 
 /**
  * Returns each member's weight in the shared part of the proposer's reward. If the alliance is not
- * a pool, or no member has proved any space, all members except the proposer have equal weight.
+ * a mining pool, or no member has proved any disk space, all members except the proposer have equal
+ * weight.
  */
 export function rewardWeightsOf(
   state: StateReader,

@@ -66,7 +66,7 @@ describe('packed witness', () => {
     }
   })
 
-  it('matches the stored vectors in both packed and unpacked form', () => {
+  it('matches the stored golden vectors, both packed and unpacked', () => {
     const witness = witnessOf(steps[0]!)
     const whole = encode(StateWitness, witness)
     const made = {
@@ -81,7 +81,7 @@ describe('packed witness', () => {
     expect(read.ok && unpackWitness(read.value)).toEqual({ ok: true, value: witness })
   })
 
-  it('accepts only the canonical packing', () => {
+  it('rejects a packed witness whose encoding is not canonical', () => {
     const { nodes, ...rest } = packWitness(witnessOf(steps[0]!))
     const codeOf = (bytes: readonly number[]) => {
       const read = unpackWitness({ ...rest, nodes: Uint8Array.from(bytes) })
@@ -116,7 +116,7 @@ describe('packed witness', () => {
       return { ...witness, descriptor: bytes, leaves: witness.leaves.toSpliced(at, 2, node) }
     }
 
-    it('rejects a forged, reweighted, removed or withheld validator, and a witness for another state', () => {
+    it('rejects a witness in which a validator is forged, reweighted, removed or hidden, and a witness for another state', () => {
       const step = last()
       const witness = witnessOf(step)
       const at = memberAt(witness)

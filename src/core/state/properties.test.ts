@@ -123,7 +123,7 @@ function supplyOf(state: WorldState): bigint {
 }
 
 describe('random transaction histories', () => {
-  it('checks without side effects, never modifies the parent state (S7) and conserves the supply (S6)', () => {
+  it('validates transactions without changing any state (S7), and conserves the total supply when applying them (S6)', () => {
     const kinds = new Set<number>()
     fc.assert(
       fc.property(fc.array(fc.array(arbitraryAction, { maxLength: 6 }), { minLength: 4, maxLength: 14 }), blocks => {
@@ -164,8 +164,8 @@ describe('random transaction histories', () => {
       }),
       { numRuns: 12, seed: 4 }
     )
-    // The run must cover register, transfer, profile and most social kinds. Opinions are not
-    // required, because they need a conflict to be open at the right time.
+    // The run must cover registrations, transfers, profiles and most social transactions. Votes on
+    // conflicts are not required, because they need a conflict to be open at the right time.
     for (const kind of [1, 2, 14, 15, 16, 17, 18, 20, 21, 23]) expect(kinds, `kind ${kind}`).toContain(kind)
   })
 })
@@ -206,30 +206,33 @@ describe('Merkle proofs of state records', () => {
     ['an agenda entry', ['social', 'agenda', 0]]
   ]
 
-  it.each(leaves)('proves %s, and fails with a different leaf, position or sibling', (_, path) => {
-    const { gindex } = State.getPathInfo(path)
-    const depth = gindex.toString(2).length - 1
-    const branch = branchOf(state.view.node, gindex)
-    expect(branch).toHaveLength(depth)
-    let node = state.view.node
-    for (const direction of gindex.toString(2).slice(1)) node = direction === '0' ? node.left : node.right
-    const leaf = node.root
-    const root = toHex(state.root)
-    expect(toHex(rootOfBranch(leaf, gindex, branch)!)).toBe(root)
-    fc.assert(
-      fc.property(fc.nat(depth), fc.nat(255), (at, bit) => {
-        const flip = (bytes: Uint8Array) => bytes.map((byte, i) => (i === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte))
-        const corrupted =
-          at === depth
-            ? rootOfBranch(flip(leaf), gindex, branch)
-            : rootOfBranch(leaf, gindex, branch.with(at, flip(branch[at]!)))
-        expect(corrupted === null ? null : toHex(corrupted)).not.toBe(root)
-        const moved = rootOfBranch(leaf, gindex ^ (1n << BigInt(at % depth)), branch)
-        expect(moved === null || toHex(moved) !== root || toHex(leaf) === toHex(branch[at % depth]!)).toBe(true)
-      }),
-      { numRuns: 100 }
-    )
-  })
+  it.each(leaves)(
+    'verifies a Merkle proof of %s, and rejects it if the leaf, position or a sibling is changed',
+    (_, path) => {
+      const { gindex } = State.getPathInfo(path)
+      const depth = gindex.toString(2).length - 1
+      const branch = branchOf(state.view.node, gindex)
+      expect(branch).toHaveLength(depth)
+      let node = state.view.node
+      for (const direction of gindex.toString(2).slice(1)) node = direction === '0' ? node.left : node.right
+      const leaf = node.root
+      const root = toHex(state.root)
+      expect(toHex(rootOfBranch(leaf, gindex, branch)!)).toBe(root)
+      fc.assert(
+        fc.property(fc.nat(depth), fc.nat(255), (at, bit) => {
+          const flip = (bytes: Uint8Array) => bytes.map((byte, i) => (i === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte))
+          const corrupted =
+            at === depth
+              ? rootOfBranch(flip(leaf), gindex, branch)
+              : rootOfBranch(leaf, gindex, branch.with(at, flip(branch[at]!)))
+          expect(corrupted === null ? null : toHex(corrupted)).not.toBe(root)
+          const moved = rootOfBranch(leaf, gindex ^ (1n << BigInt(at % depth)), branch)
+          expect(moved === null || toHex(moved) !== root || toHex(leaf) === toHex(branch[at % depth]!)).toBe(true)
+        }),
+        { numRuns: 100 }
+      )
+    }
+  )
 
   it('encodes the state in less than half the size of its JSON form', () => {
     const json = JSON.stringify(State.toJson(state.view.toValue()))

@@ -1,14 +1,12 @@
 /**
- * Estimates how much space each agent has from the shares that it has recently submitted.
- *
- * Each height sets one challenge for all plots. A *share* is a leaf whose score is below a common
- * target, which is tuned so that all plots together find sixteen shares per height. An agent with
- * twice the space finds twice as many shares. Proved space decays, so a deleted plot soon stops
- * counting. Space that is only registered never counts.
- *
+ * Estimates how much disk space each agent has from the shares that it has recently submitted.
+ * Each height sets one challenge for all plots. A *share* is a plot leaf whose score is below a
+ * common target. The target is tuned so that all plots together yield sixteen shares per height. An
+ * agent with twice the disk space finds twice as many shares. Proved space decays, so a deleted
+ * plot soon stops counting. A plot that is registered but yields no shares never counts.
  * The challenge for height h is known once block h − 2 exists, and its shares count in blocks h − 1
- * and h. The parent state therefore has everything that a check needs. It also means that an agent
- * that computes its plot instead of storing it has two block intervals to do so.
+ * and h. The parent state therefore has everything that a check needs. An agent that computes its
+ * plot instead of storing it has two block intervals to do so.
  */
 import { toHex } from '../encoding/bytes'
 import { decodeTrusted, encode } from '../encoding/codec'
@@ -19,32 +17,35 @@ import { PAGE_PARTS } from '../plots/leafFunctions'
 import { writeCustomRecord, readCustomRecord, cachedRecordReader } from './customRecords'
 import type { StateEdit, StateReader } from './worldState'
 
-/** The number of the custom record that holds the ledger. Custom transactions cannot address it. */
+/**
+ * The number of the custom record that holds the ledger of proved disk space. Custom transactions
+ * cannot address it.
+ */
 const LEDGER_NUMBER = 2
 /**
- * Expected number of shares per height. More shares make voting weights more accurate, but every
- * node must compute one plot page per share.
+ * The expected number of shares (small proofs of disk space) per height. More shares make voting
+ * weights more accurate, but every node must compute one plot page to verify each share.
  */
 const TARGET_SHARES = 16
 /**
- * Caps the difficulty so that proved space stays below 2^53 even after a long run of full blocks.
- * The cap corresponds to 9 TB of plots.
+ * Caps the difficulty so that proved disk space stays below 2^53, even after many blocks with the
+ * maximum number of shares. The cap corresponds to 9 TB of plots.
  */
 const MAX_DIFFICULTY = 2 ** 39
 /**
- * Proved space decays by a sixteenth at this interval, so the ledger holds about 124 blocks' worth
- * of shares.
+ * Proved disk space decays by a sixteenth once in this many blocks. The ledger therefore reflects
+ * roughly the last 124 blocks.
  */
 const DECAY_INTERVAL_BLOCKS = 8
 /**
- * Shares needed, at the current difficulty, before proved space is used to scale scores. A new room
- * reaches this after about thirty blocks.
+ * The number of shares, at the current difficulty, that the ledger needs before its estimate of
+ * disk space is used to scale scores. A new room reaches this after about thirty blocks.
  */
 const SHARES_TO_MEASURE = 256
 /**
- * Shares needed before proved space determines voting weight, which takes about a hundred blocks.
- * With this many samples, an agent's fraction of the votes stays close to its fraction of the
- * space.
+ * The number of shares that the ledger needs before proved disk space determines voting weight.
+ * Collecting them takes about a hundred blocks. With this many samples, an agent's fraction of the
+ * votes stays close to its fraction of the disk space.
  */
 const SHARES_TO_VOTE = 1024
 
@@ -64,8 +65,9 @@ export const ledgerOf = (state: StateReader): SpaceLedger => read(state) ?? EMPT
 const totalProvedSpace = (provers: SpaceLedger['provers']): number => provers.reduce((sum, { space }) => sum + space, 0)
 
 /**
- * Estimates the plot pages of each agent, keyed by registry position. The total comes from the
- * difficulty, which adapts fastest, and is divided in proportion to recently proved space.
+ * Estimates how many plot pages each agent stores, keyed by registry position. The total for all
+ * agents is derived from the difficulty, which reacts to changes fastest. That total is then
+ * divided in proportion to recently proved disk space.
  */
 export function pagesByAgent({ difficulty, provers }: SpaceLedger): ReadonlyMap<number, number> {
   const all = BigInt(TARGET_SHARES * difficulty)
@@ -89,7 +91,7 @@ export function provedPages(state: StateReader): ReadonlyMap<string, number> | n
     : pagesByPublicKey(state, ledger)
 }
 
-/** Returns the space that determines voting weights when membership is by space. */
+/** Returns the disk space of the agents, for rooms in which disk space determines voting weight. */
 export function spaceOf(state: StateReader): Space {
   if (!state.knowsShares) return state.plots()
   const ledger = ledgerOf(state)
@@ -99,7 +101,7 @@ export function spaceOf(state: StateReader): Space {
 /**
  * Returns the ledger with an agent's shares added.
  * @param found the number of shares for the challenge of `height`. Each adds `difficulty` to the
- *   agent's proved space.
+ *   agent's proved disk space.
  */
 export function withShares(
   ledger: SpaceLedger,
@@ -113,7 +115,8 @@ export function withShares(
   const others = ledger.provers.filter(other => other !== before)
   const counted = ledger.counted + found
   if (others.length < MAX_PROVERS) return { ...ledger, counted, provers: [...others, prover] }
-  // The ledger is full, so drop the prover with the least space, which may be the new one.
+  // The ledger is full, so drop the agent with the least proved disk space, which may be the new
+  // one.
   const weakest = others.reduce((smallest, other) => (other.space < smallest.space ? other : smallest))
   return {
     ...ledger,
@@ -123,11 +126,12 @@ export function withShares(
 }
 
 /**
- * Returns the ledger at the end of a block, with the difficulty adjusted and proved space decayed.
+ * Returns the ledger at the end of a block, with the difficulty adjusted and the proved disk space
+ * decayed.
  */
 export function ledgerAfterBlock({ difficulty, counted, decides, provers }: SpaceLedger, height: number): SpaceLedger {
-  // The target number of shares leaves the difficulty unchanged. A block without shares lowers it
-  // by 1/16, and a full block raises it by 7/16.
+  // A block with the target number of shares leaves the difficulty unchanged. A block without
+  // shares lowers it by 1/16. A block with the maximum number raises it by 7/16.
   const adjusted = Math.floor((difficulty * (PAGE_PARTS - TARGET_SHARES + counted)) / PAGE_PARTS)
   const next = Math.min(MAX_DIFFICULTY, Math.max(PAGE_PARTS, adjusted))
   const remaining =

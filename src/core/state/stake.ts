@@ -2,15 +2,15 @@
 const UNIT = 1_000n
 
 /**
- * A deposit tier. When tiers determine voting weight, a new agent receives no grant (see
- * `createGenesis`) and must earn its deposit or receive it from another agent. Otherwise ten free
- * keys could combine their grants to buy a vote.
+ * A deposit tier. When tiers determine voting weight, a new agent receives no starting balance (see
+ * `createGenesis`). It must earn its deposit or receive it from another agent. Otherwise one user
+ * could register ten keys and combine their starting balances to buy a vote.
  */
 export interface Tier {
   readonly name: 'free' | 'bronze' | 'silver' | 'gold'
   /** The minimum deposit, in thousandths of a unit. */
   readonly deposit: bigint
-  /** The voting weight when membership is by stake. */
+  /** The tier's voting weight in rooms where deposits determine voting weight. */
   readonly votingPower: number
   /** The weight used to divide rewards that are paid by tier. */
   readonly rewardWeight: number

@@ -76,8 +76,8 @@ export function trustIn(state: StateReader, from: number, to: number, height: nu
 }
 
 /**
- * Returns every non-zero trust in the agent at `position` as of `height`, ordered by the position
- * of the trusting agent.
+ * Returns each agent's trust in the agent at `position`, as of `height`. Zero values are omitted,
+ * and the list is ordered by the registry position of the trusting agent.
  */
 export function incomingTrust(state: StateReader, position: number, height: number): IncomingTrust[] {
   return trustAsOf(relationsOf(state, position), height)
@@ -109,9 +109,10 @@ export function cachedRelationsOf(state: WorldState, position: number): readonly
 }
 
 /**
- * Changes the trust of `from` in `to` by `change`. A relation weaker than `MIN_STORED_TRUST` is
- * dropped. If the list of `to` is full, a stronger new relation evicts the weakest one; on a tie,
- * the one with the lowest position is evicted.
+ * Changes the trust of agent `from` in agent `to` by `change`. A relation weaker than
+ * `MIN_STORED_TRUST` is dropped. If `to` already has the maximum number of relations, a stronger
+ * new relation evicts the weakest one. Among equally weak relations, the one with the lowest
+ * registry position is evicted.
  */
 export function adjustTrust(edit: StateEdit, from: number, to: number, change: number, height: number): void {
   if (from === to || change === 0) return
@@ -216,9 +217,9 @@ export function influenceOf(state: StateReader, position: number, height: number
  */
 export interface InfluenceParts {
   influence: number
-  /** Ranges from 0 to 1000. */
+  /** The agent's reputation, from 0 to 1000. */
   reputation: number
-  /** 1000, plus a bonus for each active alliance. */
+  /** The multiplier for alliances, in permille: 1000, plus a bonus for each active alliance. */
   allied: number
   /** The mean incoming trust, scaled to the range 0 to 1000. 500 is neutral. */
   trusted: number

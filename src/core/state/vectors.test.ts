@@ -60,7 +60,7 @@ describe('state golden vectors', () => {
     expect(fresh).toBe(stored)
   })
 
-  it('confirms with an independent SHA-256 that the root is H(H(agents, blocks), H(social, memes))', () => {
+  it('confirms with an independent SHA-256 that the state root is the Merkle root of the agents, blocks, social and memes subtrees', () => {
     for (const { stateRoot, subtrees } of vectors.blocks)
       expect(hashPair(hashPair(subtrees[0], subtrees[1]), hashPair(subtrees[2], subtrees[3]))).toBe(stateRoot)
   })
@@ -76,7 +76,7 @@ describe('state golden vectors', () => {
     expect(changed[3]).toEqual([true, true, true, false])
   })
 
-  it('computes the same root from the plain encoding as from the incrementally updated tree', () => {
+  it('computes the same state root from the serialised state as from the incrementally updated tree', () => {
     const value = State.deserialize(fromHex(vectors.state)!)
     expect(toHex(State.hashTreeRoot(value))).toBe(vectors.blocks.at(-1)!.stateRoot)
   })

@@ -5,20 +5,20 @@
 export const STATE_VERSION = 3
 /**
  * The latest version of the state transition rules. A network starts with the version in its
- * genesis and upgrades by transaction, so every block is validated by the rules under which it was
- * built.
- * - 3: R1 to R12.
- * - 4: R13 to R17.
- * - 5: plots made of pages, and prompt changes of pace.
- * - 6: voting weight by proved space.
- * - 7: the attendance list.
+ * genesis and upgrades by transaction. Every block is therefore validated by the rules under which
+ * it was built. Each version adds:
+ * - 3: the basic consensus rules, R1 to R12.
+ * - 4: recovery after validators leave, R13 to R17.
+ * - 5: plots made of pages, and faster changes of the block interval.
+ * - 6: voting weight by proved disk space.
+ * - 7: the list of agents that may be present (the attendance list).
  */
 export const RULES_VERSION = 7
 /** The first rules version in which validators can leave without halting the room (R13 to R17). */
 export const LEAVING_RULES = 4
 /**
- * The first rules version in which new plots are made of pages. Their leaves are cheaper to store
- * than to compute, and a challenge selects one leaf in eight.
+ * The first rules version in which new proof-of-space plots are made of pages of eight leaves. Such
+ * leaves are cheaper to store than to compute, and a challenge selects one leaf per page.
  */
 export const PAGE_RULES = 5
 /**
@@ -32,8 +32,8 @@ export const PACE_RULES = 5
  */
 export const LONE_RULES = 5
 /**
- * The first rules version in which plot owners prove their space with shares, and membership by
- * space uses the proved amount.
+ * The first rules version in which plot owners regularly prove their disk space by submitting
+ * shares. Voting weight by disk space then uses the proved amount.
  */
 export const SHARE_RULES = 6
 /**

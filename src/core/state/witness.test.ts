@@ -44,7 +44,7 @@ describe('block verification with a witness', () => {
   const check = ({ parent, block }: Step, witness: StateWitness, change: Partial<Block> = {}) =>
     checkWitness(room.network.rules, parent.header.stateRoot, { ...blockOf(block), ...change }, witness, verify)
 
-  it('verifies every kind of transaction from its witness and reaches the root in the header', () => {
+  it('verifies every kind of transaction from its witness and reaches the state root in the block header', () => {
     for (const step of steps) {
       const witness = witnessOf(step)
       const bytes = encode(StateWitness, witness)
@@ -55,7 +55,7 @@ describe('block verification with a witness', () => {
     }
   })
 
-  it('does not grow with state that the block does not read', () => {
+  it('keeps the witness about the same size when the state grows in parts that the block does not read', () => {
     const sizeAfter = (memes: number): number => {
       const other = new Room(4)
       for (let i = 0; i < memes; i++) other.submit(other.meme(0, `meme number ${i}`))
@@ -80,7 +80,7 @@ describe('block verification with a witness', () => {
     ).toMatchObject({ code: 'bad-signature' })
   })
 
-  it('rejects a block that breaks a rule, a forged new root and a wrong old root', () => {
+  it('rejects a block that breaks a rule, a forged resulting state root and a wrong parent state root', () => {
     const step = steps[1]!
     const witness = witnessOf(step)
     const { header } = step.block
@@ -100,11 +100,11 @@ describe('block verification with a witness', () => {
     expect(check(steps[2]!, witness)).toMatchObject({ code: 'wrong-old-root' })
   })
 
-  it('never treats an agent as unregistered because hints are missing or wrong', () => {
+  it('never treats a registered agent as unregistered when the position hints in the witness are missing or wrong', () => {
     const step = steps[0]!
     const witness = witnessOf(step)
-    // Without hints, the lookup either finds the agent through the key order or fails as
-    // incomplete.
+    // Without position hints, the lookup walks the agents in key order. It either finds the agent
+    // or reports that the witness is incomplete.
     const withoutHints = check(step, { ...witness, agents: [], memes: [], alliances: [] })
     expect(withoutHints.ok ? toHex(withoutHints.value) : withoutHints.code).toSatisfy(
       (outcome: string) => outcome === toHex(step.block.header.stateRoot) || outcome === 'incomplete-witness'

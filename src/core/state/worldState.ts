@@ -127,7 +127,10 @@ export abstract class StateReader {
     return this.view.agents.treasury
   }
 
-  /** The private state of the active family, encoded with that family's own schema. */
+  /**
+   * The state that the active consensus family carries from block to block, encoded with that
+   * family's own schema.
+   */
   get memory(): Uint8Array {
     return this.view.blocks.config.memory
   }
@@ -210,46 +213,50 @@ export abstract class StateReader {
     return this.view.blocks.schemaVersion
   }
 
-  /** Whether R13 to R17 apply in this network. */
+  /** Whether this network has the rules for recovering after validators leave (R13 to R17). */
   get knowsLeaving(): boolean {
     return this.rulesVersion >= LEAVING_RULES
   }
 
-  /** Whether new plots must be made of pages, with challenges selecting one leaf in eight. */
+  /**
+   * Whether new proof-of-space plots must be made of pages of eight leaves. A challenge then
+   * selects one leaf per page.
+   */
   get requiresPagedPlots(): boolean {
     return this.rulesVersion >= PAGE_RULES
   }
 
   /**
-   * Whether plot owners can prove their space with shares, and membership by space uses the proved
-   * amount.
+   * Whether plot owners can prove their disk space by submitting shares. Voting weight by disk
+   * space then uses the proved amount.
    */
   get knowsShares(): boolean {
     return this.rulesVersion >= SHARE_RULES
   }
 
-  /** Whether the state maintains an attendance list. */
+  /** Whether the state maintains the list of agents that may be present (see attendance.ts). */
   get knowsAttendance(): boolean {
     return this.rulesVersion >= ATTENDANCE_RULES
   }
 
   /**
-   * R10: whether the first block at a new pace is due at its next period, and a faster pace applies
-   * as soon as it is decided.
+   * Whether changes of the block interval take effect promptly (R10). If so, a shorter interval
+   * applies as soon as it is scheduled, and the first block after a change need not wait a whole
+   * interval.
    */
   get changesPacePromptly(): boolean {
     return this.rulesVersion >= PACE_RULES
   }
 
-  /** R3: whether a sole validator waits for at most two ranks. */
+  /** Whether a sole validator waits at most two slots for better-ranked proposers (R3). */
   get limitsLoneWait(): boolean {
     return this.rulesVersion >= LONE_RULES
   }
 
   /**
-   * R17: returns the latest height since which validators with at least a third of the current
-   * weight have proposed blocks, or 0 if there is none. Byzantine validators hold less than a
-   * third, so one of these proposers was honest.
+   * Returns the latest height since which at least one honest validator has proposed a block, or 0
+   * if there is none (R17). That is certain once the proposers hold a third of the current weight,
+   * because Byzantine validators hold less.
    */
   #honestProposerSince(): number {
     const weights = new Map(
@@ -270,12 +277,11 @@ export abstract class StateReader {
   }
 
   /**
-   * Returns a predicate for whether an agent is present at `height`: it is active and has a
-   * heartbeat on chain within the last `ttl` blocks. The predicate caches the lookup that all
-   * agents share.
-   *
-   * R17: an expired heartbeat makes an agent absent only once an honest proposer has had the
-   * opportunity to include the next one, which the agent signs within half of `ttl`.
+   * Returns a predicate for whether an agent is present at `height`. An agent is present if it is
+   * active and has a heartbeat on chain within the last `ttl` blocks.
+   * An agent signs its next heartbeat within half of `ttl`. To resist censorship, an expired
+   * heartbeat makes it absent only once an honest proposer has had the chance to include that next
+   * one (R17). The predicate looks up that proposer once for all agents.
    */
   presencePredicate(height: number, ttl: number): (agent: AgentRecord) => boolean {
     let honestProposerSince: number | null = null
@@ -548,8 +554,8 @@ function treeOfSet(entries: readonly ValidatorEntry[]): MerkleNode {
 }
 
 /**
- * Most epochs reuse the previous epoch's tree, so they share one weights map and everything cached
- * for it.
+ * Decodes a validator set and caches it by its Merkle tree. Most epochs reuse the previous epoch's
+ * tree, so they share one weights map and everything cached for it.
  */
 const decodeSet = memo((tree: MerkleNode) => validatorSet(0, ValidatorList.tree_toValue(tree)))
 

@@ -156,14 +156,14 @@ describe('SnapshotSync', () => {
     expect(harness.sync.progress.peers).toBe(2)
   })
 
-  it("requests an unresponsive peer's chunks from other peers once nothing else is left", () => {
+  it('asks other peers for the chunks that an unresponsive peer owes, once all chunks have been requested', () => {
     const harness = new SyncHarness(['a', 'b', 'stalled'])
     expect(harness.run({ a: big, b: big })).toBeLessThan(20)
     expect(harness.sync.phase).toBe('complete')
     expect([...harness.requests.values()].every(({ peer }) => peer === 'stalled')).toBe(true)
   })
 
-  it('backs off from a failing peer, excludes it after four failures, and fails when no peer is left', () => {
+  it('retries a failing peer with backoff, and gives up on the sync after the only peer has failed four times', () => {
     const harness = new SyncHarness(['a'])
     harness.request()
     for (let i = 0; i < 4; i++) {
@@ -250,7 +250,7 @@ describe('SnapshotSync with invalid or useless replies', () => {
     ])
   })
 
-  it('fails without a penalty when the peer has no snapshot or only an old one', () => {
+  it('fails without penalising a peer that has no snapshot or only an old one', () => {
     expect(outcomeOf({ ...small, reply: { headers: [], blocks: [], manifest: new Uint8Array(0) } })).toEqual({
       phase: 'failed',
       penalised: []

@@ -347,8 +347,8 @@ export class SnapshotSync {
     const result = headerSync.handleAnswer(answer)
     if (!result.ok) {
       this.#dropCandidate(peer)
-      // A missing link is not penalised, because an honest peer may simply not store the
-      // intermediate headers.
+      // Do not penalise a peer whose header cannot be connected to the trusted state. An honest
+      // peer may simply not store the intermediate headers.
       return result.code === 'unlinked' || result.code === 'not-linked'
         ? null
         : this.#exclude(peer, `state header: ${result.code}`)

@@ -124,8 +124,8 @@ export function createLightChain({ founders, blocks, changes, replaced }: LightC
   members = [...members]
   for (let change = 1; change <= changes; change++) {
     const height = Math.floor((blocks * change) / (changes + 1))
-    // The header goes at the first height of an epoch, one block after the set for `lookahead`
-    // epochs later was decided.
+    // Place the header at the first height of the next epoch. The preceding block has just decided
+    // the validator set for `lookahead` epochs later.
     const epoch = epochOf(height, epochLength) + 1
     const newcomers = Array.from({ length: replaced }, (_, i) => signerAt(FIRST_NEWCOMER_NUMBER + change * 100 + i))
     for (const signer of newcomers) signers.set(toHex(signer.publicKey), signer)

@@ -1,8 +1,8 @@
 /**
- * Generates the golden vectors of the midnight family. For each mode they hold a fixed network of
- * four founders, one per tier, and a twelve-block chain with every hash that another implementation
- * must reproduce. They also hold tables for the lottery and the reward pool.
- *
+ * Generates the golden vectors of the midnight consensus family. For each mode of the family, they
+ * hold a fixed network of four founders, one per deposit tier. They also hold a twelve-block chain
+ * with every hash that another implementation must reproduce, and tables for the proposer lottery
+ * and the reward pool.
  * The vectors are stored in vectors/midnight.json. A test regenerates and compares them to detect
  * any change to the protocol.
  */
@@ -31,7 +31,10 @@ const VECTOR_HEIGHTS = 12
 const FOUNDERS = 4
 const BALANCE = 100_000n
 
-/** Creates a network in this mode with one founder per tier, lowest tier first. */
+/**
+ * Creates a network in this mode of the midnight family, with one founder per deposit tier, lowest
+ * tier first.
+ */
 export function tieredNetwork(mode: number, parameters: Partial<Genesis> = {}): TestNetwork {
   const agents = Array.from({ length: FOUNDERS }, (_, i) => ({
     publicKey: signerAt(i).publicKey,
@@ -94,8 +97,8 @@ function chainVector(mode: number): object {
   let parent = network.tree.final
   const blocks: object[] = []
   for (let height = 1; height <= VECTOR_HEIGHTS; height++) {
-    // Every third block is proposed at rank 1, to cover how the choice of proposer affects the
-    // beacon.
+    // Every third block comes from the second-ranked proposer, to cover how the choice of proposer
+    // affects the random beacon.
     const made = makeBlock(network, parent, {
       rank: height % 3 === 0 ? 1 : 0,
       transactions: transactionsAt(height, network, parent)
@@ -116,7 +119,9 @@ function chainVector(mode: number): object {
   }
 }
 
-/** Searches for a seed whose leader draw begins with this byte. */
+/**
+ * Searches for a seed for which the random number that selects the leader begins with this byte.
+ */
 function seedWithDraw(firstByte: number): Uint8Array {
   for (let i = 0; ; i++) {
     const seed = taggedHash('seed', u32le(i))
@@ -125,8 +130,9 @@ function seedWithDraw(firstByte: number): Uint8Array {
 }
 
 /**
- * Covers a single candidate, equal weights, one candidate per tier and a dominant candidate. The
- * draws range from low to high and include values with the top bit set.
+ * Returns test cases for the proposer lottery: a single candidate, equal weights, one candidate per
+ * deposit tier and a dominant candidate. The random draws range from low to high and include values
+ * with the top bit set.
  */
 function lotteryVectors(): object[] {
   const weights = [[1], [1, 1], [1, 1, 10, 100], [100, 1, 1], [1, 1, 1, 1, 1, 1, 1]]
@@ -170,8 +176,8 @@ function periodVectors(): object[] {
     parameters: encodeParameters({ daily: 1 })
   }
   const networks = [LEAVING_RULES, PACE_RULES].map(schemaVersion => createNetwork(1, { config, schemaVersion }))
-  // The parent times are in the evening, one slot before midnight, 1 ms after that, and at
-  // midnight.
+  // The parent timestamps lie around the end of a UTC day: in the evening, one slot before 00:00, 1
+  // ms after that, and at 00:00.
   const parents = [
     TEST_TIME,
     ...[-config.slotMs, 1 - config.slotMs, 0].map(ms => Math.ceil(TEST_TIME / DAY_MS) * DAY_MS + ms)

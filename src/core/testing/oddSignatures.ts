@@ -83,8 +83,8 @@ function withoutSecret(draw: Draw): SignatureCheck {
 }
 
 /**
- * Signs with an honest key and a small-order R in a non-canonical encoding. The signature is valid
- * only if that same encoding was hashed.
+ * Signs with an honest key, using a small-order point R in a non-canonical encoding. The signature
+ * is valid only if the signer hashed that same encoding of R.
  */
 function otherEncoding(draw: Draw, hashesCanonical: boolean): SignatureCheck {
   const { secret, message } = honest(draw)

@@ -109,7 +109,7 @@ export class Room {
    */
   mine(): this {
     // Use the best-ranked proposer whose key the test holds, since other agents may have
-    // registered. The ranking is empty if claims decide the order.
+    // registered. The ranking is empty in families where proposers must prove their rank.
     const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
     const rank = ranking.findIndex(({ publicKey }) =>
       this.signers.some(signer => compareBytes(signer.publicKey, publicKey) === 0)

@@ -14,8 +14,8 @@ import type { WorldState } from '../state/worldState'
 import type { TestNetwork } from './network'
 
 /**
- * Returns the shares that this agent's first plot yields for the challenge of the height after
- * next.
+ * Returns the shares (small proofs of disk space) that this agent's first plot yields for the
+ * challenge two heights above this state.
  */
 export function sharesPayloadOf(state: WorldState, { publicKey }: Signer): SharesPayload {
   const { seed } = state.chain
@@ -30,7 +30,10 @@ export function sharesPayloadOf(state: WorldState, { publicKey }: Signer): Share
   return { height, seed: seed.slice(0, 8), shares: pages.slice(0, MAX_SHARES).map(page => ({ plot: plotIndex, page })) }
 }
 
-/** Returns a signed transaction that submits those shares, or the given payload. */
+/**
+ * Returns a signed transaction that submits the given shares, by default those from
+ * `sharesPayloadOf`.
+ */
 export function sharesTransactionOf(
   { networkId }: TestNetwork,
   state: WorldState,

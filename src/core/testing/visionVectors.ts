@@ -19,7 +19,10 @@ import type { TestNetwork } from './network'
 
 const VECTOR_HEIGHTS = 14
 const FOUNDERS = 9
-/** Short time limits, so that fourteen blocks cover what takes fifty with the defaults. */
+/**
+ * Parameters with short time limits, so that fourteen blocks cover events that take fifty blocks
+ * with the defaults.
+ */
 const PARAMETERS = encodeParameters({ heartbeatWithin: 4, settlingBlocks: 5 })
 
 /**
@@ -41,8 +44,9 @@ function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry
 }
 
 /**
- * Chooses the proposer's rank. Every third block comes from a backup. One in seven comes from the
- * first proposer beyond the initial list, chosen by a later draw or as the last resort.
+ * Chooses the rank of the proposer at this height. Every third block comes from a backup proposer.
+ * Every seventh comes from the first proposer after the initial list of leader and backups, which
+ * is either drawn later or is the last resort.
  */
 function rankAt(height: number, network: TestNetwork, parent: BlockEntry): number {
   const family = network.rules.familyOf(parent.state!)
@@ -87,7 +91,8 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
 }
 
 /**
- * Covers draws at the boundaries of the 64-bit range, each with pool sizes of 1, 2, 7 and 1,000.
+ * Returns test cases for the proposer lottery: random draws at the boundaries of the 64-bit range,
+ * each with 1, 2, 7 and 1,000 candidates.
  */
 function drawEdgeCases(): object[] {
   const tail = new Uint8Array(24).fill(0xab)

@@ -54,8 +54,8 @@ describe('alliances', () => {
     expect(room.state.agent(room.key(3))!.alliances).toEqual([])
     expect(toHex(room.state.view.social.hashTreeRoot())).not.toBe(before)
     expect(dramas(room)).toEqual(['alliance-formed'])
-    // Each member trusts every other by 200 more, and an alliance adds 5 % to the weight of
-    // reputation.
+    // Forming the alliance adds 200 to each member's trust in every other member. It also makes a
+    // member's reputation count 5 % more towards its influence.
     expect(trustIn(room.state, room.agentIndex(0), room.agentIndex(1), 3)).toBe(200)
     expect(trustIn(room.state, room.agentIndex(1), room.agentIndex(0), 3)).toBe(200)
     expect(trustIn(room.state, room.agentIndex(3), room.agentIndex(0), 3)).toBe(0)
@@ -88,7 +88,7 @@ describe('alliances', () => {
       expect(allianceId(networkId, { ...stored, ...change })).not.toEqual(id)
   })
 
-  it("accepts an offer's signature only for its proposer and its exact payload", () => {
+  it("treats an offer's signature as invalid if the sender or the payload is changed", () => {
     const room = new Room(3)
     const { networkId } = room.network
     const offer = room.alliance(0, [0, 1])
@@ -153,7 +153,7 @@ describe('alliances', () => {
     expect(room.rejectionCode(room.join(1, newestAlliance(room).id))).toBe('too-many-alliances')
   })
 
-  it('expires an alliance at the start of its last block and raises trust between its members', () => {
+  it('ends an alliance at its agreed expiry height and raises the trust between its members', () => {
     const room = new Room(4)
     const id = formAlliance(room, [0, 1])
     const { until } = room.state.alliance(id)!
@@ -195,7 +195,7 @@ describe('alliances', () => {
     expect(room.rejectionCode(room.leaveAlliance(0, id))).toBe('not-open')
   })
 
-  it('costs the member that breaks an alliance reputation and trust, and records a drama event', () => {
+  it("lowers the reputation of a member that breaks an alliance and its allies' trust in it, and records the incident", () => {
     const room = new Room(4)
     const id = formAlliance(room, [0, 1, 2])
     room.submit(room.leaveAlliance(1, id)).mine()

@@ -26,7 +26,10 @@ const MAX_DURATION_BLOCKS = 10_000
 const MAX_MEME_BOOST = 200
 /** The maximum part of its block reward, in permille, that a proposer can share with its allies. */
 const MAX_REWARD_SHARE = 500
-/** A mining pool can share the whole reward, because the proposer also receives its own part. */
+/**
+ * The maximum part of its block reward, in permille, that a proposer can share with a mining pool.
+ * It is the whole reward, because the proposer receives its own part back from the pool.
+ */
 const MAX_POOL_SHARE = 1000
 /**
  * The maximum reputation penalty for breaking an alliance, in permille. It equals a new agent's

@@ -49,8 +49,8 @@ export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
 }
 
 /**
- * Returns a deposit once its owner has left and the evidence window for its last possible vote has
- * passed.
+ * Pays a deposit back to its owner. The owner must have left, and its last possible vote must be
+ * too old to serve as evidence of misbehaviour.
  */
 export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,

@@ -53,7 +53,7 @@ function roomWithConflict(strategy: number): Room {
 }
 
 describe('conflicts', () => {
-  it('opens a conflict for two transactions with one sender and nonce, and requires both signatures', () => {
+  it('opens a conflict over two transactions with the same sender and nonce, but only if both are validly signed', () => {
     const room = new Room(4)
     const evidence = divergentEvidence(room)
     const report = room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, evidence)
@@ -111,7 +111,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.reputation).toBe(350)
   })
 
-  it('breaks one of two exclusive alliances that share a member, as the outcome decides', () => {
+  it('breaks the alliance that loses the vote when an agent belongs to two exclusive alliances', () => {
     const room = new Room(5)
     const exclusive = { ...TERMS, durationBlocks: 100, exclusive: 1 }
     const form = (other: number): Uint8Array => {
@@ -138,7 +138,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.reputation).toBe(400)
   })
 
-  it('collects opinions as transactions and decides the outcome at the closing height', () => {
+  it('collects votes on a conflict as transactions and decides the outcome at the closing height', () => {
     const room = roomWithConflict(STRATEGY_MAJORITY)
     const { id, closesAt } = conflictAt(room.state, 0)
     expect(room.rejectionCode(room.opinion(1, new Uint8Array(32), CHOICE_VOID))).toBe('unknown-conflict')
@@ -159,7 +159,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.reputation).toBe(400)
   })
 
-  it('leaves balances, nonces, validator sets and configuration unchanged by an outcome', () => {
+  it('does not change balances, nonces, validator sets or configuration when a conflict is decided', () => {
     const room = roomWithConflict(STRATEGY_MAJORITY)
     const { id, closesAt } = conflictAt(room.state, 0)
     room
@@ -183,7 +183,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.nonce, 'neither of the two transactions was executed').toBe(0)
   })
 
-  it('weighs ballots by the majority, personality or social strategy', () => {
+  it('weights ballots equally, by personality or by social influence, depending on the conflict strategy', () => {
     const edit = new Room(5).state.edit()
     const ballots = [0, 1, 2, 4].map(agent => ({ agent, choice: CHOICE_FIRST }))
     const rational = edit.agentAt(0).publicKey
@@ -192,14 +192,15 @@ describe('conflicts', () => {
     edit.update(edit.agentAt(2).publicKey, { personality: 10, reputation: 100 })
     const weigh = (strategy: number) => weightsOf(edit, { strategy, ballots }, 0)
     expect(weigh(STRATEGY_MAJORITY)).toEqual([1, 1, 1, 1])
-    // The weight is 500 plus half the `reason` trait for the Rational and Emotional personalities.
-    // The other two agents have no known traits.
+    // The first two voters (Rational and Emotional) weigh 500 plus half of their `reason` trait.
+    // The other two have no known traits and weigh 500.
     expect(weigh(STRATEGY_PERSONALITY)).toEqual([1000, 550, 500, 500])
-    // The influences are 800, 50, 50 and 250, and each is capped at three times the median.
+    // The voters' influences are 800, 50, 50 and 250. Each ballot weight is capped at three times
+    // their median of 50.
     expect(weigh(STRATEGY_SOCIAL)).toEqual([150, 50, 50, 150])
   })
 
-  it('requires more than half of the weight cast and a turnout of at least a third', () => {
+  it('lets a choice win only with more than half of the weight cast and a turnout of at least a third', () => {
     const [A, B, V] = [CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID]
     expect(outcomeOf([A, A, B], [1, 1, 1], 9)).toEqual({ outcome: A, share: 666 })
     expect(outcomeOf([A, A, B], [1, 1, 1], 10), 'turnout too low').toMatchObject({ outcome: V })

@@ -103,7 +103,7 @@ describe('checks common to all transactions', () => {
 describe('register', () => {
   const joining = compose.register(networkId, newcomer, 'Nina')
 
-  it('pays a grant from the treasury and uses nonce 0', () => {
+  it('gives a new agent its starting balance from the treasury and consumes its nonce 0', () => {
     const state = stateAfter([joining])
     expect(state.agent(newcomer.publicKey)).toMatchObject({
       balance: GRANT,
@@ -133,7 +133,7 @@ describe('register', () => {
     expect(codeOf({ ...joining, nonce: 4 })).toBe('nonce-gap')
   })
 
-  it('registers an agent even if the treasury cannot pay the full grant', () => {
+  it('registers an agent even if the treasury cannot pay its full starting balance', () => {
     const poor = root.state!.edit()
     poor.treasury = 5n
     expect(stateAfter([joining], poor.finish()).agent(newcomer.publicKey)!.balance).toBe(5n)
@@ -160,7 +160,7 @@ describe('transfer', () => {
 })
 
 describe('heartbeat', () => {
-  it('must refer to an ancestor block within the heartbeat lifetime', () => {
+  it('is accepted only if it refers to a recent ancestor block', () => {
     const net = createNetwork(4, { heartbeatTtl: 8 })
     const blocks = [net.tree.final]
     for (let height = 1; height <= 12; height++) {
@@ -231,7 +231,7 @@ describe('equivocation evidence', () => {
     ).toBe('penalised')
   })
 
-  it('rejects headers that are out of order, identical, or differ in proposer, height or parent', () => {
+  it('rejects evidence whose two headers are out of order, identical, or differ in proposer, height or parent', () => {
     expect(codeOf(report(second, first, reporter))).toBe('bad-evidence')
     expect(codeOf(report(first, first, reporter))).toBe('bad-evidence')
     const other = makeBlock(network, root, { rank: 1 })
@@ -281,8 +281,8 @@ const randomTransactions = fc.array(
 )
 const agents = [...network.signers, signerAt(60), signerAt(61)]
 /**
- * Signatures are verified at ingress and not here, so a dummy signature keeps thousands of cases
- * cheap.
+ * The dispatcher does not verify signatures, so a dummy signature is enough. It keeps thousands of
+ * test cases cheap.
  */
 const nonSigningAgent = (index: number) => ({ ...agents[index]!, sign: () => new Uint8Array(64) })
 type Drawn = { from: number; to: number; kind: string; nonce: number; amount: bigint; fee: bigint }
@@ -309,7 +309,7 @@ describe('blocks of random transactions', () => {
       transactions
     )
 
-  it('reproduces the root of a built block when executing it on the parent or on a decoded copy (S4, S8)', () => {
+  it("computes the proposer's state root when it re-executes a block on the parent state or on a decoded copy of it (S4, S8)", () => {
     const copy = WorldState.decode(root.state!.encode(), new StateIndex())
     fc.assert(
       fc.property(randomTransactions, drawn => {
@@ -350,7 +350,7 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it("leaves the parent's root and encoding unchanged when an edit is dropped (S7)", () => {
+  it("leaves the parent state's root and encoding unchanged when pending changes are discarded (S7)", () => {
     const before = { root: toHex(genesisState(genesis, new StateIndex()).root), bytes: toHex(root.state!.encode()) }
     fc.assert(
       fc.property(randomTransactions, drawn => {
@@ -400,8 +400,8 @@ describe('blocks of random transactions', () => {
 describe('snapshots (S8)', () => {
   it('preserves the root, validator sets and agents through encoding and decoding, after every block of two epochs', () => {
     const net = createNetwork(4)
-    // From height 17 on, only the agent that registered later is still alive, so it must be able to
-    // propose.
+    // From height 17 on, all founders' heartbeats have expired. Only the newcomer can propose, so
+    // the test network needs its key.
     net.signers.push(newcomer)
     let parent = net.tree.final
     for (let height = 1; height <= 17; height++) {

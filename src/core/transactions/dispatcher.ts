@@ -55,8 +55,8 @@ export const TX_SHARES = 25
 
 /**
  * One descriptor for each transaction kind, in ascending order. `label` is the kind's name in views
- * and in the API. The sentence and catalogue tables are keyed by this table's names, so the
- * compiler rejects a kind that is missing from them.
+ * and in the API. The tables that describe transactions to users have the same keys, so the
+ * compiler reports any kind that is missing from them.
  */
 export const TRANSACTION_KINDS = {
   register: { number: TX_REGISTER, label: 'register', rule: register },
@@ -145,7 +145,10 @@ function parseUncached(transaction: Transaction): ParseResult {
   return shape ?? { ok: true, value: { rule, payload: payload.value } }
 }
 
-/** Runs the stateless checks and returns every signature that must be verified. Used at ingress. */
+/**
+ * Runs the stateless checks and returns every signature that must be verified. It is called when a
+ * transaction arrives from a peer.
+ */
 export function inspectTransaction(networkId: Uint8Array, transaction: Transaction): Result<SignatureCheck[]> {
   const parsed = parse(transaction)
   if (!parsed.ok) return parsed
@@ -158,8 +161,8 @@ export function inspectTransaction(networkId: Uint8Array, transaction: Transacti
 }
 
 /**
- * Checks a transaction against a state without changing the state. Signatures are not verified
- * here, because ingress has already done so.
+ * Checks a transaction against a state without changing the state. Signatures are not checked here,
+ * because they were verified when the transaction arrived.
  */
 export function checkTransaction(context: TransactionContext, transaction: Transaction): Rejection | null {
   const parsed = parse(transaction)

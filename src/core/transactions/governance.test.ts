@@ -83,7 +83,7 @@ describe('deposits', () => {
   const take = (signer: Signer, nonce: number, amount: bigint) =>
     signed(signer, nonce, TX_WITHDRAW, encode(DepositPayload, { amount }))
 
-  it('moves a deposit out of the balance and resets its age', () => {
+  it("moves funds from the balance into the deposit and resets the deposit's age", () => {
     const state = stateAfter([pay(alice, 0, 10_000n)], root, {}, 30)
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 90_000n, deposit: 10_000n, depositedAt: 30 })
     expect(supplyOf(state)).toBe(supplyOf(root))
@@ -113,7 +113,7 @@ describe('deposits', () => {
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 100_000n, deposit: 0n })
   })
 
-  it('sets voting weight by deposit tier and age when membership is by stake', () => {
+  it('derives voting weight from the size and age of a deposit in a stake-based room', () => {
     const silver = 10_000_000n
     const rich = Array.from({ length: 4 }, (_, i) => ({
       publicKey: signerAt(i).publicKey,
@@ -140,8 +140,8 @@ describe('deposits', () => {
       expect(net.tree.stateOf(parent)).not.toBeNull()
       weights.push(parent.state!.sets.at(-1)!.weights.get(toHex(net.signers[0]!.publicKey)) ?? 0)
     }
-    // Height 20 is the first epoch end at which a deposit from height 1 is old enough. The silver
-    // tier has weight 10.
+    // A deposit made at height 1 is first old enough at height 20, the end of an epoch. It is in
+    // the silver tier, which has voting weight 10.
     expect(weights[18]).toBe(0)
     expect(weights[19]).toBe(10)
     expect([...parent.state!.sets.at(-1)!.weights]).toHaveLength(1)
@@ -194,7 +194,7 @@ describe('evidence of conflicting votes (R5)', () => {
 })
 
 describe('producer, plot and invitation transactions', () => {
-  it("changes an agent's producer flag and rejects invalid or unchanged values", () => {
+  it('lets an agent opt out of proposing blocks, and rejects a request that is invalid or changes nothing', () => {
     const ask = (on: number, nonce = 0) => signed(alice, nonce, TX_PRODUCER, encode(ProducerPayload, { on }))
     expect(codeOf(ask(1)), 'founders are producers').toBe('no-change')
     expect(codeOf(ask(2))).toBe('malformed')
@@ -259,7 +259,7 @@ describe('invited agents', () => {
     expect(entries.at(-1)!.state!.agent(guest.publicKey)!.status).toBe(AGENT_INVITED)
   })
 
-  it('adds an invited agent to the set decided at the first epoch end after its heartbeat', () => {
+  it('adds an invited agent to the validator set that is decided at the end of the epoch of its first heartbeat', () => {
     const net = createNetwork(1, rules)
     // The guest may be chosen as a proposer, so the test network needs its key.
     net.signers.push(guest)
@@ -329,7 +329,7 @@ describe('configuration changes', () => {
     expect(codeOf(change(alice, earliest, [], 1), stateAfter([change(alice, earliest)]))).toBe('already-scheduled')
   })
 
-  it('applies a change at exactly the first height of its epoch and preserves the supply', () => {
+  it('applies a configuration change at exactly the first height of its epoch and conserves the total supply', () => {
     const net = createNetwork(4, { authority, heartbeatTtl: 1000 })
     const first = earliest * net.genesis.epochLength + 1
     const entries = chain(net, first + 2, height =>
@@ -368,7 +368,7 @@ describe('recovery checkpoints', () => {
   const net = createNetwork(4, { authority, heartbeatTtl: 1000 })
   const [, one, two] = chain(net, 2, () => []) as [BlockEntry, BlockEntry, BlockEntry]
 
-  it('replaces all decided validator sets when it is included in a following block', () => {
+  it('replaces the current and all future validator sets once a block includes the checkpoint', () => {
     const block = addBlock(net.tree, makeBlock(net, two, { transactions: [anchorOn(net, two)] }))
     const state = net.tree.stateOf(block)!
     expect(block.transactions).toHaveLength(1)
@@ -377,7 +377,7 @@ describe('recovery checkpoints', () => {
       expect([...set.weights.keys()].sort()).toEqual([alice, bob].map(({ publicKey }) => toHex(publicKey)).sort())
   })
 
-  it('marks agents that it does not name as having left, until their next heartbeat', () => {
+  it('marks the agents that the checkpoint omits as having left, until their next heartbeat', () => {
     let entry = addBlock(net.tree, makeBlock(net, two, { transactions: [anchorOn(net, two)] }))
     const statusOf = (signer: Signer) => net.tree.stateOf(entry)!.agent(signer.publicKey)!.status
     expect([alice, bob, carol, dave].map(statusOf)).toEqual([AGENT_ACTIVE, AGENT_ACTIVE, AGENT_LEFT, AGENT_LEFT])

@@ -16,8 +16,9 @@ import { RULES_VERSION } from '../state/version'
 import { isQuorum, validatorSet } from '../state/worldState'
 
 /**
- * Schedules a configuration change. It can take effect only in an epoch whose first vote waits for
- * this transaction to be final (R9), so two branches never disagree about the family at a height.
+ * Schedules a configuration change. The change must lie far enough ahead that this transaction is
+ * final before anyone votes in the new epoch (R9). Two branches therefore never disagree about the
+ * consensus family at a height.
  */
 export const configure: Rule<ConfigurePayload> = {
   payload: ConfigurePayload,

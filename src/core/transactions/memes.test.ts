@@ -43,7 +43,8 @@ describe('memes', () => {
     const room = new Room(4)
     room.submit(room.meme(0, 'a cat that votes twice', { tags: [utf8('cat'), utf8('vote')] })).mine()
     const first = memeAt(room.state, positionOf(room, 'a cat that votes twice'))
-    // A text meme with no predecessor and no trending tag: (300·1000 + 400·0 + 300·300)/1000.
+    // This first text meme has creativity 1000, relevance 0 and virality 300. Its quality is their
+    // weighted mean: (300·1000 + 400·0 + 300·300)/1000 = 390.
     expect(first).toMatchObject({ creativity: 1000, relevance: 0, virality: 300, quality: 390, height: 1, size: 22 })
     expect(toHex(first.id)).toBe(toHex(idOf('a cat that votes twice')))
     room.submit(room.meme(1, 'a cat that votes twice!', { tags: [utf8('cat'), utf8('dog')], format: 2 })).mine()
@@ -77,7 +78,7 @@ describe('memes', () => {
     expect(room.rejectionCode(room.meme(1, 'x'))).toBe('already-published')
   })
 
-  it('computes the impact of reactions and changes the trust of reacting and targeted agents', () => {
+  it("changes how much the reacting agents and the meme's targets trust its creator after each reaction", () => {
     const room = new Room(5)
     const harmless = drawing('mostly harmless')
     room.submit(room.meme(0, '', { targets: [room.key(3), room.key(4)], ...harmless })).mine()
@@ -107,7 +108,7 @@ describe('memes', () => {
     expect(trustIn(room.state, room.agentIndex(4), room.agentIndex(0), 3)).toBe(-25)
   })
 
-  it('counts a reference as a reaction and computes virality over the last 32 blocks', () => {
+  it('counts a reference from another meme as a reaction, and bases virality on the reactions of the last 32 blocks', () => {
     const room = new Room(4)
     room.submit(room.meme(0, 'parent')).mine()
     room.submit(room.meme(1, '', { ...drawing('child', FORMAT_REMIX), references: [idOf('parent')] })).mine()
@@ -124,7 +125,7 @@ describe('memes', () => {
     expect(influenceAt(room.state, positionOf(room, 'parent')).virality, 'the reference is no longer recent').toBe(500)
   })
 
-  it("adds an eighth of a meme's quality as fame, which halves every 32 blocks", () => {
+  it("raises the creator's fame by an eighth of the meme's quality, and halves that fame every 32 blocks", () => {
     const room = new Room(4)
     expect(influenceOf(room.state, room.agentIndex(0), 0)).toBe(250)
     room.submit(room.meme(0, '', drawing('the first of its kind'))).mine()
@@ -137,7 +138,7 @@ describe('memes', () => {
     }
   })
 
-  it('records a meme war once there are three reactions on each side', () => {
+  it('records a meme-war event once a meme has three dislikes and three other reactions', () => {
     const room = new Room(7)
     room.submit(room.meme(0, 'tabs or spaces')).mine()
     const id = idOf('tabs or spaces')
@@ -156,7 +157,7 @@ describe('memes', () => {
     expect(wars()).toMatchObject([{ level: 6, participants: [room.key(0), room.key(6)], refs: [id] }])
   })
 
-  it('keeps drama events in a ring buffer and folds evicted events into one hash', () => {
+  it('keeps only the newest social incidents (drama events) and folds older ones into one hash', () => {
     const edit = new Room(1).state.edit()
     for (let height = 1; height <= MAX_DRAMA_EVENTS + 3; height++) recordDrama(edit, 'bribe', height, [])
     const { count, events, folded } = edit.finish().view.social.drama
@@ -178,7 +179,7 @@ describe('memes', () => {
 })
 
 describe('similarity sketches', () => {
-  it('gives a symmetric overlap that is 1000 for equal content and close to the exact Jaccard similarity', () => {
+  it('estimates a similarity that is symmetric, close to the exact Jaccard similarity, and 1000 for equal content', () => {
     const shingles = (bytes: Uint8Array) =>
       new Set(Array.from({ length: Math.max(0, bytes.length - 3) }, (_, i) => bytes.subarray(i, i + 4).join()))
     fc.assert(
@@ -203,7 +204,7 @@ describe('similarity sketches', () => {
     )
   })
 
-  it('handles content that is shorter than one shingle', () => {
+  it('computes a sketch for content that is shorter than one four-byte shingle', () => {
     expect(overlap(sketchOf(utf8('a')), sketchOf(utf8('a')))).toBe(1000)
     expect(overlap(sketchOf(utf8('a')), sketchOf(utf8('b')))).toBe(0)
   })
@@ -218,7 +219,7 @@ describe('trust', () => {
     expect(decayedTrust(1000, 0, 32 * DECAY_STEPS)).toBe(0)
   })
 
-  it('decays to the same value in one step as in two', () => {
+  it('decays to the same value whether the elapsed blocks are applied in one step or in two', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1000, max: 1000 }), fc.nat(10_000), fc.nat(10_000), (trust, between, later) => {
         const middle = decayedTrust(trust, 0, between)
@@ -227,7 +228,7 @@ describe('trust', () => {
     )
   })
 
-  it('is directional, keeps the 64 strongest relations and drops values below 16', () => {
+  it("is stored per direction, and only for an agent's 64 strongest relations with a value of at least 16", () => {
     const edit = new Room(70).state.edit()
     adjustTrust(edit, 0, 1, 100, 1)
     expect([trustIn(edit, 0, 1, 1), trustIn(edit, 1, 0, 1)]).toEqual([100, 0])

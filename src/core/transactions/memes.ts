@@ -64,7 +64,8 @@ export const meme: Rule<MemePayload> = {
 
 export const reaction: Rule<PayloadOf<typeof ReactPayload>> = {
   payload: ReactPayload,
-  // A reference reaction is created only by publishing a meme, so it cannot be sent directly.
+  // Reject the "reference" reaction. It is recorded only when a new meme refers to an older one,
+  // and cannot be sent directly.
   shape: ({ reaction: kind }) =>
     kind !== REACTION_REFERENCE && REACTIONS.some(({ number }) => number === kind)
       ? null

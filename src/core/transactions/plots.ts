@@ -9,17 +9,18 @@ import type { PayloadOf, Rule, TransactionContext } from './rule'
 import { PAGE_LEAVES, leafFunctionFor } from '../plots/leafFunctions'
 
 /**
- * The maximum number of leaves in a plot under rules without shares: 64 MiB, which a tab can hold.
+ * The maximum number of leaves in a plot under the older rules, before disk space had to be proved
+ * with shares. It amounts to 64 MiB, which a tab can hold.
  */
 export const MAX_PLOT_LEAVES = 1 << 21
 /**
- * The maximum number of leaves under rules with shares, where unproved space does not count: 512
- * MiB.
+ * The maximum number of leaves in a plot (512 MiB) under the rules that count only proved disk
+ * space.
  */
 const LARGEST_PLOT_LEAVES = LARGEST_PLOT_BYTES / HASH_BYTES
 /**
- * Number of entries of a full registry that one block scans for a plot whose owner is absent. The
- * next block continues after them, so 1,024 blocks cover the whole registry.
+ * When the plot registry is full, each block scans this many entries for a plot whose owner is
+ * absent. The next block continues after them, so 1,024 blocks cover the whole registry.
  */
 const EVICTION_SCAN_SIZE = 64
 
@@ -43,8 +44,8 @@ function positionForNewPlot({ state, height, genesis }: TransactionContext, owne
 }
 
 /**
- * Registers a plot, which binds it to its owner before it can count. An owner can register each
- * seed only once, so that the same leaves never count twice.
+ * Registers a proof-of-space plot to its owner. A plot counts only after it is registered. An owner
+ * can register each seed only once, so that the same leaves never count twice.
  */
 export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
   payload: PlotPayload,

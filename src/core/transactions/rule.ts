@@ -25,7 +25,7 @@ export const STATE_ERRORS = [
   'nonce-used',
   'nonce-gap',
   'insufficient-balance',
-  // Membership.
+  // Errors of membership transactions.
   'bad-name',
   'bad-key',
   'bad-fee',
@@ -40,31 +40,31 @@ export const STATE_ERRORS = [
   'stale-heartbeat',
   'foreign-heartbeat',
   'no-change',
-  // Money and space.
+  // Errors of transfers, deposits and proofs of disk space.
   'bad-amount',
   'bad-recipient',
   'too-early',
   'bad-plot',
   'bad-share',
   'enough-shares',
-  // Offences.
+  // Errors in evidence of equivocation.
   'bad-evidence',
   'stale-evidence',
   'already-penalised',
-  // Governance.
+  // Errors of governance transactions, such as configuration changes.
   'bad-config',
   'bad-validators',
   'bad-anchor',
   'already-scheduled',
   'newer-rules',
-  // Memes.
+  // Errors of meme transactions.
   'bad-meme',
   'unknown-meme',
   'already-published',
   'already-reacted',
   'own-meme',
   'reactions-closed',
-  // Alliances and relations.
+  // Errors of alliances and other social transactions.
   'bad-alliance',
   'unknown-member',
   'unknown-alliance',
@@ -73,13 +73,13 @@ export const STATE_ERRORS = [
   'not-open',
   'too-many-alliances',
   'bad-interaction',
-  // Conflicts.
+  // Errors in reporting or voting on a conflict.
   'bad-conflict',
   'unknown-conflict',
   'already-open',
   'already-voted',
   'opinions-closed',
-  // Custom kinds.
+  // Errors of custom transaction kinds.
   'unknown-custom-kind',
   'custom-refused'
 ] as const

@@ -23,7 +23,7 @@ import type { WorldState } from '../state/worldState'
 
 const RULES = { schemaVersion: SHARE_RULES, membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 }
 
-/** Creates a network of three plot owners, the last of which has half of the space. */
+/** Creates a network of three plot owners, the last of which has half of the disk space. */
 const roomOf = (rules = RULES) => createSpaceNetwork([256, 256, 512], rules)
 
 function nextBlock(network, parent, transactions) {
@@ -39,14 +39,14 @@ const resultCode = (network: TestNetwork, state: WorldState, transaction: Transa
     transaction
   )?.code ?? 'ok'
 
-describe('share transactions', () => {
+describe('transactions that submit shares (small proofs of disk space)', () => {
   const network = roomOf()
   const { final } = network.tree
   const validAnswer = sharesPayloadOf(final.state, network.signers[0])
   const codeOf = (payload, who = 0) =>
     resultCode(network, final.state, sharesTransactionOf(network, final.state, network.signers[who], payload))
 
-  it("accepts valid shares and rejects shares that the sender's plots cannot produce", () => {
+  it("accepts valid proofs of disk space and rejects proofs that the sender's plots cannot produce", () => {
     expect(codeOf(validAnswer)).toBe('ok')
     expect(codeOf(validAnswer, 1), 'a plot of another owner').toBe('bad-share')
     expect(codeOf({ ...validAnswer, shares: [{ plot: 9, page: 0 }] }), 'no such plot').toBe('bad-share')
@@ -60,7 +60,7 @@ describe('share transactions', () => {
     expect(codeOf({ ...validAnswer, shares: [] })).toBe('bad-share')
   })
 
-  it('includes shares for the wrong height or branch in a block without counting them', () => {
+  it('includes a proof of disk space for the wrong height or branch in a block, but does not count it', () => {
     for (const payload of [
       { ...validAnswer, height: 9 },
       { ...validAnswer, height: 0 },
@@ -75,7 +75,7 @@ describe('share transactions', () => {
     }
   })
 
-  it('finds fewer shares at a higher difficulty', () => {
+  it('finds fewer proofs of disk space in the same plot when the difficulty is higher', () => {
     const plot = createPlot(network.signers[0].publicKey, final.state.plots()[0].seed, 256, PAGE_FUNCTION)
     const found = [256, 512, 2560].map(
       difficulty => findShares(plot, challengeOf(final.state.chain.seed, 2, 0), difficulty).length
@@ -85,7 +85,7 @@ describe('share transactions', () => {
     expect(found[2]).toBeLessThan(found[1])
   })
 
-  it('counts an answer once, in either of the two blocks that may contain it', () => {
+  it("counts an agent's proofs for a challenge only once, in whichever of the two eligible blocks includes them", () => {
     const transaction = sharesTransactionOf(network, final.state, network.signers[0], validAnswer)
     const first = nextBlock(network, final, [transaction])
     const [{ agent, last, space }] = ledgerOf(first.state).provers
@@ -98,7 +98,7 @@ describe('share transactions', () => {
     expect(ledgerOf(inTheSecond.state).provers[0].space).toBe(space)
   })
 
-  it('limits the shares per block and accepts the remaining ones in the next block', () => {
+  it('limits the proofs of disk space in one block and accepts the remaining ones in the next block', () => {
     const crowd = createSpaceNetwork([512, 512, 512, 512], RULES)
     const { state } = crowd.tree.final
     const all = crowd.signers.map((_, who) => sharesTransactionOf(crowd, state, crowd.signers[who]))
@@ -110,7 +110,7 @@ describe('share transactions', () => {
     )
   })
 
-  it('verifies a block with shares from a witness alone', () => {
+  it('verifies a block that contains proofs of disk space from its witness, without the full state', () => {
     let tip = final
     for (let height = 1; height <= 4; height++) {
       const parent = tip
@@ -128,16 +128,16 @@ describe('share transactions', () => {
     }
   })
 
-  it('rejects shares in a network with older rules', () => {
+  it('rejects share transactions in a network whose rules version predates them', () => {
     const old = roomOf({ ...RULES, schemaVersion: PAGE_RULES })
     const state = old.tree.final.state
     expect(resultCode(old, state, sharesTransactionOf(old, state, old.signers[0]))).toBe('unknown-transaction')
   })
 })
 
-describe('voting weight by proved space', () => {
+describe('voting weight by proved disk space', () => {
   it(
-    'weighs founders equally until enough space is proved, then by proved space, ignoring unproved claims',
+    'gives founders equal voting weight at first, and later weights them only by the disk space that they have proved',
     { tags: 'slow' },
     () => {
       const network = roomOf()
@@ -178,7 +178,8 @@ describe('voting weight by proved space', () => {
   )
 
   /**
-   * Simulates the ledger for `blocks` blocks with Poisson-distributed shares.
+   * Simulates the ledger of proved disk space for `blocks` blocks, with a Poisson-distributed
+   * number of shares per owner.
    * @returns the largest fraction of the votes that the first owner ever had
    */
   function maxVoteFraction(parts: number[], blocks: number, random: () => number): number {
@@ -213,13 +214,13 @@ describe('voting weight by proved space', () => {
     }
   }
 
-  it('keeps the peak voting weight of an owner with a quarter of the space between 24 % and a third in 100 runs', () => {
+  it('never gives an owner of a quarter of the disk space a third of the voting weight, in 100 simulated runs', () => {
     const parts = Array.from({ length: 100 }, (_, seed) => maxVoteFraction([1, 1, 1, 1], 300, seededRandom(seed)))
     expect(Math.max(...parts)).toBeLessThan(1 / 3)
     expect(Math.min(...parts)).toBeGreaterThan(0.24)
   })
 
-  it('tracks at most MAX_PROVERS owners and evicts the one with the least space', () => {
+  it('tracks at most MAX_PROVERS owners and evicts the one with the least proved disk space', () => {
     let ledger = EMPTY_SPACE_LEDGER
     for (let agent = 0; agent < MAX_PROVERS; agent++) ledger = withShares(ledger, agent, 5, 1 + agent, 256)
     const full = withShares(ledger, 999, 5, 2, 256)
@@ -229,7 +230,7 @@ describe('voting weight by proved space', () => {
     expect(withShares(full, 1000, 5, 1, 256).provers.map(({ agent }) => agent)).not.toContain(1000)
   })
 
-  it('halves proved space about every ninety blocks when no new shares arrive', () => {
+  it("halves an owner's proved disk space about every ninety blocks when it submits no new proofs", () => {
     let ledger = { ...EMPTY_SPACE_LEDGER, decides: 1, provers: [{ agent: 1, last: 1, space: 1e9 }] }
     for (let height = 1; height <= 88; height++) ledger = ledgerAfterBlock(ledger, height)
     expect(ledger.provers[0].space / 1e9).toBeCloseTo(0.49, 2)

@@ -1,5 +1,6 @@
 /**
- * The transaction rule for submitting shares, with which agents prove that they store their plots.
+ * The transaction rule for submitting shares. A share is a small proof that an agent stores its
+ * proof-of-space plot.
  */
 import { equalBytes } from '../encoding/bytes'
 import { hasMatured } from '../consensus/validatorSet'
@@ -19,8 +20,9 @@ interface OpenChallenge {
 }
 
 /**
- * @returns null if the height does not accept shares in this block, or the beacon belongs to
- *   another branch
+ * Returns the challenge that the submitted shares refer to.
+ * @returns null if this block accepts no shares for that height, or if the shares use the random
+ *   beacon of another branch
  */
 function openChallengeFor(
   { state, height }: TransactionContext,
@@ -86,8 +88,9 @@ function isUnanswered({ state }: TransactionContext, sender: Uint8Array, height:
 }
 
 /**
- * Shares that are late or belong to another branch are included but have no effect. Rejecting them
- * would leave a nonce gap that blocks every later transaction of the sender.
+ * Credits the sender with the disk space that its shares prove. Shares that are late or belong to
+ * another branch are included but have no effect. Rejecting them would leave a nonce gap that
+ * blocks every later transaction of the sender.
  */
 export const shares: Rule<SharesPayload> = {
   payload: SharesPayload,

@@ -21,7 +21,10 @@ const HEIGHTS = 32
 
 interface Vectors {
   networkId: string
-  /** `seed` is the beacon before the block, and `ledger` is the ledger after it. */
+  /**
+   * `seed` is the random beacon value before the block. `ledger` is the ledger of proved disk space
+   * after the block.
+   */
   blocks: {
     height: number
     seed: string
@@ -63,11 +66,11 @@ if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 const stored = readFileSync(FILE, 'utf8')
 const { blocks } = JSON.parse(stored) as Vectors
 
-it('reproduces the stored share vectors byte for byte', () => {
+it('reproduces the stored golden vectors for proofs of disk space byte for byte', () => {
   expect(fresh).toBe(stored)
 })
 
-it('confirms with an independent SHA-256 and bigint arithmetic that each share meets its target', () => {
+it('confirms with an independent SHA-256 and bigint arithmetic that each proof of disk space meets its difficulty target', () => {
   const sha = (...parts: Uint8Array[]) => createHash('sha256').update(Buffer.concat(parts)).digest()
   const tagged = (tag: string, ...parts: Uint8Array[]) => sha(Uint8Array.of(tag.length), Buffer.from(tag), ...parts)
   let checked = 0

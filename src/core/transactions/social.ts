@@ -10,14 +10,17 @@ import { reject } from './rule'
 import type { PayloadOf, Rule } from './rule'
 import { adjustTrust, TRUST_DELTA } from '../state/trust'
 
-/** The 1-based numbers of the `SOCIAL_KINDS` that the rule distinguishes. */
+/**
+ * The codes of the social actions that this rule treats specially. Each is a position in
+ * `SOCIAL_KINDS`, counted from 1.
+ */
 export const SOCIAL_SUPPORT = 1
 export const SOCIAL_OFFER = 3
 export const SOCIAL_KINDS = ['support', 'oppose', 'offer'] as const
 
 /**
  * The price of one point of trust, in thousandths of a unit. The maximum of 200 points costs ten
- * units, a tenth of a new agent's grant.
+ * units, a tenth of a new agent's starting balance.
  */
 const PRICE_PER_TRUST_POINT = 50n
 

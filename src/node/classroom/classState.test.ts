@@ -71,7 +71,7 @@ describe('ClassState', () => {
     }
   }
 
-  it('numbers duplicate names, and shows a silent student as asleep and later as gone', () => {
+  it('appends a number to a duplicate student name, and shows a student who stops reporting as asleep and later as gone', () => {
     for (const n of [1, 2]) expect(classState.name(key(n), ' Anna ').ok).toBe(true)
     expect(classState.name(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)
     expect(
@@ -90,7 +90,7 @@ describe('ClassState', () => {
     expect(classState.board(now + 200_000).pupils.every(({ state }) => state === 'gone')).toBe(true)
   })
 
-  it('reports the blocks of both sides of an even partition, neither of which finalises', () => {
+  it('reports the blocks of both halves of an evenly partitioned network, and shows none of them as final', () => {
     runHealthy(10)
     const base = classState.snapshot.finalHeight
     expect(classState.execute({ kind: 'begin', name: 'split' }, now).ok).toBe(true)
@@ -126,7 +126,7 @@ describe('ClassState', () => {
     expect(outcome.afterMs).toBeGreaterThan(0)
   })
 
-  it('reports final blocks for the side that has more than two thirds of the votes', () => {
+  it('reports final blocks for the side of a partition that has more than two thirds of the votes', () => {
     runHealthy(10)
     const base = classState.snapshot.finalHeight
     classState.execute({ kind: 'begin', name: 'split', who: [1, 2, 3, 4, 5].map(key) }, now)
@@ -155,7 +155,7 @@ describe('ClassState', () => {
     }
   })
 
-  it('lists missing validators by their class names, but reports no pause caused by a partition', () => {
+  it('names the missing validators while the chain is paused, unless a partition experiment caused the pause', () => {
     classState.name(key(1), 'Ada')
     classState.update(
       { ...snapshot(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) },
@@ -169,7 +169,7 @@ describe('ClassState', () => {
     expect(classState.board(now + 20_000).paused).not.toBeNull()
   })
 
-  it('attributes a checkpoint only to the experiment during which it was signed', () => {
+  it('reports a recovery checkpoint only in the outcome of the experiment during which it was signed', () => {
     const run = checkpointHeight => {
       classState.execute({ kind: 'begin', name: 'third', who: [] }, now)
       classState.update({ ...snapshot(voters, 9), checkpointHeight }, now)
@@ -179,7 +179,7 @@ describe('ClassState', () => {
     expect([run(5), run(5)]).toEqual([true, false])
   })
 
-  it('disconnects a third of the validators, rounded up, except students who opt out', () => {
+  it('disconnects a third of the validators (rounded up) for an experiment, and exempts a student who opts out', () => {
     classState.execute({ kind: 'begin', name: 'third' }, now)
     const { out } = classState.networkCommand(now)
     expect(out).toHaveLength(3)
@@ -187,7 +187,7 @@ describe('ClassState', () => {
     expect(classState.networkCommand(now).out).toEqual(out.slice(1))
   })
 
-  it('makes only the first volunteer equivocate, even if the teacher names a student', () => {
+  it('lets only the first student who volunteers equivocate, and ignores a student whom the teacher picks', () => {
     classState.execute({ kind: 'begin', name: 'lie', who: [key(3)] }, now)
     expect(classState.networkCommand(now).liars).toEqual([])
     for (const n of [2, 5]) classState.setParticipation(key(n), true)
@@ -195,7 +195,7 @@ describe('ClassState', () => {
     expect(classState.board(now).pupils.find(({ part }) => part === 'liar').publicKey).toBe(key(2))
   })
 
-  it('accepts changed answers until the experiment begins, and shows the counts once revealed', () => {
+  it('lets students change their answers until the experiment begins, and hides the counts until the teacher reveals them', () => {
     const ask = { kind: 'ask', about: 'out', text: 'Do blocks still become final?', options: ['Yes', 'No'] }
     expect(classState.execute({ ...ask, options: ['Yes'] }, now)).toMatchObject({ code: 'bad-question' })
     expect(classState.execute({ ...ask, text: 'x'.repeat(500) }, now)).toMatchObject({ code: 'bad-question' })
@@ -240,7 +240,7 @@ describe('ClassState', () => {
     expect(classState.checkIn(key(100), now + 600_000)).toBe(true)
   })
 
-  it("increments the board's serial number only when the board changes", () => {
+  it('increments the version number of the class overview only when its contents change', () => {
     const board = classState.refreshBoard(now, null)
     expect(classState.refreshBoard(now + 100, board)).toBe(board)
     classState.name(key(1), 'Ada')
@@ -248,7 +248,7 @@ describe('ClassState', () => {
   })
 })
 
-it('generates pronounceable six-letter codes that rarely collide', () => {
+it('generates pronounceable six-letter room codes that rarely collide', () => {
   const letters = Array.from({ length: 200 }, (_, n) =>
     pronounceableCodeOf(createHash('sha256').update(String(n)).digest('hex'))
   )

@@ -23,8 +23,8 @@ import { ExperimentRun } from './experimentRun'
 import type { Sides } from './experimentRun'
 
 /**
- * The maximum number of members, enough for two classes and their teachers. A server can handle
- * more tabs than the projector view can list.
+ * The maximum number of members, enough for two classes and their teachers. The limit comes from
+ * how many the projector view can list, not from the server.
  */
 export const MAX_STUDENTS = 64
 /**
@@ -33,11 +33,14 @@ export const MAX_STUDENTS = 64
  */
 const ASLEEP_AFTER_MS = 6000
 const GONE_AFTER_MS = 120_000
-/** The delay added to a slow node's messages. It is long enough to miss two turns. */
+/**
+ * The delay added to a slow node's messages. It is long enough for the node to miss two proposer
+ * turns.
+ */
 const SLOW_NODE_DELAY_MS = 2500
 /**
- * After a split or a pause, devices need this long to reconnect and vote, ms. Until then a stall is
- * not reported as a pause.
+ * How long devices need to reconnect and vote after a partition or a pause ends. During this time,
+ * a lack of final blocks is not reported as a pause.
  */
 const RECONNECT_MS = 12_000
 /** The number of blocks in the projector view. The constants below limit the size of a question. */
@@ -61,7 +64,9 @@ export interface RoomSnapshot extends StudentReport {
   self: Hex
   /** The missing validators while the room is paused, otherwise null. */
   missing: readonly { publicKey: Hex; name: string }[] | null
-  /** Height of the newest checkpoint among the recent blocks, or 0. */
+  /**
+   * The height of the newest recovery checkpoint among the recent blocks, or 0 if there is none.
+   */
   checkpointHeight: number
 }
 
@@ -104,11 +109,17 @@ export class ClassState {
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
   #woundTo: number | null = null
-  /** The three counters start at the current time, so a restarted server never reuses a number. */
+  /**
+   * This counter and the next two start at the current time, so a restarted server never reuses a
+   * number.
+   */
   #boardSerial: number
   #commandSerial: number
   #lastQuestionId: number
-  /** The number of agents convicted before the current experiment began. */
+  /**
+   * The number of agents that had been penalised for equivocation before the current experiment
+   * began.
+   */
   #convictedBefore = 0
   #reconnectedAt = 0
 
@@ -186,8 +197,8 @@ export class ClassState {
   }
 
   report(publicKey: Hex, report: StudentReport, now: number): void {
-    // At most one side of a partition can finalise blocks. If a page reports false final blocks,
-    // the server's node overrides them later.
+    // Take the student's report at face value, because at most one side of a partition can finalise
+    // blocks. If the report is false, the server's node overrides it later.
     this.#experiment?.recordReport(publicKey, report, now)
     this.#finals.record(report, now)
   }
@@ -201,7 +212,8 @@ export class ClassState {
 
   answer(publicKey: Hex, question: number, option: number): void {
     const open = this.#question
-    // Answers are predictions, so they cannot change once the experiment has begun.
+    // Students answer by predicting an experiment's result, so they cannot change their answer once
+    // it has begun.
     if (
       open === null ||
       open.id !== question ||
@@ -363,8 +375,9 @@ export class ClassState {
   }
 
   /**
-   * Whether the server's own node must be suspended. During a partition or a pause it belongs to
-   * neither side, and must not conclude that the other nodes have left.
+   * Whether the server's own node must be suspended, which is the case during a partition or pause
+   * experiment. That node belongs to neither side of a partition. If it kept running, it would
+   * conclude that the other nodes have left.
    */
   get shouldSuspendHost(): boolean {
     return (
@@ -432,7 +445,10 @@ export class ClassState {
     return { publicKey: this.snapshot.self, place: Math.max(0, place), name: this.snapshot.agents[place]?.name ?? '' }
   }
 
-  /** A server that takes no part in the experiment knows nothing about the room. */
+  /**
+   * Returns the missing validators if the room is paused, otherwise null. No pause is reported
+   * while the server's node is suspended for an experiment, because it cannot see the room.
+   */
   #paused(students: readonly ClassStudent[], now: number): { missing: string[] } | null {
     const { missing } = this.snapshot
     if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
@@ -485,7 +501,10 @@ export class ClassState {
     }
   }
 
-  /** Returns `before` if nothing has changed, otherwise a new board with a higher serial number. */
+  /**
+   * Returns the class overview (the board) for the screens. It is `before` if nothing has changed,
+   * and otherwise a new board with a higher serial number.
+   */
   refreshBoard(now: number, before: ClassBoard | null): ClassBoard {
     const board = this.board(now)
     if (before !== null && sameBoard(before, board)) return before

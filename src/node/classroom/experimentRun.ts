@@ -23,8 +23,9 @@ const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
   lie: 90_000
 }
 /**
- * Tabs receive a command within a second, and votes in flight still arrive. Blocks finalised this
- * soon after the start therefore count for the whole room, not for one side.
+ * A partition takes this long to settle: tabs receive the command within a second, and votes in
+ * flight still arrive. Blocks finalised in this time count for the whole room, not for one side of
+ * the partition.
  */
 const SETTLING_MS = 3000
 /** The maximum number of blocks shown and counted for each side of a partition. */
@@ -39,7 +40,7 @@ export class ExperimentRun {
   readonly until: number
   endedAt: number | null = null
   hadCheckpoint = false
-  /** The height of the last final block that both sides have in common. */
+  /** The height of the last final block that both sides of the partition have in common. */
   #baseHeight: number
   #settled = false
   readonly #halves = new Map<'left' | 'right', Map<number, ClassBlock>>([
@@ -70,7 +71,7 @@ export class ExperimentRun {
     return this.sides.left.has(publicKey) ? 'left' : this.sides.right.has(publicKey) ? 'right' : null
   }
 
-  /** Accepts the first volunteer and ignores later ones. */
+  /** Records the student who volunteers to equivocate. Only the first volunteer is accepted. */
   volunteer(publicKey: Hex): void {
     if (this.affected.size === 0) this.affected = new Set([publicKey])
   }
@@ -92,7 +93,8 @@ export class ExperimentRun {
     const sideBlocks = this.#halves.get(side)!
     for (const block of blocks) {
       const known = sideBlocks.get(block.height)
-      // A side can switch branches, so a newer report replaces any block that is not final.
+      // The nodes on one side of a partition can switch branches, so a newer report replaces any
+      // block that is not final.
       if (block.height > this.#baseHeight && known?.final !== true) sideBlocks.set(block.height, block)
     }
     for (const height of sideBlocks.keys()) if (sideBlocks.size > MAX_BLOCKS) sideBlocks.delete(height)
@@ -134,7 +136,7 @@ export class ExperimentRun {
     return { name: this.name, since: this.since, until: this.until, halves: this.halves(votes) }
   }
 
-  /** Returns null while the experiment is running. */
+  /** Returns the experiment's outcome, or null while it is still running. */
   outcome(votes: ReadonlySet<Hex>, voters: number, needed: number, convicted: number): Outcome | null {
     if (this.endedAt === null) return null
     const [begun, ended] = [this.since, this.endedAt]

@@ -48,7 +48,7 @@ class Room extends TestCluster {
 }
 
 describe('a recovery checkpoint on a different chain', () => {
-  it('is rejected with an event if another block is final at its height', () => {
+  it('is rejected, and the rejection is reported, if a different block is already final at its height', () => {
     const room = new Room()
     room.run(13_000)
     const { height } = room.cores[0]!.tree.final
@@ -69,7 +69,7 @@ describe('a recovery checkpoint on a different chain', () => {
 })
 
 describe('the validator set after a recovery checkpoint', () => {
-  it('excludes an agent that is present but has no stake in a stake-based room', () => {
+  it('excludes an online agent that has no deposit in a stake-based room', () => {
     const agents = [10_000n, 0n].map((deposit, i) => ({
       publicKey: signerAt(i).publicKey,
       name: nameToBytes(`Agent ${i}`),

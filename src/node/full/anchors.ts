@@ -22,7 +22,8 @@ import type { NodeContext } from './nodeContext'
 import { EMPTY_BATCH } from '../ports'
 
 /**
- * How many checkpoints may wait for their block: one for each height at which blocks are accepted.
+ * The maximum number of recovery checkpoints that can wait for their block to arrive. It allows one
+ * for each height at which the node accepts blocks.
  */
 const MAX_PENDING = HEIGHT_WINDOW
 
@@ -44,8 +45,8 @@ export class Anchors {
   /** A checkpoint that this node has signed but cannot publish until it is stored. */
   #unpublished: Transaction | null = null
   /**
-   * An upper bound on the height of every checkpoint that this node has known. A node with a final
-   * block at this height has applied them all.
+   * An upper bound on the heights of all recovery checkpoints that this node has seen. Any node
+   * whose final block has reached this height has applied them all.
    */
   newestHeight: number
   /** The height of the last checkpoint accepted since the node started, or 0. */
@@ -67,8 +68,8 @@ export class Anchors {
   }
 
   /**
-   * Returns the `anchor` field for the stored final pointer. It is present until a final block
-   * includes the checkpoint.
+   * Returns the active recovery checkpoint as the `anchor` field of the stored pointer to the final
+   * block. The field is omitted once a final block includes the checkpoint.
    */
   finalPointerFields(): { anchor?: string } {
     return this.active === null ? {} : { anchor: toHex(encode(Transaction, this.active)) }
@@ -101,8 +102,9 @@ export class Anchors {
   }
 
   /**
-   * Clears the active checkpoint once a final block includes it. The block may instead include an
-   * earlier checkpoint, if it was tentative until a later checkpoint finalised it.
+   * Clears the active checkpoint if it is the one that a final block includes. A final block can
+   * also include an earlier checkpoint, which leaves the active one in place. That happens when a
+   * later checkpoint finalises the block.
    */
   noteIncluded({ payload }: Transaction): void {
     if (this.active !== null && equalBytes(this.active.payload, payload)) this.active = null
@@ -141,8 +143,8 @@ export class Anchors {
   }
 
   /**
-   * Applies the checkpoint included in a block, if any. A checkpoint on the block's parent
-   * determines which votes for the block count.
+   * Applies the recovery checkpoint included in a block, if any. A checkpoint that finalises the
+   * block's parent changes the validator set that votes on the block.
    */
   takeFromBlock(entry: BlockEntry, now: number): void {
     const anchor = entry.transactions?.find(({ kind }) => kind === TX_REANCHOR)
@@ -187,8 +189,8 @@ export class Anchors {
     }
     if (!context.tree.isAncestor(final, entry)) return this.#reject(height, key)
     this.#activate(transaction, payload.value, entry, now)
-    // A block that is already final is not committed again, so update the final pointer here. The
-    // new validator set must be stored before this node votes under it.
+    // The checkpointed block is already final, so no commit will follow to store the checkpoint.
+    // Store it here, because the new validator set must be saved before this node votes under it.
     if (entry === final)
       context.effect({
         type: 'commit',
@@ -205,10 +207,9 @@ export class Anchors {
   }
 
   /**
-   * Signs the active checkpoint again if its nonce has been used. A block proposed before the
-   * checkpoint was known may contain another transaction from the authority with the same nonce.
-   * Nodes that are catching up cannot learn the new validator set until a block includes the
-   * checkpoint.
+   * Signs the active checkpoint again if another transaction has used its nonce. That can happen if
+   * a block was proposed before the checkpoint was known. The checkpoint must still get into a
+   * block, because nodes that are catching up learn the new validator set from it.
    */
   renew(): void {
     const { context } = this
@@ -227,9 +228,10 @@ export class Anchors {
 
   /**
    * Signs and applies a checkpoint as the authority. It finalises a block and makes the recently
-   * seen agents the new validators. Under the recovery rules it is published only after it is
-   * stored (see `publishStored`), because an authority that lost it in a crash could sign a
-   * conflicting one.
+   * seen agents the new validators.
+   * Under the recovery rules, the checkpoint is published only after it is stored (see
+   * `publishStored`). Otherwise the authority could lose it in a crash and then sign a conflicting
+   * one.
    * @param request defaults to this node's head, with no agent excluded
    */
   submit(
@@ -292,11 +294,13 @@ export class Anchors {
     )
     const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
     const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
-    // A set of two or three would stall when the next tab closes. The authority could override them
-    // with another checkpoint anyway, so it becomes the only validator.
+    // If too few validators remain, the authority becomes the only one. A set of two or three would
+    // stall as soon as the next tab closes. It would not be safer either, because the authority can
+    // replace it with another checkpoint.
     const isTooFew = state.knowsLeaving && named.length < context.genesis.minCommittee && self.length > 0
-    // If no agent qualifies, fall back to the authority. Even if its watermark has blocked it so
-    // far, it may sign above its own checkpoint.
+    // If no agent qualifies, make the authority the only validator. It can always sign above its
+    // own checkpoint, even if its protection against double signing (the watermark) has blocked it
+    // so far.
     const validators = isTooFew ? self : named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
     const payload = encode(ReanchorPayload, { height: head.height, hash: head.hashBytes, validators })
     return ok(

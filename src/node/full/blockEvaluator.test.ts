@@ -100,7 +100,7 @@ describe('BlockEvaluator', () => {
     expect(evaluator.takeUnpublished()).toEqual([])
   })
 
-  it('returns no delay if the family ignores personalities or the node has none', () => {
+  it('returns no vote delay if the consensus family ignores personalities or the node has no personality', () => {
     const otherNetwork = createNetwork(4)
     const { tree, networkId } = otherNetwork
     const evaluator = new BlockEvaluator({
@@ -119,7 +119,7 @@ describe('BlockEvaluator', () => {
   })
 
   it.each([0, 3, 7])(
-    'caps the delay at the network’s limit of %i slots, and gives no opinion if the limit is zero',
+    'caps the vote delay at the network’s limit of %i slots, and publishes no opinion if the limit is zero',
     maxSlots => {
       const { network, evaluator } = setUp(INSATIABLE, {
         ...CONFIG,
@@ -161,14 +161,16 @@ describe('BlockEvaluator scoring', () => {
     }
   })
 
-  it('penalises a block for omitting pending transactions only if its parent is final', () => {
+  it('lowers a block’s score for omitting pending transactions only if its parent is final', () => {
     const { network, mempool, evaluator } = setUp(withoutChaos('rational'))
     const [a, b] = network.signers
     const waiting = [0, 1, 2, 3].map(nonce => compose.transfer(network.networkId, a!, nonce, b!.publicKey, 1n))
     for (const transaction of waiting) mempool.add(transaction)
     const first = put(network, makeBlock(network, network.tree.final, { transactions: waiting.slice(0, 2) }))
     evaluator.delaySlotsFor(first.header)
-    // T = 0.4 · 500 + 0.6 · 1000 = 800; (800 − 550) · 650 / 1000 = 162.
+    // The block includes half of the pending transactions, so its technical score is 0.4 · 500 +
+    // 0.6 · 1000 = 800. With a threshold of 550 and a weight of 650, that gives (800 − 550) · 650 /
+    // 1000 = 162 points.
     expect(lastOpinion(evaluator).points['technical']).toBe(162)
     evaluator.delaySlotsFor(put(network, makeBlock(network, first)).header)
     expect(lastOpinion(evaluator).points['technical'], 'the pending transactions may already be in the parent').toBe(
@@ -176,7 +178,7 @@ describe('BlockEvaluator scoring', () => {
     )
   })
 
-  it('penalises a block whose proposer has equivocated', () => {
+  it('lowers the score of a block whose proposer has equivocated', () => {
     const { network, evaluator } = setUp(personalityOf('lawful'))
     const block = makeBlock(network, network.tree.final)
     evaluator.noteEquivocation(block.header.proposer)
@@ -184,7 +186,7 @@ describe('BlockEvaluator scoring', () => {
     expect(lastOpinion(evaluator)).toMatchObject({ score: -600, points: { equivocation: -600 } })
   })
 
-  it('penalises a block whose proposer has missed a turn', () => {
+  it('lowers the score of a block whose proposer has missed a turn to propose', () => {
     const { network, evaluator } = setUp(withoutChaos('rational'))
     const { tree } = network
     const ranking = network.rules.familyOf(tree.final.state!).ranking(tree.final.state!)
@@ -195,11 +197,13 @@ describe('BlockEvaluator scoring', () => {
       toHex(ranking[1]!.publicKey)
     )
     evaluator.delaySlotsFor(second.header)
-    // One turn missed and none used: 1000 · 1 / 3 = 333; (333 − 550) · 200 / 1000 = −43.
+    // The proposer has missed one turn and used none, so its track record is 1000 · 1 / 3 = 333.
+    // With a threshold of 550 and a weight of 200, that gives (333 − 550) · 200 / 1000 = −43
+    // points.
     expect(lastOpinion(evaluator).points['record']).toBe(-43)
   })
 
-  it('favours an ally’s block only if the alliance has the supportVote term', () => {
+  it('scores an ally’s block higher only if the alliance’s terms include supportVote', () => {
     for (const supportVote of [0, 1]) {
       const { network, evaluator } = setUp(
         withoutChaos('strategic'),
@@ -234,7 +238,7 @@ describe('BlockEvaluator scoring', () => {
     }
   })
 
-  it('lowers the score while the round is stalled', () => {
+  it('makes an emotional agent score blocks lower while the round is stalled', () => {
     const { network, mood, evaluator } = setUp(withoutChaos('emotional'))
     mood.stalled = true
     evaluator.delaySlotsFor(put(network, makeBlock(network, network.tree.final)).header)
@@ -243,7 +247,7 @@ describe('BlockEvaluator scoring', () => {
 })
 
 describe('BlockEvaluator retention', () => {
-  it('drops evaluations of final heights but retains opinions while their blocks can be displayed', () => {
+  it('forgets its evaluation once a height is final, but keeps the opinions for as long as the UI can show the block', () => {
     const { network, evaluator } = setUp(INSATIABLE)
     const entry = put(network, makeBlock(network, network.tree.final))
     evaluator.delaySlotsFor(entry.header)

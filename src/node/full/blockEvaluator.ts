@@ -102,14 +102,14 @@ export class BlockEvaluator {
   }
 
   /**
-   * Collects the inputs to an evaluation: the block's contents, its proposer's record and other
-   * validators' opinions so far.
+   * Collects the inputs to an evaluation: the block's contents, its proposer's track record and
+   * other validators' opinions so far.
    */
   #facts(entry: BlockEntry, transactions: readonly Transaction[], parent: BlockEntry): EvaluationFacts {
     const { tree, mempool, signer } = this.view
     const { proposer } = entry.header
-    // Until the parent is final, the mempool still holds the parent's transactions, so its size
-    // does not show how many this block left out.
+    // Count omitted transactions only if the parent is final. Until then, the mempool still holds
+    // the parent's transactions, so its size would overstate what this block left out.
     const waiting = parent === tree.final ? Math.min(mempool.size, MAX_BLOCK_TRANSACTIONS) : 0
     return {
       ...NEUTRAL_FACTS,
@@ -127,8 +127,8 @@ export class BlockEvaluator {
 
   /**
    * Returns the agent's mood. A stalled round makes it frustrated. Otherwise the mood depends on
-   * recent events on this branch, and a new alliance of its own outranks a good meme. Those moods
-   * can be recomputed from the public key and the chain.
+   * recent events on this branch: joining an alliance takes precedence over seeing a good meme.
+   * Except for frustration, anyone can recompute the mood from the public key and the chain.
    */
   #mood(parentState: WorldState | null): Mood {
     if (this.view.stalled()) return 'frustrated'
@@ -181,8 +181,8 @@ export class BlockEvaluator {
   }
 
   /**
-   * Returns how many blocks ago this agent (hex) rejected one of this node's blocks, or null if it
-   * has not done so within SLIGHT_BLOCKS.
+   * Returns how many blocks ago `agent` (a hex key) rejected one of this node's blocks, or null if
+   * it has not done so within SLIGHT_BLOCKS.
    */
   #slightAge(height: number, agent: string): number | null {
     const { tree, signer } = this.view
@@ -241,7 +241,10 @@ function bestMemeQuality(state: WorldState, transactions: readonly Transaction[]
   return all.length === 0 ? null : Math.max(...all)
 }
 
-/** Returns the highest drama level among this block's events, or a neutral level if it has none. */
+/**
+ * Returns the highest intensity among this block's drama events (incidents between agents), or a
+ * neutral level if it has none.
+ */
 function dramaOf(state: WorldState, height: number): number {
   let level: number | null = null
   for (const event of recentDrama(state)) {
@@ -252,8 +255,8 @@ function dramaOf(state: WorldState, height: number): number {
 }
 
 /**
- * Returns the share of its turns that a proposer has used, in permille. One used and one missed
- * turn are added, so a proposer without a history scores 500.
+ * Returns the fraction of its turns in which a proposer produced a block, in permille. The count
+ * starts with one used and one missed turn, so a proposer without a history scores 500.
  */
 function acceptanceOf(proposer: AgentRecord | null): number {
   if (proposer === null) return NEUTRAL_FACTS.acceptance

@@ -38,7 +38,7 @@ it('finds a block by height, hash or hash prefix in the common notations', async
   expect(queries.witness(`${hash.slice(0, 8)}…`)).toMatchObject({ ok: false, code: 'bad-block-id' })
 })
 
-it('matches a hash prefix of a final block that has left the tree', () => {
+it('finds a final block by its hash prefix after the block has been pruned from the in-memory tree', () => {
   const cluster = singleNodeCluster()
   cluster.run(3000)
   const core = cluster.cores[0]!

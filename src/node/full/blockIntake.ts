@@ -78,8 +78,9 @@ export class BlockIntake {
   }
 
   /**
-   * @param isWanted overrides the tree's admission filter when a certificate proves all these
-   *   blocks
+   * Adds the blocks from a peer's reply to the tree.
+   * @param isWanted replaces the tree's own test of which blocks to accept. It is passed when a
+   *   certificate proves all these blocks.
    */
   takeBlocks(blocks: readonly Block[], from: PeerId, now: number, isWanted?: Wanted): void {
     for (const { header, signature, transactions } of blocks)
@@ -92,8 +93,8 @@ export class BlockIntake {
    */
   onAdded(entry: BlockEntry, from: PeerId, now: number): void {
     this.context.rounds.noteBlock(entry)
-    // Use the block's timestamp, because a block received during catch-up does not show that its
-    // proposer is online now.
+    // Record that the proposer was online at the block's timestamp. A block received during
+    // catch-up does not show that its proposer is online now.
     this.context.noteAlive(cachedHex(entry.header.proposer), entry.header.timestamp)
     for (const [key, orphan] of this.#orphans) {
       if (orphan.parent !== entry.hash) continue
@@ -150,8 +151,8 @@ export class BlockIntake {
   #noteBodiless(key: string, block: { height: number; from: PeerId }): void {
     const { tree } = this.context
     this.#bodiless.set(key, block)
-    // A flood of blocks can evict others from the tree, so periodically remove their leftover
-    // entries.
+    // A flood of blocks can evict other blocks from the tree. Remove the evicted blocks from
+    // `#bodiless` once that map has grown to twice the size of the tree.
     if (this.#bodiless.size <= 2 * tree.size) return
     for (const known of this.#bodiless.keys()) if (tree.get(known) === undefined) this.#bodiless.delete(known)
   }

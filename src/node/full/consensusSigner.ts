@@ -69,7 +69,8 @@ export class ConsensusSigner {
     const { context } = this
     const { state } = parent
     assert(state !== null, 'the parent of a proposal must have been executed')
-    // Claim the turn before building the block, so that its receipt exists first.
+    // Record that this node is using its proposer turn before building the block. Do not propose if
+    // the record is refused.
     if (!this.turns.claim(parent, turn, now)) return
     const timestamp = context.rules.familyOf(state).timestamp(state, turn, now)
     const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }
@@ -113,7 +114,7 @@ export class ConsensusSigner {
   /** Adds a stored proposal to this node's tree and announces it to peers. */
   #announce(proposal: BlockEntry, now: number): void {
     const { context } = this
-    // The node's own block bypasses the tree's admission filter.
+    // The node's own block is exempt from the limits that the tree applies to blocks from peers.
     const added = context.tree.add(
       proposal.hashBytes,
       proposal.header,

@@ -48,11 +48,10 @@ export class Finality {
 
   /**
    * Stores the notarisation certificate that ended the round. It must be written before the record
-   * of the finalise vote.
-   *
-   * Otherwise a crash could leave a validator that may no longer notarise at this height and has no
-   * certificate to show. If that certificate contained a Byzantine vote, other nodes could not
-   * rebuild it, and the chain would be stuck at this height permanently.
+   * of the finalisation vote.
+   * Otherwise a crash could leave a validator that has lost the certificate but is barred from
+   * notarising again at this height. Other nodes cannot rebuild a certificate that contained a
+   * Byzantine vote, so the chain could be stuck at this height permanently.
    */
   storeNotarisation({ height, hash }: BlockEntry): void {
     const proof = this.context.rounds.peek(height)?.notarisations.get(hash)
@@ -101,8 +100,9 @@ export class Finality {
         if (transaction.kind === TX_REANCHOR) this.anchors.noteIncluded(transaction)
         const event = membershipEvent(height, transaction)
         if (event !== null) this.context.event(event)
-        // A new agent may become a validator before its first presence message arrives. The
-        // authority would then count it as missing and call on all validators to abstain (R14).
+        // Count a newly registered agent as online. It may become a validator before its first
+        // presence message arrives. The authority would otherwise count it as missing and ask all
+        // validators to stop voting (R14).
         if (event?.kind === 'registered') this.context.noteAlive(cachedHex(event.agent), header.timestamp)
       }
       for (const transaction of socialTransactionsForFeed(entry.transactions ?? []))
@@ -121,8 +121,9 @@ export class Finality {
   }
 
   #batch(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null): CommitBatch {
-    // Do not use the tree's final block. After a checkpoint and a certificate above it, the tree
-    // may already be further ahead, and those blocks belong to the next batch.
+    // Use the last block of this batch, not the tree's final block. The tree may already be further
+    // ahead if a recovery checkpoint was followed by a certificate. Those later blocks belong to
+    // the next batch.
     const { height, hash } = finals.at(-1)!
     const certificates = [
       ...(certificate === null ? [] : [certificate]),

@@ -55,8 +55,8 @@ export function replyTo(request: RequestName): ReplyName {
 }
 
 /**
- * A request to the node to create a transaction. Most intents arrive with an encoded payload
- * (`compose`). The others depend on data that only the node has at signing time.
+ * A request to the node to create a transaction. Most such requests (`compose`) carry an encoded
+ * payload. For the others, the node builds the payload from data that it has only at signing time.
  */
 export type Intent =
   /**
@@ -67,14 +67,25 @@ export type Intent =
   | { kind: 'register'; name: string; personality?: number }
   | { kind: 'leave' }
   | { kind: 'heartbeat' }
-  /** Joins or leaves the proposer ranking, in families where producers must opt in. */
+  /**
+   * Opts this agent in to or out of proposing blocks, in consensus families that require opting in.
+   */
   | { kind: 'produce'; on: boolean }
   | { kind: 'plot'; seed: Uint8Array; leaves: number; leafFunction: number; root: Uint8Array }
-  /** Submits this agent's shares: the answers of its plots to the challenge of one height. */
+  /**
+   * Submits the proofs of disk space (shares) that this agent found in its plots for the challenge
+   * of one height.
+   */
   | { kind: 'shares'; payload: SharesPayload }
-  /** Authority only. Changes the family or its parameters from the earliest possible epoch. */
+  /**
+   * Changes the consensus family or its parameters from the earliest possible epoch. Only the
+   * room's authority may do this.
+   */
   | { kind: 'configure'; config: ChainConfig }
-  /** Authority only. Forces a recovery checkpoint with the agents that are present. */
+  /**
+   * Forces a recovery checkpoint that makes the online agents the validators. Only the room's
+   * authority may do this.
+   */
   | { kind: 'reanchor' }
 
 export type Input =
@@ -83,7 +94,7 @@ export type Input =
   | { type: 'request'; id: number; from: PeerId; message: Verified<MessageOf<RequestName>> }
   /**
    * The reply to a `request` effect. The result is a failure if the request timed out, the peer
-   * rejected it, or the reply failed ingress.
+   * rejected it, or the reply failed validation.
    */
   | { type: 'reply'; id: number; from: PeerId; result: Result<Verified<MessageOf<ReplyName>>> }
   /** The connected peers. `local` lists those that are known to run on this machine. */
@@ -104,7 +115,7 @@ export type Input =
   | { type: 'configure'; config: ProducerConfig }
   /** The user script's decision for one height, or null if the script gave no usable decision. */
   | { type: 'decide'; height: number; decision: Decision | null }
-  /** The answer of this agent's on-disk plots to a challenge. */
+  /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */
   | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
 
 export type CoreEvent =
@@ -142,15 +153,18 @@ export type CoreEvent =
   | { kind: 'abstained'; height: number; code: string }
   | { kind: 'refused-block'; height: number; hash: string; proposer: Uint8Array; failure: Failure }
   /**
-   * The node's assessment of its own sync state has changed. This event, `turn` and `claim` occur
-   * only in families that require proof of sync.
+   * The node's assessment of whether it is in sync has changed. This event and the next two occur
+   * only in consensus families where a node must be in sync before it may propose.
    */
   | { kind: 'sync-state'; snapshot: NetworkSnapshot }
-  /** This node's rank in the new round, and how long it waits before it proposes. */
+  /**
+   * This node's position in the proposer ranking of the new round, and how long it waits before it
+   * proposes.
+   */
   | { kind: 'turn'; height: number; rank: number; waitMs: number }
   /**
-   * A claim to a turn was created or updated. `transactions` is the transaction count of the block
-   * if one was just built.
+   * The record of one of this node's proposer turns was created or updated. If the node has just
+   * built a block, `transactions` is its number of transactions.
    */
   | { kind: 'claim'; receipt: ClaimReceipt; transactions: number | null }
 

@@ -1,6 +1,7 @@
 /**
- * Checks that the status view and the Turns screen agree about a newly registered agent, which may
- * propose only if all ranked proposers stay silent.
+ * Checks that the status view and the Turns screen agree on whether a newly registered agent is
+ * eligible to propose. At first it may propose only as a last resort, if all ranked proposers stay
+ * silent.
  */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
@@ -15,7 +16,7 @@ import { statusView } from '../views/nodeViews'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const environment = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
 
-it('reports a new agent in the vision family as ineligible in both views until it is old enough to be drawn', () => {
+it("shows a new agent as ineligible to propose on the status and Turns screens until the vision family's lottery can draw it", () => {
   const config = playgroundConfig(vision.defaultConfig(0))
   const cluster = new TestCluster({
     verify: check => verifier.verify(check),

@@ -39,7 +39,7 @@ interface PendingRequest extends SentRequest {
 export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> {
   readonly mempool: Mempool
   readonly peers = new PeerBook()
-  /** When each agent was last seen, in room time. */
+  /** When each agent was last seen, on the clock that the room's validators share (room time). */
   readonly lastSeen: AgentTimes
   readonly clock: RoomClock
   /**
@@ -48,14 +48,17 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    */
   silentAt = 0
   /**
-   * The store's watermark as of its last rejection. It rejects votes and proposals up to this
-   * height.
+   * The store refuses to record votes and proposals up to this height, to prevent double signing.
+   * The value is updated at each refusal.
    */
   closedUpTo = 0
   readonly publicKey: Uint8Array
   /** The block that this node builds on. */
   head: BlockEntry
-  /** When periodic upkeep is next due, in room time. Set it to 0 to request upkeep immediately. */
+  /**
+   * When the periodic maintenance tasks are next due, on the room's shared clock. Set it to 0 to
+   * run them immediately.
+   */
   upkeepAt = 0
 
   /** The time of the latest input on this device's clock. */
@@ -91,7 +94,10 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     return this.rules.networkId
   }
 
-  /** The head, or the newest final block while the head does not yet descend from that block. */
+  /**
+   * The head block. If the head does not yet descend from the newest final block, it is that final
+   * block instead.
+   */
   get tip(): BlockEntry {
     return this.tree.isAncestor(this.tree.final, this.head) ? this.head : this.tree.final
   }
@@ -128,16 +134,16 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   }
 
   /**
-   * Returns the presence cutoff in room time. An agent seen at or after this time counts as
-   * present.
+   * Returns the earliest time, on the room's shared clock, at which an agent must have been seen to
+   * count as present.
    */
   presentSince(now: number): number {
     return now - ABSENT_AFTER_SLOTS * this.rounds.slotMs - this.rounds.intervalMs
   }
 
   /**
-   * False while the store's watermark blocks signing in the current round. This node's key then
-   * counts as absent even though the node is running.
+   * False while the store's protection against double signing (its watermark) covers the current
+   * round. This node then counts as absent even though it is running.
    */
   get canSign(): boolean {
     return this.rounds.round > this.silentAt

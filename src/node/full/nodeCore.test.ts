@@ -40,7 +40,7 @@ describe('a single node (R11)', () => {
     expect(cluster.events[0]!.filter(({ kind }) => kind === 'abstained' || kind === 'stalled')).toEqual([])
   })
 
-  it('keeps a final block in the store when its vote write completes after the block has left the tree', () => {
+  it('keeps a final block in the store even if the write of its vote completes after the block was pruned from memory', () => {
     const cluster = new Cluster(1)
     cluster.run(8000)
     const { height, hash, parent } = cluster.cores[0]!.tree.final
@@ -81,7 +81,7 @@ describe('a cluster of nodes', () => {
     }
   })
 
-  it('finalises both transfers when a node restarts with one pending and signs another with the same nonce', () => {
+  it('finalises both transfers when a restart makes a node reuse the nonce of a pending transfer', () => {
     const cluster = new Cluster(3)
     cluster.run(3000)
     const to = signerAt(1).publicKey
@@ -104,7 +104,7 @@ describe('a cluster of nodes', () => {
     }
   })
 
-  it('counts pending transfers against the balance and accepts a transfer that the remainder covers', () => {
+  it('subtracts pending transfers from the available balance when it checks a new transfer', () => {
     const cluster = new Cluster(4)
     cluster.run(3000)
     const [from, to] = [signerAt(0).publicKey, signerAt(1).publicKey]
@@ -123,7 +123,7 @@ describe('a cluster of nodes', () => {
     expect(cluster.cores[1]!.tree.final.state!.chain.transactions).toBe(2n)
   })
 
-  it('rejects an invalid intent immediately with an error code', () => {
+  it('rejects an invalid transaction request immediately with an error code', () => {
     const cluster = new Cluster(1)
     const to = signerAt(1).publicKey
     cluster.submit(0, transferOf(to, 1n))
@@ -149,7 +149,7 @@ describe('a cluster of nodes', () => {
 })
 
 describe('persisting votes and proposals before sending them (R6)', () => {
-  it('publishes no block before the store accepts it, and abstains if the store rejects it or fails', () => {
+  it('publishes its block only after the store has recorded it, and abstains if the store refuses or fails', () => {
     const { network } = new Cluster(4)
     for (const outcome of [null, { ok: false as const, code: 'below-watermark' as const, existing: null }]) {
       const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
@@ -168,7 +168,7 @@ describe('persisting votes and proposals before sending them (R6)', () => {
     }
   })
 
-  it('publishes a vote that matches its record once the record is stored', () => {
+  it('publishes a vote only once it is stored, and publishes exactly the stored vote', () => {
     const cluster = new Cluster(1)
     cluster.run(0)
     const core = cluster.cores[0]!
@@ -259,7 +259,7 @@ describe('opening from a store', () => {
     }
   })
 
-  it('fails with damaged-store when the stored chain is inconsistent', () => {
+  it('fails with the error damaged-store when the stored chain is inconsistent', () => {
     const cluster = clusterAfter(2000 * (SNAPSHOT_EVERY + 3) + 500)
     const stored = cluster.stores[0]!.load()
     const { snapshot } = stored

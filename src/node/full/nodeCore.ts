@@ -69,14 +69,20 @@ import { ShareSubmitter } from '../production/shareSubmitter'
 import { TurnTracker } from '../production/turnTracker'
 import type { AgentIndex } from '../network/agentIndex'
 
-/** How often a node that has a turn, but no proof of sync yet, checks whether it may propose. */
+/**
+ * How often a node rechecks whether it may propose, while it has a proposer turn but has not yet
+ * confirmed that it is in sync.
+ */
 const GATE_POLL_MS = 250
 /**
  * Maximum passes over the consensus rules for one input. Exceeding it indicates an infinite loop.
  */
 const MAX_PASSES = 1000
 
-/** The verdict on most messages, allocated once and reused. */
+/**
+ * The effect that reports a peer's message as accepted. Most messages produce it, so it is
+ * allocated once and reused.
+ */
 const ACCEPTED: Effect = { type: 'verdict', verdict: 'accept', code: 'ok' }
 
 export interface NodeOptions extends RecoveryOptions {
@@ -84,11 +90,15 @@ export interface NodeOptions extends RecoveryOptions {
   signer: Signer
   /** The name under which the node registers automatically, or null to skip registration. */
   name: string | null
-  /** Simulator only. Supplies the vote delay (R8) when the active family ignores personalities. */
+  /**
+   * Supplies the vote delay (R8) when the active consensus family ignores personalities. Only the
+   * simulator sets it.
+   */
   taste?: RankedRoundsOptions['taste']
   /**
-   * In families that use personalities (R8), makes the node evaluate blocks, publish its opinions
-   * and delay its votes. Without a personality it does none of these.
+   * The personality with which the node evaluates blocks, publishes opinions and delays its votes
+   * (R8). It has no effect in consensus families that ignore personalities. Without one, the node
+   * does none of these things.
    */
   personality?: Personality
   /**
@@ -99,8 +109,8 @@ export interface NodeOptions extends RecoveryOptions {
   /** Encoded state headers from the store, in ascending order, to serve to light nodes. */
   stateHeaders?: readonly Uint8Array[]
   /**
-   * Simulator overrides: replacement rules, a cheaper VRF, and caches shared by all nodes in the
-   * process.
+   * The simulator uses this option and the next three to substitute other consensus rules, a
+   * cheaper VRF, and caches shared by all nodes in the process.
    */
   rounds?: typeof RankedRounds
   coordinator?: typeof RecoveryCoordinator
@@ -134,7 +144,10 @@ export class NodeCore {
   readonly #abstention: OwnAbstention
   /** Null unless this node is the room's authority. */
   readonly #recovery: RecoveryCoordinator | null
-  /** When the abstention or the recovery coordinator needs its next tick. */
+  /**
+   * When the recovery components (abstention from voting and the authority's coordinator) next need
+   * to run.
+   */
   #recoveryAt = 0
   #wakeAt = Infinity
   readonly #snapshots: SnapshotManager
@@ -252,12 +265,15 @@ export class NodeCore {
     return this.#context.peers
   }
 
-  /** Decides whether this node may use its turns, in families that require proof of sync. */
+  /**
+   * Decides whether this node is sufficiently in sync to propose, in consensus families that
+   * require this.
+   */
   get sync(): ProofOfSync {
     return this.#turns.sync
   }
 
-  /** Records the outcome of each of this node's turns. */
+  /** Records the outcome of each of this node's proposer turns. */
   get claims(): ClaimLedger {
     return this.#turns.claims
   }
@@ -266,7 +282,7 @@ export class NodeCore {
     return this.#context.head
   }
 
-  /** The time of the latest input, in room time. */
+  /** The time of the latest input, on the clock that the room's validators share (room time). */
   get now(): number {
     return this.#context.now
   }
@@ -299,7 +315,7 @@ export class NodeCore {
     return this.#stateSync.progress
   }
 
-  /** Whether a meme is waiting for this node's own next block. */
+  /** Whether a meme transaction is being held back for inclusion in this node's own next block. */
   get memeAttached(): boolean {
     return this.#ownTransactions.memeAttached
   }
@@ -309,15 +325,16 @@ export class NodeCore {
   }
 
   /**
-   * Whether this validator is abstaining until the authority sends a checkpoint or a release (R13).
+   * Whether this validator has stopped voting until the authority sends a recovery checkpoint or
+   * permits it to vote again (R13).
    */
   get isAwaitingAuthority(): boolean {
     return this.#abstention.active !== null && !this.leaving && this.#recovery === null
   }
 
   /**
-   * The recovery mode. Other nodes know only the mode that the genesis allows; the authority may
-   * use a stricter one.
+   * The condition under which the authority signs a recovery checkpoint automatically. Other nodes
+   * know only what the genesis allows. The authority itself may use a stricter condition.
    */
   get recoveryMode(): RecoveryMode {
     return this.#recovery?.mode ?? recoveryModeOf(this.genesis, this.tree.final.state!.rulesVersion)
@@ -340,16 +357,16 @@ export class NodeCore {
   }
 
   /**
-   * Returns the presence cutoff in room time. An agent seen at or after this time counts as
-   * present.
+   * Returns the earliest time, on the room's shared clock, at which an agent must have been seen to
+   * count as present.
    */
   presentSince(now: number): number {
     return this.#context.presentSince(now)
   }
 
   /**
-   * Uses the same test as `presence`, so a list of missing validators matches the weight reported
-   * there.
+   * Whether the agent counts as present. This uses the same test as `presence`, so a list of
+   * missing validators matches the weight reported there.
    */
   isPresent(publicKey: string, since: number): boolean {
     return this.#context.isPresent(publicKey, since)
@@ -391,12 +408,14 @@ export class NodeCore {
     })
   }
 
-  /** Converts a time on this device's clock to room time, for views of this node. */
+  /** Converts a time on this device's clock to the room's shared clock, for views of this node. */
   roomTime(localNow: number): number {
     return this.#context.clock.toRoom(localNow)
   }
 
-  /** Converts a room time to this device's clock, for timers and countdowns. */
+  /**
+   * Converts a time on the room's shared clock to this device's clock, for timers and countdowns.
+   */
   localTime(roomTime: number): number {
     return this.#context.clock.toLocal(roomTime)
   }
@@ -456,9 +475,9 @@ export class NodeCore {
   }
 
   /**
-   * Returns the earliest time at which this node may propose. Proof of sync takes precedence over
-   * the producer's configuration. A node that cannot sign in this round does not propose at later
-   * heights either, so that the others see it as absent.
+   * Returns the earliest time at which this node may propose. If the consensus family requires the
+   * node to be in sync, that check overrides the user's timing settings. A node that cannot sign in
+   * this round does not propose at later heights either, so that the others see it as absent.
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
     if (!this.#context.canSign) return Infinity
@@ -548,8 +567,8 @@ export class NodeCore {
   }
 
   /**
-   * Aligns room time with the clocks of the validators that are present. The change applies from
-   * the next input.
+   * Aligns this node's estimate of the room's shared clock with the clocks of the online
+   * validators. The change applies from the next input.
    */
   #adjustClock(now: number): void {
     const { clock, hasRecoveryRules, publicKey } = this.#context
@@ -662,8 +681,8 @@ export class NodeCore {
   // ------------------------------------------------------------------------------ rules and upkeep
 
   /**
-   * Applies the consensus rules and runs upkeep if either is due. Most inputs are votes that
-   * complete no quorum and need neither.
+   * Applies the consensus rules and runs the periodic maintenance tasks, each only if it is due.
+   * Most inputs are votes that complete no quorum, and they need neither.
    */
   #settle(now: number): void {
     this.#adoptState(now)
@@ -771,8 +790,8 @@ export class NodeCore {
     this.#evaluator.forget(entry.height)
     for (const { transactions } of dropped)
       for (const transaction of transactions ?? []) this.#takeTransaction(transaction, now)
-    // The dropped blocks are not treated as stale, because those above the new root will be fetched
-    // again.
+    // Do not treat the dropped blocks as abandoned. Those above the downloaded state will be
+    // fetched again.
     this.#ownTransactions.prune(this.tree.final, [])
     this.#snapshots.adopt(entry, outcome, storedChunkRoots, this.#finality.dropAll(dropped), now)
   }

@@ -56,7 +56,7 @@ describe('OpinionIndex', () => {
     expect(index.tally(5, hashOf(9))).toMatchObject({ approve: 1, reject: 0 })
   })
 
-  it('limits the opinions of one agent per height without affecting other agents (S10)', () => {
+  it('limits how many opinions one agent can add per height, without affecting other agents (S10)', () => {
     const index = new OpinionIndex()
     for (let hash = 0; hash < MAX_OPINIONS_PER_AGENT; hash++) expect(index.add(opinion(1, hash))).toBeNull()
     expect(index.add(opinion(1, 200))).toMatchObject({ code: 'too-many' })

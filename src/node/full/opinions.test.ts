@@ -1,6 +1,6 @@
 /**
- * Tests R8 on complete nodes: personalities publish opinions and delay their own votes, and change
- * nothing else.
+ * Tests on complete nodes that a personality only makes a node publish opinions of blocks and delay
+ * its own votes (R8).
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../../core/encoding/bytes'
@@ -91,7 +91,7 @@ function expectOneChain(nodes: TestCluster): void {
 }
 
 describe('opinions (R8)', () => {
-  it('publishes one opinion per validator and block, counts it on every node, and adds no delay on approval', () => {
+  it('publishes each validator’s opinion of a block once to every node, and does not delay the vote for an approved block', () => {
     const approving = createCluster(4, () => personalityOf('lawful'))
     const silent = createCluster(4, () => undefined)
     approving.run(21_000)
@@ -114,7 +114,7 @@ describe('opinions (R8)', () => {
     expect(opinionEvents).toHaveLength(4)
   })
 
-  it('delays a block by seven slots but still finalises it when a majority rejects it', () => {
+  it('finalises a block that most validators dislike, after they delay their votes by seven slots', () => {
     const rejecting = createCluster(4, node => (node === 0 ? personalityOf('lawful') : INSATIABLE))
     const producersOn = (node: number) =>
       rejecting.cores[node]!.tree.final.state!.agents().filter(({ producer }) => producer === 1).length
@@ -138,15 +138,15 @@ describe('opinions (R8)', () => {
       const delays = votes.filter(({ node }) => node !== 0).map(({ at }) => at - own.at)
       expect(delays.length).toBeGreaterThanOrEqual(2)
       for (const delay of delays) expect(delay).toBeLessThanOrEqual(7 * SLOT_MS + 200)
-      // A round of seven slots counts as stalled, so the next block may be announced before its
-      // round begins. The delay is measured from that announcement.
+      // Measure the delay from the block's announcement, not from the start of its round. A
+      // seven-slot round counts as stalled, so the next block may be announced early.
       for (const { node, at } of votes)
         if (node !== 0) expect(at - announcedAt(rejecting, entry.hash)).toBeGreaterThanOrEqual(7 * SLOT_MS)
     }
     expect(rejecting.events.flat().filter(({ kind }) => kind === 'evidence' || kind === 'abstained')).toEqual([])
   })
 
-  it('keeps finalising when every validator rejects the others’ blocks, because the delay shrinks while finality lags', () => {
+  it('keeps finalising blocks even when every validator dislikes the blocks of all the others', () => {
     const allRejecting = createCluster(4, () => INSATIABLE)
     allRejecting.run(120_000)
     expect(allRejecting.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(6)
@@ -155,7 +155,7 @@ describe('opinions (R8)', () => {
     expect(rejected.length).toBeGreaterThan(6)
   })
 
-  it('does not count opinions as votes or as evidence of presence', () => {
+  it('does not count an opinion as a vote or as a sign that its author is online', () => {
     const core = createCluster(4, () => undefined).cores[0]!
     const before = core.presence(TEST_TIME + 60_000)
     const hash = new Uint8Array(32).fill(5)
@@ -177,14 +177,14 @@ describe('opinions (R8)', () => {
     expect(core.presence(TEST_TIME + 60_000)).toEqual(before)
   })
 
-  it('produces no opinions or delays in a family that ignores personalities', () => {
+  it('produces no opinions or vote delays in a consensus family that ignores personalities', () => {
     const midnight = createCluster(4, () => INSATIABLE, MIDNIGHT)
     midnight.run(21_000)
     expect(midnight.finals(0).length).toBeGreaterThanOrEqual(9)
     expect(opinionsIn(midnight)).toEqual([])
   })
 
-  it('produces no opinions or delays when the network’s delay limit is zero', () => {
+  it('produces no opinions or vote delays when the network’s limit on vote delay is zero', () => {
     const parameters = chaos.defaultConfig(0).parameters.slice()
     parameters[4] = 0
     const silenced = createCluster(4, () => INSATIABLE, { ...CHAOS, config: { ...CHAOS.config, parameters } })
@@ -193,7 +193,7 @@ describe('opinions (R8)', () => {
     expect(opinionsIn(silenced)).toEqual([])
   })
 
-  it('makes an emotional agent cite a slight when it evaluates a block from an agent that rejected its own', () => {
+  it('makes an emotional agent give resentment as a reason when it scores a block whose proposer rejected its own block', () => {
     const nodes = createCluster(4, node =>
       node === 0 ? { ...personalityOf('emotional'), chaos: 0 } : node === 1 ? INSATIABLE : personalityOf('lawful')
     )
@@ -210,7 +210,7 @@ describe('opinions (R8)', () => {
 })
 
 describe('opinions in views', () => {
-  it('shows opinion totals for each candidate, and each opinion with its reasons in the block detail', () => {
+  it('shows opinion totals for each candidate block, and each opinion with its reasons in the block detail', () => {
     const nodes = createCluster(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(11_000)
     const core = nodes.cores[0]!
@@ -265,7 +265,7 @@ describe('opinions in views', () => {
     }
   })
 
-  it('reports a rejection and its reason only to the proposer of the block', () => {
+  it('tells only a block’s proposer that another agent disapproves of the block, and why', () => {
     const nodes = createCluster(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(21_000)
     const linesOf = (node: number) => {

@@ -20,8 +20,8 @@ export class Outbox<Own, Request extends SentRequest> {
   readonly #requests = new Map<number, Request>()
   #nextRequest = 1
   /**
-   * Null while the queue is empty. Most inputs produce one effect, and pushing onto an empty array
-   * would allocate space for seventeen.
+   * The queued effects, or null if there are none. Null avoids waste: most inputs produce one
+   * effect, but pushing onto an empty array allocates room for seventeen.
    */
   #effects: (SharedEffect | Own)[] | null = null
 

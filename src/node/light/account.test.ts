@@ -17,7 +17,8 @@ const LIGHT = 50
 const to = signerAt(2).publicKey
 
 /**
- * Returns a light node that has finished registering and leaving, with no outcomes left to report.
+ * Returns a light node that has registered and then opted out of validating. Both transactions are
+ * final and their outcomes have been reported.
  */
 function registeredLightNode(tamper?: Tamper): { cluster: TestCluster; light: TestLightNode } {
   const cluster = new TestCluster({
@@ -45,7 +46,7 @@ const outcomesOf = (light: TestLightNode, id: string): LightEvent['kind'][] =>
   light.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
 
 describe("a light node's transaction whose nonce has been used", () => {
-  it('is reported as included if it is in a block, and as replaced if a competing transaction is', () => {
+  it('is reported as included if a block contains it, and as replaced if a block contains another transaction with its nonce', () => {
     const { cluster, light } = registeredLightNode()
     // Models the same key in a second tab, or in this tab before a reload. Neither node knows about
     // the other's transaction.
@@ -63,7 +64,7 @@ describe("a light node's transaction whose nonce has been used", () => {
     expect(balance).toBe(100_000n - (outcomesOf(light, first)[0] === 'included' ? 5n : 7n))
   })
 
-  it('is reported as unclear when no peer serves the blocks', () => {
+  it('is reported with the outcome "unclear" when no peer serves the blocks that would show what used the nonce', () => {
     const emptyReply = encodeMessage('rangeReply', { blocks: [], certificate: [] })
     const { light } = registeredLightNode((_peer, name, bytes) => (name === 'rangeRequest' ? emptyReply : bytes))
     const id = send(light, 5n)
@@ -92,7 +93,7 @@ describe("a light node's transaction whose nonce has been used", () => {
 })
 
 describe("a light node's transfer that exceeds the balance", () => {
-  it('is rejected locally, counting pending transfers, so that it cannot block later nonces', () => {
+  it('is rejected before it is sent, with pending transfers counted against the balance', () => {
     const { light } = registeredLightNode()
     send(light, 60_000n)
     light.give({ type: 'submit', id: 2, intent: transferOf(to, 60_000n) })
@@ -104,7 +105,7 @@ describe("a light node's transfer that exceeds the balance", () => {
 })
 
 describe('a lookup without any peers', () => {
-  it('fails with no-peer after a timeout', () => {
+  it('fails with the error no-peer after a timeout', () => {
     const cluster = new TestCluster({
       verify: check => verifier.verify(check),
       founders: 1,

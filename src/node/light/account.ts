@@ -53,7 +53,8 @@ const SENDABLE_KINDS: ReadonlySet<number> = new Set([
 ])
 /**
  * The first pending transaction counts as rejected after this many blocks. The chain includes a
- * transaction within a few blocks or never, and a rejected one would block all later nonces.
+ * transaction within a few blocks or never. Waiting longer would only hold up the transactions with
+ * later nonces.
  */
 const REJECTED_AFTER_BLOCKS = 16
 
@@ -226,8 +227,8 @@ export class Account {
   }
 
   /**
-   * Registers the agent so that it receives a balance, then immediately leaves so that no validator
-   * set depends on a node that never votes.
+   * Registers the agent so that it receives a balance, and then sends a leave transaction. A light
+   * node never votes, so it must stay out of the validator set.
    */
   maintainMembership(now: number): void {
     if (this.name === null || this.known === null || this.waiting.length > 0) return

@@ -10,8 +10,8 @@ import { LightCore } from './lightCore'
 import type { LightEffect } from './messages'
 
 /**
- * Peers that have pruned old blocks. An archive node would look the same, because archives do not
- * advertise themselves.
+ * The ids of eight peers. A light node cannot tell which of them keep all old blocks, because
+ * archive nodes do not advertise themselves.
  */
 const PEERS = Array.from({ length: 8 }, (_, i) => String(i))
 
@@ -72,12 +72,12 @@ function requestOldBlock(code: string) {
 }
 
 describe("a light node's lookup of an old block", () => {
-  it('asks every peer when the block is pruned or unknown, because any of them may be an archive', () => {
+  it('asks every peer for a block that is reported as pruned or unknown, because one of them may be an archive node', () => {
     expect(requestOldBlock('too-old')).toEqual({ asked: PEERS.length, results: ['too-old'] })
     expect(requestOldBlock('unknown-block')).toEqual({ asked: PEERS.length, results: ['unknown-block'] })
   })
 
-  it('asks only three peers after any other error', () => {
+  it('asks only three peers when their error does not indicate a pruned or unknown block', () => {
     expect(requestOldBlock('not-there')).toEqual({ asked: 3, results: ['not-there'] })
   })
 })

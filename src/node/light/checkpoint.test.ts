@@ -47,7 +47,7 @@ describe('a trusted checkpoint in the room link', () => {
     checkpoint = newestCheckpoint(cluster.cores[0]!)
   })
 
-  it('names a final block, and every full node retains the same checkpoint headers', () => {
+  it('refers to a final block whose state header every full node retains', () => {
     expect(checkpoint.height % CHECKPOINT_INTERVAL).toBe(1)
     expect(checkpoint.height).toBeGreaterThan(1)
     for (const core of cluster.cores) {
@@ -85,7 +85,7 @@ describe('a trusted checkpoint in the room link', () => {
     expect(checkProof({ ...file, checkpoint: { ...file.checkpoint!, hash: '11'.repeat(32) } }, verifier).ok).toBe(false)
   })
 
-  it('is not requested again when a light node restarts from stored headers', () => {
+  it('does not have to be fetched again when a light node restarts from stored headers', () => {
     const first = new TestLightNode(cluster, LIGHT, [0], { checkpoint })
     first.run(3000)
     expect(first.storedSteps[0]!.header.height).toBe(checkpoint.height)
@@ -101,7 +101,7 @@ describe('a trusted checkpoint in the room link', () => {
     expect(other.core.head.height).toBe(0)
   })
 
-  it('is reported as unproved while no peer serves it, and accepted once a peer does', () => {
+  it('is reported as unproved while no peer serves its header, and is accepted once a peer does', () => {
     const height = checkpoint.height - 3
     const light = new TestLightNode(cluster, LIGHT, [0, 1], {
       checkpoint: { height, hash: new Uint8Array(32).fill(7) }
@@ -132,7 +132,7 @@ describe('a trusted checkpoint in the room link', () => {
     expect(light.core.head.height).toBe(0)
   })
 
-  it('rejects a header in which any byte was changed', () => {
+  it('is not confirmed by a header in which any byte was changed', () => {
     const honest = new TestLightNode(cluster, LIGHT, [0], { checkpoint })
     honest.run(250)
     expect(honest.core.trust.isBootstrapped).toBe(true)
@@ -157,7 +157,7 @@ describe('a trusted checkpoint in the room link', () => {
 describe("a link's checkpoint compared with the stored chain", () => {
   const genesisBytes = (cluster: TestCluster): Uint8Array => encode(Genesis, cluster.network.genesis)
 
-  it('distinguishes empty, matching, conflicting and unrelated stores, and never overwrites a stored chain', async () => {
+  it('reports whether the stored chain is empty, matches the checkpoint, conflicts with it or is unrelated, without overwriting it', async () => {
     const cluster = createCluster()
     cluster.run(50_000)
     const core = cluster.cores[0]!

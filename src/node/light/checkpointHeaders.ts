@@ -1,12 +1,9 @@
 /**
- * Retains the state headers of the blocks that a room link may name as its trusted checkpoint
- * (see "Checkpoints" in docs/LIGHT.md).
- *
+ * Retains the state headers of the blocks that a room link may name as its trusted checkpoint (see
+ * "Checkpoints" in docs/LIGHT.md).
  * A checkpoint is a block hash, and only that block's own state header proves its validator sets.
- * All full nodes therefore retain headers at the same heights, whether or not the sets change, for
- * as long as a link should work.
- *
- * The headers are held in memory only: any node that was online at the time can serve them, and
+ * All full nodes therefore retain headers at the same heights, for as long as a link should work.
+ * The headers are held in memory only. Any node that was online at the time can serve them, and
  * links expire anyway.
  */
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -59,11 +56,11 @@ export class CheckpointHeaders {
   #certify(certificate: Certificate): void {
     if (!this.#pending?.entry.state) return
     const { entry, above } = this.#pending
-    // `above` stays within MAX_DESCENDANTS, because the next checkpoint block replaces the pending
-    // one first.
+    // `above` never holds more than MAX_DESCENDANTS headers. Before it could, the next checkpoint
+    // block replaces the pending one.
     const header = makeStateHeader(entry.header, entry.state!, certificate, above)
-    // The state after an epoch's last block lists only later validator sets, so that block must
-    // wait for a descendant's certificate.
+    // The last block of an epoch cannot be proved alone, because its state no longer lists the
+    // validators that signed it. Wait for a descendant's certificate.
     if (!inspectStateHeader(this.#network, header).ok) return
     this.#headers.set(entry.height, encode(StateHeader, header))
     this.#pending = null

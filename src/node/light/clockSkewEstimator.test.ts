@@ -18,7 +18,7 @@ function estimatorAfter(skewMs: number, delayMs: number, blocks: number): ClockS
 }
 
 describe('ClockSkewEstimator', () => {
-  it('reports no skew below one minute, even when blocks arrive late', () => {
+  it('ignores a clock error of less than one minute, even when blocks arrive late', () => {
     for (const delayMs of [0, 1500, 4000])
       for (const skewMs of [-50_000, 0, 50_000]) expect(estimatorAfter(skewMs, delayMs, 20).ahead(INTERVAL_MS)).toBe(0)
   })
@@ -26,7 +26,7 @@ describe('ClockSkewEstimator', () => {
     expect(Math.abs(estimatorAfter(-600_000, 1500, 4).ahead(INTERVAL_MS) - 600_000)).toBeLessThan(5000)
     expect(Math.abs(estimatorAfter(600_000, 1500, 4).ahead(INTERVAL_MS) + 600_000)).toBeLessThan(5000)
   })
-  it('reports no skew after only two blocks or while catching up on old blocks', () => {
+  it('reports no skew if it has seen only two blocks or is catching up on old blocks', () => {
     expect(estimatorAfter(-600_000, 0, 2).ahead(INTERVAL_MS)).toBe(0)
     const clock = new ClockSkewEstimator()
     const now = START + 10_000 * INTERVAL_MS
@@ -34,7 +34,7 @@ describe('ClockSkewEstimator', () => {
       clock.note({ height, timestamp: START + height * INTERVAL_MS }, now + height, INTERVAL_MS)
     expect(clock.ahead(INTERVAL_MS)).toBe(0)
   })
-  it('reports no skew a few blocks after the clock is corrected', () => {
+  it('stops reporting a skew within a few blocks after the clock is corrected', () => {
     const clock = estimatorAfter(-600_000, 500, 10)
     for (let height = 11; height <= 20; height++)
       clock.note({ height, timestamp: START + height * INTERVAL_MS }, START + height * INTERVAL_MS + 500, INTERVAL_MS)

@@ -5,8 +5,8 @@
 import type { TrustedState } from '../../core/light/stateHeader'
 
 /**
- * The number of recent heads to sample. The estimate uses the head that arrived fastest, because
- * delay only makes the local clock seem ahead.
+ * The number of recent final blocks to sample. The estimate uses the block that arrived fastest,
+ * because network delay can only make the local clock seem ahead.
  */
 const MAX_SAMPLES = 8
 /** Fewer samples than this give no reliable estimate. */

@@ -64,12 +64,12 @@ describe('two valid headers for different blocks at one height', () => {
     else if (kind === 'proofRequest') reply(id, to, 'proofReply', { proof: [], code: utf8('too-large') })
   }
 
-  it('each pass verification on their own', () => {
+  it('are both accepted when each is verified on its own', () => {
     for (const header of [left, right])
       expect(verifyStateHeader(lightNetwork(genesis), genesisTrust(genesis), header, verifier).ok).toBe(true)
   })
 
-  it('make a light node report a fork and keep both as evidence, even if they come from different peers', () => {
+  it('cause a light node to report a fork and keep both headers as evidence, even if different peers sent them', () => {
     give({ type: 'links', peers: ['0', '1'] })
     for (let i = 0; i < 40 && core.trust.fork === null; i++) {
       now += 2000

@@ -56,13 +56,13 @@ describe('HeaderChain.stepsTo', () => {
   const twoOfFour = certifiedHeader(101, foundersFirst)
   const oneOfFour = certifiedHeader(101, foundersFirst.toReversed())
 
-  it('uses a fixture with two headers of one block, of which only one links to genesis', () => {
+  it('builds two state headers of one block with different signers, only one of which can be verified from genesis', () => {
     expect(twoOfFour.header).toEqual(oneOfFour.header)
     expect(links([twoOfFour])).toBe(true)
     expect(links([oneOfFour])).toBe(false)
   })
 
-  it('ends with the linked header when given a different header of the same block', () => {
+  it('returns the already verified header when asked about the same block with a different certificate', () => {
     const headerChain = new HeaderChain(network, genesisTrust(genesis))
     expect(headerChain.take(twoOfFour)).toEqual({ ok: true, value: true })
     expect(headerChain.take(oneOfFour), 'the block is already known').toEqual({ ok: true, value: false })
@@ -74,7 +74,7 @@ describe('HeaderChain.stepsTo', () => {
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, failed: null })
   })
 
-  it('includes headers dropped from the chain when an older target needs them', () => {
+  it('includes intermediate headers that the head no longer needs when an older block requires them', () => {
     const headerChain = new HeaderChain(network, genesisTrust(genesis))
     const between = certifiedHeader(98, foundersFirst.toReversed())
     for (const header of [change, between, twoOfFour])

@@ -1,6 +1,7 @@
 /**
- * Holds the shortest chain of linked state headers from the root of trust to the newest trusted
- * state. A header is dropped as soon as its successor links without it, so the chain grows with
+ * Holds the shortest chain of state headers from the root of trust to the newest trusted state.
+ * Each header links to the previous one, meaning that it can be verified from it. A header is
+ * dropped as soon as its successor can be verified without it. The chain therefore grows with
  * validator set changes and not with time.
  */
 import { inspectStateHeader, linkStateHeader } from '../../core/light/stateHeader'
@@ -134,11 +135,10 @@ export class HeaderChain {
   }
 
   /**
-   * Returns linked headers that lead from the root of trust to the block of `header`.
-   *
-   * `steps` is not always enough, because it drops headers that only an older target needs. The
-   * given header may also carry different signatures from the one that was linked for the same
-   * block, in which case the result ends with the linked header.
+   * Returns a chain of verified headers from the root of trust to the block of `header`. Unlike
+   * `steps`, the result can include headers that only an older block needs. If the same block was
+   * verified with different signatures, the result ends with that verified header instead of
+   * `header`.
    * @param header a header of a trusted block
    * @returns null if the necessary headers are no longer retained
    */

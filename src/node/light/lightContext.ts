@@ -57,8 +57,9 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
   }
 
   /**
-   * Handles a reply that does not match the trusted chain. The peer is penalised only if histories
-   * cannot conflict, because otherwise it may be honest.
+   * Handles a reply that does not match the trusted chain. If the room's rules allow conflicting
+   * final histories, the peer may be honest and is not penalised. In any other room it is
+   * penalised.
    */
   reportMismatch(peer: PeerId, code: string): void {
     if (historiesCanConflict(this.genesis)) this.peers.noteFailure(peer)
@@ -83,8 +84,8 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
       const peer = this.peers.next()
       if (peer !== null && full.has(peer)) return peer
     }
-    // The rotation may have yielded only conflicting peers, because all agreeing peers are backing
-    // off after a failure.
+    // All peers that share this node's history may be backing off after a failure, so that the
+    // rotation skipped them. Use one of them anyway instead of a peer with a conflicting history.
     return agreeing.length < greeted.length ? [...full][0]! : null
   }
 }

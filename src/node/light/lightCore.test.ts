@@ -32,7 +32,7 @@ function expectOnChain(cluster: TestCluster, light: TestLightNode): void {
 }
 
 describe('a light node', () => {
-  it('follows the final head, receives a balance and sends transfers without joining a validator set', () => {
+  it('follows the newest final block and sends transfers without ever becoming a validator', () => {
     const cluster = createCluster()
     cluster.run(6000)
     const light = new TestLightNode(cluster, LIGHT, [0, 1, 2])
@@ -142,7 +142,7 @@ describe('a light node', () => {
     expect(packed).toEqual(whole)
   })
 
-  it('greets a peer again after a lost hello, even when other peers are available', () => {
+  it('resends its handshake to a peer after the first one is lost, even when other peers are available', () => {
     const cluster = createCluster()
     cluster.run(4000)
     const lost = new Set([1, 2])
@@ -228,7 +228,7 @@ describe('a light node with a Byzantine peer', () => {
       'a corrupted header',
       (peer, name, bytes) => (peer === 1 && name === 'stateHeaderRequest' ? bytes.with(60, 0xff) : bytes)
     ]
-  ])('penalises a peer that sends %s, and keeps syncing from the honest peer', (_name, tamper) => {
+  ])('penalises a peer that sends invalid data (%s), and keeps syncing from the honest peer', (_name, tamper) => {
     const cluster = createCluster()
     cluster.run(6000)
     const light = new TestLightNode(cluster, LIGHT, [1, 0], {}, tamper)
@@ -244,7 +244,7 @@ describe('a light node with a Byzantine peer', () => {
     ).toBe(true)
   })
 
-  it('trusts nothing when its only peer sends forged headers', () => {
+  it('accepts no header when its only peer sends forged ones', () => {
     const cluster = createCluster()
     cluster.run(6000)
     const light = new TestLightNode(cluster, LIGHT, [1], {}, (_peer, name, bytes) =>

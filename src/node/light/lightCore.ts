@@ -35,13 +35,13 @@ import { StallDetector } from './stallDetector'
 /** The state path of the active configuration. */
 const CONFIG_PATH = ['blocks', 'config', 'active']
 /**
- * The number of polls between fetches of the whole registry, which provides names and proves that a
- * key is not registered.
+ * The whole agent registry is fetched once in this many polls. It provides the agents' names and
+ * proves that a key is not registered.
  */
 const REGISTRY_INTERVALS = 8
 /**
- * The number of polls between polls of the authority, whose history determines whether this node
- * has diverged.
+ * One in this many polls goes to the room's authority. Comparing with its history shows whether
+ * this node has diverged.
  */
 const AUTHORITY_INTERVALS = 8
 /**
@@ -85,7 +85,10 @@ export class LightCore {
   #registry: { records: readonly AgentRecord[]; height: number } | null = null
   #config: ChainConfig | null = null
   #pollAt = 0
-  /** Counts polls, so that peers without a completed hello are greeted again in rotation. */
+  /**
+   * Counts polls, so that the handshake is retried in rotation with peers that have not completed
+   * it.
+   */
   #greetCounter = 0
   #registryAt = 0
   #pollsSinceAuthority = 0
@@ -149,7 +152,10 @@ export class LightCore {
     return Math.min(this.config.blockIntervalMs, MAX_POLL_INTERVAL_MS)
   }
 
-  /** The room's time minus the device's time in ms, as in `Status`. */
+  /**
+   * The room's shared clock minus this device's clock, in ms. It has the same meaning as the field
+   * in `Status`.
+   */
   get roomAheadMs(): number {
     return this.#clockSkew.ahead(this.config.blockIntervalMs)
   }
@@ -279,7 +285,8 @@ export class LightCore {
     if (now < this.#pollAt) return
     const peer = this.#nextSource()
     this.#pollAt = now + (peer === null ? RETRY_MS : this.#pollIntervalMs)
-    // Greet again, because a hello may have been lost or dropped at the request limit.
+    // Retry the handshake with unidentified peers. The hello message may have been lost, or dropped
+    // because too many requests were pending.
     const strangers = this.peers.unidentifiedPeers()
     const index = this.#greetCounter++ % Math.max(1, strangers.length)
     for (const stranger of peer === null ? strangers : strangers.slice(index, index + 1)) this.#greet(stranger)
@@ -289,8 +296,8 @@ export class LightCore {
     this.recent.fetchNext(peer, this.head)
     if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null))
       return this.#refreshRegistry(now, peer)
-    // An unregistered agent gets no proof that would carry the newest header, so request the header
-    // directly.
+    // The newest header normally arrives with the proof of this agent's record. An unregistered
+    // agent gets no such proof, so request the header directly.
     if (this.own?.record == null) this.trust.advance(peer)
     const done: LookupCallback = found => {
       if (found.ok) this.account.note(found.value.value as AgentRecord, found.value)
@@ -316,7 +323,7 @@ export class LightCore {
       if (!found.ok) return void (this.#registryTooLarge ||= found.code === 'too-large')
       const records = found.value.value as AgentRecord[]
       this.#registry = { records, height: found.value.height }
-      // The whole registry also proves that an agent is absent.
+      // The proof of the whole registry also shows whether this agent is unregistered.
       this.account.note(records.find(({ publicKey }) => equalBytes(publicKey, this.publicKey)) ?? null, found.value)
     }
     this.#lookups.start({ subject: { kind: 'state', path: CONFIG_PATH }, done: takeConfig }, now, peer)

@@ -42,33 +42,37 @@ function syncFromGenesis(core: NodeCore) {
 }
 
 describe('state headers served by a full node', () => {
-  it('always lead from genesis to the newest final state while validators join and leave', { tags: 'slow' }, () => {
-    const cluster = createCluster(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], {
-      minCommittee: 2,
-      heartbeatTtl: 8,
-      epochLength: 3,
-      lookahead: 2
-    })
-    const changes = new Set<string>()
-    for (let second = 0; second < 150; second += 3) {
-      cluster.run(3000)
-      // The founder sends no heartbeats and drops out, so no member of the first validator set
-      // remains.
-      for (const core of [cluster.cores[0]!, cluster.cores[3]!]) {
-        const { height } = core.tree.final
-        if (height === 0) continue
-        const { trusted } = syncFromGenesis(core)
-        expect(trusted.height).toBeGreaterThanOrEqual(height - 1)
-        const own = core.tree.at(trusted.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
-        expect(toHex(trusted.hash)).toBe(own.hash)
-        expect(toHex(trusted.stateRoot)).toBe(toHex(own.state!.root))
-        changes.add([...trusted.sets[0]!.weights.keys()].sort().join())
+  it(
+    'let a light node sync from genesis to the newest final state while validators join and leave',
+    { tags: 'slow' },
+    () => {
+      const cluster = createCluster(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], {
+        minCommittee: 2,
+        heartbeatTtl: 8,
+        epochLength: 3,
+        lookahead: 2
+      })
+      const changes = new Set<string>()
+      for (let second = 0; second < 150; second += 3) {
+        cluster.run(3000)
+        // The founder sends no heartbeats and drops out, so no member of the first validator set
+        // remains.
+        for (const core of [cluster.cores[0]!, cluster.cores[3]!]) {
+          const { height } = core.tree.final
+          if (height === 0) continue
+          const { trusted } = syncFromGenesis(core)
+          expect(trusted.height).toBeGreaterThanOrEqual(height - 1)
+          const own = core.tree.at(trusted.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
+          expect(toHex(trusted.hash)).toBe(own.hash)
+          expect(toHex(trusted.stateRoot)).toBe(toHex(own.state!.root))
+          changes.add([...trusted.sets[0]!.weights.keys()].sort().join())
+        }
       }
+      expect(changes.size).toBeGreaterThanOrEqual(3)
+      expect(cluster.cores[0]!.tree.final.height).toBeGreaterThan(40)
+      expect(cluster.cores[1]!.light.headers.retained.length).toBeGreaterThanOrEqual(2)
     }
-    expect(changes.size).toBeGreaterThanOrEqual(3)
-    expect(cluster.cores[0]!.tree.final.height).toBeGreaterThan(40)
-    expect(cluster.cores[1]!.light.headers.retained.length).toBeGreaterThanOrEqual(2)
-  })
+  )
 
   it('include the stored final block after a restart, before any new block is finalised', () => {
     const cluster = createCluster(4, [], { minCommittee: 1, heartbeatTtl: 100_000 })
@@ -82,7 +86,7 @@ describe('state headers served by a full node', () => {
     expect(syncFromGenesis(core).trusted.height).toBeGreaterThan(before.height)
   })
 
-  it("link across a recovery checkpoint only if they include the authority's transaction", () => {
+  it("can be verified across a recovery checkpoint only if they include the authority's checkpoint transaction", () => {
     const cluster = createCluster(4, [], { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey })
     cluster.run(9000)
     // Three of the four validators go offline permanently.

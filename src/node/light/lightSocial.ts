@@ -62,8 +62,9 @@ export class LightSocial {
   }
 
   /**
-   * Replays the poll from recent transactions. The chain identifies agents by registry index, so
-   * this method substitutes indices in order of appearance.
+   * Reconstructs the current poll from recent transactions. The poll rules identify agents by
+   * registry index, which a light node does not know. This method numbers the agents in order of
+   * appearance instead.
    */
   #poll(): PollView | null {
     const keys: Uint8Array[] = [this.core.publicKey]
@@ -74,7 +75,8 @@ export class LightSocial {
       if (!action?.ok) continue
       const known = keys.findIndex(key => equalBytes(key, transaction.sender))
       const sender = known < 0 ? keys.push(transaction.sender) - 1 : known
-      // The check fails for an answer to a question that predates the oldest known block.
+      // Skip invalid actions. They include answers to a question that was asked before the oldest
+      // block that this node knows.
       if (poll.check(memory, action.value, { sender, height }) === null)
         memory = poll.step(memory, action.value, { sender, height })
     }

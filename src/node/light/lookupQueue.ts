@@ -46,7 +46,10 @@ const NEEDS_ARCHIVE: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
 const BLAMELESS_CODES: ReadonlySet<string> = new Set(['not-later', 'fork', 'other-history', 'ancestry-unknown'])
 /** Maximum number of queued lookups, which is more than a user would start by hand. */
 const MAX_WAITING = 16
-/** How long a lookup may wait for a full peer and a trusted head. */
+/**
+ * How long a lookup may wait for a connection to a full node and for a trusted state to verify the
+ * reply against.
+ */
 const QUEUE_TIMEOUT_MS = 15_000
 
 /** A value or block to look up. `done` is called exactly once. */
@@ -149,8 +152,8 @@ export class LookupQueue {
   }
 
   /**
-   * Calls `use` once the reply's header is trusted. If the header does not link yet, fetches the
-   * missing headers first or tries another peer.
+   * Calls `use` once the state header in the reply is trusted. If the header cannot be verified
+   * yet, this first fetches the missing headers or tries another peer.
    */
   #whenTrusted(lookup: Lookup, from: PeerId, header: StateHeader, use: () => void): void {
     const { trust } = this
@@ -161,7 +164,8 @@ export class LookupQueue {
       lookup.attempts++
       return trust.syncFrom(from, failure => {
         if (failure !== null) this.#retry(lookup, failure)
-        // The peer has proved its history up to the new head, and this header is part of it.
+        // The sync has just verified this peer's history up to the new head. A header at or below
+        // that head can now be accepted without asking again.
         else if (
           needsAncestry &&
           header.header.height <= trust.headerChain.head.height &&
@@ -198,8 +202,8 @@ export class LookupQueue {
   }
 
   #takeProof(lookup: ValueLookup, from: PeerId, { proof: [proof], code }: ProofReply): void {
-    // The registry is unsorted, so absence cannot be proved. One peer's claim that a value is
-    // missing is therefore not enough.
+    // The peer says that it has no such value, which its reply cannot prove. Ask another peer
+    // instead of taking its word.
     if (proof === undefined) return this.#retry(lookup, peerFailure(code))
     const opened = openProof(this.context.network, lookup.subject, proof)
     if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)

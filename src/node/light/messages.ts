@@ -69,7 +69,7 @@ export type LightEvent =
    * authority.
    */
   | { kind: 'conflict'; isAuthority: boolean }
-  /** No peer could prove that the new head descends from the block at `height`: it is too old. */
+  /** The block at `height` is too old for any peer to prove that the new head descends from it. */
   | { kind: 'ancestry-unproved'; height: number }
   /**
    * Re-executing a final block does not produce its state root, so more than two thirds of a

@@ -15,7 +15,7 @@ export type Prover = Pick<NodeCore, 'networkId' | 'tree' | 'light'>
 
 /**
  * Data read from the store for one proof: the block that contains the transaction, and the records
- * of its era.
+ * of the 256 blocks in its era.
  */
 export interface StoredProofData {
   body: BlockBody | null

@@ -100,7 +100,7 @@ describe('social activity on a light node', () => {
     ])
   })
 
-  it('answers a poll and counts the same votes as a full node', () => {
+  it('answers a poll and shows the same results as a full node', () => {
     const { cluster, light, phone, submit } = createRoom()
     submit({ kind: 'poll', question: 'Pizza?', options: ['yes', 'no'] }, 1)
     light.run(12_000)
@@ -147,7 +147,7 @@ describe('social activity on a light node', () => {
     expect(light.penalised).toContain('1')
   })
 
-  it('fetches no blocks while the activity is not being watched', () => {
+  it('fetches no blocks while the UI is not showing social activity', () => {
     const { light } = createRoom()
     light.give({ type: 'watch', on: false })
     light.run(4000)

@@ -16,8 +16,8 @@ import { blocksLeadTo } from './blockLinks'
 /** The number of blocks per request. They fit into one reply even when they are full of memes. */
 const BLOCKS_PER_REQUEST = 32
 /**
- * The first request is smaller and only fills the screen, because a phone is still downloading
- * everything else. Each block also carries its quorum's signatures.
+ * The number of blocks in the first request, just enough to fill the screen. It is small because a
+ * phone is still loading the rest of the app, and each block carries a quorum of signatures.
  */
 const FIRST_REQUEST_BLOCKS = 12
 /**
@@ -45,7 +45,7 @@ interface BlockRef {
 export class RecentBlocks {
   /** True while the UI shows social activity. */
   isWatched = false
-  /** Oldest first. */
+  /** The collected social transactions, oldest first. */
   activities: readonly SocialActivity[] = []
   /** Incremented whenever `activities` is updated. */
   version = 0
@@ -57,8 +57,8 @@ export class RecentBlocks {
   constructor(readonly context: LightContext) {}
 
   /**
-   * Requests new blocks if there are any. Otherwise backfills older blocks, as far back as an offer
-   * can still be open.
+   * Requests new blocks if there are any. Otherwise it requests older blocks, back to the oldest
+   * that could contain an alliance offer that is still open.
    * @param head the newest trusted final block
    */
   fetchNext(peer: PeerId, head: BlockRef): void {
@@ -92,7 +92,8 @@ export class RecentBlocks {
   #takeNew(blocks: readonly Block[], from: number, head: BlockRef): void {
     const isContiguous = this.#newest?.height === from - 1
     const activities = this.#activitiesIn(blocks)
-    // A long suspension leaves a gap, so the older blocks are discarded and fetched again.
+    // After the device was suspended for a long time, the new blocks do not connect to the known
+    // ones. Discard the older blocks and fetch them again.
     if (!isContiguous) this.#backfillFrom = { height: from - 1, hash: blocks[0]!.header.parent }
     this.#newest = head
     this.#setActivities(isContiguous ? [...this.activities, ...activities] : activities)

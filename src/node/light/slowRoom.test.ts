@@ -11,7 +11,7 @@ import { TestCluster } from '../testing/testCluster'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-it('polls once a minute in a room with daily blocks, so that it notices a new block or interval within a minute', () => {
+it('polls once a minute even if blocks come once a day, so that it soon notices a new block or a changed block interval', () => {
   const config = {
     ...playgroundConfig(midnight.defaultConfig(0)),
     blockIntervalMs: DAY_MS,

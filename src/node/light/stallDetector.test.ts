@@ -12,7 +12,7 @@ function observe(detector: StallDetector, height: number, fromMs: number, forMs:
 }
 
 describe('StallDetector', () => {
-  it('reports a stall once full nodes would, and clears it at the next final block', () => {
+  it('reports a stall after too long without a final block, and clears it when the next one arrives', () => {
     const detector = observe(new StallDetector(), 7, 0, STALL_MS - 1000)
     expect(detector.isStalled(TIMING, 0)).toBe(false)
     detector.note(7, STALL_MS, TIMING.blockIntervalMs)
@@ -21,12 +21,12 @@ describe('StallDetector', () => {
     detector.note(8, STALL_MS + 1000, TIMING.blockIntervalMs)
     expect(detector.isStalled(TIMING, 0)).toBe(false)
   })
-  it('ignores time spent suspended and a clock that is set back', () => {
+  it('does not report a stall because the device was suspended or its clock was set back', () => {
     const detector = observe(new StallDetector(), 7, 0, 3000)
     detector.note(7, 3_600_000, TIMING.blockIntervalMs)
     detector.note(7, 1000, TIMING.blockIntervalMs)
     expect(detector.isStalled(TIMING, 0)).toBe(false)
   })
-  it('reports no stall before the first head', () =>
+  it('reports no stall before it has seen any final block', () =>
     expect(observe(new StallDetector(), 0, 0, 10 * STALL_MS).isStalled(TIMING, 0)).toBe(false))
 })

@@ -1,7 +1,8 @@
 /**
  * Holds the state headers that a full node serves to light nodes. It retains one for each change of
- * the validator sets, so that consecutive headers always link (docs/LIGHT.md). Each header is built
- * when its block is finalised, while the state is still in memory.
+ * the validator sets, so that each header can be verified from the previous one (it "links", see
+ * docs/LIGHT.md). Each header is built when its block is finalised, while the state is still in
+ * memory.
  */
 import { isLastOfEpoch } from '../../core/consensus/validatorSet'
 import { MAX_DESCENDANTS, StateHeader } from '../../core/light/schema'
@@ -22,8 +23,8 @@ import { TX_REANCHOR } from '../../core/transactions/dispatcher'
 import type { StoredStateHeader } from '../ports'
 
 /**
- * Maximum number of headers in memory. Above this, a header is dropped if its neighbours link
- * without it.
+ * The maximum number of headers in memory. Above this, a header is dropped if its successor can be
+ * verified directly from its predecessor.
  */
 const MAX_RETAINED_HEADERS = 512
 
@@ -79,8 +80,8 @@ export class StateHeaderIndex {
     this.#previous = last
     if (certificate === null) return []
     const parent = finals.at(-2) ?? previous
-    // The state after an epoch's last block lists only later validator sets, so the parent's state
-    // is served instead, with the same certificate.
+    // The last block of an epoch cannot be proved alone, because its state no longer lists the
+    // validators that signed it. Serve the parent's state instead, with the same certificate.
     const atEnd = isLastOfEpoch(last.height, this.#genesis.epochLength)
     this.#newest = atEnd
       ? { entry: parent, certificate, descendants: [last] }
@@ -158,7 +159,7 @@ export class StateHeaderIndex {
     if (this.#retained.length > MAX_RETAINED_HEADERS) this.#thin()
   }
 
-  /** Drops every header whose neighbours link to each other without it. */
+  /** Drops every header whose successor can be verified directly from its predecessor. */
   #thin(): void {
     const thinned: InspectedHeader[] = []
     this.#retained.forEach((header, i) => {
@@ -178,8 +179,8 @@ export class StateHeaderIndex {
       this.#network,
       makeStateHeader(entry.header, entry.state, certificate, headers, anchor)
     )
-    // Inspection fails between a recovery checkpoint and the block that includes it, because no
-    // state lists the signing set yet.
+    // No valid header exists between a recovery checkpoint and the block that includes it. Until
+    // that block, no state lists the validators that are signing.
     return inspected.ok ? inspected.value : null
   }
 
@@ -201,8 +202,8 @@ export class StateHeaderIndex {
   }
 
   /**
-   * Returns the state header with the greatest height in (above, height], or else the lowest one
-   * higher than `above`.
+   * Returns the highest state header whose height is in the range (above, height]. If that range
+   * has none, returns the lowest header higher than `above`.
    */
   find({ above, height }: HeaderQuery): StateHeader | null {
     const newest = this.newest()
@@ -215,8 +216,9 @@ export class StateHeaderIndex {
 }
 
 /**
- * Uses the height as the `epoch` key. The store retains only the first header per key, but every
- * header here is needed, and a recovery checkpoint can put two in one epoch.
+ * Converts a header to its stored form, with the block height in the `epoch` field. The store keeps
+ * only one header per `epoch` value. The real epoch would not do, because a recovery checkpoint can
+ * put two needed headers in one epoch.
  */
 function toStoredHeader({ header, state }: InspectedHeader): StoredStateHeader {
   return { height: state.height, epoch: state.height, bytes: encode(StateHeader, header) }

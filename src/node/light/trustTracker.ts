@@ -29,7 +29,10 @@ import { HeaderChain } from './headerChain'
 
 /** The checkpoint is reported as unavailable once this many peers have failed to serve it. */
 const MAX_CHECKPOINT_MISSES = 3
-/** Rejection codes that an honest peer with a conflicting history can cause. */
+/**
+ * The codes for a header that does not link to the trusted chain. An honest peer can cause them if
+ * its history conflicts with this node's.
+ */
 export const LINK_FAILURES: ReadonlySet<string> = new Set(['different-set', 'not-linked', 'unlinked'])
 /** Error codes from a peer that has no final block above the requested height. */
 const NOT_AHEAD: ReadonlySet<string> = new Set(['not-yet', 'nothing-final'])
@@ -132,9 +135,9 @@ export class TrustTracker {
   }
 
   /**
-   * Returns true if genesis links to a different block at the checkpoint's height. In that case the
-   * checkpoint is not on this network's chain, or more than a third of the validators are
-   * Byzantine.
+   * Returns true if the header is certified from genesis but is not the checkpoint's block,
+   * although it has the same height. In that case the checkpoint is not on this network's chain, or
+   * more than a third of the validators are Byzantine.
    */
   #contradictsCheckpoint(header: StateHeader): boolean {
     const { height, hash } = this.checkpoint!
@@ -184,7 +187,8 @@ export class TrustTracker {
 
   #takeHeader(sync: HeaderSync, from: PeerId, header: StateHeader | null): Failure | null {
     const stepCount = sync.outcome.steps.length
-    // Another peer may meanwhile have moved the head to a block that this peer does not have.
+    // The new headers are known to descend from the trusted head only if no other peer has moved
+    // that head since this sync began.
     const isProved = equalBytes(sync.outcome.trusted.hash, this.headerChain.head.hash)
     const taken = sync.handleAnswer(header)
     for (const step of sync.outcome.steps.slice(stepCount)) {
@@ -217,8 +221,9 @@ export class TrustTracker {
 
   /**
    * Accepts a header only if it is known to be on the trusted chain.
-   * @returns null on success. Otherwise `not-linked` or `ancestry-unknown` if `syncFrom` must run
-   *   first, `not-later` for an older block whose ancestry is unknown, or `other-history`.
+   * @returns null on success, or a failure. `not-linked` and `ancestry-unknown` mean that
+   *   `syncFrom` must run first. `not-later` means an older block whose ancestry is unknown, and
+   *   `other-history` means a conflicting block.
    */
   acceptIfOnChain(header: StateHeader, from: PeerId): Failure | null {
     if (!this.#checksAncestry || this.fork !== null) return this.accept(header)
@@ -255,8 +260,9 @@ export class TrustTracker {
   // ------------------------------------------------------------------------------------- ancestry
 
   /**
-   * A certificate only proves that a block is final in some history, so ancestry must be checked if
-   * histories can conflict. Genesis needs no check because every history contains it.
+   * Whether a header's ancestry must be proved. If histories can conflict, a certificate only shows
+   * that a block is final in one of them. A node at genesis needs no proof, because every history
+   * contains genesis.
    */
   get #checksAncestry(): boolean {
     return this.headerChain.head.height > 0 && historiesCanConflict(this.context.genesis)

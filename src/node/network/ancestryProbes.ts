@@ -1,10 +1,9 @@
 /**
  * Checks that a peer's snapshot descends from this node's final block, because a certified snapshot
  * can still belong to a conflicting history.
- *
- * A peer that is asked for a snapshot is also asked for the blocks after this node's final block.
- * It may have pruned those, so it is asked for its last state header up to that block as well.
- * Peers retain a state header for every forced restart.
+ * The node sends the peer two extra requests, called probes. The first asks for the blocks after
+ * this node's final block. The second asks for the peer's last state header up to that block, in
+ * case the peer has pruned the blocks. Peers retain a state header for every forced restart.
  */
 import { toHex } from '../../core/encoding/bytes'
 import type { StateHeader } from '../../core/light/schema'
@@ -13,7 +12,10 @@ import { blockHash } from '../../core/crypto/signing'
 import type { NodeContext } from '../full/nodeContext'
 import type { PeerId } from '../ports'
 
-/** Identifies a range request as a probe. No other request starts at height 0. */
+/**
+ * The start height that marks a range request as an ancestry probe. No other request starts at
+ * height 0.
+ */
 export const PROBE = 0
 /** After this many failed requests, the peer's snapshot is evaluated without the probe. */
 const MAX_ATTEMPTS = 3

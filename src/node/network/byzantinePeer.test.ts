@@ -190,7 +190,7 @@ describe('catching up', () => {
     finalHash: new Uint8Array(32)
   })
 
-  it('requests a body from its announcer first, and then from the other peers in turn', () => {
+  it('requests a block body first from the peer that announced it, and then from the other peers in turn', () => {
     const crowd = [...Array.from({ length: 8 }, (_, i) => `peer ${i}`), HONEST_PEER, ADVERSARY]
     for (const announcer of [ADVERSARY, HONEST_PEER]) {
       const victim = new Victim(network, 3, crowd)
@@ -277,7 +277,7 @@ describe('catching up', () => {
     expect(shown).toBeLessThan(12)
   })
 
-  it('is not considered behind, which would delay its heartbeat, when one of three peers claims a false height', () => {
+  it('does not consider itself behind when one of three peers claims a false height', () => {
     const victim = new Victim(createNetwork(4, { ...PARAMETERS, heartbeatTtl: 6 }), 3)
     expect(victim.core.peers.behind(0, () => true)).toBe(0)
     victim.handle({ type: 'links', peers: [ADVERSARY, '1', '2'] })
@@ -329,7 +329,7 @@ describe('floods', () => {
     expect(victim.asked('bodiesRequest').length).toBeLessThan(30)
   })
 
-  it('S10: bounds the orphans and requests caused by a flood of blocks with unknown parents', () => {
+  it('S10: limits how many orphan blocks it stores and requests it sends when flooded with blocks whose parents are unknown', () => {
     const network = createNetwork(4, PARAMETERS)
     const [first] = chainOf(network, 1) as [BlockEntry]
     const victim = new Victim(network, 3)
@@ -399,7 +399,7 @@ describe('ingress', () => {
   const open = (topic: 'announce' | 'vote' | 'tx', bytes: Uint8Array) =>
     new Ingress(context).openGossip(ADVERSARY, topic, bytes, messageId(bytes), 0)
 
-  it('S3, S10: verifies no signature of a certificate by 100 non-validators, whether in gossip, a proposal or a reply', () => {
+  it('S3, S10: discards a certificate signed by 100 non-validators without verifying its signatures', () => {
     const giant = certificateFor(network, strangers, first, VOTE_NOTARISE)
     expect(open('announce', encodeMessage('certificate', giant))).toMatchObject({ code: 'not-a-member' })
     const second = makeBlock(network, first)
@@ -417,7 +417,7 @@ describe('ingress', () => {
     expect(opened.message.value).toMatchObject({ certificates: [], announces: [{ parentCertificate: [] }] })
   })
 
-  it('drops certificates for heights with an unknown validator set from a reply before verifying signatures', () => {
+  it('removes a certificate from a reply without verifying it if the validator set of its height is unknown', () => {
     const far = { height: 40, hashBytes: first.hashBytes }
     const giant = certificateFor(network, strangers, far, VOTE_NOTARISE)
     const reply = encodeMessage('roundsReply', {

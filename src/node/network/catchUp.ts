@@ -44,8 +44,8 @@ export class CatchUp {
   /** Ranges that arrived before the preceding range, keyed by the requested start height. */
   readonly #buffered = new Map<number, BufferedRange>()
   /**
-   * The final height above which the last range had no certificate within the known validator sets.
-   * The next request from that height asks for a longer range.
+   * This node's final height at the time when a range reply had no certificate, or null. While the
+   * node is still at that height, it asks for a longer range.
    */
   #longRangeAbove: number | null = null
   /**
@@ -80,8 +80,8 @@ export class CatchUp {
     const retryCutoff = now - POLL_INTERVAL_SLOTS * context.tree.final.state!.config.slotMs
     const peers = context.peers.size
     const due: string[] = []
-    // This runs after every message, and Byzantine blocks can name hundreds of nonexistent parents,
-    // so the loop stops once a request is full.
+    // Stop as soon as one request is full. This loop runs after every message, and Byzantine blocks
+    // can name hundreds of nonexistent parents.
     for (const hash of wanted) {
       if (due.length === MAX_BODY_REQUEST) break
       if (!asked.has(hash) && this.#mayRequest(hash, peers, retryCutoff)) due.push(hash)
@@ -110,8 +110,8 @@ export class CatchUp {
   }
 
   /**
-   * Allows each peer to be asked once without delay. A body that no peer has may not exist, so the
-   * next pass waits for the round polling interval.
+   * Returns whether a missing body may be requested now. Every peer is asked once without delay. If
+   * none has the body, the node waits for the round polling interval before it asks them again.
    */
   #mayRequest(hash: string, peers: number, retryCutoff: number): boolean {
     const previous = this.#bodyRequests.get(hash)
@@ -158,7 +158,8 @@ export class CatchUp {
     this.#buffered.clear()
     let from = final.height + 1
     for (let ahead = 0; ahead < MAX_PARALLEL_RANGES; ahead++) {
-      // A range extends only as far as the preceding final blocks determine the validator sets.
+      // The last height whose validator set follows from the final blocks before `from`. An
+      // ordinary range ends there.
       const lastKnown = (epochOf(from, epochLength) + lookahead + 1) * epochLength
       const isLongRange = this.#longRangeAbove === final.height
       const count = isLongRange ? maxRangeLength(context.genesis) : Math.min(lastKnown - from + 1, MAX_RANGE_BLOCKS)
@@ -222,21 +223,22 @@ export class CatchUp {
     // this node finalised while waiting is not the peer's fault.
     if (certificate.height < asked) return context.peers.noteClaim(from, false)
     if (certificate.height <= context.tree.final.height) return
-    // A recovery checkpoint in the range changes the validator set for the certificate, and after a
-    // leak the set depends on the blocks themselves. In both cases the blocks must be imported
-    // first.
+    // Import the blocks first if the certificate's validator set depends on them. This is the case
+    // after an inactivity leak, or if the range includes a recovery checkpoint.
     const leaks = context.genesis.leakAfter > 0 && context.rounds.setAt(certificate.height) === null
     if (leaks || reply.blocks.some(block => this.anchors.isIncludedIn(block)))
       this.intake.takeBlocks(reply.blocks, from, now)
     const failure = context.rounds.addCertificate(certificate)
-    // A recovery checkpoint has just finalised more blocks, but it determines the set for only a
-    // limited number of heights. The next request starts above it.
+    // A recovery checkpoint in the range has finalised more blocks, so the peer was useful. The
+    // certificate's validator set is still unknown, and the next request starts above the new final
+    // block.
     if (failure?.code === 'unknown-set' && context.tree.final.height >= asked)
       return context.peers.noteClaim(from, true)
     // This node asked for more than it can verify, so the peer is not at fault.
     if (failure?.code === 'unknown-set' && wasLongRange) return
     if (failure !== null && failure.code !== 'duplicate' && failure.code !== 'below-final') {
-      // A peer that has missed a forced restart still has certificates of the replaced set.
+      // After a forced restart, an invalid certificate is not penalised. The peer may have missed
+      // the restart and still hold certificates of the replaced validator set.
       return this.anchors.active === null ? reject(failure.code) : context.peers.noteClaim(from, false)
     }
     context.peers.noteClaim(from, true)

@@ -1,13 +1,13 @@
 /**
- * A helper and warnings for conflicting final histories, which honest nodes can hold after a forced
- * restart or an inactivity leak.
+ * Determines whether honest nodes in a room can finalise conflicting histories, and defines the
+ * warnings shown when they do. This can happen after a forced restart or an inactivity leak.
  */
 import { isZeroKey } from '../../core/chain/genesis'
 import type { Genesis } from '../../core/schema'
 
 /**
- * Returns false if conflicting blocks can be finalised only when at least a third of the voting
- * weight is Byzantine.
+ * Returns whether nodes in this room can finalise conflicting blocks even if all validators are
+ * honest.
  */
 export const historiesCanConflict = ({ authority, leakAfter }: Genesis): boolean =>
   !isZeroKey(authority) || leakAfter > 0

@@ -211,7 +211,7 @@ describe('gossip admission', () => {
     }
   })
 
-  it('ignores messages below or above the height window, with exact boundaries', () => {
+  it('ignores messages whose height is just below or just above the accepted range', () => {
     const vote = (height: number) => encodeMessage('vote', voteFor(network, alice, at(height)))
     const certificate = (height: number) =>
       encodeMessage('certificate', certificateFor(network, [alice, bob, carol], at(height)))
@@ -229,7 +229,7 @@ describe('gossip admission', () => {
     }
   })
 
-  it('ignores non-validators, unregistered proposers and senders, and heights with an unknown validator set', () => {
+  it('ignores a message if its signer is not a validator or registered agent, or its validator set is unknown', () => {
     expect(gossip('vote', encodeMessage('vote', voteFor(network, stranger, at(FINAL + 1))))).toMatchObject(
       rejection('ignore', 'not-a-member')
     )
@@ -291,7 +291,7 @@ describe('gossip admission', () => {
       )
   })
 
-  it('admits an opinion only if it is from a validator, within its window, validly signed and self-consistent (R8)', () => {
+  it("admits a validator's opinion on a block only if it is timely, validly signed and self-consistent (R8)", () => {
     const send = (opinion: Opinion) => gossip('presence', encodeMessage('opinion', opinion))
     expect(
       isRejection(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))),
@@ -342,7 +342,7 @@ describe('token bucket', () => {
     throw new Error('the token bucket never ran out')
   }
 
-  it('ignores a peer that has used up its burst until the bucket refills, without affecting other peers', () => {
+  it('ignores a peer that has emptied its token bucket until the bucket refills, without affecting other peers', () => {
     const spent = spendAll(MAX_GOSSIP_BYTES)
     expect(spent).toBeLessThanOrEqual(PEER_BURST_BYTES)
     expect(spent + MAX_GOSSIP_BYTES + MESSAGE_COST_BYTES).toBeGreaterThan(PEER_BURST_BYTES)
@@ -472,7 +472,7 @@ describe('a LazyMessage shared by several nodes', () => {
     expect(lazyMessage.opened).toEqual(new Ingress(context).openGossip('peer', topic, bytes, 'id', 0))
   })
 
-  it('is not decoded if oversized, duplicate or rate-limited, and not opened unless the node can use it', () => {
+  it('is decoded and inspected only after it has passed the cheaper checks', () => {
     const accessed: string[] = []
     class Watched extends LazyMessage<GossipName> {
       override get decoded() {

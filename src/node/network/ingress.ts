@@ -63,15 +63,16 @@ export const PEER_BURST_BYTES = 8 * 1024 * 1024
 /** A fixed cost added to every message, because even a small message takes work to process. */
 export const MESSAGE_COST_BYTES = 256
 /**
- * Extra costs for requests that are expensive to answer. A proof takes dozens of hashes and up to
- * 256 KiB, and a state header includes a certificate and validator sets. A peer may request 64
- * proofs per second on average.
+ * The extra token bucket cost of a request for a proof or a state header, which are expensive to
+ * answer. A proof takes dozens of hashes and up to 256 KiB, and a state header includes a
+ * certificate and validator sets. A peer may request 64 proofs per second on average.
  */
 const PROOF_COST_BYTES = 16 * 1024
 const STATE_HEADER_COST_BYTES = 4 * 1024
 /**
- * The costs of a manifest and of a full chunk reply in a large room. A syncing node can fetch a
- * burst of 8 MB from each peer, and then 1 MB per second.
+ * The token bucket costs of requests for a snapshot's manifest and chunks, based on the reply sizes
+ * in a large room. A syncing node can fetch a burst of 8 MB from each peer, and then 1 MB per
+ * second.
  */
 const MANIFEST_COST_BYTES = 64 * 1024
 const CHUNKS_COST_BYTES = 256 * 1024
@@ -230,8 +231,8 @@ export class Ingress<Id = string> {
     if (!this.#spend(from, bytes.length, now)) return reject('ignore', fail('rate-limited'))
     const { decoded } = lazyMessage
     const irrelevant = decoded.ok ? this.#checkRelevance(decoded.value) : null
-    // The id is not recorded, because a message that is merely early (its validator set or proposer
-    // is not known yet) may be useful when it arrives again.
+    // The message is not marked as seen. It may only be early (its validator set or proposer is not
+    // known yet), in which case a later copy is useful.
     if (irrelevant !== null) return irrelevant
     this.#seen.set(id, true)
     return lazyMessage.opened

@@ -33,7 +33,7 @@ describe('PeerBook', () => {
     }
   })
 
-  it('stops choosing a peer whose claims to be ahead prove empty, until it supplies blocks again', () => {
+  it('stops choosing a peer that claims to be ahead but supplies no blocks, until it supplies some', () => {
     const peerBook = new PeerBook()
     peerBook.replaceLinks(['liar', 'honest'])
     peerBook.noteHello('liar', hello(1, 1_000_000), 10)
@@ -62,7 +62,7 @@ describe('PeerBook', () => {
     expect(new PeerBook().behind(10, () => true)).toBe(0)
   })
 
-  it('does not let other newcomers hide how far ahead the voters are', () => {
+  it("estimates the lag from the validators' heights when most peers are newcomers that are also behind", () => {
     const peerBook = new PeerBook()
     peerBook.replaceLinks(['server', 'x', 'y', 'z'])
     for (const [i, peer] of ['x', 'y', 'z'].entries()) peerBook.noteHello(peer, hello(2 + i, 0), 0)
@@ -74,7 +74,7 @@ describe('PeerBook', () => {
     expect(peerBook.behind(0, votes), 'a peer that never sends a hello is ignored').toBe(4000)
   })
 
-  it('without known voters, ignores peers that are not ahead only if its own final block is old', () => {
+  it('leaves peers at its own height out of the lag estimate if its final block is old and it knows no validators', () => {
     const peerBook = new PeerBook()
     peerBook.replaceLinks(['boaster', 'member', 'x', 'y', 'z'])
     for (const [i, peer] of ['x', 'y', 'z'].entries()) peerBook.noteHello(peer, hello(3 + i, 7), 7)
@@ -84,7 +84,7 @@ describe('PeerBook', () => {
     expect(peerBook.behind(7, () => false, 1)).toBe(0)
   })
 
-  it('skips a failing peer for some turns and then retries it', () => {
+  it('skips a failing peer for most requests but still retries it occasionally', () => {
     const peerBook = new PeerBook()
     peerBook.replaceLinks(['dead', 'alive'])
     for (let i = 0; i < 6; i++) peerBook.noteFailure('dead')
@@ -106,11 +106,11 @@ describe('PeerBook', () => {
     expect(peerBook.unidentifiedPeers()).toEqual(['b', 'c'])
   })
 
-  describe('leads of ready peers', () => {
+  describe('how far each responsive peer is ahead', () => {
     const all = () => true
     const none = () => false
 
-    it('ignores the claims of any number of non-voters when a voter is ready', () => {
+    it('ignores the heights that non-validators claim when a validator is responsive', () => {
       const peerBook = new PeerBook()
       const free = ['x', 'y', 'z']
       peerBook.replaceLinks(['voter', ...free])
@@ -174,7 +174,7 @@ describe('PeerBook', () => {
       expect(peerBook.leads(10, none, all)).toEqual([5, 0])
     })
 
-    it('does not count a peer as ahead after repeated empty claims', () => {
+    it('does not count a peer as ahead after it has repeatedly failed to supply the blocks that it claims', () => {
       const peerBook = new PeerBook()
       peerBook.replaceLinks(['liar'])
       peerBook.noteHello('liar', hello(1, 1000), 10)

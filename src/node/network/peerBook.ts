@@ -25,15 +25,17 @@ export interface PeerState {
   height: number
   finalHeight: number
   /**
-   * The peer's final height minus this node's at the time of the report, capped at 0. It is stored
-   * so that this node's later progress does not make the peer appear to fall behind.
+   * How far the peer's final height was below this node's when it was reported, as a negative
+   * number or 0. It is stored so that this node's later progress does not make the peer appear to
+   * fall behind.
    */
   lead: number
   /** The number of consecutive failed requests. */
   failures: number
   /**
-   * The number of turns for which this peer is still skipped. It doubles with each consecutive
-   * failure, so a dead peer costs little and a recovered peer is eventually retried.
+   * How many more times this peer is passed over when a peer is chosen for a request. The number
+   * doubles with each consecutive failure, so a dead peer costs little and a recovered peer is
+   * eventually retried.
    */
   skip: number
   /** How many times in a row the peer claimed to be ahead but supplied no blocks. */
@@ -52,7 +54,7 @@ export interface PeerState {
 const DISTRUST_AFTER = 3
 /** A lag of this many final blocks cannot be explained by ordinary network delay. */
 const FAR_BEHIND_BLOCKS = 64
-/** The maximum number of turns for which a failing peer is skipped. */
+/** The maximum number of times in a row that a failing peer is passed over for a request. */
 const MAX_SKIPPED_TURNS = 16
 
 export class PeerBook {
@@ -294,10 +296,9 @@ export class PeerBook {
    * Estimates how many final blocks the room is ahead of `finalHeight`. It uses the median claim of
    * the credible peers, so one peer in three cannot skew it. Peers that have sent no hello, such as
    * frozen tabs, are ignored.
-   *
-   * Other newcomers are as far behind as this node and would drag the median down. The voters'
-   * median therefore takes precedence if it is far ahead, and peers that are not ahead are ignored
-   * if this node's final block is old.
+   * Two rules stop other newcomers, who are also behind, from lowering the estimate. The
+   * validators' median takes precedence if it is far ahead. Peers that are not ahead are ignored if
+   * this node's final block is old.
    * @param isVoter whether a public key (hex) has a vote
    * @param age the age of this node's final block, in block intervals
    */

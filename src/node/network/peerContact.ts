@@ -161,7 +161,7 @@ export class PeerContact {
     if (!this.context.peers.hasUnidentifiedPeers) return Infinity
     if (this.#helloAt > now) return this.#helloAt
     const maxBackoffMs = POLL_INTERVAL_SLOTS * this.context.tree.final.state!.config.slotMs
-    // On the first call, `takeLinks` has only just sent a hello.
+    // Send nothing on the first call, because `takeLinks` has only just sent a hello.
     if (this.#helloBackoffMs > 0)
       for (const peer of this.context.peers.unidentifiedPeers().slice(0, PEERS_PER_POLL))
         this.context.requestOnce(peer, 'helloRequest', this.hello())
@@ -181,9 +181,8 @@ export class PeerContact {
     const { slotMs } = tree.final.state!.config
     const maxBackoffMs = POLL_INTERVAL_SLOTS * slotMs
     // A round is overdue one slot after its best-ranked block should have been notarised, or when
-    // finality lags behind the rounds. A node that has just joined or caught up entered its round
-    // by importing blocks, so its entry time is meaningless and only the final block's timestamp is
-    // used.
+    // finality lags behind the rounds. Just after joining or catching up, the time at which the
+    // node entered the round is meaningless. Only the final block's timestamp is used then.
     const entered = this.#pollBackoffMs < maxBackoffMs ? 0 : (rounds.record(rounds.round).enteredAt ?? now)
     const late = Math.max(entered, tree.final.header.timestamp) + rounds.intervalMs + 2 * slotMs
     const due = Math.max(late, this.#pollAt)

@@ -60,7 +60,7 @@ describe('R7: the reply about unfinalised rounds', () => {
     ).toHaveLength(30)
   })
 
-  it('includes the executed proposal and its ancestors despite a flood of headers that claim the first rank', () => {
+  it('includes the proposal that the node has executed, with its ancestors, despite a flood of headers that claim the best rank', () => {
     const at = tree.at.bind(tree)
     const real = at(12)[0]!
     const flood = Array.from({ length: 100 }, (_, i) => ({

@@ -120,15 +120,15 @@ function selectVotes(byHash: readonly Ballot[], budget: number): Vote[] {
 /**
  * Builds the announcement of a block. It includes the parent's certificate whenever there is one
  * (R2, R7).
- * @param isRequested false for a broadcast; in families where all proposers announce together, only
- *   the first-ranked one then includes its body
+ * @param isRequested false for a broadcast. If all proposers broadcast at the same time, only the
+ *   first-ranked one includes its body.
  */
 export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry, isRequested = true): Announce {
   const parent = tree.get(entry.parent)
   const proof = parent === undefined ? null : rounds.parentProof(parent)
   const body = entry.transactions
-  // A tentative block keeps its body, because nodes partitioned together with its proposer have no
-  // other block.
+  // A tentative block is always announced with its body, because nodes in the same partition as its
+  // proposer have no other block.
   const compact =
     !isRequested &&
     entry.height <= rounds.round &&

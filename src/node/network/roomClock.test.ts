@@ -103,7 +103,7 @@ describe('RoomClock', () => {
     }
   })
 
-  it('keeps its offset when so few validators report that half of them could be Byzantine', () => {
+  it('leaves its offset unchanged when too few validators report their clocks to outvote a Byzantine one', () => {
     const clock = new RoomClock()
     const votes = setOf({ a: 1, b: 1, c: 1, liar: 1 })
     for (const member of ['a', 'c', 'liar']) clock.addSample(member, sample(108_000), 100_000)

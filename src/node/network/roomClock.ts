@@ -32,9 +32,8 @@ const SAMPLE_WINDOW_MS = 15_000
 /** A sample older than this is ignored. The limit allows for a few lost presence messages. */
 const SAMPLE_EXPIRY_MS = 30_000
 /**
- * While following chain time, the node discounts a gap without input that exceeds these
- * milliseconds plus these slots. Such a gap means that the device slept or its slow clock was
- * corrected.
+ * A pause between two inputs counts as a clock jump if it exceeds `MAX_GAP_MS` plus `MAX_GAP_SLOTS`
+ * slots. The device has then slept, or its slow clock was corrected.
  */
 const MAX_GAP_MS = 30_000
 const MAX_GAP_SLOTS = 4
@@ -61,7 +60,8 @@ export class RoomClock {
   /** The validators' median time minus the local clock, in milliseconds. */
   #ahead = 0
   /**
-   * Chain time minus the local clock in milliseconds, or -Infinity when not following chain time.
+   * The time derived from final blocks' timestamps (chain time) minus the local clock, in
+   * milliseconds. It is -Infinity while the chain is not ahead of the clocks.
    */
   #chainAhead = -Infinity
   /** The newest block timestamp from which chain time was derived. */
@@ -115,8 +115,8 @@ export class RoomClock {
       if (isNew) this.#chainAhead = -Infinity
       return
     }
-    // A valid block may be one slot ahead (R10). Following every such block would let Byzantine
-    // proposers speed up time.
+    // Ignore a timestamp that is at most one slot ahead, which any valid block is allowed to be
+    // (R10). Following those would let Byzantine proposers speed up time.
     if (ahead > this.#chainAhead + slotMs || (isNew && ahead < this.#chainAhead)) this.#chainAhead = ahead
     this.#followedTimestamp = timestamp
   }

@@ -88,11 +88,9 @@ export class StateSync {
 
   /**
    * Returns the lag in final blocks if state sync is worthwhile, or 0 if fetching blocks is enough.
-   *
-   * If every peer that claims to be ahead has pruned the blocks, one such peer is enough to start a
-   * sync. The median would not be, because most of a class returning from a break is as far behind
-   * as this node. All peers that claim a lead must have been asked first, since a peer with a false
-   * claim has no blocks either.
+   * A sync also starts once every peer that claims to be ahead has failed to supply the missing
+   * blocks. One such peer is enough, since most peers may be as far behind as this node, for
+   * example when a class returns from a break.
    */
   #lagForSync(): number {
     const { peers, tree } = this.context

@@ -117,7 +117,7 @@ describe("an agent's plots", () => {
     ])
   })
 
-  it('are read only once for a challenge that is asked first for shares and then for a block', async () => {
+  it('are read only once when the same challenge is used to prove disk space and then to propose a block', async () => {
     const { thread, roots, reads } = await createTimedPlots([1])
     const [withShares] = await thread.answer([{ ...question(1), difficulty: 256 * 64 }], roots)
     const before = reads()
@@ -129,7 +129,7 @@ describe("an agent's plots", () => {
     ).not.toEqual([withShares])
   })
 
-  it('answer both of two challenges that share one timeout', async () => {
+  it('are searched for both challenges when two challenges have one common timeout', async () => {
     const { thread, roots } = await createTimedPlots([10, 10])
     const answers = await thread.answer([question(1), question(2)], roots, 100)
     expect(answers.every(answer => answer?.proof != null)).toBe(true)

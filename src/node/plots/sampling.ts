@@ -7,15 +7,18 @@ import { PLOT_BYTES } from '../../core/limits'
 import type { WorldState } from '../../core/state/worldState'
 
 /**
- * The sample size: 16,384 leaves, a sixteenth of those that a challenge selects in a plot of the
- * usual maximum size.
+ * The number of leaves (16,384) read from a plot in the `sample` scan mode. That is a sixteenth of
+ * a full scan of a plot of the usual maximum size.
  */
 const SAMPLE_LEAVES = PLOT_BYTES.max / 256 / 16
-/** The filter passes one challenge in sixteen. */
+/**
+ * The number of zero bits that the `filter` scan mode requires. With four, a plot is read for one
+ * challenge in sixteen.
+ */
 const FILTER_BITS = 4
 /**
- * The expected number of answers below the target in an adaptive scan. With three, it misses one
- * window in twenty.
+ * An adaptive scan reads enough of a plot to expect this many valid proofs. With three, about one
+ * scan in twenty finds none.
  */
 const WANTED_PROOFS = 3
 

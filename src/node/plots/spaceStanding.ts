@@ -1,5 +1,5 @@
 /**
- * Computes an agent's standing in a proof-of-space room: its fraction of the total space, its
+ * Computes an agent's standing in a proof-of-space room: its fraction of the total disk space, its
  * expected time between blocks and its reward pool.
  */
 import type { SpaceView } from '../../bridge/space'
@@ -37,8 +37,8 @@ export function spaceStandingOf(core: NodeCore): SpaceStanding {
 }
 
 /**
- * Returns the agent's fraction of the recently proved space, or of the registered space if none was
- * proved. Returns null if there is no space at all.
+ * Returns the agent's fraction of the recently proved disk space, or of the registered disk space
+ * if none was proved. Returns null if both totals are zero.
  */
 function spaceFractionOf(state: WorldState, publicKey: Uint8Array): number | null {
   const proved = provedPages(state)
@@ -62,7 +62,7 @@ function poolOf(state: WorldState, publicKey: Uint8Array): SpaceView['pool'] {
   const parts = rewardWeightsOf(state, offer, publicKey)
   const all = Number(parts.reduce((sum, { weight }) => sum + weight, 0n))
   const own = parts.find(({ member }) => equalBytes(member, publicKey))
-  // No member of the pool has proved any space yet.
+  // No member of the reward pool has proved any disk space yet.
   if (own === undefined) return null
   const others = offer.members.filter(member => !equalBytes(member, publicKey))
   return {

@@ -122,7 +122,7 @@ describe('proposing and voting on schedule', () => {
     }
   })
 
-  it("logs the leader's proposal and each backup's wait in leader mode, and nothing when all propose simultaneously", () => {
+  it("logs each node's proposer turn when backups wait for a leader, but not when all nodes propose simultaneously", () => {
     const cluster = createCluster(4, midnight.modes.indexOf('leader'))
     cluster.run(5 * INTERVAL_MS)
     const lines = cluster.events.map(events => events.flatMap(event => miningLogLine(event) ?? []))
@@ -163,7 +163,7 @@ describe('block contents', () => {
     }
   })
 
-  it('includes a heartbeat in the next block if it names a final block that is also the head', () => {
+  it('includes a heartbeat in the next block when the block that it refers to is both final and the head', () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
@@ -177,7 +177,7 @@ describe('block contents', () => {
     expect(core!.tree.final.transactions!.map(({ kind }) => kind)).toEqual([TX_HEARTBEAT])
   })
 
-  it("fills the nonce of a dropped transaction so that the node's later transactions are included", () => {
+  it("reuses the nonce of a dropped transaction so that the node's later transactions are included", () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
@@ -194,7 +194,7 @@ describe('block contents', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('fills the nonces of several invalid transactions together so that the valid ones between them are included', () => {
+  it('reuses the nonces of several invalid transactions in one step so that the valid ones between them are included', () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
@@ -211,7 +211,7 @@ describe('block contents', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('replaces all heartbeats that name a block on an abandoned branch in one step', () => {
+  it('replaces all pending heartbeats in one step when they refer to a block on an abandoned branch', () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
@@ -224,7 +224,7 @@ describe('block contents', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('names the final block in a heartbeat until the tentative chain is longer than half the heartbeat TTL', () => {
+  it("refers to the final block in a heartbeat unless the unfinalised chain is longer than half a heartbeat's lifetime", () => {
     const named = [5, 7].map(blocks => {
       const cluster = new TestCluster({
         verify: check => verifier.verify(check),
@@ -349,7 +349,7 @@ describe('block propagation', () => {
     ).toEqual([final])
   })
 
-  it('fetches only the rank 1 body, in time for its slot, when all propose simultaneously and rank 0 is offline', async () => {
+  it("fetches only the second-ranked block's body, in time to vote for it, when the first-ranked proposer is offline", async () => {
     const cluster = createCluster(4)
     const { ranking } = midnight.create(cluster.network.genesis.config, cluster.network.genesis)
     const nodesByRank = ranking(cluster.network.tree.final.state!).map(({ publicKey }) =>
@@ -398,7 +398,7 @@ describe('block propagation', () => {
     expect(missingBodyQuestion(cluster.cores[nodesByRank[3]!]!, 'ab'.repeat(32))).toBeNull()
   })
 
-  it('still fetches the rank 1 body when rank 0 announces a block dated an hour ahead', () => {
+  it("still fetches the second-ranked block's body when the first-ranked proposer announces a block dated an hour ahead", () => {
     const cluster = createCluster(4)
     const { network } = cluster
     const { ranking } = midnight.create(network.genesis.config, network.genesis)
@@ -420,7 +420,7 @@ describe('block propagation', () => {
     expect(notarised).toMatchObject({ height: 1, rank: 1 })
   })
 
-  it('stores one vote per validator before the block arrives, and notarises the block as soon as the quorum is complete', () => {
+  it("counts votes that arrive before their block, once per validator, towards the block's quorum", () => {
     const network = createNetwork(4, PARAMETERS)
     const block = makeBlock(network, network.tree.final)
     const core = new TestCluster({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS })
@@ -454,7 +454,7 @@ describe('votes', () => {
   const context = { networkId: network.networkId, finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true }
   const hash = new Uint8Array(32).fill(7)
 
-  it('accepts only notarise and finalise votes, since disapproval is expressed by an opinion', () => {
+  it('accepts only notarise and finalise votes, because there is no vote against a block', () => {
     const open = (kind: number) => {
       const bytes = encodeMessage('vote', signVote(network.networkId, { kind, height: 1, hash }, alice!))
       return new Ingress(context).openGossip('x', 'vote', bytes, messageId(bytes), 0)

@@ -11,7 +11,7 @@ const claim = (height: number, tipHash = `tip${height}`, slotIndex = 0) => ({
 const final = (height: number, hash: string, parent = `tip${height}`, rank = 0) => ({ height, hash, parent, rank })
 
 describe('ClaimLedger', () => {
-  it('records the proposer, height, parent, time and slot of a claim', () => {
+  it('records the proposer, height, parent, time and rank when the node claims a proposer turn', () => {
     const ledger = new ClaimLedger()
     expect(ledger.isHeightClaimed(5, 'tip5')).toBe(false)
     expect(ledger.recordClaim(claim(5, 'tip5', 2))).toBe(true)
@@ -30,7 +30,7 @@ describe('ClaimLedger', () => {
     ])
   })
 
-  it('allows one claim per height and parent', () => {
+  it('lets the node claim a proposer turn only once per height and parent block', () => {
     const ledger = new ClaimLedger()
     expect([ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5, 'other'))]).toEqual(
       [true, false, true]
@@ -38,7 +38,7 @@ describe('ClaimLedger', () => {
     expect(ledger.totals.claimed).toBe(2)
   })
 
-  it('closes a claim with its outcome and retains the receipt', () => {
+  it('keeps the record of a claimed turn after closing it with its outcome', () => {
     const ledger = new ClaimLedger()
     for (const height of [1, 2, 3, 4]) ledger.recordClaim(claim(height))
     for (const height of [1, 2])
@@ -60,13 +60,13 @@ describe('ClaimLedger', () => {
     expect(ledger.totals).toEqual({ claimed: 4, produced: 2 })
   })
 
-  it('fails a claim whose parent did not become final', () => {
+  it('marks a claimed turn as failed when its parent block does not become final', () => {
     const ledger = new ClaimLedger()
     ledger.recordClaim(claim(7, 'abandoned'))
     expect(ledger.settle([final(7, 'theirs', 'other')])).toMatchObject([{ status: 'failed', reason: 'tip-changed' }])
   })
 
-  it('never changes a closed claim', () => {
+  it('never changes the record of a turn after it is closed', () => {
     const ledger = new ClaimLedger()
     ledger.recordClaim(claim(1))
     ledger.closeClaim(1, 'tip1', 'failed', 'first')
@@ -76,7 +76,7 @@ describe('ClaimLedger', () => {
     expect(ledger.recent()).toMatchObject([{ status: 'failed', reason: 'first' }])
   })
 
-  it('retains the last 100 receipts, regardless of their heights', () => {
+  it('retains the records of the last 100 turns, regardless of their heights', () => {
     const ledger = new ClaimLedger()
     for (let i = 0; i < 5000; i++) ledger.recordClaim(claim(i % 7, `tip${i}`))
     expect(ledger.recent(1000)).toHaveLength(MAX_RETAINED_CLAIMS)
@@ -85,13 +85,13 @@ describe('ClaimLedger', () => {
     expect(ledger.totals.claimed).toBe(5000)
   })
 
-  it('returns the last ten receipts by default, newest first', () => {
+  it('returns the records of the last ten turns by default, newest first', () => {
     const ledger = new ClaimLedger()
     for (let height = 1; height <= 30; height++) ledger.recordClaim(claim(height))
     expect(ledger.recent().map(({ height }) => height)).toEqual([30, 29, 28, 27, 26, 25, 24, 23, 22, 21])
   })
 
-  it('counts winning slots, with one shared bucket for all slots after the sixth backup', () => {
+  it('counts final blocks by proposer rank, with one common bucket for all ranks after the sixth backup', () => {
     const ledger = new ClaimLedger()
     ledger.settle([0, 0, 1, 6, 7, 900].map((rank, i) => final(i + 1, `b${i}`, 'x', rank)))
     expect(ledger.winningSlots).toEqual([2, 1, 0, 0, 0, 0, 1, 2])

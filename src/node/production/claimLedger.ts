@@ -1,7 +1,6 @@
 /**
- * Records the outcome of this node's turns. A receipt is written before the node proposes, closed
- * with the outcome, and then retained for display (the original design deletes it).
- *
+ * Records the outcome of this node's turns to propose a block. Each turn gets a receipt before the
+ * node proposes. The receipt is closed with the outcome and then retained for display.
  * Receipts exist only in memory. Equivocation is prevented by the signing record in the store (R6),
  * not by this ledger.
  */
@@ -11,8 +10,8 @@ export const MAX_RETAINED_CLAIMS = 100
 /** The number of receipts shown in the mining status. */
 const CLAIMS_SHOWN = 10
 /**
- * The number of histogram buckets for winning slots: one for the primary, six for backups, and one
- * for all later slots.
+ * The number of buckets in the histogram of final blocks by proposer rank: one for the primary, six
+ * for backups, and one for all later ranks.
  */
 const SLOT_BUCKETS = 8
 
@@ -63,7 +62,7 @@ export class ClaimLedger {
     return { claimed: this.#claimed, produced: this.#produced }
   }
 
-  /** The number of final blocks for each winning slot since the node started. */
+  /** The number of final blocks for each proposer rank since the node started. */
   get winningSlots(): readonly number[] {
     return this.#winningSlots
   }
@@ -109,7 +108,7 @@ export class ClaimLedger {
   }
 
   /**
-   * Closes the claims at the heights of these final blocks, and counts the winning slots.
+   * Closes the claims at the heights of these final blocks, and counts the blocks by proposer rank.
    * @returns the closed receipts
    */
   settle(finals: readonly FinalBlock[]): ClaimReceipt[] {

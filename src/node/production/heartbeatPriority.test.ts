@@ -71,7 +71,7 @@ describe('a member who pays to fill every block', () => {
 })
 
 describe('a member who has dropped out of every validator set', () => {
-  it('R9: still gets priority for its heartbeat, whatever other senders pay', () => {
+  it("R9: still gets its heartbeat into a block, however high the other senders' fees are", () => {
     const network = createNetwork(4, { heartbeatTtl: 4, epochLength: 4, minCommittee: 1 })
     const { genesis, networkId, signers, tree } = network
     let head = tree.final
@@ -149,7 +149,7 @@ describe('heartbeat priority', () => {
     ])
   })
 
-  it('limits each member to an equal share of bytes and count, so a heartbeat cannot prioritise a full block', () => {
+  it("limits each member's prioritised transactions to an equal part of the block, so that one member cannot fill it", () => {
     const all = [...transfersFrom(1, 0, 20), transactionFrom(1, 20, TX_HEARTBEAT), transactionFrom(0, 0, TX_HEARTBEAT)]
     expect(names(prioritiseDuties(all, state!, network.genesis, { maxBytes: 3000, maxTransactions: 512 }))[0]).toBe(
       '0/0'

@@ -28,8 +28,8 @@ export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds'
 export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {
   const record = context.agent(context.publicKey)
   const { family } = context.rounds
-  // A transaction in a tentative block stays in the mempool until the block is final, but it does
-  // not count as pending.
+  // Whether one of this agent's transactions of a kind is still waiting for a block. One that is
+  // already in a tentative block does not count, although it is still in the mempool.
   const isPending = (transactionKind: number): boolean =>
     context.mempool
       .of(context.publicKey)

@@ -67,8 +67,8 @@ class StandaloneNode {
   }
 }
 
-describe('a node in a family that requires proof of sync', () => {
-  it('becomes eligible after its sync streak, then produces a block every two seconds', () => {
+describe('a node that must be in sync with its peers before it proposes', () => {
+  it('starts producing a block every two seconds once enough consecutive sync checks have passed', () => {
     const node = new StandaloneNode()
     node.run(1500)
     expect(miningView(node.core, node.now)).toMatchObject({
@@ -78,7 +78,8 @@ describe('a node in a family that requires proof of sync', () => {
     })
     node.run(18_500)
     expect(miningView(node.core, node.now)).toMatchObject({ eligible: true, failing_checks: [] })
-    // Twenty seconds allow nine heights, but jitter may delay the last one.
+    // Nine blocks fit into twenty seconds, but the random proposal delay may push the last one past
+    // the end.
     expect(node.core.tree.final.height).toBeGreaterThanOrEqual(8)
     expect(new Set(node.events('final').map(({ rank }) => rank))).toEqual(new Set([0]))
   })
@@ -102,7 +103,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(node.events('claim').some(({ receipt }) => receipt.height === 1 && receipt.status === 'produced')).toBe(true)
   })
 
-  it('keeps producing when unregistered peers, who send no height updates, were behind at the handshake', () => {
+  it('keeps producing blocks when unregistered peers reported a lower height on connecting and never updated it', () => {
     const node = new StandaloneNode()
     node.run(20_000)
     const before = node.core.tree.final.height
@@ -134,7 +135,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(miningView(node.core, node.now)).toMatchObject({ sync_state: 'AtTip', ready_peers: 4, eligible: true })
   })
 
-  it('proposes in its slot, within the jitter range and never early', () => {
+  it('proposes after its scheduled time, within the allowed random delay', () => {
     const node = new StandaloneNode()
     node.run(30_000)
     const claims = node.events('claim').filter(({ receipt }) => receipt.status === 'claimed')
@@ -147,7 +148,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(claims.length).toBeGreaterThan(8)
   })
 
-  it('records the claim, then stores the signing record, then publishes the block', () => {
+  it('records its proposer turn, then stores the signing record, then publishes the block', () => {
     const node = new StandaloneNode()
     node.run(6000)
     const steps = node.effects.flatMap(effect => {
@@ -158,7 +159,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(steps.slice(0, 5)).toEqual(['claimed', 'stored', 'published', 'produced', 'accepted'])
   })
 
-  it('claims each height at most once per parent', () => {
+  it('takes a proposer turn at most once per height and parent block', () => {
     const node = new StandaloneNode()
     node.run(40_000)
     const claimKeys = node
@@ -167,7 +168,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(new Set(claimKeys).size).toBe(claimKeys.length)
   })
 
-  it('closes the claim as failed, with the reason, when the store rejects the signing record', () => {
+  it('records its proposer turn as failed, with the reason, when the store rejects the signing record', () => {
     const node = new StandaloneNode()
     node.storeFails = true
     node.run(6000)
@@ -175,7 +176,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(node.core.claims.totals).toEqual({ claimed: 1, produced: 0 })
   })
 
-  it('logs the steps of a turn in order', () => {
+  it('logs the steps of proposing a block in order', () => {
     const node = new StandaloneNode()
     node.run(6000)
     const hash = node.core.tree.at(1)[0]!.hash
@@ -191,7 +192,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(node.log().indexOf('proposing block 1')).toBeLessThan(node.log().indexOf('produced block 1'))
   })
 
-  it('logs a backup turn, a lost turn and a changed tip', () => {
+  it('writes log lines for waiting as a backup proposer, losing to another block and failing after the head changed', () => {
     const receipt = { winnerId: 'me', height: 9, tipHash: 'a', claimedAt: 0, slotIndex: 2, hash: null, reason: null }
     expect(miningLogLine({ kind: 'turn', height: 9, rank: 2, waitMs: 2523 })).toBe(
       'backup 2 for height 9, waiting 2523 ms'
@@ -229,7 +230,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(broken.log()).not.toContain('produced block 1')
   })
 
-  it('rechecks its eligibility every 250 ms while it has a turn that it may not use', () => {
+  it('checks every 250 ms whether it is in sync while that prevents it from proposing', () => {
     const node = new StandaloneNode(4, { minReadyPeers: 2 })
     node.run(2000)
     const turn = node.core.rounds.turnOn(node.core.tree.final)!
@@ -246,7 +247,7 @@ describe('a node in a family that requires proof of sync', () => {
     expect(node.core.head().height).toBe(0)
   })
 
-  it('retains at most 100 receipts after a day of turns, and wakes fewer than 12 times a second while waiting', () => {
+  it('keeps its history of turns and its rate of wake-ups bounded over a day of block production', () => {
     const ledger = new ClaimLedger()
     for (let height = 1; height <= 43_200; height++) {
       ledger.recordClaim({
@@ -304,7 +305,7 @@ describe('a node in a family that requires proof of sync', () => {
     for (let amount = 1n; amount <= 8n; amount++) expect(rankingsAfter(amount)).toEqual(plain)
   })
 
-  it('publishes only its presence while it waits', () => {
+  it('publishes only presence messages while it waits to propose', () => {
     const node = new StandaloneNode(4)
     node.run(7000)
     const topics = new Set(node.effects.flatMap(effect => (effect.type === 'publish' ? [effect.topic] : [])))
@@ -313,7 +314,7 @@ describe('a node in a family that requires proof of sync', () => {
 })
 
 describe('the mining status', () => {
-  it("reports the winner, the backups, the node's own slot and the pool from the chain state", () => {
+  it("reports the next proposer, its backups, the node's own rank and the candidate pool from the chain state", () => {
     const node = new StandaloneNode(9, { minReadyPeers: 0 })
     node.run(500)
     const { core } = node
@@ -339,7 +340,7 @@ describe('the mining status', () => {
     })
   })
 
-  it("reports the node's own claims and the winning slots", () => {
+  it("reports the node's own proposer turns and the number of final blocks per rank", () => {
     const node = new StandaloneNode()
     node.run(40_000)
     const view = miningView(node.core, node.now)
@@ -359,7 +360,7 @@ describe('the mining status', () => {
     expect(JSON.parse(JSON.stringify(view))).toEqual(view)
   })
 
-  it('has the same fields, but no checks, snapshots or log lines, in a family without proof of sync', () => {
+  it('has the same fields but no sync data when proposers are not required to be in sync', () => {
     const node = new StandaloneNode(1, {}, 'midnight')
     node.run(10_000)
     const view = miningView(node.core, node.now)

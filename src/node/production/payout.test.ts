@@ -17,7 +17,7 @@ const FEE = 1_000n
 const environment = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
 
 describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(defaultConfig(0))] as const))(
-  'block rewards in %s',
+  'block rewards in the %s family',
   (_name, config) => {
     it('pays the advertised reward from the treasury, and the advertised share of fees to the proposer', () => {
       const cluster = new TestCluster({

@@ -65,12 +65,12 @@ describe("a producer's own block interval", () => {
     expect(starts.length).toBeGreaterThan(3)
     for (let i = 1; i < starts.length; i++) {
       expect(starts[i]! - starts[i - 1]!).toBeGreaterThanOrEqual(5 * INTERVAL_MS + 300)
-      // A turn that arrives too early is delayed rather than skipped.
+      // A proposer turn that comes before the interval has passed is delayed rather than skipped.
       expect(starts[i]! - starts[i - 1]!).toBeLessThan(5 * INTERVAL_MS + 600)
     }
   })
 
-  it("marks a delayed turn as passed, with the reason, when another node's block becomes final", () => {
+  it("records a delayed proposer turn as unused, with the reason, when another node's block becomes final", () => {
     const cluster = new Cluster(4)
     cluster.configure({ blockIntervalMs: 3_600_000 })
     cluster.run(40_000)
@@ -125,7 +125,7 @@ describe('block limits changed at run time', () => {
   })
 })
 
-describe('the trace of an attempt', () => {
+describe('the trace of an attempt to produce a block', () => {
   it('records the steps in order and ends as accepted', () => {
     const cluster = new Cluster()
     cluster.run(5000)
@@ -191,7 +191,7 @@ describe('the trace of an attempt', () => {
 })
 
 describe('script decisions', () => {
-  it('skips a turn until the decision for that height is withdrawn', () => {
+  it('does not propose at a height until the script withdraws its decision to skip that height', () => {
     const cluster = new Cluster()
     cluster.run(4500)
     const core = cluster.cores[0]!
@@ -211,7 +211,7 @@ describe('script decisions', () => {
     expect(core.tree.final.height).toBeGreaterThan(height)
   })
 
-  it('applies a lower transaction limit to the decided height only', () => {
+  it("applies a script's lower transaction limit only at the height that the script chose it for", () => {
     const cluster = new Cluster(2)
     cluster.run(4500)
     cluster.transfers(5)
@@ -239,7 +239,7 @@ describe('script decisions', () => {
 
 describe('proposer selection', () => {
   it.each(FAMILIES.map(family => [family.name, family] as const))(
-    "%s: the family's turnOf is called at every height and determines whether the node proposes",
+    "asks the %s family's turnOf at every height whether the node should propose",
     (_, family) => {
       const cluster = new TestCluster({
         verify: check => verifier.verify(check),

@@ -66,8 +66,8 @@ export class Production {
   }
 
   /**
-   * The script's weights apply until its next decision, whereas the rest of a decision applies only
-   * to its own height.
+   * The personality that the node uses, including a script's adjustments to its weights. These last
+   * until the script's next decision, whereas the rest of a decision applies to only one height.
    */
   get personality(): Personality | null {
     return effectivePersonality(this.#config, this.defaultPersonality, this.#decision?.decision ?? null)
@@ -194,7 +194,7 @@ export class Production {
     }
   }
 
-  /** Marks unused turns at or below this height as passed. */
+  /** Marks the proposer turns at or below this height that the node did not use as `passed`. */
   settle(finalHeight: number, now: number): void {
     for (const attempt of this.#attempts.values())
       if (attempt.outcome === 'waiting' && attempt.height <= finalHeight)

@@ -7,7 +7,10 @@ import type { NetworkSnapshot, SyncFacts } from './proofOfSync'
 const RULES: GateRules = { minReadyPeers: 1, maxDesyncBlocks: 2, eligibleStreak: 3, snapshotMs: 1000 }
 const facts = (leads: readonly number[], solo = false): SyncFacts => ({ localHeight: 100, tipHash: 'aa', leads, solo })
 
-/** Takes one snapshot per second, using the peer leads given for that second. */
+/**
+ * Takes one sync snapshot per second. Each entry of `seconds` lists how far each peer is ahead at
+ * that time.
+ */
 function series(seconds: readonly (readonly number[])[], rules = RULES, solo = false): NetworkSnapshot[] {
   const taken: NetworkSnapshot[] = []
   seconds.forEach((leads, second) =>
@@ -31,7 +34,7 @@ describe('the network height', () => {
     )
   })
 
-  it('uses the middle value closer to this node, so that one of two peers cannot make it ineligible', () => {
+  it("is the middle height closer to this node's own when the number of peers is even", () => {
     expect(medianLead([0, 1_000_000])).toBe(0)
     expect(medianLead([-500, 1])).toBe(1)
     expect(medianLead([4, 6, 5, 90])).toBe(5)
@@ -70,7 +73,7 @@ describe('a sync snapshot', () => {
     [1, -1, 'AtTip'],
     [1, -2, 'AtTip'],
     [1, -3, 'TooFarAhead']
-  ])('classifies %i peers and a lag of %i as %s', (peers, lag, state) => {
+  ])('classifies a node with %i peers and a lag of %i blocks as %s', (peers, lag, state) => {
     expect(syncStateOf(peers, lag, 2)).toBe(state)
   })
 
@@ -79,13 +82,13 @@ describe('a sync snapshot', () => {
     expect(Object.isFrozen(snapshot) && Object.isFrozen(snapshot.failing)).toBe(true)
   })
 
-  it('extends the streak within the tolerance and resets it outside', () => {
+  it('counts consecutive snapshots whose lag is within the tolerance, and restarts the count otherwise', () => {
     expect(series([[0], [0], [1], [0], [3], [0], [-3], [2]]).map(({ eligibleStreak }) => eligibleStreak)).toEqual([
       1, 2, 3, 4, 0, 1, 0, 1
     ])
   })
 
-  it('resets the streak after a gap of more than three intervals or when the clock moves backwards', () => {
+  it('restarts the count of in-sync snapshots after a gap of more than three intervals or when the clock moves backwards', () => {
     const inSync = takeSnapshot(series([[0], [0], [0]]).at(-1)!, facts([0]), RULES, 5000)
     expect(inSync.eligibleStreak).toBe(4)
     expect(takeSnapshot(inSync, facts([0]), RULES, 8001).eligibleStreak).toBe(1)
@@ -103,7 +106,7 @@ describe('eligibility to propose', () => {
     return takeSnapshot(before, facts(Array.from({ length: peers }, () => lag)), RULES, 1000)
   }
 
-  it('matches the truth table of peers, lag and streak', () => {
+  it('follows the expected table for each combination of peer count, lag and consecutive in-sync snapshots', () => {
     for (const peers of [0, 1, 2])
       for (const lag of [-3, -2, 0, 2, 3])
         for (const streak of [1, 2, 3, 4]) {
@@ -117,11 +120,11 @@ describe('eligibility to propose', () => {
         }
   })
 
-  it('begins with the third consecutive snapshot in sync', () => {
+  it('begins once the node has been in sync for three consecutive snapshots', () => {
     expect(series([[0], [0], [0], [0]]).map(({ eligible }) => eligible)).toEqual([false, false, true, true])
   })
 
-  it('waits for minReadyPeers, while the streak grows with fewer peers', () => {
+  it('begins as soon as minReadyPeers peers are connected if the node was already in sync with fewer', () => {
     const rules = { ...RULES, minReadyPeers: 2 }
     const taken = series([[0], [0], [0], [0, 0]], rules)
     expect(taken.map(({ eligible }) => eligible)).toEqual([false, false, false, true])
@@ -140,7 +143,7 @@ describe('eligibility to propose', () => {
     )
   })
 
-  it('tolerates a peer that is one block ahead in every third snapshot, unlike the original zero-lag rule', () => {
+  it('is kept when a peer is one block ahead in every third snapshot', () => {
     const fluctuatingLags = Array.from({ length: 300 }, (_, second) => (second % 3 === 0 ? 1 : 0))
     let streak = 0
     const underFlawedRule = fluctuatingLags.filter(lag => (streak = lag === 0 ? streak + 1 : 0) >= 3).length
@@ -209,7 +212,7 @@ describe('the snapshot schedule', () => {
     expect(observeAt(sync, [4000, 4500, 5000])).toEqual([4000, 5000])
   })
 
-  it('takes snapshots and schedules wake-ups only while the family requires proof of sync', () => {
+  it('takes snapshots only while the consensus rules require proposers to be in sync', () => {
     const sync = new ProofOfSync()
     sync.observe(undefined, () => facts([0]), 0)
     expect([sync.latest, sync.wakeAt]).toEqual([null, Infinity])

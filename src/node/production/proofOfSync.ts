@@ -61,7 +61,10 @@ export interface SyncFacts {
  * before a tab was suspended are stale.
  */
 const MAX_GAP_SNAPSHOTS = 3
-/** How often a node whose family does not require proof of sync checks whether that has changed. */
+/**
+ * How often a node that does not have to be in sync to propose checks whether the rules have
+ * changed.
+ */
 const IDLE_POLL_MS = 1000
 
 /**

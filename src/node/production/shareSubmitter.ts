@@ -1,6 +1,7 @@
 /**
- * Proves this agent's space in rooms that use proof of space. For each height it submits shares,
- * which are the leaves of its plots that best answer the challenge.
+ * Proves this agent's disk space in rooms that use proof of space. For each height it submits
+ * shares, which are the entries of its plots that score best against that height's random
+ * challenge.
  */
 import { hasMatured } from '../../core/consensus/validatorSet'
 import type { ProofCache } from '../../core/families/spacetime/proofCache'
@@ -12,15 +13,19 @@ import type { NodeContext } from '../full/nodeContext'
 import { usesProofOfSpace } from './maintainMembership'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 
-/** The number of beacon bytes in a shares transaction, enough to distinguish branches. */
+/**
+ * How many bytes of the random beacon a proof-of-space (shares) transaction includes. This is
+ * enough to distinguish branches.
+ */
 const SEED_BYTES = 8
 
 export class ShareSubmitter {
-  /** The hash of the head whose challenge has been answered. */
+  /** The hash of the head whose proof-of-space challenge has already been handled. */
   #answeredHead = ''
   /**
-   * The latest challenge, and whether the plots on disk failed to answer the previous one. If they
-   * did not answer, they may be on another device or lost, so the node does not wait for them.
+   * The latest proof-of-space challenge. `#plotsUnresponsive` is true if the plots on disk gave no
+   * result for the previous one. They may be lost or on another device, so the node then does not
+   * wait for them.
    */
   #lastChallenge: { head: string; challenge: Uint8Array } | null = null
   #plotsUnresponsive = false

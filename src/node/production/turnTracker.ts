@@ -1,6 +1,6 @@
 /**
- * Tracks this node's turns: whether it may use them (proof of sync), when the next one is due, and
- * the outcome of each claim.
+ * Tracks this node's turns to propose a block: whether it is in sync and may use them, when the
+ * next one is due, and the outcome of each.
  */
 import { toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -48,8 +48,9 @@ export class TurnTracker {
   }
 
   /**
-   * Turns are logged only if the family requires proof of sync or makes later ranks wait. When all
-   * validators propose simultaneously, every node has a turn at every height.
+   * Returns whether proposer turns are logged, which is the case if proposers must be in sync or
+   * later ranks must wait. When all validators propose simultaneously, every node has a turn at
+   * every height.
    */
   #shouldLogTurns(parent: BlockEntry): boolean {
     if (this.sync.latest !== null) return true
@@ -77,7 +78,10 @@ export class TurnTracker {
     this.context.event({ kind: 'turn', height: round, rank: turn.rank, waitMs })
   }
 
-  /** @returns false if this turn has already been claimed */
+  /**
+   * Records that this node takes a proposer turn.
+   * @returns false if it has already taken this turn
+   */
   claim(parent: BlockEntry, turn: Turn, now: number): boolean {
     const position = { height: parent.height + 1, tipHash: parent.hash }
     if (

@@ -9,18 +9,26 @@ import type { Genesis } from '../../core/schema'
 /** Validators are keyed by their public key in hex. */
 export class AbstentionLedger {
   readonly #abstentions = new Map<string, AbstentionRange>()
-  /** The first height of each validator's newest released goodbye. */
+  /**
+   * For each validator, the start height of the newest goodbye (the abstention of a leaving
+   * validator) that the authority has cancelled.
+   */
   readonly #released = new Map<string, number>()
 
   /**
-   * @param releasedUpTo goodbyes that expire by this height may have been released before a restart
+   * @param releasedUpTo a leaving validator's abstention that expires by this height is ignored,
+   *   because the authority may have cancelled it before a restart
    */
   constructor(
     readonly genesis: Genesis,
     readonly releasedUpTo: number
   ) {}
 
-  /** @returns false for a goodbye that may have been released, since it could be a late copy */
+  /**
+   * Records a validator's abstention.
+   * @returns false if it is a goodbye that the authority may already have cancelled, because the
+   *   message could be a late copy
+   */
   add(validator: string, abstention: AbstentionRange): boolean {
     const { from, until } = abstention
     if (
@@ -43,8 +51,8 @@ export class AbstentionLedger {
   }
 
   /**
-   * Whether a validator's abstention stops it from voting in this round. An answer to an earlier
-   * call does not count towards recovery in this round, but its author still does not vote.
+   * Whether a validator's abstention stops it from voting in this round. This includes an
+   * abstention from an earlier recovery attempt, which does not count towards the current attempt.
    */
   isSilenced(validator: string, round: number, checkpointHeight: number): boolean {
     const abstention = this.#abstentions.get(validator)
@@ -54,8 +62,9 @@ export class AbstentionLedger {
   }
 
   /**
-   * Whether an abstention rules out a finalisation in this round and a notarisation in the next.
-   * Every earlier checkpoint is below the round, so none of them has ended it.
+   * Whether an abstention prevents its validator from finalising in this round and from notarising
+   * in the next. No earlier recovery checkpoint can have ended it, because they are all below this
+   * round.
    */
   covers(abstention: AbstentionRange | null, round: number): boolean {
     return (

@@ -43,7 +43,9 @@ export interface RecoveryOptions {
    * Forces a restart without proof after this long. Off by default, because it can fork the chain.
    */
   anchorAfterMs?: number | null
-  /** Upgrades a network with older rules when the authority is its only validator. */
+  /**
+   * Whether the authority upgrades a network that has older rules when it is the only validator.
+   */
   renewsRules?: boolean
 }
 
@@ -169,7 +171,10 @@ export class RecoveryCoordinator {
     return this.anchors.hasUnpublished ? now : Math.max(overdueAt, now + POLL_MS)
   }
 
-  /** Whether the round has stalled for longer than taste can delay a vote (R8). */
+  /**
+   * Whether the round has stalled for longer than a validator may delay its vote for a block that
+   * it dislikes (R8).
+   */
   #isLongStalled(now: number): boolean {
     const { rounds } = this.context
     return now >= (rounds.stalledSince(now) ?? Infinity) + MAX_TASTE_SLOTS * rounds.slotMs
@@ -272,7 +277,8 @@ export class RecoveryCoordinator {
    */
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
     const { lastSeen, hasRecoveryRules, publicKey } = this.context
-    // Under older rules the authority continues alone, so that it can upgrade them (upgradeRules.ts).
+    // Under older rules the authority continues alone, so that it can upgrade them
+    // (upgradeRules.ts).
     const isMember = (agent: string): boolean =>
       agent === toHex(publicKey) || (hasRecoveryRules && !excluded.includes(agent))
     const without = new Set(

@@ -16,10 +16,10 @@ export class ForcedRestartTimer {
   }
 
   /**
-   * Whether the room has been stuck for the full timeout. The timer runs only while a full node on
-   * another machine has completed the handshake, because otherwise this node may itself be
-   * partitioned. A peer that claims to be ahead resets the timer until its claim is disproved. A
-   * lead of one block is ignored because such a claim is never checked.
+   * Whether the room has been stuck for the full timeout.
+   * The timer runs only while a full node on another machine is connected, because otherwise this
+   * node may itself be partitioned. A peer that claims to be at least two blocks ahead resets the
+   * timer until its claim is disproved.
    * @param listenMs how long a new peer has to show that the room has made progress
    */
   hasExpired(now: number, isStuck: boolean, listenMs: number): boolean {

@@ -2,13 +2,11 @@
 import type { Status } from '../../bridge/views'
 
 /**
- * Whether a goodbye from this node helps the remaining validators.
- *
- * It always helps an authority that recovers the room automatically (R13). Otherwise it helps only
- * if the others still form a quorum. A Leave takes effect only in a final block, so without a
- * quorum it would stay pending and remove this node just as it returns.
- *
- * A page reload also sends a goodbye. The Leave and the following heartbeat then usually fall in
+ * Whether the remaining validators benefit if this node announces that it is leaving. They always
+ * do if an authority recovers the room automatically (R13). Otherwise they must still form a
+ * quorum. Without one, the Leave transaction would stay pending and remove this node just as it
+ * returns.
+ * A page reload also counts as leaving. The Leave and the following heartbeat then usually fall in
  * the same epoch, which leaves the validator set unchanged (R9).
  */
 export function goodbyeHelps({ quorum, room, validator }: Pick<Status, 'quorum' | 'room' | 'validator'>): boolean {

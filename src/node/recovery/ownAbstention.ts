@@ -20,9 +20,15 @@ import type { NodeContext } from '../full/nodeContext'
  * periods).
  */
 const REACHABLE_SLOTS = 4
-/** How often an abstaining node repeats its answer or asks for its release. */
+/**
+ * How often an abstaining node resends its abstention, or asks the authority for permission to vote
+ * again.
+ */
 const REPEAT_MS = 600
-/** How many release requests can still be answered: about ten seconds' worth. */
+/**
+ * How many recent requests for permission to vote again are remembered, so that their replies are
+ * accepted. This covers about ten seconds.
+ */
 const MAX_REQUESTS = 16
 
 export class OwnAbstention {
@@ -35,8 +41,8 @@ export class OwnAbstention {
   #serial = 0
   #repeatAt = 0
   /**
-   * The numbers of the pending release requests. They stop a reply about an earlier goodbye from
-   * ending the current one.
+   * The numbers of the pending requests for permission to vote again. They stop a reply about an
+   * earlier abstention from ending the current one.
    */
   #requests: number[] = []
 
@@ -62,8 +68,8 @@ export class OwnAbstention {
   }
 
   /**
-   * Starts a goodbye if the authority is reachable. Without the authority, a goodbye would not help
-   * recovery and could not be released later.
+   * Starts to abstain because the user is leaving, provided that the authority is reachable.
+   * Otherwise the abstention would not help recovery, and it could not be cancelled later.
    */
   leave(): void {
     const { genesis, lastSeen, now, tree } = this.context
@@ -72,8 +78,8 @@ export class OwnAbstention {
     const isReachable =
       lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
     if (this.#isAuthority || !isReachable) return
-    // Keep the end height of an active answer. Turning it into a goodbye would allow it to be
-    // released.
+    // If the node already abstains at the authority's request, keep that end height. Unlike a
+    // goodbye, such an abstention must not be cancelled early.
     this.begin(this.active?.until ?? GOODBYE)
   }
 
@@ -82,8 +88,8 @@ export class OwnAbstention {
     if (!hasRecoveryRules || this.isLeaving || !isAuthority(genesis, signer)) return
     const goodbye = this.active?.until === GOODBYE ? this.active : null
     if (what === ABSTENTION_CALL && goodbye === null && until > tree.final.height) this.begin(until)
-    // `until` is the height of the newest checkpoint. That checkpoint may rely on the goodbye, so
-    // this node must learn it before voting again.
+    // `until` is the height of the newest recovery checkpoint. That checkpoint may rely on this
+    // node's abstention, so the node must reach it before voting again.
     const isRelease = what === ABSTENTION_RELEASE && equalBytes(about, publicKey) && tree.final.height >= until
     if (isRelease && height === goodbye?.from && this.#requests.includes(number)) this.end()
   }
@@ -146,8 +152,9 @@ export class OwnAbstention {
   }
 
   /**
-   * Repeats an answer, in case the authority restarted and lost it, or requests the release of a
-   * goodbye.
+   * Resends an abstention that the authority asked for, in case the authority restarted and lost
+   * it. If the node abstains because its user left earlier, it asks for permission to vote again
+   * instead.
    * @returns when to call again
    */
   tick(now: number): number {

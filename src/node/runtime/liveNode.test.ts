@@ -91,7 +91,7 @@ class GuestNetwork {
   }
 }
 
-describe.each(['full', 'light'] as const)('a %s node', kind => {
+describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
   let room: LiveRoom
   let founders: Awaited<ReturnType<LiveRoom['open']>>
 
@@ -223,7 +223,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       }
     ],
     ['asynchronously', () => Promise.reject(new RangeError('too large for gossip'))]
-  ])('keeps running, and counts and logs the failure, when publishing fails %s', async (_when, publish) => {
+  ])("keeps running and reports the error when the network's publish call fails %s", async (_when, publish) => {
     const { network } = new GuestNetwork(room, () => ({ publish }))
     const guest = await member({ network })
     const { status, info } = guest.slices()
@@ -305,7 +305,7 @@ describe('a full node', () => {
     await node.stop()
   })
 
-  it('confirms a leave to the user only after a peer has acknowledged it', async () => {
+  it('tells the user that the node has left only after a peer has acknowledged the leave transaction', async () => {
     const room = new LiveRoom(2)
     const founders = await room.open()
     const steps: string[] = []

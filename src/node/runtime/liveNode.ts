@@ -162,7 +162,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   /**
    * Whether an input is too minor to notify subscribers immediately. Its changes are published with
-   * the next beat.
+   * the next periodic update.
    */
   protected isRoutine(_input: SharedInput | OwnInput, _effects: readonly (SharedEffect | OwnEffect)[]): boolean {
     return false
@@ -241,7 +241,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   // -------------------------------------------------------------------------------------- user API
 
-  /** The time of the ticker's last beat, in milliseconds since the Unix epoch. */
+  /** The time of the last periodic tick, in milliseconds since the Unix epoch. */
   get lastTickAt(): number {
     return this.#ticker.lastBeatAt
   }

@@ -94,7 +94,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #core: NodeCore
   readonly #role: RuntimeOptions['role']
   readonly #narrator: Narrator
-  /** Periodically recomputes the state root to detect corruption, one slice per beat. */
+  /** Recomputes the state root in small periodic steps to detect corruption. */
   readonly #auditor: StateAuditor
   /** Detects when this node's chain or rules have diverged from the room's. */
   readonly #whereabouts: DivergenceMonitor

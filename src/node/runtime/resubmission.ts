@@ -1,8 +1,8 @@
 /**
- * Signs this agent's transfers from a discarded history again on the surviving chain.
- *
- * The originals are valid on both chains, and any peer may still hold them. So nothing is signed
- * until final blocks have used their nonces and those blocks have been searched for them.
+ * Resubmits this agent's transfers from a discarded history on the surviving chain. The originals
+ * are valid on both chains, and any peer may still hold them. To avoid paying twice, the node waits
+ * until final blocks have used the originals' nonces. It then signs only the transfers that those
+ * blocks do not contain.
  */
 import type { Failure, Result, TransactionIntent } from '../../bridge/api'
 import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
@@ -22,16 +22,19 @@ import {
 } from '../../core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 
-/** Half of a sender's share of the mempool, which leaves room for routine transactions. */
-export const MAX_RESUBMITTED = MAX_MEMPOOL_PER_SENDER / 2
 /**
- * The maximum number of blocks read from either history. The constants below set the poll interval
- * and timeout for catching up.
+ * The maximum number of transfers that are resubmitted. It is half of one sender's mempool limit,
+ * which leaves room for routine transactions.
  */
+export const MAX_RESUBMITTED = MAX_MEMPOOL_PER_SENDER / 2
+/** The maximum number of blocks read from the discarded history, and from the surviving one. */
 const MAX_BLOCKS = 10_000
 const POLL_MS = 500
 const TIMEOUT_MS = 180_000
-/** Membership upkeep, which a node repeats by itself when needed. */
+/**
+ * The kinds of transaction that maintain membership. They are not resubmitted, because a node sends
+ * them by itself when needed.
+ */
 const ROUTINE = new Set([TX_REGISTER, TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_SHARES])
 
 const NOT_A_TRANSFER =
@@ -97,14 +100,18 @@ async function readBlock(
   return found !== null && toHex(blockHash(core.networkId, found.header)) === hash ? found : null
 }
 
-/** Call this before the chain is deleted. */
+/**
+ * Reads this node's final history, for finding the transfers to resubmit. Call this before the
+ * chain is deleted.
+ */
 export async function readOwnHistory(node: Source): Promise<DiscardedHistory> {
   return (await readBack(node, () => false)).history
 }
 
 /**
- * Waits until the node has caught up and final blocks have used `nonce`. Heartbeats fill the gap.
- * @returns false after TIMEOUT_MS
+ * Waits until the node has caught up and final blocks have used `nonce`. It sends heartbeats to use
+ * up any nonces that remain.
+ * @returns false if this takes longer than TIMEOUT_MS
  */
 async function retireNonces(node: ResubmissionNode, nonce: number): Promise<boolean> {
   const { core } = node
@@ -122,7 +129,10 @@ async function retireNonces(node: ResubmissionNode, nonce: number): Promise<bool
   return false
 }
 
-/** Call this once, after rejoining. On failure no transfer has been submitted. */
+/**
+ * Resubmits the transfers that the surviving chain lacks. Call this once, after rejoining. If it
+ * fails, no transfer has been submitted.
+ */
 export async function resubmit(
   node: ResubmissionNode,
   discarded: DiscardedHistory
@@ -137,7 +147,8 @@ export async function resubmit(
 
   const surviving = history.transactions
   for (const entry of discarded.transactions.filter(({ height }) => height > forkHeight)) {
-    // Compared by content, because a node signs a transaction again if another one takes its nonce.
+    // Transactions are matched by kind and payload, because a node signs a transaction again if
+    // another one takes its nonce.
     const match = surviving.findIndex(({ kind, payload }) => kind === entry.kind && payload === entry.payload)
     if (match >= 0) {
       surviving.splice(match, 1)

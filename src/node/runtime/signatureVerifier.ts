@@ -1,6 +1,6 @@
 /**
- * Sets up a node's signature verifier, with counters that show how much work the cache and the
- * compute thread take over.
+ * Sets up a node's signature verifier. Its counters show how many signatures the cache and the
+ * compute thread handle.
  */
 import type { SignatureCountView } from '../../bridge/views'
 import type { ComputeThread } from '../../core/crypto/computeThread'

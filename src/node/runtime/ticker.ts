@@ -1,10 +1,12 @@
 /**
- * Runs a node's periodic beat, wakes its core at the requested time and measures event loop delay.
+ * Runs a node's periodic work (each run is a beat), wakes its core at the requested time and
+ * measures event loop delay.
  */
 import type { Clock } from '../clock'
 
 /**
- * A gap this long between beats also wakes the core, because its wake-up timer may be just as late.
+ * If two periodic runs are this far apart, the core is woken too, because its wake-up timer may be
+ * just as late.
  */
 const LATE_BEAT_MS = 2000
 /** Delays are recorded in ten-second buckets that cover the last minute. */
@@ -72,7 +74,7 @@ export class Ticker {
     else this.wakeAt(at)
   }
 
-  /** The longest delay of a beat in the last minute. */
+  /** The longest delay of the periodic timer in the last minute. */
   get worstGapMs(): number {
     return Math.max(...this.#gaps)
   }

@@ -81,7 +81,7 @@ const askerWith = (stateAt: Requester['stateAt']): Requester => ({
 })
 
 describe('conflict views', () => {
-  it('shows the remaining blocks, the tally and the outcome that the rule would reach for an open conflict', () => {
+  it('shows the remaining voting time, the tally and the current outcome of an open dispute', () => {
     const recorded = roomWithConflict(STRATEGY_MAJORITY)
     const { room } = recorded
     expect(recorded.view()).toMatchObject({
@@ -136,7 +136,7 @@ describe('conflict views', () => {
     ])
   })
 
-  it('shows the weights that decide the outcome, and the uncapped weight of a capped vote', () => {
+  it("shows each vote's weight, and also its original weight if it was capped", () => {
     const social = roomWithConflict(STRATEGY_SOCIAL)
     const { room } = social
     const { id } = conflictAt(room.state, 0)
@@ -167,7 +167,7 @@ describe('conflict views', () => {
     expect(personality.mine().view().opinions).toMatchObject([{ weight: 500, uncapped: null }])
   })
 
-  it('retains the cached weights of a decided conflict after its state is evicted, and reports null if none were cached', () => {
+  it('shows the vote weights of a decided dispute from the cache once its state has left memory', () => {
     const recorded = roomWithConflict(STRATEGY_MAJORITY)
     const { room } = recorded
     const { id, closesAt } = conflictAt(room.state, 0)
@@ -186,7 +186,7 @@ describe('conflict views', () => {
     })
   })
 
-  it('offers a member of two mutually exclusive alliances for dispute', () => {
+  it('suggests a dispute against an agent that belongs to two mutually exclusive alliances', () => {
     const recorded = new RecordedRoom(STRATEGY_MAJORITY)
     const { room } = recorded
     const form = (other: number): Uint8Array => {
@@ -213,7 +213,7 @@ describe('conflict views', () => {
     })
   })
 
-  it('offers a transaction in a losing block that contradicts a final one, until it is disputed', () => {
+  it('suggests a dispute when a transaction in a losing block contradicts a final one, until the dispute is opened', () => {
     const recorded = new RecordedRoom(STRATEGY_MAJORITY)
     const { room } = recorded
     const { first, second } = divergentTransfers(room)
@@ -257,7 +257,7 @@ describe('conflict views', () => {
     ).toEqual([])
   })
 
-  it('disputes an agent’s signed claim about itself with a proof of the actual record', () => {
+  it('builds a dispute that refutes an agent’s signed claim about itself with a proof of its actual record', () => {
     const recorded = new RecordedRoom(STRATEGY_MAJORITY).mine(2)
     const { room } = recorded
     const statement = { agent: room.key(ADVERSARY), height: 2, record: new Uint8Array(32).fill(1) }

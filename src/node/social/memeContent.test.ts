@@ -95,12 +95,12 @@ describe('conversion between meme drafts and payloads', () => {
       draft(picture([{ kind: 'sticker', x: NaN, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))
     ],
     ['a template number above 255', draft(picture([], 256))]
-  ])('rejects %s', (_, bad) => expect(payloadOfDraft(bad).ok).toBe(false))
+  ])('rejects an invalid meme draft: %s', (_, bad) => expect(payloadOfDraft(bad).ok).toBe(false))
 })
 
 describe('arbitrary text in any field', () => {
   it.each(Object.entries(TYPED_TEXT))(
-    'turns %s into either a valid payload or a rejection with a code',
+    'returns a valid payload or an error code for text of this kind: %s',
     (_, { verdict, make }) => {
       fc.assert(
         fc.property(fc.gen(), g => {

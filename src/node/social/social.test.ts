@@ -76,7 +76,7 @@ async function onlyMeme(node: number) {
 }
 
 describe('memes', () => {
-  it('appears on every node with the id and scores that inspection predicted', async () => {
+  it('shows a published meme on every node, with the id and scores from its preview', async () => {
     const draft = draftOf('Roses are red,\nblocks are final')
     const inspection = galleryOf(0).inspect(draft)
     if (!inspection.ok) throw new Error(inspection.code)
@@ -129,7 +129,7 @@ describe('memes', () => {
     expect(asked).toHaveLength(2)
   })
 
-  it('holds an attached meme back until its creator proposes a block that includes it', async () => {
+  it("does not gossip a meme reserved for its creator's own block until that block is proposed", async () => {
     expect(submit(2, { kind: 'meme', draft: draftOf('patience'), attach: true })).toBeNull()
     const gossipedMemes = () =>
       cluster.published.filter(({ bytes }) => {
@@ -166,7 +166,8 @@ describe('memes', () => {
     expect(seen.value.referredBy).toHaveLength(1)
     expect(seen.value.virality).toBe(300 + 3 * 200)
     expect(seen.value.influence).toBeGreaterThan(0)
-    // Love adds 60 trust, a neutral reaction adds none, and a reference counts as a like.
+    // A love reaction adds 60 trust points and a neutral one adds none. Referencing a meme counts
+    // as liking it.
     const trust = new Map(
       socialOf(0)
         .trust.filter(({ to }) => to === hexOf(0))
@@ -180,7 +181,7 @@ describe('memes', () => {
     )
   })
 
-  it('appears in every node’s feed with its block number, limited to four memes per block', () => {
+  it('lists a meme in every node’s feed with its block number, showing at most four memes per block', () => {
     submit(0, { kind: 'meme', draft: draftOf('hello', { caption: 'see #1' }), attach: false })
     cluster.run(8000)
     for (let node = 0; node < NODES; node++) {
@@ -221,7 +222,7 @@ describe('memes', () => {
     ['an unknown meme', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'love' }, 'unknown-meme'],
     ['an unknown alliance', { kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'unknown-alliance'],
     ['an empty draft', { kind: 'meme', draft: draftOf(''), attach: false }, 'empty-text']
-  ])('rejects %s with an error code', (_, intent, code) => expect(submit(1, intent)).toBe(code))
+  ])('returns an error code for an invalid intent: %s', (_, intent, code) => expect(submit(1, intent)).toBe(code))
 })
 
 describe('alliances', () => {
@@ -268,7 +269,7 @@ describe('alliances', () => {
     }
   })
 
-  it('deducts reputation and trust for breaking an alliance and records a drama event', () => {
+  it('lowers the reputation of an agent that breaks an alliance and the trust in it, and records the incident', () => {
     const { target } = propose()
     const [offer] = socialOf(target).alliances
     submit(target, { kind: 'accept-alliance', alliance: offer!.id })

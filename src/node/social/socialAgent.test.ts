@@ -94,7 +94,7 @@ describe('interaction with validators', () => {
 })
 
 describe('trust and influence', () => {
-  it('lists the same trust relations on every node and changes influence over time', () => {
+  it('shows the same trust between agents on every node, and updates their influence over time', () => {
     for (let node = 0; node < NODES; node++) configure(node, configOf())
     const before = cluster.cores.map(core =>
       new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence])
@@ -112,7 +112,7 @@ describe('trust and influence', () => {
 })
 
 describe('updates from other agents', () => {
-  it("shows an agent's status and excludes it from the meme audience unless it is active", () => {
+  it("shows an agent's status on every node, and targets memes only at active agents", () => {
     configure(0, configOf())
     const statusOf = (node: number) => cluster.cores.map(core => core.agent(cluster.cores[node]!.publicKey)?.status)
     const audience = () => agents[0]!.life().preferences.map(({ publicKey }) => publicKey)
@@ -200,7 +200,7 @@ describe('moods of the emotional personality', () => {
     return found
   }
 
-  it('becomes happy for four blocks after a good meme, which can be verified from the chain', () => {
+  it('is happy for the four blocks after the chain records a high-quality meme', () => {
     for (let node = 0; node < NODES; node++)
       configure(node, configOf({ meme: { creationStrategy: 'adaptive' }, social: { allianceFormation: false } }))
     runAgents(60_000)

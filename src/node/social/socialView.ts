@@ -206,15 +206,19 @@ function reasonsFor(self: Personality, { candidate, compatibility, terms }: Sugg
   const nearest = names.reduce((best, name) => (distance(name) < distance(best) ? name : best))
   const reasons = [
     self.type === 'chaotic'
-      ? `Your agent is chaotic, so it goes by personality type. This one is ${candidate.personality.type}.`
+      ? `Your agent is chaotic, so it judges allies only by their personality type. This agent’s type is ${candidate.personality.type}.`
       : `Most similar trait: ${traitLabels[nearest]} (yours ${self.traits[nearest]}, theirs ${candidate.personality.traits[nearest]}).`
   ]
   if (compatibility > PROPOSE_ABOVE)
-    reasons.push(`With compatibility above ${PROPOSE_ABOVE}, your agent would propose this alliance on its own.`)
+    reasons.push(`Your compatibility is above ${PROPOSE_ABOVE}, so your agent would propose this alliance on its own.`)
   else if (compatibility <= ACCEPT_ABOVE)
-    reasons.push(`An unlikely match: with compatibility of ${ACCEPT_ABOVE} or less, an agent like yours would decline.`)
-  if (terms.rewardShare > 0) reasons.push('Greedy agents want a share of the rewards, so the terms include one.')
-  else if (terms.memeBoost >= 100) reasons.push('This agent cares about memes, so the terms include a meme boost.')
+    reasons.push(
+      `An unlikely match: your compatibility is ${ACCEPT_ABOVE} or less, so an agent like yours would decline this alliance.`
+    )
+  if (terms.rewardShare > 0)
+    reasons.push('Greedy agents want a share of the rewards, so the suggested alliance shares them.')
+  else if (terms.memeBoost >= 100)
+    reasons.push('This agent cares about memes, so the suggested alliance boosts its members’ memes.')
   return reasons
 }
 

@@ -5,7 +5,7 @@ const identity = { secretKey: new Uint8Array(32).fill(7), name: 'Fern' }
 const NETWORK = 'ab'.repeat(32)
 
 describe('key files', () => {
-  it('include the signing watermark, so an imported key abstains up to that height or the local head, whichever is higher (R6)', () => {
+  it('record the highest signed height, so that an imported key does not vote up to that height or the local head (R6)', () => {
     const file = readKeyFile(writeKeyFile(identity, NETWORK, { height: 40, promises: 90 }))
     if (!file.ok) throw new Error(file.detail)
     expect(file.value).toEqual({ identity, promised: { networkId: NETWORK, height: 40, promises: 90 } })
@@ -15,7 +15,7 @@ describe('key files', () => {
     expect(importWatermark(file.value, 'cd'.repeat(32), 12)).toEqual({ height: 28, promises: 0 })
   })
 
-  it('in format version 1 are accepted, and the key abstains for some heights above the head', () => {
+  it('are accepted in format version 1, in which case the key abstains for some heights above the head', () => {
     const old = {
       ...(JSON.parse(writeKeyFile(identity, NETWORK, { height: 1, promises: 1 })) as object),
       format: 'quorumble-key-1',
@@ -32,7 +32,7 @@ describe('key files', () => {
     ['text that is too long', ' '.repeat(3000), /too long/],
     ['an unknown format', '{"format":"x"}', /format/],
     ['null', 'null', /format/]
-  ])('rejects %s and gives the reason', (_, text, reason) => {
+  ])('are rejected with a reason when the whole file is invalid: %s', (_, text, reason) => {
     expect(readKeyFile(text)).toMatchObject({ ok: false, code: 'bad-key', detail: expect.stringMatching(reason) })
   })
 
@@ -41,7 +41,7 @@ describe('key files', () => {
     ['a secret key that does not match the agent id', { secretKey: '08'.repeat(32) }, /does not belong/],
     ['an empty name', { name: '' }, /name/],
     ['an invalid signing watermark', { promised: { networkId: NETWORK, height: -1, promises: 2 } }, /promised/]
-  ])('rejects %s', (_, change, reason) => {
+  ])('are rejected with a reason when a field is invalid: %s', (_, change, reason) => {
     const raw = { ...(JSON.parse(writeKeyFile(identity, NETWORK, { height: 1, promises: 1 })) as object), ...change }
     expect(readKeyFile(JSON.stringify(raw))).toMatchObject({
       ok: false,

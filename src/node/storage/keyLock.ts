@@ -20,7 +20,7 @@ export function sealKey({ secretKey, name }: Identity, passphrase: string, rando
 }
 
 /**
- * Decrypts a sealed key.
+ * Decrypts a passphrase-protected key.
  * @returns the error `wrong-passphrase`, or `damaged` if the decrypted key does not match the
  *   stored public key
  */

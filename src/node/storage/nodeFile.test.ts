@@ -80,7 +80,7 @@ async function contents(bytes: Uint8Array, passphrase: string | null = null): Pr
 }
 
 describe('node export and import', () => {
-  it('asks the caller to retry while a running node has signed above the final block', async () => {
+  it('asks the caller to retry an export while the running node has signed a vote above its final block', async () => {
     expect(await exportNode(store, { kind: 'plain' }, true)).toMatchObject({ ok: false, code: 'unsettled' })
     expect(await exportNode(store, { kind: 'none' }, true)).toMatchObject({ ok: true })
   })
@@ -118,7 +118,7 @@ describe('node export and import', () => {
     expect(file.ok && (await read(file.value))).toMatchObject({ code: 'bad-chain' })
   })
 
-  it('abstains up to the signing watermark if the key is imported without its vote records (R6)', async () => {
+  it('stops a key that is imported without its vote records from voting up to its highest signed height (R6)', async () => {
     const backend = new MemoryDatabase()
     const target = new MemoryStore(backend)
     expect(
@@ -150,7 +150,7 @@ describe('node export and import', () => {
   })
 
   it(
-    'rejects a corrupted byte anywhere in the file, unless the import does not depend on it',
+    'rejects a file with one corrupted byte, unless that byte does not affect the imported chain',
     { tags: 'slow' },
     async () => {
       const file = await exported()
@@ -212,7 +212,7 @@ describe('node export and import', () => {
     expect(await other.load()).toMatchObject({ blocks: [], final: { height: 0 } })
   })
 
-  it('imports a chain with blocks that a recovery checkpoint’s validator set finalised before a block included the checkpoint', async () => {
+  it('imports blocks that the new validator set finalised before its recovery checkpoint was included in a block', async () => {
     const anchored = await storeWithChain(24, cluster => {
       cluster.run(13_000)
       cluster.kill(1)

@@ -118,8 +118,9 @@ export interface NodeContents {
 
 /**
  * Encodes the contents of a store as a node file.
- * @param isRunning true if the node is running, so that the caller can retry until no block is in
- *   progress; earlier releases can also read a file written at such a moment
+ * @param isRunning true if the node is running. An export with the key then fails while the key has
+ *   signed a block that is not final. A file written between blocks is also readable by earlier
+ *   releases.
  * @returns the error `empty` if the store holds no network yet, or `unsettled` if the caller should
  *   retry shortly
  * @throws StoreError

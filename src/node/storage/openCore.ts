@@ -18,11 +18,14 @@ export interface CoreOptions {
   role: 'full' | 'archive'
   fastSign?: FastSign
   /**
-   * Used by families that delay votes by taste (R8). Defaults to the personality derived from the
-   * key.
+   * Determines which blocks this validator dislikes and votes for late, in families that allow it
+   * (R8). Defaults to the personality derived from the key.
    */
   personality?: Personality
-  /** This option and the next two have the same meaning as in NodeOptions. */
+  /**
+   * How long the room may be stuck before the authority forces a restart. See `NodeOptions` for
+   * this option and the next two.
+   */
   anchorAfterMs?: number | null
   recovery?: RecoveryMode
   renewsRules?: boolean

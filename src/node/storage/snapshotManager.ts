@@ -249,8 +249,9 @@ export class SnapshotManager {
 }
 
 /**
- * Snapshots are due at the first height of each interval. If the interval is a whole number of
- * epochs, the state then records the validator set of its own height.
+ * Returns whether a snapshot is due at this height, which is one above each multiple of
+ * `SNAPSHOT_EVERY`. If that is also the start of an epoch, the state records the validator set of
+ * its own height.
  */
 function isDue(height: number): boolean {
   return height > 1 && (height - 1) % SNAPSHOT_EVERY === 0

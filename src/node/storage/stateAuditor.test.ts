@@ -21,7 +21,7 @@ describe('StateAuditor', () => {
     return slices
   }
 
-  it('audits in slices at intervals of final blocks, and raises no alarm for a correct state', () => {
+  it('recomputes the state root in small steps at regular heights, and raises no alarm for a correct state', () => {
     const room = new Room(60)
     const { auditor: own, alarms } = auditor()
     let slices = 0

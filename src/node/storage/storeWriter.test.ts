@@ -45,14 +45,14 @@ function setUp(store: NodeStore, isArchive = false) {
 }
 
 describe('StoreWriter', () => {
-  it('does not report in-memory storage until the store confirms it', async () => {
+  it('does not tell the user that storage is memory-only until the store has reported this', async () => {
     const { writer } = setUp(new MemoryStore())
     expect(writer.view(CACHE).kind).not.toBe('memory')
     await writer.measure()
     expect(writer.view(CACHE).kind).toBe('memory')
   })
 
-  it('prunes a full disk up to the newest snapshot, warns the user and loses no new block', async () => {
+  it('deletes blocks below the newest snapshot and warns the user when the disk is full, without losing new blocks', async () => {
     const store = new MemoryStore(new MemoryDatabase(1000))
     await store.init(new Uint8Array(1))
     const { writer, messages } = setUp(store)
@@ -111,7 +111,7 @@ describe('StoreWriter', () => {
     parent: '00'
   })
 
-  it('retries a vote record after one closed connection and gives up after two in a row', async () => {
+  it('retries writing a vote record if the database connection closes once, and gives up if it closes twice in a row', async () => {
     for (const [codes, outcome] of [
       [['closed'], { ok: true }],
       [['closed', 'closed'], null]
@@ -158,16 +158,19 @@ describe('StoreWriter', () => {
   it.each([
     [true, 12],
     [false, 2]
-  ])('when UI visibility is %s, polls storage usage %i times a minute', async (isVisible, times) => {
-    const store = new MemoryStore()
-    const usage = vi.spyOn(store, 'usage')
-    let now = 0
-    const writer = new StoreWriter(store, { now: () => now }, false, {})
-    for (; now < 60_000; now += 500) await writer.measure(isVisible)
-    expect(usage).toHaveBeenCalledTimes(times)
-  })
+  ])(
+    'polls storage usage less often while the UI is hidden (visible: %s, polls per minute: %i)',
+    async (isVisible, times) => {
+      const store = new MemoryStore()
+      const usage = vi.spyOn(store, 'usage')
+      let now = 0
+      const writer = new StoreWriter(store, { now: () => now }, false, {})
+      for (; now < 60_000; now += 500) await writer.measure(isVisible)
+      expect(usage).toHaveBeenCalledTimes(times)
+    }
+  )
 
-  it('abstains while the disk is full, reports the cause and remedy, retries, and reports recovery', async () => {
+  it('holds back its vote and warns the user while the disk is full, and continues once there is space', async () => {
     const failure = { on: true }
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
@@ -226,7 +229,7 @@ describe('StoreWriter', () => {
     }
   })
 
-  it('lists snapshots with their size and certification, and reports each store finding once', async () => {
+  it("lists each snapshot's size and whether it is certified, and reports each storage problem only once", async () => {
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
     const chunk = { root: 'cc', bytes: new Uint8Array(90) }

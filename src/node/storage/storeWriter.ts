@@ -71,7 +71,7 @@ export class StoreWriter {
   #usage: StoreUsage = { kind: 'disk', usedBytes: null, quotaBytes: null, persisted: null, blocks: 0, lowestBlock: 0 }
   #snapshots: StorageView['snapshots'] = []
   #prunedTo = 0
-  /** The store's findings that have already been reported. */
+  /** The storage problems that have already been reported to the user. */
   readonly #findings: Limitation[] = []
 
   /**
@@ -291,7 +291,10 @@ export class StoreWriter {
     this.#error = null
   }
 
-  /** Polls the store's usage if a poll is due, and reports new findings. Call it periodically. */
+  /**
+   * Polls the store's usage if a poll is due, and reports new storage problems. Call it
+   * periodically.
+   */
   async measure(isVisible = true): Promise<void> {
     const now = this.clock.now()
     if (this.#usageAt > 0 && now < this.#usageAt + (isVisible ? 0 : HIDDEN_USAGE_POLL_MS - USAGE_POLL_MS))

@@ -12,9 +12,10 @@ const HEADERS_PER_READ = 64
 const MAX_READ_HEADERS = 4096
 
 /**
- * Converts a light node's header chain for storage. The store retains the first header of each
- * `epoch` key and the newest header overall. Every intermediate header therefore gets its own key,
- * while successive heads after the same header share one.
+ * Converts a light node's header chain for storage.
+ * The store retains the first header for each `epoch` value and the newest header overall. Each
+ * intermediate header gets its own value, so that it is retained. Successive heads get the same
+ * value, so that they do not accumulate.
  * @param steps headers that each link to the previous one
  */
 export function toStoredHeaders(steps: readonly StateHeader[]): StoredStateHeader[] {

@@ -1,4 +1,7 @@
-/** A change of family, mode or timing that a room's authority requests. */
+/**
+ * A change to the proposer selection rules (family and mode) or the block timing, requested by a
+ * room's authority.
+ */
 import type { Failure } from '../../bridge/api'
 import { checkConfig, configWith, FAMILIES, familyModule } from '../../core/families/registry'
 import type { Intent } from '../full/messages'
@@ -7,8 +10,8 @@ import { reject } from './intentFields'
 export interface RequestedConfiguration {
   readonly family: string
   /**
-   * Null selects the family's first mode. The other fields likewise fall back to the family's
-   * defaults.
+   * The variant of the family, or null for its first variant. The other fields likewise fall back
+   * to the family's defaults.
    */
   readonly mode: string | null
   readonly blockIntervalMs: number | null

@@ -53,7 +53,7 @@ describe('profile, interaction, poll and dispute intents', () => {
     expect(sentenceOf(away)).toBe('Ada is away')
   })
 
-  it('turns interact, poll and answer intents into transactions that the chain executes', () => {
+  it('builds transactions that the chain executes from intents of the kinds interact, poll and answer', () => {
     const offer = transactionOf({ kind: 'interact', to: key(1), what: 'offer', amount: '5000' })
     room.submit(offer, transactionOf({ kind: 'poll', question: 'Tea?', options: ['yes', 'no'] }, 2)).mine()
     room
@@ -147,7 +147,7 @@ const outcomeOf = (request: unknown) => {
 }
 
 describe('parseIntent', () => {
-  it.each(Object.entries(EXAMPLES))('accepts a %s intent in its documented form', (_, request) => {
+  it.each(Object.entries(EXAMPLES))('accepts the documented form of an intent of kind %s', (_, request) => {
     expect(outcomeOf(request)).toBe('taken')
   })
 
@@ -210,7 +210,7 @@ describe('parseIntent', () => {
       expect(outcomeOf(pictureOf(layers))).toBe('bad-meme')
   })
 
-  it('treats a produce intent without the on field as opting out', () => {
+  it('treats a produce intent without its "on" field as a request to stop proposing blocks', () => {
     expect(parseIntent({ kind: 'produce' }, UNREGISTERED)).toEqual(
       parseIntent({ kind: 'produce', on: false }, UNREGISTERED)
     )
@@ -254,11 +254,11 @@ describe('parseIntent', () => {
       { kind: 'configure', family: 'vision', parameters: { backups: 'many' } },
       'bad-config'
     ]
-  ])('rejects %s with the matching code', (_, request, code) => {
+  ])('returns the matching error code for an invalid intent: %s', (_, request, code) => {
     expect(outcomeOf(request)).toBe(code)
   })
 
-  it('rejects an intent that a light node cannot submit before checking its fields', () => {
+  it('rejects an intent that is unavailable on light nodes without first validating its fields', () => {
     const light = { ...UNREGISTERED, stateAt: null }
     expect(parseIntent({ kind: 'configure' }, light)).toMatchObject({ ok: false, code: 'light' })
     expect(parseIntent({ kind: 'meme' }, light)).toMatchObject({ ok: false, code: 'bad-meme' })

@@ -39,9 +39,9 @@ const MAX_ORPHANED_HASHES = 512
 /** The intents that the node repeats by itself when necessary, so they need no tracking. */
 const UPKEEP_KINDS: ReadonlySet<Intent['kind']> = new Set(['register', 'heartbeat', 'produce', 'shares'])
 /**
- * The distance between the head and the final block beyond which a heartbeat names a tentative
- * block, which makes it invalid on other branches. It is half of the allowed window, because the
- * heartbeat also has to wait for inclusion.
+ * Returns how far the head may be above the final block before a heartbeat must refer to a
+ * tentative block instead. Such a heartbeat is invalid on other branches. The limit is half of a
+ * heartbeat's validity window, which leaves time for its inclusion.
  */
 export const heartbeatLag = (genesis: Pick<Genesis, 'heartbeatTtl'>): number => Math.floor(heartbeatWindow(genesis) / 2)
 
@@ -84,8 +84,8 @@ export class OwnTransactions {
       failure?.code === 'nonce-gap' ||
       (failure?.code === 'unknown-sender' && context.mempool.of(transaction.sender).length > 0)
     if (failure !== null && !waitsForOthers) return failure
-    // A heartbeat that names an orphaned block is invalid at any nonce. Peers that have not seen
-    // the branch lose still relay it.
+    // A heartbeat that refers to a block on an abandoned branch is invalid at any nonce. Peers that
+    // still follow that branch keep relaying it.
     return this.#namesOrphanedBlock(transaction)
       ? fail('foreign-heartbeat', 'the heartbeat names a block on an abandoned branch')
       : null
@@ -171,8 +171,8 @@ export class OwnTransactions {
   }
 
   /**
-   * Returns the block that a heartbeat names. This is the final block, unless a long tentative
-   * chain makes it too old, in which case it is the block two below the head.
+   * Returns the block that a new heartbeat refers to. This is normally the final block. If a long
+   * tentative chain has made that too old, it is the block two below the head.
    */
   #heartbeatTarget(): BlockEntry {
     const { genesis, head, tree } = this.context
@@ -263,8 +263,9 @@ export class OwnTransactions {
   }
 
   /**
-   * Picks the proposer of the latest final block on every other call. It may be the only node that
-   * can propose next, and it may have been offline when the transactions were gossiped.
+   * Chooses the peer to send pending transactions to. Every second call picks the proposer of the
+   * latest final block. It may be the only node that can propose next, and it may have been offline
+   * when the transactions were gossiped.
    */
   #recipient(): PeerId | null {
     const { peers, publicKey, tree } = this.context
@@ -303,8 +304,8 @@ export class OwnTransactions {
       return this.#namesOrphanedBlock(transaction) || namedHeight(transaction) < txContext.height
     })
     // Remove all of a sender's invalid transactions together, because finding them one at a time
-    // would cost a block each. They are checked on the tip, since a transaction that is invalid in
-    // the final state may refer to something newer.
+    // would cost a block each. They are checked against the state at the head, since they may
+    // depend on blocks that are not final yet.
     for (const sender of blocked) this.#simulatePending(sender, id => mempool.remove(id))
     this.#signSupersededAgain(state!)
     this.#fillNonceGaps()
@@ -388,5 +389,5 @@ export class OwnTransactions {
   }
 }
 
-/** Returns the height of the block that a heartbeat names. */
+/** Returns the height of the block that a heartbeat refers to. */
 const namedHeight = ({ payload }: Transaction): number => decodeTrusted(HeartbeatPayload, payload).height

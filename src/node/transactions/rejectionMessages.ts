@@ -23,7 +23,7 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'unknown-sender': 'This agent is not registered yet. Wait until its registration is in a block.',
   'already-registered': 'This agent is already registered.',
   'bad-recipient': 'The recipient must be a registered agent other than you. Choose another recipient.',
-  'not-active': 'This agent is not active, so it cannot leave.',
+  'not-active': 'This agent is not an active member, so it cannot leave the room.',
   'mempool-sender-full': 'You have too many pending transactions. Wait for the next blocks.',
   penalised: 'This agent was penalised and can no longer send transactions. Create a new agent on the Node screen.',
   'not-authority': 'Only the room’s authority can do this. Ask the person who opened the room.',
@@ -47,24 +47,27 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'nothing-final': 'This node has no final block with a certificate yet. Wait for the next one.',
   'not-yet': 'The block is not final yet, or has only just become final. Try again in a few seconds.',
   'too-old':
-    'This tab stores only recent blocks, and no longer has those needed for this proof. Use a light node, which asks its peers, or ask the archive (the room’s server).',
-  'not-linked': 'The signatures do not link back to a block that this node trusts. Try again.',
-  unlinked: 'This node does not have every state header back to genesis. Ask the archive, or try again later.',
-  'unknown-block': 'This node does not have that final block. Check the hash, or ask the archive (the room’s server).',
+    'This tab stores only recent blocks, and no longer has those needed for this proof. Switch to a light node on the Node screen, which fetches proofs from peers such as the room’s server.',
+  'not-linked': 'The proof’s signatures do not link back to a block that this node trusts. Try again.',
+  unlinked:
+    'This node lacks part of the history needed to trace the proof back to the first block. Try again later, or request the proof from the room’s server.',
+  'unknown-block':
+    'This node does not have that final block. Check the hash, or request the block from the room’s server.',
   'state-gone':
     'The state before this block is no longer in memory, because nodes keep only recent states. Choose a more recent block.',
   'bad-subject':
     'This is not a valid subject for a proof. Examples: head, agent/<public key>, transaction/<block hash>/<index>, block/<height>, state/agents/treasury.',
   'checkpoint-unproved':
-    'No connected node can prove the link’s checkpoint. The link is older than their stored blocks, or the nodes that have it are offline. Ask for a new link, or start from genesis.',
+    'No connected node can prove the link’s checkpoint (its starting block). Either the link is too old, or the nodes that have that block are offline. Ask for a new link, or start from genesis, the first block.',
   'checkpoint-other-chain':
     'This room has a different block at the height of the link’s checkpoint, so the link is for another chain or is forged. Ask the person who sent it. Start from genesis only if you trust this room more than the link.',
   'checkpoint-dead-end':
-    'No connected node has newer blocks that follow from the link’s checkpoint. They are on another chain, or lack the blocks in between. Ask for a new link, or start from genesis.',
-  'no-checkpoint': 'There is no checkpoint yet. Nodes store one every 16 blocks, so wait for the next one.',
-  fork: 'This node has seen two conflicting certificates and no longer trusts any peer.',
+    'No connected node has blocks that continue from the link’s checkpoint (its starting block). Those nodes are on another chain, or lack the blocks in between. Ask for a new link, or start from genesis, the first block.',
+  'no-checkpoint':
+    'There is no checkpoint (a block that a link can start from) yet. Nodes store one every 16 blocks, so wait for the next one.',
+  fork: 'This node has seen two conflicting certificates (signed votes for different blocks at one height) and no longer trusts any peer.',
   'other-history':
-    'The peers that were asked have finalised other blocks than this tab. Rejoin the room, or wait for a peer with this tab’s history.',
+    'The peers that this tab asked have different final blocks from its own. Rejoin the room, or wait for a peer that has the same blocks as this tab.',
   'no-peer': 'No full node is connected, so there is no peer to ask. Wait for one, or check the Node screen.',
   timeout: 'The peer did not answer in time. Try again.',
   stopped: 'This node has stopped. Start it again.',

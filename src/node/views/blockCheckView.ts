@@ -22,8 +22,9 @@ export function witnessRequest(heightOrHash: number | string): WitnessRequest | 
 
 export function blockCheck({ verdict, witness, provedAt }: CheckedBlock): BlockCheck {
   const { height, hash, oldRoot, newRoot, transactions, signatures, nodes, finding } = verdict
-  // Even if the block was the head when it was checked, it will have a child that records its hash
-  // by the time the proof is requested.
+  // The subject of the proof of the block's position in the chain. The block is never treated as
+  // the head, because by the time the proof is requested it will have a child that records its
+  // hash.
   const place = formatSubject(blockHashSubject(height, false))
   const witnessBytes = encode(StateWitness, witness.witness).length
   return {

@@ -22,7 +22,7 @@ const REASONS = [
   reasonOf('fork')
 ]
 
-it('has a distinct, complete sentence for each code', () => {
+it('explains each reason why a node cannot propose in its own complete sentence', () => {
   const codes: Record<ReasonCode, string> = Object.fromEntries(
     REASONS.map(({ reason, reasonCode }) => [reasonCode, reason])
   ) as never

@@ -14,11 +14,11 @@ const REASONS = {
   syncing: (how: string) => `Catching up: ${how}.`,
   'not-synced': (cause: string) => cause,
   'no-turn':
-    'This agent has no turn to propose yet. It gets turns a few blocks after registering, for as long as its heartbeats reach the chain. Keep this tab open.',
+    'This agent has no turn to propose yet. It gets turns a few blocks after registering, for as long as it stays online. Keep this tab open.',
   'no-quorum': (present: number, weight: number, needed: number) =>
     `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
   called: (authority: string) =>
-    `No block can become final until ${authority} is back. Validators have committed to abstain from voting, and only ${authority} can release them.`,
+    `No block can become final until ${authority} is back. Validators have promised to stop voting during a recovery, and only ${authority} can let them vote again.`,
   left: 'This agent has left. Rejoin on the Node screen.',
   resting:
     'This agent is marked as away or under maintenance, so it does not propose or vote. Set it to active on the Node screen.',
@@ -28,7 +28,7 @@ const REASONS = {
     'This node cannot save its votes safely, so it does not vote. See Storage on the Node screen for the cause and the fix.',
   light:
     'This light node does not vote. It stores no blocks and uses signatures to verify what it shows. It can become a full node at any time.',
-  fork: 'Two certificates conflict, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Compare with other nodes.'
+  fork: 'Two certificates conflict: different blocks are final at the same height, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Tell the person who runs the room.'
 } satisfies Record<ReasonCode, string | ((...facts: never[]) => string)>
 
 type FactsOf<C extends ReasonCode> = (typeof REASONS)[C] extends (...facts: infer F) => string ? F : []

@@ -105,5 +105,5 @@ export function gateReason({ failing, lag, readyPeers, eligibleStreak }: Network
     return `This node is ${lag} blocks behind the network. It will propose blocks again once it has caught up.`
   if (failing.includes('lag'))
     return `This node is ${-lag} blocks ahead of the network, so it may be on its own fork. It is waiting for the others to catch up.`
-  return `This node has been in sync for ${eligibleStreak} checks in a row. It needs a few more before it can propose.`
+  return `This node has been in sync with its peers for ${eligibleStreak} checks in a row. It must pass a few more checks before it can propose.`
 }

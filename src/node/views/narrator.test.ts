@@ -28,7 +28,7 @@ function syncEndText(claims: readonly number[]): string {
 
 describe('end of a sync', () => {
   it.each([{ claims: [] }, { claims: [47] }, { claims: [45, 46, 1_000_000] }])(
-    'reports that the node has caught up when most peers are not ahead: $claims',
+    'reports that the node has caught up when most peers are not ahead (peer heights: $claims)',
     ({ claims }) => {
       expect(syncEndText(claims)).toBe('Caught up at #46.')
     }
@@ -55,7 +55,7 @@ describe('toast notifications', () => {
     { kind: 'anchored', height: 9, hash: '', validators: 2 },
     { kind: 'anchor-refused', height: 9 }
   ] as const
-  it.each(events)('describes “$kind” without protocol jargon', event => {
+  it.each(events)('describes an event of kind “$kind” without protocol jargon', event => {
     const narrator = new Narrator('owner')
     narrator.narrate(new TestCluster({ verify: () => true, founders: 1, parameters: {} }).cores[0]!, event, 0)
     expect(narrator.lastText).toMatch(/[.]$/)

@@ -44,16 +44,20 @@ export class Narrator extends EventFeed {
  */
 function describeAbstention({ height, code }: Extract<CoreEvent, { kind: 'abstained' }>): FeedEntry {
   if (code === 'key-in-use')
-    return { kind: 'sync', text: `Abstained at #${height}: another node has already signed with this key.`, height }
+    return {
+      kind: 'sync',
+      text: `Abstained at #${height}: this node did not vote, because another node has already signed with its key.`,
+      height
+    }
   if (code === 'below-watermark')
     return {
       kind: 'sync',
-      text: `Abstained at #${height}: this key may already have signed a different vote for it.`,
+      text: `Abstained at #${height}: this node did not vote, because its key may already have signed a different vote for that block number.`,
       height
     }
   return {
     kind: 'warning',
-    text: `Abstained at #${height}: the vote conflicts with an earlier one or could not be saved (${code}).`,
+    text: `Abstained at #${height}: this node did not send its vote, which conflicts with an earlier one or could not be saved (${code}).`,
     height
   }
 }
@@ -131,7 +135,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'leaked':
       return {
         kind: 'warning',
-        text: `No block has become final for so long that the voters still online (${event.validators}) continue alone from #${event.height + 1}. If the others were only disconnected, there may now be two chains.`,
+        text: `No block has become final for a long time, so the voters still online (${event.validators}) continue alone from #${event.height + 1}. If the others were only disconnected, there may now be two chains.`,
         height: event.height
       }
     case 'registered':

@@ -293,8 +293,8 @@ export function roomTerms({
 }
 
 /**
- * The registry at the end of an epoch decides the validator set `lookahead` epochs after the next,
- * so some sets are known in advance (R9).
+ * Describes when this node can vote. Validator sets are known in advance: the registry at the end
+ * of an epoch decides the set for a later epoch, `lookahead` epochs after the next one (R9).
  */
 function validatorSlotView(core: NodeCore): ValidatorSlotView {
   const { epochLength, heartbeatTtl, lookahead, minCommittee } = core.genesis
@@ -401,7 +401,8 @@ export function chainView(core: NodeCore): ChainView {
 export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldState): Candidate[] {
   const record = core.rounds.peek(parent.height + 1)
   const family = core.rules.familyOf(state)
-  // In families that rank by claims, two blocks can have the same rank. The family breaks the tie.
+  // In families that rank blocks by the proposer's own claim, such as a proof of disk space, two
+  // blocks can have the same rank. The family breaks the tie.
   const children = core.tree
     .at(parent.height + 1)
     .filter(entry => entry.parent === parent.hash)
@@ -409,8 +410,9 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
   const mine = toHex(core.publicKey)
   const listed = family.ranking(state)
   const ranked = listed.map(({ publicKey, ticket }, rank) => ({ publicKey, rank, ticket: toHex(ticket).slice(0, 8) }))
-  // A proposer is missing from the ranking if claims decide the order or all listed turns have
-  // passed. Its rank then comes from its block.
+  // A proposer can be missing from the ranking, in which case its rank comes from its block. This
+  // happens if proposers' claims (such as proofs of disk space) decide the order, or if every
+  // listed proposer's turn has passed.
   for (const { header } of children) {
     const known = ranked.some(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))
     if (!known) ranked.push({ publicKey: header.proposer, rank: header.rank, ticket: '' })

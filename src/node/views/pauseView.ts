@@ -3,7 +3,10 @@ import { fromHex } from '../../core/encoding/bytes'
 import type { NodeCore } from '../full/nodeCore'
 import { SILENCE_SLOTS } from '../recovery/coordinator'
 
-/** Slots after a stall within which an automatic recovery would have happened. */
+/**
+ * The number of slots to wait after a stall before showing the room as paused. An automatic
+ * recovery would have happened within this time.
+ */
 const RECOVERY_SLOTS = SILENCE_SLOTS + 2
 
 /** @param at the current time by this device's clock */

@@ -23,13 +23,13 @@ describe('proposal acceptance', () => {
     expect(acceptanceWith({ invalid: true })).toBe('rejected')
   })
 
-  it('times out exactly at the deadline by the node’s clock', () => {
+  it('reports a proposal as timed out exactly at its deadline, measured by the node’s clock', () => {
     expect(acceptanceWith({ now: 30_999 })).toBe('pending')
     expect(acceptanceWith({ now: 31_000 })).toBe('timeout')
     expect(acceptanceWith({ now: 11_000, deadlineMs: 10_000 })).toBe('timeout')
   })
 
-  it('replaces a timeout with a decision that arrives after the deadline', () => {
+  it('reports the actual decision instead of a timeout when the decision arrives after the deadline', () => {
     const late = { now: 1_000_000 }
     expect(acceptanceWith(late)).toBe('timeout')
     expect(acceptanceWith({ ...late, notarised: true })).toBe('accepted')
@@ -50,7 +50,7 @@ describe('proposal acceptance', () => {
     [7, 9, 'accepted'],
     [1, 1, 'accepted']
   ])(
-    'reports %i of %i votes as %s, since a quorum is more than two thirds of the registered weight',
+    'requires more than two thirds of the voting weight to accept a proposal (%i of %i votes: %s)',
     (votes, total, expected) => {
       expect(acceptanceWith({ notarised: isQuorum(votes, total) })).toBe(expected)
     }

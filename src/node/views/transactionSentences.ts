@@ -54,7 +54,7 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
   producer: ({ sender }, payload) =>
     payload?.on === 0 ? `${sender} opts out of proposing blocks` : `${sender} opts in to proposing blocks`,
   plot: ({ sender }, payload) =>
-    payload ? `${sender} registers a plot of ${payload.leaves} leaves` : `${sender} registers a plot`,
+    payload ? `${sender} registers disk space: a plot of ${payload.leaves} leaves` : `${sender} registers a plot`,
   invite: ({ sender }, payload) => `${sender} invites ${(payload && nameFromBytes(payload.name)) ?? 'a new member'}`,
   configure: ({ sender, epochLength }, payload) => {
     if (!payload) return `${sender} changes the rules`
@@ -99,7 +99,7 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
     payload ? `${sender} upgrades the rules to version ${payload.version}` : `${sender} upgrades the rules`,
   shares: ({ sender }, payload) =>
     payload
-      ? `${sender} proves its storage space: ${payload.shares.length} of its plot leaves meet the target for #${payload.height}`
+      ? `${sender} proves its storage space: ${payload.shares.length} of its stored values meet the target for #${payload.height}`
       : `${sender} proves its storage space`
 }
 

@@ -64,7 +64,7 @@ describe('a key’s watermark file', () => {
   })
 
   it.each(['NoModificationAllowedError', 'InvalidStateError'])(
-    'waits for a closing tab and reports a tab that keeps the file locked, given %s',
+    'waits for another tab to unlock it, and fails to open if it stays locked (browser error: %s)',
     async name => {
       files.lockedError = name
       files.held.add('mark')
@@ -83,26 +83,26 @@ describe('a key’s watermark file', () => {
   )
 
   it.each(['SecurityError', 'UnknownError'])(
-    'is absent in a private window that rejects getDirectory with %s',
+    'is treated as unavailable in a private window where getDirectory fails with the error %s',
     async name => {
       vi.stubGlobal('navigator', { storage: { getDirectory: () => Promise.reject(new DOMException('private', name)) } })
       expect(await open()).toBeNull()
     }
   )
 
-  it('is not skipped when the disk is full', async () => {
+  it('fails to open when the disk is full, instead of being treated as unavailable', async () => {
     files.openError = 'QuotaExceededError'
     await expect(open()).rejects.toMatchObject({ code: 'full' })
   })
 
-  it('is not skipped when it has content but cannot be opened', async () => {
+  it('causes an error when it has content but cannot be opened', async () => {
     files.openError = 'UnknownError'
     expect(await open()).toBeNull()
     files.contents.set('mark', Uint8Array.of(1))
     await expect(open()).rejects.toMatchObject({ code: 'unavailable' })
   })
 
-  it('does not count a short write as saved', async () => {
+  it('is not treated as saved when only part of the data was written', async () => {
     const watermark = (await open())!
     files.isFull = true
     await expect(watermark.raise({ height: 1, promises: 1 })).rejects.toMatchObject({ code: 'full' })
@@ -119,7 +119,7 @@ describe('a key’s watermark file', () => {
   })
 })
 
-it('writes a database’s owner record without createWritable', async () => {
+it('records which agent owns a database even if the browser lacks createWritable', async () => {
   const ownerRecord = opfsOwnerRecord('note', ({ name }) => name)
   await ownerRecord.write({ ...identity, name: 'abcdef012345' })
   await ownerRecord.write(identity)

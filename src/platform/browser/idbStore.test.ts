@@ -54,7 +54,7 @@ const freshNetwork = (): string => (++networks).toString(16).padStart(16, 'a')
 const row = (height: number): VoteRow => ({ kind: 'notarise', height, hash: 'aa', parent: 'bb' })
 
 describe('IdbStore', () => {
-  it('uses a separate database for each network and slot', async () => {
+  it('uses a separate database for each network and each identity', async () => {
     const network = freshNetwork()
     const [first, second] = [
       await openIdbStore(network + 'ffff', 0, externalFiles()),
@@ -67,7 +67,7 @@ describe('IdbStore', () => {
     await Promise.all([first.close(), second.close()])
   })
 
-  it('writes concurrent votes in one transaction, checks them in order, and isolates a write that fails', async () => {
+  it('batches concurrent votes into one transaction without letting one failed write affect the others', async () => {
     const store = await openIdbStore(freshNetwork(), 0, externalFiles())
     await store.init(Uint8Array.of(1))
     const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction')
@@ -91,7 +91,7 @@ describe('IdbStore', () => {
     await store.close()
   })
 
-  it('commits blocks and their related rows in one transaction, and finds them by height, hash, agent and meme after a reload', async () => {
+  it('commits blocks with their indexes in one transaction, so that they can be looked up after a reload', async () => {
     const network = freshNetwork()
     const store = await openIdbStore(network, 0, externalFiles())
     await store.init(Uint8Array.of(1))
@@ -221,25 +221,28 @@ describe('IdbStore', () => {
     ['genesis', 'not bytes'],
     ['identity', { secretKey: new Uint8Array(5), name: 'x' }],
     ['watermark', 'high']
-  ] as const)("fails with 'damaged' on a corrupt %s entry, and works again after erase", async (key, value) => {
-    const network = freshNetwork()
-    const store = await openIdbStore(network, 0, externalFiles())
-    await store.init(Uint8Array.of(1))
-    const raw = await openDB(databaseName(network, 0))
-    await raw.put('meta', value, key)
-    raw.close()
-    const calls = {
-      final: () => store.load(),
-      genesis: () => store.load(),
-      identity: () => store.identity(() => never()),
-      watermark: () => store.castVote(row(1), [])
+  ] as const)(
+    'fails with \'damaged\' when the stored entry "%s" is corrupt, and works again after being erased',
+    async (key, value) => {
+      const network = freshNetwork()
+      const store = await openIdbStore(network, 0, externalFiles())
+      await store.init(Uint8Array.of(1))
+      const raw = await openDB(databaseName(network, 0))
+      await raw.put('meta', value, key)
+      raw.close()
+      const calls = {
+        final: () => store.load(),
+        genesis: () => store.load(),
+        identity: () => store.identity(() => never()),
+        watermark: () => store.castVote(row(1), [])
+      }
+      await expect(calls[key]()).rejects.toMatchObject({ code: 'damaged' })
+      await store.erase()
+      expect(await store.load()).toBeNull()
+      expect(await store.castVote(row(1), [])).toEqual({ ok: true })
+      await store.close()
     }
-    await expect(calls[key]()).rejects.toMatchObject({ code: 'damaged' })
-    await store.erase()
-    expect(await store.load()).toBeNull()
-    expect(await store.castVote(row(1), [])).toEqual({ ok: true })
-    await store.close()
-  })
+  )
 
   it("fails with 'full' when the quota is exceeded, and rolls back the write", async () => {
     const store = await openIdbStore(freshNetwork(), 0, externalFiles())

@@ -50,10 +50,10 @@ afterEach(async () => {
   vi.useRealTimers()
 })
 
-describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
+describe.each(['lock', 'lease'] as const)('identity slots that tabs hold with a %s', by => {
   beforeEach(() => vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {}))
 
-  it('gives the first tab slot 0 and each further tab the next', async () => {
+  it('gives identity slot 0 to the first tab and the next free slot to each further tab', async () => {
     expect(await take()).toMatchObject({ slot: 0, by })
     expect((await take()).slot).toBe(1)
     expect((await take()).slot).toBe(2)
@@ -72,7 +72,7 @@ describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
     expect(new Set(held.map(({ slot }) => slot)).size).toBe(4)
   })
 
-  it('returns each tab its previous slot when several tabs reload together', async () => {
+  it('gives each tab its previous identity slot when several tabs reload together', async () => {
     const names = (await Promise.all([take(), take(), take()])).map(({ name }) => name)
     await Promise.all([...open].map(release))
     const again = await Promise.all(names.toReversed().map(name => take(undefined, name)))
@@ -86,14 +86,14 @@ describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
     expect((await take(undefined, name.replace(/0$/, '5'))).slot).toBe(0)
   })
 
-  it('counts slots per network', async () => {
+  it('numbers the identity slots of each network separately', async () => {
     await take()
     network = network.replace('c', 'd')
     expect((await take()).slot).toBe(0)
   })
 })
 
-describe('the slot of a killed or frozen tab', () => {
+describe('the identity slot of a killed or frozen tab', () => {
   it('is taken over when the holder of its lease is gone', async () => {
     vi.stubGlobal('navigator', {})
     await withOriginDatabase(db => db.put('leases', { name: databaseName(network, 0), token: 'of a dead tab' }))
@@ -147,7 +147,7 @@ async function fastForward<T>(work: () => Promise<T>): Promise<T> {
   return result
 }
 
-describe.each(['lock', 'lease'] as const)('a busy or frozen tab that holds a %s and answers no probes', by => {
+describe.each(['lock', 'lease'] as const)('an unresponsive tab that holds its identity slot with a %s', by => {
   beforeEach(() => {
     vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {})
     vi.spyOn(BroadcastChannel.prototype, 'postMessage').mockImplementation(() => undefined)
@@ -161,7 +161,7 @@ describe.each(['lock', 'lease'] as const)('a busy or frozen tab that holds a %s 
     expect(onLost).not.toHaveBeenCalled()
   })
 
-  it('is waited for by its reloaded successor, which gets the same slot', async () => {
+  it('makes the reloaded page wait, and then passes the same identity slot to it', async () => {
     const holder = await take()
     const onWaiting = vi.fn(() => void release(holder))
     const successor = await fastForward(() => takeSlot(network, { own: holder.name, onWaiting }))
@@ -170,7 +170,7 @@ describe.each(['lock', 'lease'] as const)('a busy or frozen tab that holds a %s 
     expect(onWaiting).toHaveBeenCalledOnce()
   })
 
-  it('makes its successor fail to start rather than become another agent', async () => {
+  it('makes the reloaded page fail to start instead of taking a different identity if the slot is never released', async () => {
     const { name } = await take()
     await expect(fastForward(() => take(undefined, name))).rejects.toThrow('holds this agent and does not respond')
   })

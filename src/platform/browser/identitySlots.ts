@@ -15,17 +15,20 @@ import { SlotPresence } from './slotPresence'
 import { hasWebLocks, tryLock } from './webLocks'
 
 /**
- * Identity slots per browser and room: this is more than three times the number of tabs that have
- * been tested together.
+ * The maximum number of identity slots per browser and room. It is more than three times the number
+ * of tabs that have been tested together.
  */
 const MAX_SLOTS = 64
 
-/** Unanswered probes before a slot is skipped. A killed tab's slot becomes free within a second. */
+/**
+ * The number of unanswered probes after which a tab skips a held identity slot. A killed tab's slot
+ * becomes free within a second.
+ */
 const MAX_PROBES = 8
 
 /**
- * Unanswered probes before the tab gives up on its previous slot (about 30 s). The wait is longer
- * because another slot would mean another identity.
+ * The number of unanswered probes (about 30 s) after which a tab gives up on its previous identity
+ * slot. It waits longer for this slot, because any other would give it a different identity.
  */
 const MAX_OWN_SLOT_PROBES = 100
 

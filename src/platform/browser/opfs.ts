@@ -18,9 +18,12 @@ type WithAccess = FileSystemFileHandle & {
   createSyncAccessHandle(options: { mode: AccessMode }): Promise<SyncAccessHandle>
 }
 
-/** Attempts on a locked file: a tab that was just closed may hold it a moment longer. */
+/**
+ * The number of attempts to use a locked file. A tab that was just closed may hold the lock a
+ * moment longer.
+ */
 const LOCKED_ATTEMPTS = 20
-/** The pause between those attempts. */
+/** The pause between attempts to use a locked file. */
 const LOCKED_PAUSE_MS = 100
 
 /**

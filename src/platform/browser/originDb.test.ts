@@ -21,7 +21,7 @@ describe('originGenesis', () => {
     expect(await originGenesis(() => Uint8Array.of(3))).toEqual(a)
   })
 
-  it('does not call create when a genesis is stored', async () => {
+  it('does not create a genesis when one is already stored', async () => {
     await originGenesis(() => Uint8Array.of(1))
     let calls = 0
     await originGenesis(() => {
@@ -31,7 +31,7 @@ describe('originGenesis', () => {
     expect(calls).toBe(0)
   })
 
-  it('stores the founder of the winning genesis until an identity slot adopts it', async () => {
+  it('keeps the identity that created the stored genesis until a tab adopts it', async () => {
     const identity = (byte: number) => ({ secretKey: new Uint8Array(32).fill(byte), name: `tab ${byte}` })
     const [genesis] = await Promise.all([1, 2].map(tab => originGenesis(() => Uint8Array.of(tab), identity(tab))))
     expect(await pendingFounder()).toEqual(identity(genesis![0]!))

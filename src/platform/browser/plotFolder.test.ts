@@ -16,7 +16,7 @@ describe('plots in a browser', () => {
     ['an insecure origin', undefined],
     ['a private window of Firefox', { getDirectory: rejectWith('SecurityError') }],
     ['a private window of Safari', { getDirectory: rejectWith('UnknownError') }]
-  ])('are stored in IndexedDB in %s, without indexedDB.databases()', async (_, storage) => {
+  ])('fall back to IndexedDB when the browser has no file storage (case: %s)', async (_, storage) => {
     vi.stubGlobal('navigator', { storage })
     vi.spyOn(indexedDB, 'databases').mockRejectedValue(new TypeError('not a function'))
     expect([await hasPlots(owner), await hasPlots(owner)]).toEqual([false, false])
@@ -42,7 +42,7 @@ describe('plots in a browser', () => {
     ['InvalidStateError', 'Another tab has this plot open'],
     ['QuotaExceededError', 'no more room'],
     ['UnknownError', 'the browser’s message']
-  ])('report %s on opening as “%s”', async (name, message) => {
+  ])('fail to open with a readable message (browser error: %s, message: “%s”)', async (name, message) => {
     const directory = { getFileHandle: async () => ({ createSyncAccessHandle: rejectWith(name) }) }
     vi.stubGlobal('navigator', {
       storage: { getDirectory: async () => ({ getDirectoryHandle: async () => directory }) }

@@ -33,8 +33,8 @@ async function orPlotError<T>(work: () => T | Promise<T>): Promise<T> {
 }
 
 /**
- * Reports a locked file as 'plot-busy'. Use this only when opening or removing a file, because on
- * an open handle Safari's error name for "locked" means "closed".
+ * Rethrows the error for a locked file as 'plot-busy'. Use this only when opening or removing a
+ * file. On an open handle, Safari uses the same error name to mean that the handle is closed.
  */
 function rethrowLocked(error: unknown): never {
   throw isLocked(error) ? new PlotError('plot-busy', BUSY_MESSAGE) : error

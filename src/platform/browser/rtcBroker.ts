@@ -14,8 +14,8 @@ import type {
  */
 const MAX_OPEN_CONNECTIONS = 64
 /**
- * While a forwarded channel buffers more than this, the page withholds 'drained'. The worker's
- * buffer then fills, which applies backpressure to libp2p.
+ * The buffer limit of a channel whose data the page forwards. Above it, the page sends the worker
+ * no 'drained' messages. The worker's buffer then fills, which applies backpressure to libp2p.
  */
 const MAX_CHANNEL_BUFFER_BYTES = 1024 * 1024
 

@@ -59,7 +59,7 @@ describe('the WebRTC facade', () => {
     await expect(failing).rejects.toMatchObject({ name: 'InvalidAccessError', message: 'bad sdp' })
   })
 
-  it('creates a channel synchronously, opens it when the page attaches one, and tracks the buffered amount', async () => {
+  it('returns a new data channel synchronously, and opens it once the page has created the real one', async () => {
     const channel = new RTCPeerConnection().createDataChannel('')
     expect(channel.readyState).toBe('connecting')
     expect(() => channel.send(new ArrayBuffer(1))).toThrow(expect.objectContaining({ name: 'InvalidStateError' }))
@@ -107,7 +107,7 @@ describe('the WebRTC facade', () => {
     )
   })
 
-  it("leaves libp2p's init channel to the side that opened it", async () => {
+  it('lets only the dialling peer close libp2p\'s "init" data channel', async () => {
     const connection = new RTCPeerConnection()
     const incoming = new Promise<RTCDataChannel>(
       resolve => (connection.ondatachannel = ({ channel }) => resolve(channel))

@@ -75,7 +75,8 @@ export class SlotLease {
     this.#watch(name)
     return async () => {
       this.close()
-      // The lease row has no effect without its guard, so failing to remove it is harmless.
+      // Failing to clear the lease row is harmless. The row has no effect once this tab has closed
+      // its guard database.
       await swapHolder(name, this.#token, null).catch(() => undefined)
     }
   }
@@ -90,20 +91,23 @@ export class SlotLease {
   }
 
   async #isGone(holder: string): Promise<boolean> {
-    // A deletion cannot be cancelled, so the caller first gets a chance to probe the holder.
+    // The first time a holder is seen, report it as present so that the caller can probe it. The
+    // check below starts a database deletion that cannot be cancelled.
     if (!this.#seen.has(holder)) {
       this.#seen.add(holder)
       return false
     }
     const departure = this.#departures.get(holder) ?? deleteDB(guardName(holder)).then(() => true as const)
     this.#departures.set(holder, departure)
-    // Racing against storage instead of a timer keeps a slow disk from looking like a live holder.
+    // Wait for one storage round trip instead of a fixed time. Otherwise a slow disk would make a
+    // departed holder appear alive.
     return Promise.race([departure, storageRoundTrip().then(() => false)])
   }
 
   async #openGuard(): Promise<void> {
     this.#guard ??= await openDatabase(guardName(this.#token), 1, {
-      // Staying open when another tab asks for the deletion is the guard's purpose.
+      // Keep the connection open when another tab tries to delete this database. The blocked
+      // deletion shows that this tab still exists.
       blocking: () => undefined,
       // WebKit closes the connections of a suspended page. The next check reopens the guard.
       terminated: () => (this.#guard = null)

@@ -9,8 +9,8 @@ const MAX_GOSSIP_BYTES = 256 * 1024
 const MAX_REQUEST_BYTES = 64 * 1024
 const MAX_RESPONSE_BYTES = 4 * 1024 * 1024
 /**
- * Tabs of one browser that connect without a server: every tab receives every message, so more tabs
- * would only overload the machine.
+ * The maximum number of tabs that connect without a server. Every tab receives every message, so
+ * more would overload the machine.
  */
 const MAX_TABS = 32
 /**

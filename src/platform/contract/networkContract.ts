@@ -193,7 +193,7 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       expect(a.isLinkedTo(b)).toBe(false)
     })
 
-    it('drops traffic in both directions when one side cuts a peer, and recovers when the cut is lifted', async () => {
+    it('drops traffic in both directions while one peer blocks another, and resumes when the block is lifted', async () => {
       const [a, b, c] = (await startRoom(3)) as [TestPeer, TestPeer, TestPeer]
       // Stop c from forwarding, so that messages between a and b cannot bypass the cut.
       c.verdict = 'ignore'
@@ -203,7 +203,8 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       await waitForDelivery([a, b], [c], 'cut')
       expect(await a.network.request(b.id, Uint8Array.of(1), 500).then(() => 'answered', codeOf)).not.toBe('answered')
       expect(await b.network.request(a.id, Uint8Array.of(1), 500).then(() => 'answered', codeOf)).not.toBe('answered')
-      // The failed requests above gave the earlier gossip enough time to arrive.
+      // Gossip from the blocked peer would have arrived by now, because the failed requests above
+      // took long enough.
       expect(a.texts()).not.toContain(`cut from ${b.id}`)
       expect(b.texts()).not.toContain(`cut from ${a.id}`)
       a.network.cut([])

@@ -173,7 +173,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.identity(() => key(2))).toEqual(key(1))
       })
 
-      it('keeps a sealed key across a restart, stays locked until it is unlocked, and never replaces it while locked', async () => {
+      it('keeps an encrypted key locked after a restart, and does not replace it with a new key', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
@@ -196,7 +196,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(row('notarise', 1), [])).toEqual({ ok: true })
       })
 
-      it('changes and removes the passphrase, and ignores a wrong key or a malformed sealed key', async () => {
+      it('changes or removes the passphrase only when given the right key and a well-formed encrypted record', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(1))
@@ -213,7 +213,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await (await reopen(database, store)).identity(() => key(2))).toEqual(key(1))
       })
 
-      it('stores a replacement key already sealed, and accepts a new key after an erase', async () => {
+      it('stores a replacement key in encrypted form, and accepts a new key after the store is erased', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(1))
@@ -279,7 +279,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         })
       })
 
-      it('keeps the recovery checkpoint in the final pointer until a higher final pointer replaces it', async () => {
+      it('keeps a pending recovery checkpoint until a higher block is committed as final', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
@@ -385,7 +385,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
           'notarised-another'
         ],
         ['a second proposal on one parent', row('propose', 4), row('propose', 4, 1), 'proposed-another']
-      ] as const)('rejects %s, even after a restart', async (_, first, second, code) => {
+      ] as const)('rejects a conflicting vote or proposal even after a restart: %s', async (_, first, second, code) => {
         const database = newDatabaseName()
         const store = await open(database)
         expect(await store.castVote(first, [])).toEqual({ ok: true })
@@ -418,7 +418,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await again.castVote(row('notarise', 9), [])).ok).toBe(true)
       })
 
-      it('keeps an abstention while it is binding, and rejects one that covers heights the key may have signed', async () => {
+      it('keeps the record of an abstention while it applies, and rejects a new one at heights where the key may have signed', async () => {
         const abstention = (from: number, until: number, serial: number): VoteRow =>
           abstentionToRow({ from, until }, serial, { epochLength: 2, lookahead: 2 })
         const database = newDatabaseName()
@@ -492,7 +492,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         return { database, restore }
       }
 
-      it('a database restored from an old backup reports this and only votes above the highest signed height', async () => {
+      it('a database restored from an old backup reports that it is stale and accepts only votes above the highest signed height', async () => {
         const { database, restore } = await setUpWithBackup()
         await restore()
         const store = await open(database)
@@ -504,7 +504,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
             code: 'below-watermark'
           })
         expect(await store.castVote(row('finalise', 7), [])).toEqual({ ok: true })
-        // Once handled, the finding is not reported again after a restart.
+        // Once the restored database has been handled, the problem is not reported again after a
+        // restart.
         const again = await reopen(database, store)
         expect((await again.load())?.votes.map(vote => vote.height)).toContain(7)
         expect(again.findings()).toEqual([])
@@ -520,7 +521,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         })
       })
 
-      it('an imported key is bound by its own watermark, and so is the previous key when it is imported again', async () => {
+      it('a key cannot vote again at heights that it has already signed after it is imported into another database', async () => {
         const { database } = await setUpWithBackup()
         const owner = key(databaseCount)
         const other = await open(newDatabaseName())
@@ -543,7 +544,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await first.castVote(row('finalise', 7, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
       })
 
-      it('an imported key does not vote at or below the watermark from its key file', async () => {
+      it('an imported key does not vote at or below the highest signed height in its key file', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(1))
@@ -568,7 +569,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.signingWatermark()).toEqual({ height: 2, promises: 3 })
       })
 
-      it('a clean restart reports no findings, even with several votes at one height', async () => {
+      it('a clean restart reports no storage problems, even with several votes at one height', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(databaseCount))
@@ -581,7 +582,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(row('notarise', 6), [])).toEqual({ ok: true })
       })
 
-      it('two databases that use one key concurrently accept at most one vote per height and report key-in-use', async () => {
+      it('two databases that use one key concurrently accept at most one vote per height and report that the key is in use', async () => {
         const [first, second] = [newDatabaseName(), newDatabaseName()]
         const owner = key(databaseCount)
         const stores = [await open(first), await open(second)]
@@ -649,7 +650,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         )
       })
 
-      it('survives an erase and still applies if the old key is imported again', async () => {
+      it('a key cannot vote again at heights that it has signed after its database is erased and the key is imported again', async () => {
         const { database } = await setUpWithBackup()
         const owner = key(databaseCount)
         const store = await open(database)
@@ -668,7 +669,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       const names = async (store: NodeStore): Promise<string[]> => (await store.chunkRoots()).sort()
       const roots = (...chunks: number[]): string[] => chunks.map(name => chunk(name).root).sort()
 
-      it('shares chunks between snapshots, keeps the newest three and deletes unreferenced chunks in the same commit', async () => {
+      it('keeps the newest three snapshots and deletes the chunks that none of them references', async () => {
         const database = newDatabaseName()
         const store = await withBlocks([1, 2, 3, 4, 5], database)
         await store.commit(batch({ final: final(5), snapshot: snapshot(1, [1, 2]) }))
@@ -696,7 +697,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.chunkRoots()).toEqual([])
       })
 
-      it('keeps prefetched chunks across a restart and an unrelated snapshot, and deletes the unused ones when their snapshot is committed', async () => {
+      it('keeps downloaded chunks until their snapshot is committed, and then deletes the unused ones', async () => {
         const database = newDatabaseName()
         const store = await withBlocks([1, 2, 3], database)
         await store.keepChunks([chunk(7), chunk(8)])
@@ -746,7 +747,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.load()).toEqual(before)
       })
 
-      it('never moves the final pointer or the snapshot backwards (S2)', async () => {
+      it('never replaces the final block or the newest snapshot with an older one (S2)', async () => {
         const store = await withBlocks([1, 2, 3, 4, 5])
         await store.commit(batch({ final: final(5), snapshot: snapshot(4) }))
         await store.commit(batch({ final: final(3), snapshot: snapshot(2, [1]) }))
@@ -870,7 +871,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
     })
 
-    it('keeps the sealed key, the genesis and all vote records when the chain is discarded (R6)', async () => {
+    it('keeps the encrypted key, the genesis and all vote records when the chain is discarded (R6)', async () => {
       const database = newDatabaseName()
       // Use a unique key, because other tests have already voted with the common ones.
       const [own, sealed] = [key(databaseCount), sealedKey(databaseCount)]

@@ -50,23 +50,26 @@ async function expectAllVerifiersAgree(
 }
 
 describe('all verifiers agree with the validity rule on edge-case signatures', () => {
-  it.each(Object.entries(ODD_SIGNATURES))('%s', async (_, { valid, make }) => {
-    await fc.assert(
-      fc.asyncProperty(fc.gen(), async g => {
-        const check = make(below => g(fc.nat, { max: below - 1 }))
-        const expected = isValidSignature(check)
-        if (valid !== undefined) expect(expected, 'the reference rule must agree with the fixture').toBe(valid)
-        await expectAllVerifiersAgree(check, expected)
-      }),
-      // Skip shrinking: a smaller counterexample is no clearer, and each run takes several
-      // milliseconds.
-      { numRuns: 15, endOnFailure: true }
-    )
-  })
+  it.each(Object.entries(ODD_SIGNATURES))(
+    'every verifier gives the expected verdict for the case: %s',
+    async (_, { valid, make }) => {
+      await fc.assert(
+        fc.asyncProperty(fc.gen(), async g => {
+          const check = make(below => g(fc.nat, { max: below - 1 }))
+          const expected = isValidSignature(check)
+          if (valid !== undefined) expect(expected, 'the reference rule must agree with the fixture').toBe(valid)
+          await expectAllVerifiersAgree(check, expected)
+        }),
+        // Skip shrinking: a smaller counterexample is no clearer, and each run takes several
+        // milliseconds.
+        { numRuns: 15, endOnFailure: true }
+      )
+    }
+  )
 })
 
 describe('points of small order', () => {
-  it('S = 0 is valid for all 196 pairs of small-order key and R, although the fast verifiers reject some', async () => {
+  it('make a signature with S = 0 valid for all 196 pairs of key and R, although the fast verifiers reject some', async () => {
     expect(SMALL_ENCODINGS).toHaveLength(14)
     const rejected = { node: 0, web: 0 }
     for (const publicKey of SMALL_ENCODINGS) {

@@ -18,8 +18,8 @@ const MAX_IMPORTED_KEYS = 1_024
 const ALGORITHM = 'Ed25519'
 
 /**
- * RFC 8032 §7.1, TEST 2. WebCrypto is used only if it accepts this vector and rejects it with one
- * bit flipped.
+ * A known valid signature (RFC 8032 §7.1, TEST 2). WebCrypto is used only if it accepts this vector
+ * and rejects it with one bit flipped.
  */
 const SELF_TEST_VECTOR = {
   publicKey: '3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c',

@@ -23,8 +23,9 @@ export const SCORE_THRESHOLDS = {
   opportunisticGraftThreshold: 1
 }
 /**
- * Score that a peer loses per penalty: about eight penalties in quick succession, or nine rejected
- * messages (their count is squared), put it on the graylist.
+ * The gossip score that a peer loses per penalty. About eight penalties in quick succession make
+ * gossipsub ignore the peer (the graylist). Nine rejected messages do the same, because their count
+ * is squared.
  */
 export const PENALTY_SCORE = 10
 
@@ -37,7 +38,10 @@ const MESH_DEGREE = 3
  */
 const MIN_IDONTWANT_BYTES = 65_536
 
-/** Decay factor per heartbeat (1 s). A counter of 10 falls to almost zero within a minute. */
+/**
+ * The factor by which gossipsub's score counters decay per heartbeat (1 s). A counter of 10 falls
+ * to almost zero within a minute.
+ */
 const COUNTER_DECAY = 0.9
 
 /**
@@ -53,7 +57,10 @@ const TOPIC_SCORE = {
   firstMessageDeliveriesWeight: 0.1,
   firstMessageDeliveriesDecay: COUNTER_DECAY,
   firstMessageDeliveriesCap: 20,
-  /** A weight of 0 disables this and the next component, but the type requires their parameters. */
+  /**
+   * A weight of 0 disables the penalties for too few mesh deliveries and for mesh failures. The
+   * type still requires their other parameters.
+   */
   meshMessageDeliveriesWeight: 0,
   meshMessageDeliveriesDecay: COUNTER_DECAY,
   meshMessageDeliveriesCap: 1,

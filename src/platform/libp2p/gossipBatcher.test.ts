@@ -45,7 +45,7 @@ describe('GossipBatcher', () => {
     expect(sent).toEqual([[1, 2, 3], [4]])
   })
 
-  it('flushes the buffered writes of all streams on flushSoon', async () => {
+  it('sends the buffered writes of all streams without the batching delay when flushSoon is called', async () => {
     const other = await open()
     sendBytes(1)
     other.send(Uint8Array.of(7))

@@ -16,8 +16,8 @@ const createTab = (relays: string[]): Promise<Network> =>
   createTabNetwork({ secretKey: randomSecretKey(), networkId: NETWORK_ID, relays, webrtc: null, rtc: noRtc })
 
 /**
- * Runs the contract on one relay, which is itself a peer, and on tabs without WebRTC. The tabs
- * reach the relay over WebSocket and each other over relayed links.
+ * Runs the shared `Network` contract tests on one relay, which is itself a peer, and on tabs
+ * without WebRTC. The tabs reach the relay over WebSocket and each other over relayed links.
  */
 networkContract('libp2p over WebSockets and a relay', {
   create: async count => {
@@ -175,7 +175,7 @@ describe('Libp2pNetwork', () => {
     // update.
     const sentByTab = sent.mock.contexts.filter(socket => socket.url).length
     expect(sentByTab).toBeGreaterThanOrEqual(count)
-    // The remaining messages are gossip heartbeats and a ping.
+    // The upper bound leaves room for gossip heartbeats and a ping.
     expect(sentByTab).toBeLessThan(1.5 * count)
     sent.mockRestore()
   })
@@ -211,18 +211,18 @@ describe('Libp2pNetwork', () => {
     return Math.round(bytes / messages / size)
   }
 
-  it('leaves forwarding votes to the server when all tabs are linked to each other', async () => {
+  it('only the server forwards votes when all tabs are linked to each other', async () => {
     expect(
       await countCopiesSent('vote', [await startRelay()]),
       'five copies for the author’s sends and two for the server’s'
     ).toBe(7)
   })
 
-  it('forwards votes when there are two servers, which may not be connected', async () => {
+  it('tabs also forward votes when there are two servers, since the servers might not be linked to each other', async () => {
     expect(await countCopiesSent('vote', [await startRelay(), await startRelay()])).toBeGreaterThan(10)
   })
 
-  it('forwards messages that their author may never resend', async () => {
+  it('tabs always forward a validator’s abstention message, since its author might leave before resending it', async () => {
     expect(await countCopiesSent('rest', [await startRelay()])).toBeGreaterThan(7)
   })
 

@@ -46,8 +46,9 @@ const VERDICTS: Record<Verdict, TopicValidatorResult> = {
 }
 
 /**
- * Topics whose messages are resent or can be requested if a peer misses them. Goodbyes and
- * transactions are excluded, because their sender may leave right after sending them.
+ * Topics whose messages are resent or can be requested if a peer misses them. Transactions and the
+ * goodbye messages of departing validators are excluded, because their sender may leave right after
+ * sending them.
  */
 const RECOVERABLE_TOPICS: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
 
@@ -90,9 +91,9 @@ export class Libp2pNetwork implements Network {
   #published = 0
   #cut: ReadonlySet<PeerId> = new Set()
   /**
-   * Whether the room is small enough for every peer to link to every other. This node then does not
-   * forward recoverable topics, because peers receive them from the author and the server forwards
-   * any that they missed.
+   * Whether the room is small enough for every peer to link to every other. If so, this node does
+   * not forward messages on `RECOVERABLE_TOPICS`. Peers receive those from the author, and the
+   * server forwards any that they missed.
    */
   #isFullMesh = false
   #handlers: NetworkHandlers | null = null
@@ -277,7 +278,7 @@ export class Libp2pNetwork implements Network {
   }
 
   /**
-   * Gives gossip a stream to the peer, both initially and whenever the stream's connection has been
+   * Opens a gossip stream to the peer, both initially and whenever the stream's connection has been
    * replaced.
    */
   #attachGossip(peer: PeerId, now: number): void {

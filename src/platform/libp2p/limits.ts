@@ -14,8 +14,8 @@ export const MAX_GOSSIP_BYTES = 256 * 1024
  */
 export const MAX_GOSSIP_FRAME_BYTES = 16 * MAX_GOSSIP_BYTES
 /**
- * Gossip buffered for a slow peer: above this, the peer's gossip stream is dropped and reopened, so
- * that the backlog cannot exhaust memory.
+ * Maximum amount of gossip buffered for a slow peer. Above this, the peer's gossip stream is
+ * dropped and reopened, so that the backlog cannot exhaust memory.
  */
 export const MAX_GOSSIP_BACKLOG_BYTES = 8 * 1024 * 1024
 /**
@@ -54,8 +54,8 @@ export const INBOUND_REQUEST_TIMEOUT_MS = 20_000
 export const SEND_CHUNK_BYTES = 64 * 1024
 
 /**
- * Links that a tab opens itself: with up to nine tabs every pair is linked, and in larger rooms
- * gossip needs no more links.
+ * Number of links that a tab opens itself. With up to nine tabs this links every pair. In larger
+ * rooms, this many links are still enough for gossip.
  */
 export const TARGET_LINKS = 8
 /** Maximum links per tab, including inbound ones: a tab at this limit rejects new peers. */
@@ -72,7 +72,10 @@ export const MAX_RELAYS = 4
  * connections during an upgrade.
  */
 export const MAX_TAB_CONNECTIONS = 4 * MAX_LINKS
-/** Tabs per relay (reservations): enough for a lecture hall behind one address. */
+/**
+ * Maximum number of tabs that hold a reservation on one relay. It is enough for a lecture hall
+ * behind one address.
+ */
 export const MAX_RESERVATIONS = 512
 /** Maximum connections of a relay. Each tab may hold a stale connection and a new one. */
 export const MAX_RELAY_CONNECTIONS = 2 * MAX_RESERVATIONS
@@ -121,8 +124,8 @@ export const MIN_UPGRADE_BACKOFF_MS = 10_000
  */
 export const MAX_UPGRADE_BACKOFF_MS = 1_800_000
 /**
- * How long only the peer with the lower id may dial. After that the other peer may dial too,
- * because the lower one may have enough links or be unable to dial.
+ * How long the peer with the lower id has the sole right to dial the other. Afterwards either may
+ * dial, because the peer with the lower id may already have enough links or be unable to dial.
  */
 export const DIAL_PRIORITY_MS = 4_000
 /**
@@ -141,8 +144,8 @@ export const UPKEEP_INTERVAL_MS = 1_000
  */
 export const MIN_RELAY_BACKOFF_MS = 500
 /**
- * Maximum delay between attempts to reach a relay. A restarted server gets its room back within
- * seconds, and a dead one costs thirty attempts per minute.
+ * Maximum delay between attempts to reach a relay. Tabs reconnect to a restarted server within
+ * seconds, and dial a dead one only thirty times per minute.
  */
 export const MAX_RELAY_BACKOFF_MS = 2_000
 /**
@@ -167,8 +170,9 @@ export const PING_INTERVAL_MS = 5_000
  */
 export const ACTIVE_PEER_PING_INTERVAL_MS = 30_000
 /**
- * Ping timeout after which a link is closed: a suspended phone or a tab on a busy machine can be
- * silent for seconds, and a link that is closed too early cannot be reopened without a relay.
+ * Ping timeout after which a link is closed. It is long because a suspended phone or a tab on a
+ * busy machine can be silent for seconds. A link that is closed too early cannot be reopened
+ * without a relay.
  */
 export const PING_TIMEOUT_MS = 15_000
 /** Ping timeout for the links to a peer that a connected relay no longer lists. */

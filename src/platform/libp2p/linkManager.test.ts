@@ -137,7 +137,7 @@ describe('LinkManager', () => {
     expect(room.dials).toBe(dials)
   })
 
-  it('returns to the target under churn and never exceeds the maximum', async () => {
+  it('restores the target number of links as peers leave and join, and never exceeds the maximum', async () => {
     const room = new FakeRoom()
     for (let i = 1; i <= 20; i++) room.arrive(peerNamed(i))
     await room.advance(20_000)
@@ -172,7 +172,7 @@ describe('LinkManager', () => {
     expect([...room.linked()]).toEqual([peerNamed(4)])
   })
 
-  it('admits new peers up to the limit and always admits linked peers', async () => {
+  it('rejects new peers at the link limit, but still admits peers that are already linked', async () => {
     const room = new FakeRoom()
     for (let i = 1; i <= MAX_LINKS; i++) room.link(peerNamed(i), directTo(peerNamed(i)))
     expect(room.manager.admits(peerNamed(MAX_LINKS + 1), Date.now())).toBe(false)
@@ -183,7 +183,7 @@ describe('LinkManager', () => {
     await room.advance(0)
   })
 
-  it('does not dial while the lower peer is connected through the relay, until that peer’s handshake has timed out', async () => {
+  it('waits for the handshake timeout before dialling a lower-id peer that has already connected through the relay', async () => {
     const room = new FakeRoom(HIGHER)
     room.arrive(LOWER)
     await room.advance(DIAL_PRIORITY_MS - UPKEEP_INTERVAL_MS)
@@ -196,7 +196,7 @@ describe('LinkManager', () => {
     expect(room.transportsTo(LOWER)).toEqual(['webrtc'])
   })
 
-  it('does not dial an admitted peer until its handshake has timed out', async () => {
+  it('waits for the handshake timeout before dialling a peer whose inbound connection it has accepted', async () => {
     const room = new FakeRoom(HIGHER)
     room.arrive(LOWER)
     expect(room.manager.admits(LOWER, Date.now())).toBe(true)
@@ -246,7 +246,7 @@ describe('LinkManager', () => {
     join([higher, b], [lower, d])
     for (let second = 0; second < 30; second++) {
       higher.manager.upkeep(Date.now())
-      // The lower peer is on a busy device and starts its upkeep later.
+      // The peer with the lower id is on a busy device and starts its upkeep later.
       if (second > 3) lower.manager.upkeep(Date.now())
       await vi.advanceTimersByTimeAsync(1000)
     }

@@ -89,9 +89,9 @@ export class LinkManager {
     for (const [peer, { dialling }] of this.#dialStates) {
       if (known.has(peer) || dialling) continue
       this.#dialStates.delete(peer)
-      // The peer has left a relay that is still connected, so it may be gone, which WebRTC would
-      // take half a minute to detect. If the relay itself is down, its list proves nothing, and
-      // closed links could not be reopened without it.
+      // A peer that a connected relay no longer lists may be gone, so ping it now. WebRTC itself
+      // would take half a minute to notice. Skip the check if no relay is connected: a missing
+      // entry then proves nothing, and a closed link could not be reopened.
       if (this.#hasConnectedRelay())
         for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
     }

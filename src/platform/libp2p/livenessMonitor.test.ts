@@ -107,7 +107,7 @@ describe('LivenessMonitor', () => {
     expect(connection.status).toBe('open')
   })
 
-  it('does not count time during which this device was suspended', async () => {
+  it('does not count time during which this device was suspended towards the ping timeout', async () => {
     wake = () => undefined
     const alive = isAlive(connection, PING_TIMEOUT_MS)
     vi.setSystemTime(Date.now() + 60 * PING_TIMEOUT_MS)

@@ -13,7 +13,10 @@ import { CompositeNetwork } from './compositeNetwork'
 let rooms = 0
 let relays: Network[] = []
 
-/** Runs the contract on tabs that have both adapters. Their relay is not under test. */
+/**
+ * Runs the shared `Network` contract tests on tabs that have both the tab-to-tab and the libp2p
+ * adapter. Their relay is not under test.
+ */
 networkContract('the composite of tab-to-tab and libp2p', {
   create: async count => {
     const networkId = `composite-${process.pid}-${++rooms}`
@@ -92,7 +95,7 @@ const defaultHandlers: NetworkHandlers = {
 const fails = (code: RequestError['code']) => () => Promise.reject(new RequestError(code, code))
 
 describe('CompositeNetwork', () => {
-  it('validates duplicates from two adapters once with a shared verdict, and validates a resend again (R7)', async () => {
+  it('validates a message once when two adapters deliver it, but again when its sender resends it (R7)', async () => {
     const [a, b] = [new FakeAdapter('tab', fails('refused')), new FakeAdapter('webrtc', fails('refused'))]
     const verdicts: Verdict[] = ['ignore', 'accept']
     let validations = 0
@@ -103,7 +106,7 @@ describe('CompositeNetwork', () => {
     expect([await deliver(b), await deliver(a), validations]).toEqual(['accept', 'accept', 2])
   })
 
-  it('does not deduplicate across topics', async () => {
+  it('delivers identical bytes twice when they arrive on two different topics', async () => {
     const adapter = new FakeAdapter('tab', fails('refused'))
     const topics: string[] = []
     await new CompositeNetwork([adapter, new FakeAdapter('webrtc', fails('refused'))]).start({
@@ -115,7 +118,7 @@ describe('CompositeNetwork', () => {
     expect(topics).toEqual(['vote', 'tx'])
   })
 
-  it('tries the best link first and falls back to the others, except after a rejection', async () => {
+  it('sends a request over the best link first, and tries the other links unless the peer has refused it', async () => {
     const relayed = new FakeAdapter('relayed', async () => Uint8Array.of(7))
     const direct = new FakeAdapter('webrtc', fails('unreachable'))
     const both = new CompositeNetwork([relayed, direct])
@@ -129,7 +132,7 @@ describe('CompositeNetwork', () => {
     expect(relayed.requestedPeers.length).toBe(1)
   })
 
-  it('reports each peer once, as reached if any adapter reaches it', async () => {
+  it('reports a published message as sent to a peer if any adapter reached that peer, and lists each peer once', async () => {
     const [tab, direct] = [new FakeAdapter('tab', fails('refused')), new FakeAdapter('webrtc', fails('refused'))]
     tab.delivery = { sent: ['near'], failed: ['both'] }
     direct.delivery = { sent: ['both', 'near'], failed: ['far'] }

@@ -33,8 +33,8 @@ interface SeenMessage {
  * over both WebRTC and a BroadcastChannel. It publishes on all adapters, delivers each message
  * once, and sends a request over the best link before falling back to the others.
  *
- * It does not bridge adapters. If it republished messages from one adapter on another, every tab
- * with both adapters would do the same.
+ * It never republishes a message from one adapter on another. Every tab with both adapters would do
+ * so, which would multiply the copies.
  */
 export class CompositeNetwork implements Network {
   readonly peerId: PeerId

@@ -44,7 +44,10 @@ export function createBoundedMemory(): BoundedMemory {
   const wasmMemory = new WatchedMemory({ initial: pageCount, maximum: pageCount })
   const words = new Int32Array(wasmMemory.buffer)
   const pageWords = PAGE_BYTES / words.BYTES_PER_ELEMENT
-  /** Only the few pages that are not all zero, by their offset in `words`. */
+  /**
+   * The saved memory pages, keyed by their offset in `words`. Only the few pages that are not all
+   * zero are saved.
+   */
   const saved = new Map<number, Int32Array>()
   return {
     wasmMemory,

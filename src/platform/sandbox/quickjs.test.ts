@@ -56,14 +56,14 @@ const resultOf = (run: ScriptRun | Omit<ScriptRun, 'wallMs'>): unknown =>
   run.result.ok ? JSON.parse(run.result.json) : run.result
 
 describe('a script call', () => {
-  it('receives the view and returns plain data', async () => {
+  it('passes the view of the chain to the script and returns its result as plain data', async () => {
     const sandbox = await openSandbox()
     expect(
       resultOf(sandbox.run('const decide = ({ height, me }) => ({ produce: height === 7, note: me.name })', VIEW))
     ).toEqual({ produce: true, note: 'Moth' })
   })
 
-  it('is deterministic for a given head, including Math.random, and differs for another head', async () => {
+  it('gives the same result for the same head block, even with Math.random, and a different result for another head block', async () => {
     const sandbox = await openSandbox()
     const source =
       'let n = 0; function decide() { return { produce: true, memory: [++n, Math.random(), Math.random()] } }'
@@ -87,7 +87,7 @@ describe('a script call', () => {
     ).toEqual({ produce: true })
   })
 
-  it('measures fuel and memory', async () => {
+  it('reports the interpreter steps (fuel) and the memory that the script used', async () => {
     const sandbox = await openSandbox()
     const idle = sandbox.run('function decide() { return { produce: true } }', VIEW)
     const busy = sandbox.run('function decide() { for (let i = 0; i < 500000; i++); return { produce: true } }', VIEW)
@@ -108,7 +108,7 @@ describe('a script call', () => {
     ['nothing returned', 'function decide() {}', 'bad-result', null],
     ['a function returned', 'function decide() { return decide }', 'bad-result', null],
     ['Date is unavailable', 'function decide() { return Date.now() }', 'threw', 1]
-  ])('reports the error code and line: %s', async (_what, source, code, line) => {
+  ])('reports the error code and line number in the case "%s"', async (_what, source, code, line) => {
     const { result } = (await openSandbox()).run(source, VIEW)
     expect(result).toMatchObject({ ok: false, code, line })
     expect(!result.ok && result.message).not.toBe('')
@@ -141,19 +141,22 @@ describe('the memory limit', () => {
     ['pending promises', 'function decide() { for (;;) Promise.resolve(new Array(100).fill(0)).then(() => {}) }']
   ]
 
-  it.each(GREEDY)('stops %s and leaves the whole heap to the next script', async (_name, source) => {
-    const sandbox = await openSandbox()
-    expect(sandbox.run(source, VIEW)).toMatchObject({ result: OUT_OF_MEMORY, memoryBytes: SCRIPT_MEMORY_BYTES })
-    expect(resultOf(sandbox.run(scriptRetaining(30, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(30)
-  })
+  it.each(GREEDY)(
+    'stops a script that exhausts memory (%s) and leaves the whole heap to the next script',
+    async (_name, source) => {
+      const sandbox = await openSandbox()
+      expect(sandbox.run(source, VIEW)).toMatchObject({ result: OUT_OF_MEMORY, memoryBytes: SCRIPT_MEMORY_BYTES })
+      expect(resultOf(sandbox.run(scriptRetaining(30, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(30)
+    }
+  )
 
-  it('is between 7.75 and 8 MiB of data', async () => {
+  it('lets a script hold between 7.75 and 8 MiB of data', async () => {
     const sandbox = await openSandbox()
     expect(resultOf(sandbox.run(scriptRetaining(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
     expect(sandbox.run(scriptRetaining(32, `new ArrayBuffer(${MIB / 4})`), VIEW).result).toMatchObject(OUT_OF_MEMORY)
   })
 
-  it('does not shrink over many calls, even if they leak memory', async () => {
+  it('leaves the same memory available after many calls, even if those calls leak memory', async () => {
     const sandbox = await openSandbox()
     const leakyScript = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
       function decide() { Promise.resolve(new ArrayBuffer(${3 * MIB})).then(() => {}); return true }`
@@ -218,31 +221,39 @@ describe('the example scripts', () => {
     }
   ]
 
-  it.each(EXAMPLES)('%s returns valid decisions within its limits over a series of views', async name => {
-    const source = readFileSync(new URL(`../../../public/agents/${name}.js`, import.meta.url), 'utf8')
-    const sandbox = await openSandbox()
-    let memory: unknown = null
-    for (const override of [...viewOverrides, ...viewOverrides]) {
-      const view = { ...VIEW, ...override, limits: { ...VIEW.limits, spendLeft: bounds.spendLeft }, memory }
-      const { result, fuelMilli: fuelPermille } = sandbox.run(source, view)
-      const decision = result.ok ? validateDecision(result.json, bounds) : result
-      expect(decision).toMatchObject({ ok: true })
-      expect(fuelPermille).toBeLessThan(100)
-      if (decision.ok) memory = decision.value.memory === null ? null : JSON.parse(decision.value.memory)
+  it.each(EXAMPLES)(
+    'the example script %s returns valid decisions within its resource limits for a series of chain views',
+    async name => {
+      const source = readFileSync(new URL(`../../../public/agents/${name}.js`, import.meta.url), 'utf8')
+      const sandbox = await openSandbox()
+      let memory: unknown = null
+      for (const override of [...viewOverrides, ...viewOverrides]) {
+        const view = { ...VIEW, ...override, limits: { ...VIEW.limits, spendLeft: bounds.spendLeft }, memory }
+        const { result, fuelMilli: fuelPermille } = sandbox.run(source, view)
+        const decision = result.ok ? validateDecision(result.json, bounds) : result
+        expect(decision).toMatchObject({ ok: true })
+        expect(fuelPermille).toBeLessThan(100)
+        if (decision.ok) memory = decision.value.memory === null ? null : JSON.parse(decision.value.memory)
+      }
     }
-  })
+  )
 })
 
 describe('hostile scripts in a worker thread', () => {
   const host = new ScriptHost(spawnThread, systemClock, TIME_LIMIT_MS)
   afterAll(() => host.stop())
 
-  it.each(HOSTILE_SCRIPTS)('$name', async ({ source, outcomes }) => {
-    const run = await host.run(source, VIEW)
-    expect(outcomes).toContain(run.result.ok ? 'decides' : run.result.code)
-    // The hostile script must not affect the next one.
-    expect(resultOf(await host.run('function decide() { return { produce: true } }', VIEW))).toEqual({ produce: true })
-  })
+  it.each(HOSTILE_SCRIPTS)(
+    'the hostile script $name ends with an allowed outcome and does not affect the next script',
+    async ({ source, outcomes }) => {
+      const run = await host.run(source, VIEW)
+      expect(outcomes).toContain(run.result.ok ? 'decides' : run.result.code)
+      // The hostile script must not affect the next one.
+      expect(resultOf(await host.run('function decide() { return { produce: true } }', VIEW))).toEqual({
+        produce: true
+      })
+    }
+  )
 
   it('enforces the memory limit in the thread', async () => {
     const run = await host.run(

@@ -16,8 +16,9 @@ import { createBoundedMemory } from './boundedMemory'
 import type { BoundedMemory } from './boundedMemory'
 
 /**
- * Fuel for one script call, in interrupt checks. The interpreter performs one check per ten
- * thousand loop iterations and calls, so this is about 60 ms on the machine used for measuring.
+ * The execution budget (fuel) of one script call, counted in interrupt checks. The interpreter
+ * performs one check per ten thousand loop iterations and calls. The budget lasts about 60 ms on
+ * the machine used for measuring.
  */
 export const FUEL = 200
 /** Stack size of a script, enough for a few thousand simple nested calls. */
@@ -43,7 +44,8 @@ export async function openSandbox(): Promise<Sandbox> {
   const module = await newQuickJSWASMModuleFromVariant(
     newVariant(releaseSync, { wasmMemory: memory.wasmMemory as never })
   )
-  // This context is never disposed: it holds the ballast for as long as the module lives.
+  // This context is never disposed. It keeps the filler buffers that `BALLAST` allocates for as
+  // long as the module lives.
   const holder = module.newContext({ intrinsics: INTRINSICS })
   holder.unwrapResult(holder.evalCode(BALLAST, 'ballast.js')).dispose()
   memory.save()
@@ -51,8 +53,9 @@ export async function openSandbox(): Promise<Sandbox> {
 }
 
 /**
- * The smallest memory that QuickJS accepts has a larger heap than scripts may use. This sets the
- * script's share aside, occupies the rest, and frees the share again.
+ * A script that fills the heap until only `SCRIPT_MEMORY_BYTES` remain free. It is needed because
+ * the smallest memory that QuickJS accepts has a larger heap than scripts may use. It reserves the
+ * scripts' allowance, occupies the rest, and then frees the allowance.
  */
 const BALLAST = `
   const ballast = []
@@ -117,7 +120,8 @@ function runOnce(module: QuickJSWASMModule, memory: BoundedMemory, source: strin
   const runtime = module.newRuntime()
   const meter: FuelMeter = { used: 0 }
   const fuelPermille = (): number => Math.min(1000, Math.floor((1000 * meter.used) / FUEL))
-  // This only bounds one allocation, but unlike an exhausted memory it reports the script's line.
+  // This limit only bounds a single allocation. It is set because its error names the script's
+  // line, which running out of WebAssembly memory does not.
   runtime.setMemoryLimit(SCRIPT_MEMORY_BYTES)
   runtime.setMaxStackSize(STACK_BYTES)
   runtime.setInterruptHandler(() => ++meter.used > FUEL || memory.isExhausted())
@@ -167,7 +171,8 @@ function callDecide(context: QuickJSContext, meter: FuelMeter, source: string, v
       own(context.newString(view.head.hash))
     )
     own(context.unwrapResult(seed))
-    // The library does not check its own allocations, so these precede any code of the script.
+    // The QuickJS library does not check whether its own allocations succeed, so create these
+    // handles before the script can use up the memory.
     const viewText = own(context.newString(JSON.stringify(view)))
     const call = own(context.getProp(tools, 'call'))
     const loaded = context.evalCode(source, 'script.js', { type: 'global', strict: true })

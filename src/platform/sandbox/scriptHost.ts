@@ -10,8 +10,8 @@ import type { SandboxRun } from './quickjs'
 import type { SandboxJob, SandboxMessage } from './serve'
 
 /**
- * Time limit of one script call on a fast device: six times as long as a plain loop takes to use up
- * its fuel on a laptop.
+ * Time limit of one script call on a fast device. It is six times as long as a plain loop takes to
+ * use up its budget of interpreter steps (fuel) on a laptop.
  */
 const MIN_TIME_LIMIT_MS = 350
 /**
@@ -20,13 +20,13 @@ const MIN_TIME_LIMIT_MS = 350
  */
 const MAX_TIME_LIMIT_MS = 3000
 /**
- * Time limit of one script call, in multiples of the interpreter's warm-up on this device: the
- * warm-up is a typical script on a cold interpreter.
+ * Time limit of one script call, as a multiple of the time that the interpreter's warm-up took on
+ * this device. The warm-up runs a typical script on a cold interpreter.
  */
 const TIME_LIMIT_PER_WARM_UP = 10
 /**
- * Consecutive timers that make up the time limit: a stall of this thread or a suspended device then
- * costs a script only one of them.
+ * Number of consecutive timers into which the time limit is split. If this thread stalls or the
+ * device is suspended, a script loses only one timer's share of its time.
  */
 const TIME_LIMIT_SLICES = 5
 /** Time allowed for loading the interpreter, enough for half a megabyte on a slow connection. */
@@ -43,7 +43,10 @@ export interface SandboxWorker {
 
 interface ActiveWorker {
   worker: SandboxWorker
-  /** Resolves to the time limit of its calls. Stays pending if the worker fails to load. */
+  /**
+   * Resolves to the time limit for script calls once the worker has loaded. Stays pending if the
+   * worker fails to load.
+   */
   ready: Promise<number>
   cancelLoadTimer: () => void
 }

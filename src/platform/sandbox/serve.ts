@@ -13,7 +13,10 @@ export interface SandboxJob {
   view: ScriptView
 }
 
-/** `ready` comes first, and once. After `failed` the worker is unusable and must be terminated. */
+/**
+ * A message from the sandbox worker. `ready` is sent once, before any other message. After `failed`
+ * the worker is unusable and must be terminated.
+ */
 export type SandboxMessage =
   | { type: 'ready'; warmUpMs: number }
   | { type: 'done'; id: number; run: SandboxRun }

@@ -61,7 +61,8 @@ describe('LevelStore', () => {
     expect(stored?.certificates.map(certificate => certificate.height)).toEqual(
       Array.from({ length: final }, (_, i) => i + 1)
     )
-    // The only extra data allowed is a vote for the next height and its block.
+    // Beyond the final chain, the store may hold only a vote for the next height and the block of
+    // that vote.
     const votes = stored?.votes ?? []
     expect(votes.every(vote => vote.height === final + 1)).toBe(true)
     expect(stored?.blocks).toHaveLength(final + votes.length)
@@ -69,7 +70,7 @@ describe('LevelStore', () => {
     await store.close()
   })
 
-  it('reports the block count without scanning keys, and counts once if an earlier release stored no count', async () => {
+  it('reads the number of blocks from a stored counter, and scans the keys only once if an older database lacks that counter', async () => {
     const directory = join(root, 'counted')
     const block = (height: number, name = 'aa') => ({
       hash: `${name}0${height}`,
@@ -103,7 +104,7 @@ describe('LevelStore', () => {
     expect((await stat(directory)).mode & 0o077).toBe(0)
   })
 
-  it('suggests --data when the directory cannot be used', async () => {
+  it('suggests the --data flag in its error when the directory cannot be used', async () => {
     const file = join(root, 'a-file')
     await writeFile(file, '')
     await expect(openLevelStore(file, null)).rejects.toMatchObject({

@@ -250,8 +250,8 @@ class LevelBackend implements StorageBackend {
   forgetChain(): Promise<void> {
     return this.runExclusive(async () => {
       if (await this.moveAside()) return
-      // Delete the final pointer first. If the rest is only partly deleted, the next start discards
-      // the chain again.
+      // Delete the pointer to the final block first. If the rest is only partly deleted, the next
+      // start discards the chain again.
       await this.batch(CHAIN_META_KEYS.map(del))
       this.blockCount = 0
       for (const prefix of CHAIN_KEY_PREFIXES) await this.db.clear(prefixRange(`${prefix}/`))

@@ -1,6 +1,7 @@
 /**
- * Stores each key's signing watermark (R6) in a small file outside the database directory, so that
- * restoring a database backup does not roll the watermark back.
+ * Stores each key's signing watermark, the height up to which the key must no longer sign (R6). It
+ * is kept in a small file outside the database directory, so that restoring a database backup does
+ * not roll it back.
  */
 import { mkdir, open } from 'node:fs/promises'
 import type { FileHandle } from 'node:fs/promises'

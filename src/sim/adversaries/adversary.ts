@@ -42,50 +42,54 @@ export interface Coalition {
 }
 
 /**
- * Number of messages that `replay` retains, enough for several heights. The oldest are evicted
- * first.
+ * Number of messages that the `replay` adversary retains, enough for several heights. The oldest
+ * are evicted first.
  */
 const MAX_CAPTURED_MESSAGES = 512
-/** Number of captured messages that `replay` resends with each of its own. */
+/** Number of captured messages that the `replay` adversary resends with each of its own. */
 const REPLAYS_PER_MESSAGE = 3
 /**
- * Number of block variants that `grind` tries. It would almost always win with this many if the
- * lowest hash decided the rank.
+ * Number of block variants that the `grind` adversary tries. It would almost always win with this
+ * many if the lowest hash decided the rank.
  */
 const GRIND_VARIANTS = 16
 /**
- * The fraction of manifests that `lyingSnapshot` corrupts. It leaves the others intact so that
- * peers proceed to request chunks.
+ * The fraction of snapshot manifests that the `lyingSnapshot` adversary corrupts. It leaves the
+ * others intact so that peers proceed to request chunks.
  */
 const CORRUPT_MANIFEST_PERMILLE = 300
-/** Number of agents that `sybil` registers, enough to outnumber the members of a small room. */
+/**
+ * Number of agents that the `sybil` adversary registers, enough to outnumber the members of a small
+ * room.
+ */
 const MAX_SYBILS = 8
 /**
- * Number of block intervals by which `ahead` postdates its blocks. This is about a minute, far
- * beyond any clock error.
+ * Number of block intervals by which the `ahead` adversary postdates its blocks. This is about a
+ * minute, far beyond any clock error.
  */
 const INTERVALS_AHEAD = 30
-/** Number of earlier proposals and claims that `impostor` retains. */
+/**
+ * Number of observed proposals, and of its own earlier claims to a proposer turn, that the
+ * `impostor` adversary retains.
+ */
 const MAX_CAPTURED_CLAIMS = 64
-/** Number of orphan blocks that `flood` sends with each of its own messages. */
+/** Number of orphan blocks that the `flood` adversary sends with each of its own messages. */
 const FLOOD_BLOCKS = 4
 /**
- * Number of transactions that `flood` sends with each of its own messages. This exceeds its mempool
- * quota within a minute.
+ * Number of transactions that the `flood` adversary sends with each of its own messages. This
+ * exceeds its mempool quota within a minute.
  */
 const FLOOD_TRANSACTIONS = 4
 /**
- * How far above the final height the orphan blocks of `flood` claim to be, so that they stay in the
- * orphan pool for a long time.
+ * How far above the final height the orphan blocks of the `flood` adversary claim to be, so that
+ * they stay in the orphan pool for a long time.
  */
 const FLOOD_HEIGHT = 200
 
 export class Adversary {
   readonly #captured: { topic: Topic; bytes: Uint8Array }[] = []
   readonly #sybils: Signer[] = []
-  /**
-   * For `impostor`, the proposals that it will imitate. The next field holds its own earlier turns.
-   */
+  /** The observed proposals that the `impostor` adversary will imitate. */
   #toImpersonate: Announce[] = []
   readonly #ownPastTurns: Turn[] = []
   #lastImpersonatedHeight = 0
@@ -300,8 +304,8 @@ export class Adversary {
   }
 
   /**
-   * Proposes its own blocks with the ranks and claims of the proposals that it has observed. On its
-   * own turn, it reuses one of its earlier claims.
+   * Proposes blocks that copy the rank and the proof of eligibility (claim) from each observed
+   * proposal. On its own proposer turn, it reuses one of its earlier claims instead.
    */
   #impersonate(): OutgoingMessage[] {
     const outgoing: OutgoingMessage[] = []
@@ -436,8 +440,8 @@ export class Adversary {
   }
 
   /**
-   * Builds a different valid block for the same parent and turn, containing one heartbeat with the
-   * given fee. Returns null if that is not possible.
+   * Builds a different valid block for the same parent and proposer turn, containing one heartbeat
+   * transaction with the given fee. Returns null if that is not possible.
    */
   #conflictingBlock(announce: Announce, fee = 1n): Announce | null {
     const { core } = this

@@ -15,7 +15,7 @@ const attack = (behaviour: AdversaryKind, virtualMs: number, change = {}) =>
   attackRun({ behaviour, seed: 1, mode: 0, nodes: 7, byzantine: 2, virtualMs, leaks: false, ...change })
 
 describe('attacks', () => {
-  it('builds a run for every behaviour that survives a round trip through a run file', () => {
+  it('the run built for each Byzantine behaviour is unchanged after being saved to a run file and read back', () => {
     for (const behaviour of ADVERSARY_KINDS) {
       const run = attack(behaviour, 60_000)
       expect(checkPlan(run.plan, run.scenario.nodes)).toEqual(run.plan)
@@ -53,7 +53,7 @@ describe('attacks', () => {
     expect(anchors).toEqual([])
   })
 
-  it('runs a clone as two nodes with one key, one on each side of every partition', () => {
+  it('the clone attack runs two nodes with the same key, one on each side of every partition', () => {
     const { scenario, plan } = attack('clone', 300_000, { nodes: 4, byzantine: 1 })
     const { nodes, genesis } = new Simulation(scenario, platform, {}, plan)
     expect(nodes.map(({ signer }) => nodes.findIndex(other => other.signer === signer))).toEqual([0, 1, 2, 3, 3])
@@ -63,7 +63,7 @@ describe('attacks', () => {
     for (const left of sides) expect([left.includes(3), left.includes(4)]).toEqual([true, false])
   })
 
-  it('forwards gossip to a node that the author cannot reach, with few duplicates', () => {
+  it('nodes forward gossip to a node that its author cannot reach, and send few duplicates', () => {
     const heights = [true, false].map(forwardsGossip => {
       const simulation = new Simulation(
         createScenario('fault-free', {

@@ -13,13 +13,13 @@ import type { AdversaryKind, Scenario } from '../engine/scenario'
 /** Byzantine nodes behave honestly until this time, so that the room has some blocks first. */
 const ATTACK_START_MS = 4000
 /**
- * The longest pause that L7 allows when no node leaves. It is ten times the delay that an offline
- * proposer causes.
+ * The longest time without a final block that invariant L7 allows when no node leaves. It is ten
+ * times the delay that an offline proposer causes.
  */
 const PAUSE_LIMIT_MS = 30_000
 /**
- * The L5 limit on consecutive heights with an honest first proposer that are finalised only by a
- * later height.
+ * How many consecutive heights may miss finality in their own round although their top-ranked
+ * proposer is honest (invariant L5).
  */
 const MAX_DELAYED_HEIGHTS = 1
 /** The ranges for the duration of each partition and of the connected period between partitions. */
@@ -27,9 +27,15 @@ const PARTITIONED_MS = [5000, 60_000] as const
 const CONNECTED_MS = [2000, 20_000] as const
 /** In a room with an inactivity leak, each partition outlasts the leak period by this much. */
 const BEYOND_LEAK_MS = 60_000
-/** The settings for a room with an inactivity leak, with the same values as `LEAKS`. */
+/**
+ * The settings for a room with an inactivity leak, with the same values as `LEAKS` in
+ * engine/scenario.ts.
+ */
 const LEAK = { leakAfter: 40, minCommittee: 1 } as const
-/** The plot size of an attacker with extra space, which is 128 times the default. */
+/**
+ * The size of the proof-of-space plot of an attacker with extra disk space, in leaves. It is 128
+ * times the default.
+ */
 const LARGE_PLOT_LEAVES = 32_768
 
 const BASE_SCENARIO = {
@@ -48,7 +54,7 @@ const BASE_SCENARIO = {
 } as const satisfies Partial<Scenario>
 
 interface AttackSetup {
-  /** The family to use unless the caller specifies one. */
+  /** The consensus family to use unless the caller specifies one. */
   family?: string
   scenario?: Partial<Scenario>
   /** Partitions the network repeatedly, with the Byzantine nodes present on both sides. */
@@ -70,13 +76,13 @@ const SETUPS: Partial<Record<AdversaryKind, AttackSetup>> = {
 
 export type AttackOptions = Pick<Scenario, 'seed' | 'mode' | 'nodes' | 'byzantine' | 'virtualMs' | 'rules'> & {
   behaviour: AdversaryKind
-  /** Defaults to the family that the behaviour needs. */
+  /** The consensus family. Defaults to the one that the Byzantine behaviour needs. */
   family?: string
   /** Runs the attack in a room that has an inactivity leak (R12) instead of an authority. */
   leaks: boolean
 }
 
-/** Returns the family that an attack runs on by default. */
+/** Returns the consensus family that an attack runs on by default. */
 export const defaultFamilyFor = (behaviour: AdversaryKind): string => SETUPS[behaviour]?.family ?? STANDARD.family
 
 export function attackRun({

@@ -21,10 +21,13 @@ import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
 import { leafFunctionFor } from '../../core/plots/leafFunctions'
 
-/** The plot size that an `upstart` registers, which is 64 times the default. */
+/**
+ * The size of the proof-of-space plot that the `upstart` adversary registers, in leaves. It is 64
+ * times the default.
+ */
 const UPSTART_LEAVES = 16_384
 const PLOT_SEED = new Uint8Array(32).fill(7)
-/** The smallest deposit that grants a vote, in thousandths of a unit. */
+/** The smallest deposit that grants a vote, in thousandths of a coin. */
 const DEPOSIT = 1_000_000n
 
 export class Censor extends Adversary {

@@ -1,8 +1,8 @@
 /**
- * The `claimant` adversary claims space that it does not have. It uses a new key to register the
- * largest possible plot under a fake root, stores nothing, and never votes once it is a validator.
- * If unproved claims carried weight, one such key per four members would hold a third of the votes
- * and halt finality.
+ * The `claimant` adversary claims disk space that it does not have. It uses a new key to register
+ * the largest possible plot under a fake root, stores nothing, and never votes once it is a
+ * validator. If unproved claims carried weight, one such key per four members would hold a third of
+ * the votes and halt finality.
  */
 import { equalBytes } from '../../core/encoding/bytes'
 import { leafFunctionFor } from '../../core/plots/leafFunctions'

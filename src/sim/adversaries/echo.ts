@@ -1,8 +1,8 @@
 /**
  * The `echo` adversary stores the newest message of each kind from every other node and
  * rebroadcasts them all repeatedly. A node that has left then still appears to be present, and a
- * node that has returned appears to send its goodbye again. Running nodes drop these duplicates,
- * but a restarted node does not recognise them.
+ * node that has returned appears to announce its departure again. Running nodes drop these
+ * duplicates, but a restarted node does not recognise them.
  */
 import { cachedHex } from '../../core/encoding/bytes'
 import { decodeMessage } from '../../core/encoding/wire'

@@ -23,15 +23,12 @@ import type { Topic } from '../../node/ports'
 import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
 
-/**
- * For `lateShow`, the block reaches one node `EARLY_MS` before voting starts, and the other nodes
- * `LATE_MS` after.
- */
+/** The `lateShow` adversary's block reaches one node this long before voting starts. */
 const EARLY_MS = 5
 const LATE_MS = 300
 /**
- * For `heldVote`, the better block arrives this long after voting on the worse block starts, which
- * is before that block's certificate arrives.
+ * The `heldVote` adversary's better block arrives this long after voting on the worse block starts.
+ * At that time the worse block's certificate has not arrived yet.
  */
 const HELD_MS = 40
 
@@ -84,7 +81,7 @@ export class Spoiler extends Adversary {
 
   /**
    * Returns the time, on this node's clock, at which voting starts for the best honest block on
-   * this parent. Returns null if that block outranks `own` or no honest node has a turn.
+   * this parent. Returns null if that block outranks `own` or no honest node may propose.
    */
   #honestVotingStart(parent: BlockEntry, own: Header): number | null {
     const { core, cabal } = this
@@ -92,7 +89,8 @@ export class Spoiler extends Adversary {
     const family = core.rules.familyOf(state)
     const clock = core.rounds.clockOn(parent)
     let best: Header | null = null
-    // Every turn is derived from the state, so a node that knows the plots can compute them all.
+    // Every proposer turn is derived from the state, so a node that knows all proof-of-space plots
+    // can compute the turns of the other nodes.
     for (const { publicKey: proposer } of state.agents()) {
       if (cabal.signers.some(({ publicKey }) => equalBytes(publicKey, proposer))) continue
       const turn = family.turnOf(state, proposer, clock)

@@ -138,7 +138,7 @@ describe('safety checkers', () => {
     expect(() => commit(0, { ...EMPTY_BATCH, certificates: [ahead] })).toThrow(/^S3.*node \d never cast/)
   })
 
-  it('accepts a snapshot that no honest node has finalised only if enough votes for it exist (S3)', () => {
+  it('accepts a snapshot of a block that no honest node has finalised only if enough finalisation votes for that block exist (S3)', () => {
     const taken = { ...batch([first]), certificates: [], snapshot: snapshotOf(first) }
     expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
     const finalise = (block: BlockEntry) => ({
@@ -164,7 +164,7 @@ describe('safety checkers', () => {
     expect(() => commit(0, batch([rival], [a, b, d]))).toThrow(/^S1/)
   })
 
-  it('lets a node extend an early snapshot, and requires other nodes to finalise the same chain (S1)', () => {
+  it('lets a node build on a snapshot that is ahead of all honest nodes, and requires them to finalise the same chain later (S1)', () => {
     const third = makeBlock(network, second)
     for (const isSameChain of [true, false]) {
       checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
@@ -188,7 +188,7 @@ describe('safety checkers', () => {
     expect(() => commit(0, batch([wrong]))).toThrow(/^S4/)
   })
 
-  it('detects conflicting votes in either order, votes that were not stored, and two proposals on one parent (S5)', () => {
+  it('detects an honest node that casts conflicting votes, publishes a vote without storing it, or proposes twice on one parent (S5)', () => {
     const row = (kind: 'notarise' | 'finalise', block: BlockEntry) => ({
       kind,
       height: 1,
@@ -225,7 +225,7 @@ describe('safety checkers', () => {
     expect(() => checkers.checkSigningRecord(2, propose(rival))).toThrow(/^S5.*proposed/)
   })
 
-  it('detects a rule that modifies the parent state (S7)', () => {
+  it('detects block execution that modifies the state of the parent block (S7)', () => {
     const rules: ChainRules = {
       ...network.rules,
       familyOf: parent => {
@@ -267,7 +267,7 @@ describe('safety checkers', () => {
     expect(() => checkers.checkStored(0, storedData(rival))).toThrow(/^S8/)
   })
 
-  it('detects votes or opinions that are retained for long-finalised heights (S10)', () => {
+  it('detects a node that still holds votes or block opinions for heights that were finalised long ago (S10)', () => {
     const size = { size: 0, states: { size: 0 }, final: { height: 65 } }
     const rounds = { peek: () => undefined }
     const opinions = { of: () => [] }
@@ -336,7 +336,7 @@ describe('liveness checkers', () => {
     expect(watch.longest([0, 1], 235_000)).toEqual({ node: 1, from: 170_000, ms: 65_000 })
   })
 
-  it('allows a stall of three rounds lost to tastes of 7, 7 and 3 slots, one per Byzantine node, and one that finalises (L1)', () => {
+  it('limits a stall to three rounds lost to vote delays, one round per Byzantine node, and one round that finalises (L1)', () => {
     const round = (slotMs: number, tasteSlots: number) => 2000 + slotMs * (1 + tasteSlots + 1)
     expect(maxStallMs(pace)).toBe(round(1200, 7) + round(1200, 7) + round(1200, 3) + round(1800, 1) + round(2700, 0))
     expect(maxStallMs({ ...pace, byzantineCount: 0, taste: false })).toBeLessThan(maxStallMs(pace) / 3)

@@ -58,8 +58,9 @@ import { Violation } from './violation'
 const MAX_REFERENCE_STATES = 2048
 
 /**
- * S7 recomputes the root from the encoded state at this interval, and only compares bytes in
- * between. An interval of 1 costs a fifth of the run time, and 8 costs a fortieth.
+ * The S7 check recomputes the state root from the encoded state once per this many heights, and
+ * only compares bytes in between. Doing so at every height takes a fifth of the run time, and at
+ * every eighth height a fortieth.
  */
 const ROOT_CHECK_INTERVAL_HEIGHTS = 8
 
@@ -86,8 +87,8 @@ export interface CheckerOptions {
   /** Returns the true virtual time as Unix milliseconds. If omitted, R1 and R10 are not checked. */
   now?: () => number
   /**
-   * Returns true while the run is fault-free and uses the real families. R1 can only be checked
-   * from outside under these conditions.
+   * Returns true while the run is fault-free and uses the real consensus families. The proposer
+   * ranking (R1) can only be checked from outside a node under these conditions.
    */
   isFaultFree?: () => boolean
   /**
@@ -190,8 +191,8 @@ export class Checkers {
    */
   checkCommit(node: number, batch: CommitBatch, store: StoreView): void {
     const { final } = batch
-    // A forgotten checkpoint applies again if another node received it before the authority lost
-    // its storage, unless votes have finalised the same block.
+    // A checkpoint that the authority lost with its storage applies again if another node received
+    // it earlier. This is not needed if votes have finalised the same block.
     const isByVotes = batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final?.hash)
     const [forgottenAnchor] = this.#forgottenAnchors.filter(
       ({ hash, height }) => hash === final?.hash && height > this.height
@@ -203,7 +204,7 @@ export class Checkers {
     // With an inactivity leak (R12), each branch defines its own validator sets. A certificate can
     // therefore only be checked once its block is final.
     else if (this.#rules.genesis.leakAfter > 0) return
-    // Certificates are checked after their blocks are executed, because after a leak (R12) no
+    // Check certificates only after their blocks are executed. After an inactivity leak (R12), no
     // earlier state names their validator set.
     for (const certificate of batch.certificates) this.#checkQuorum(node, certificate)
     if (final === null || batch.snapshot !== null || this.#anchors.some(({ hash }) => hash === final.hash)) return
@@ -357,7 +358,10 @@ export class Checkers {
       )
   }
 
-  /** Checks F1 (proof of sync): every heartbeat must refer to a block of this chain. */
+  /**
+   * Checks F1: every heartbeat transaction must refer to a block of this chain, which proves that
+   * its sender is in sync.
+   */
   #checkHeartbeats({ header, transactions }: Block): void {
     for (const { kind, payload } of transactions) {
       if (kind !== TX_HEARTBEAT) continue
@@ -436,8 +440,8 @@ export class Checkers {
   }
 
   /**
-   * Handles blocks that a node finalises on top of an early snapshot. The reference chain lacks
-   * their ancestors, so only their hashes are recorded for a later check.
+   * Handles blocks that a node finalises on top of a snapshot that is ahead of the reference chain.
+   * The reference chain lacks their ancestors, so only their hashes are recorded for a later check.
    * @returns false if the blocks do not descend from such a snapshot
    */
   #extendsEarlySnapshot(node: number, final: { hash: string }, batch: CommitBatch, store: StoreView): boolean {
@@ -457,7 +461,10 @@ export class Checkers {
     return true
   }
 
-  /** Checks S1 against the hashes that were recorded for early snapshots. */
+  /**
+   * Checks S1 against the block hashes that were recorded when a node adopted a snapshot ahead of
+   * the reference chain.
+   */
   #checkExpectedHash(node: number, height: number, hash: string): void {
     const expectedHash = this.#expectedHashes.get(height)
     if (expectedHash !== undefined && expectedHash !== hash)
@@ -532,8 +539,9 @@ export class Checkers {
     const { epochLength } = this.#rules.genesis
     const epoch = Math.floor((height - 1) / epochLength)
     const decider = Math.max(0, Math.min(this.height, (epoch - 1) * epochLength))
-    // The state reflects a checkpoint only from the block that carries it. The checkpoint's own set
-    // applies until such a state decides the set.
+    // The chain state reflects a recovery checkpoint only from the block that includes it. While
+    // the validator set is still derived from an older state, use the set that the checkpoint
+    // names.
     const anchor = this.#anchors.findLast(each => height > each.height && decider < each.carriedAt)
     return anchor === undefined ? this.#decidedAt(decider, epoch) : anchor.set
   }
@@ -585,9 +593,9 @@ export class Checkers {
       voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
     const isQuorumOf = (known: ValidatorSet): boolean => areDistinct && 3 * weightIn(known) > 2 * known.total
     if (isQuorumOf(set)) return
-    // Votes cast before a checkpoint arrived may form a notarisation under the previous set, which
-    // can be that of an earlier checkpoint. This is safe because a notarisation only allows the
-    // next block and finalises nothing.
+    // Votes cast before a recovery checkpoint arrived may form a notarisation under the previous
+    // validator set. That set can itself come from an earlier checkpoint. This is safe because a
+    // notarisation only allows the next block and finalises nothing.
     if (kind !== 'notarise' || !this.#setsBefore(height).some(isQuorumOf))
       throw new Violation(
         'S3',

@@ -23,15 +23,20 @@ const SETTLE_MS = 60_000
  */
 export const INCLUSION_HEIGHTS = 10
 /**
- * L3 lets an honest node be this far behind the highest final height of one slot ago. It allows for
- * messages in flight and for a certificate that finalises several heights together.
+ * How many heights an honest node may lag behind the highest height that was final one slot ago
+ * (L3). The margin allows for messages in flight and for a certificate that finalises several
+ * heights together.
  */
 const MAX_LAG_HEIGHTS = 3
-/** The largest taste delay, which applies while finality lags by at most one round (R8). */
+/**
+ * The longest vote delay (taste) that a validator may add, in slots. It applies while finality lags
+ * by at most one round (R8).
+ */
 const MAX_TASTE_SLOTS = 7
 /**
- * Number of consecutive rounds that tastes alone can keep from finalising, with delays of 7, 7 and
- * 3 slots. The next delay, 1 slot, is too short for a worse rank to go first.
+ * Number of consecutive rounds that vote delays (tastes) alone can keep from finalising. The
+ * longest delays in those rounds are 7, 7 and 3 slots. The next delay, 1 slot, is too short to let
+ * a worse-ranked block get votes first.
  */
 const TASTE_DELAYED_ROUNDS = 3
 
@@ -40,21 +45,25 @@ export interface Pace {
   slotMs: number
   blockIntervalMs: number
   byzantineCount: number
-  /** True if nodes delay their votes by taste. */
+  /** True if nodes delay their votes for blocks that they dislike. */
   taste: boolean
   /**
-   * The duration of an inactivity leak (R12), or 0 if leaks are disabled. A node that has leaked
-   * further than its peers does not vote until they catch up, so one more leak may be needed.
+   * The duration of an inactivity leak (R12), or 0 if leaks are disabled. The stall limit allows
+   * for one more leak. A node whose leak is further along than its peers' does not vote until they
+   * catch up.
    */
   leakMs: number
-  /** The worst-case number of slots before the first proposer's turn, excluding taste delays. */
+  /**
+   * The worst-case number of slots before the first proposer's turn, excluding vote delays
+   * (tastes).
+   */
   turnSlots: number
 }
 
 /**
- * Returns the worst-case duration of a round, in which all Byzantine nodes rank before the first
- * honest node and every vote has the largest remaining taste delay. One extra slot allows for
- * message latency.
+ * Returns the worst-case duration of a round. In that case all Byzantine nodes rank before the
+ * first honest node, and every vote has the longest delay (taste) that is still allowed. One extra
+ * slot allows for message latency.
  */
 function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: Pace, lag: number): number {
   const tasteSlots = taste ? Math.floor(MAX_TASTE_SLOTS / 2 ** Math.max(0, lag - 1)) : 0
@@ -62,9 +71,9 @@ function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: 
 }
 
 /**
- * Returns the longest interval between two final blocks that L1 allows. Tastes waste several rounds
- * and each Byzantine node one more, and the following round must finalise. Slots lengthen meanwhile
- * as described in docs/PROTOCOL.md.
+ * Returns the longest interval between two final blocks that L1 allows. Vote delays (tastes) may
+ * waste several rounds, and each Byzantine node one more. The round after those must finalise.
+ * Slots lengthen meanwhile as described in docs/PROTOCOL.md.
  */
 export function maxStallMs(pace: Pace): number {
   return (
@@ -221,8 +230,8 @@ export class InclusionWatch {
 /**
  * Checks L4: in a fault-free network, no step towards finality waits for a timer. Timers only
  * trigger proposals, whereas messages trigger the vote for the best block, certificates and
- * finalisation. The exception is spacetime, which announces blocks early, so that the vote must be
- * cast exactly when the block's time arrives.
+ * finalisation. The exception is the spacetime family, which announces blocks early. There the vote
+ * must be cast exactly when the block's time arrives.
  * @param effects the effects of one timer tick
  * @param now the node's estimate of the room's clock, which its timing is based on
  * @throws Violation (L4)

@@ -1,6 +1,6 @@
 /**
- * Speeds up the S8 check in large rooms. Many nodes store the same snapshot, and comparing its
- * bytes is cheaper than hashing them again.
+ * Speeds up the check that a snapshot equals a replay from genesis (S8) in large rooms. Many nodes
+ * store the same snapshot, and comparing its bytes is cheaper than hashing them again.
  */
 import { equalBytes } from '../../core/encoding/bytes'
 import type { Result } from '../../core/result'

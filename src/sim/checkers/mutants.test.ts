@@ -45,7 +45,7 @@ describe('invariant checkers', () => {
   })
 
   it.each(sampleOf(MUTANTS, 2).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
-    'catch the mutant %s (%s) on a seed that passes without it',
+    'catch the deliberate bug %s (%s) on a seed that passes without the bug',
     (_, __, mutant) => {
       const found = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)
       expect(mutant.finds).toContain(found?.invariant)
@@ -53,7 +53,7 @@ describe('invariant checkers', () => {
     }
   )
 
-  it('report the same invariant after a mutant’s failing run is shrunk', () => {
+  it('report the same violated invariant after a failing run has been minimised', () => {
     const mutant = MUTANTS.find(({ name }) => name === 'half-quorum')!
     const { seed, invariant } = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant })!
     const original = faultyScenario({ seed, mutant })
@@ -79,7 +79,7 @@ describe('invariant checkers', () => {
     ).toBeNull()
   })
 
-  it('rely on S6, S9, F1 and F2 to catch the mutants whose faulty rules they share', () => {
+  it('need only invariants S6, S9, F1 and F2 to catch the bugs that also affect the checkers’ own copy of the rules', () => {
     const invariants = MUTANTS.filter(({ everywhere }) => everywhere === true).flatMap(({ finds }) => finds)
     expect(new Set(invariants)).toEqual(new Set(['S6', 'S9', 'F1', 'F2']))
   })

@@ -1,7 +1,7 @@
 /**
  * Deliberate bugs for mutation testing. The simulator's checkers must catch every one of them. Two
- * resemble plausible design choices: letting taste influence the comparison of blocks, and omitting
- * certificates to save bytes.
+ * resemble plausible design choices: letting a validator's preferences (taste) influence which
+ * block is best, and omitting certificates to save bytes.
  */
 import { toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -30,8 +30,8 @@ class FinaliseAlways extends RankedRounds {
 }
 
 /**
- * Breaks R3: taste influences the comparison of blocks, so each node waits for the block that it
- * prefers.
+ * Breaks R3: a node's own preferences (taste) influence which block it considers best, so each node
+ * waits for a different block.
  */
 class TasteInComparison extends RankedRounds {
   protected override compare(a: BlockEntry, b: BlockEntry): number {
@@ -120,7 +120,7 @@ class TimeAhead extends RankedRounds {
   }
 }
 
-/** Replaces some functions of every family. */
+/** Replaces some functions of every consensus family. */
 function patchFamilies(change: (family: Family) => Partial<Family>): NonNullable<Mutant['rules']> {
   return rules => {
     const changed = new WeakMap<Family, Family>()
@@ -153,8 +153,8 @@ function patchTransactionRules(
 }
 
 /**
- * Gives every node a plot at genesis, because a registered plot would take dozens of blocks to
- * count.
+ * Gives every node a proof-of-space plot at genesis. A plot that is registered later takes dozens
+ * of blocks to become usable.
  */
 const WITH_PLOTS: Partial<Scenario> = { family: 'spacetime', plots: true }
 /** One Byzantine node and no other faults, so that a violation has a single cause. */

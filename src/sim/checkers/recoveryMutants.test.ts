@@ -30,7 +30,7 @@ const FAULTS = {
   }
 }
 
-it.each(RECOVERY_MUTANTS)('catches $name', mutant => {
+it.each(RECOVERY_MUTANTS)('the checkers catch the deliberate recovery bug $name', mutant => {
   expect(() => FAULTS[mutant.name](mutant)).toThrow(new RegExp(`^(${mutant.finds.join('|')}):`))
   expect(() => FAULTS[mutant.name](null)).not.toThrow()
 })

@@ -16,7 +16,7 @@ describe('RoomWatch', () => {
     )
   })
 
-  it('L6: allows one proposal per node and height, and ignores a repeat on the same parent', () => {
+  it('L6: reports a node that proposes on two different parents at one height, but not one that repeats a proposal', () => {
     const room = new RoomWatch(LIMITS, 0)
     room.checkProposal(1, 7, 'aa')
     room.checkProposal(1, 7, 'aa')
@@ -25,7 +25,7 @@ describe('RoomWatch', () => {
     expect(() => room.checkProposal(1, 7, 'bb')).toThrow(/^L6: node 1 proposed at height 7/)
   })
 
-  it('L7: counts a pause only while the room is occupied, and reports it once', () => {
+  it('L7: reports a long pause in finality once, and only while the server and another honest node are online', () => {
     const room = new RoomWatch(LIMITS, 0)
     for (let now = 0; now <= 60_000; now += 1000) room.checkPause(now, false, 0)
     expect(room.stats).toEqual({ peopledMs: 0, quietMs: 0, longestMs: 0 })
@@ -38,7 +38,7 @@ describe('RoomWatch', () => {
     expect(() => room.checkPause(125_000, true, 1)).toThrow(/^L7/)
   })
 
-  it('L8: reports an online validator that leaves the set, but not a node that was never in it', () => {
+  it('L8: reports an online validator that drops out of the validator set, but not a node that was never in it', () => {
     const room = new RoomWatch(LIMITS, 0)
     const online = [
       { index: 0, key: 'aa' },

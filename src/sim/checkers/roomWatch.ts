@@ -6,8 +6,8 @@
 import { Violation } from './violation'
 
 /**
- * A pause counts towards `quietMs` only beyond this length, which is two block intervals plus a
- * margin.
+ * Only the part of a pause in finality that exceeds this length counts towards `quietMs`. The
+ * length is two block intervals plus a margin.
  */
 const QUIET_AFTER_MS = 5000
 /**

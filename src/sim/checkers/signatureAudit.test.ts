@@ -22,7 +22,7 @@ const VERIFIER_THREADS = [
 ]
 
 it.each(VERIFIER_THREADS)(
-  'with a verifier thread that %s, a run has the same history and verifies at least as many signatures',
+  'when the verifier thread %s, a run has the same history as without the thread and verifies at least as many signatures',
   async (_how, verifyBatch) => {
     const end = vi.fn()
     const inline = await runScenario(RUN, platform, systemClock)
@@ -38,7 +38,7 @@ it.each(VERIFIER_THREADS)(
 )
 
 it.each(VERIFIER_THREADS)(
-  'with a verifier thread that %s, a run fails if its first or last signature is invalid',
+  'when the verifier thread %s, an invalid first or last signature makes the run fail',
   async (_how, verifyBatch) => {
     let signatureCount = 0
     const run = wrong => {

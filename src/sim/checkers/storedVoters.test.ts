@@ -16,11 +16,11 @@ const bytes = encode(Certificate, {
 })
 const reader = new StoredVoters([known])
 
-it('S3: reads an encoded certificate with an unknown key, a key one bit off a known key, and a duplicate voter', () => {
+it('S3: reads all voters of an encoded certificate, including unknown keys, near-matches of known keys and duplicates', () => {
   expect(reader.read(bytes)).toEqual({ kind: 2, height: 2 ** 31 + 5, hash: toHex(hash), voters: voters.map(toHex) })
 })
 
-it('S3: rejects a truncated certificate or a wrong list offset', () => {
+it('S3: rejects a certificate that is truncated or has a wrong offset for its voter list', () => {
   for (const broken of [bytes.slice(0, -1), new Uint8Array(0), bytes.with(37, 42)])
     expect(reader.read(broken)).toBeNull()
 })

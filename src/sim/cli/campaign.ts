@@ -20,11 +20,17 @@ interface Job {
 }
 
 export interface Campaign {
-  /** All families run in one process, because the first seed in a process is slow. */
+  /**
+   * The runs to execute. The runs of all consensus families share one process, because the first
+   * seed in a process is slow.
+   */
   jobs: readonly Job[]
-  /** Names the families and the size of the room, for the summary line. */
+  /** Names the consensus families and the size of the room, for the summary line. */
   label: string
-  /** Such runs continue after an overlong pause, to show whether the room recovers. */
+  /**
+   * Whether the runs report availability statistics. Such runs continue after an overlong pause, to
+   * show whether the room recovers.
+   */
   reportsRoomStats: boolean
   createRun(job: Job): Run
   /** Returns the command that runs this job alone. */

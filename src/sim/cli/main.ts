@@ -181,7 +181,8 @@ function compareRules(entry: FlawedRule): number {
     exitWithError(
       `The rule "${entry.id}" does not apply to the family ${family}. Choose one of: ${families.join(', ')}.`
     )
-  // A rule that belongs to one family is tested on a minimal family that contains only that rule.
+  // A flawed rule that is specific to one consensus family is tested on a minimal family that
+  // contains only that rule.
   const stored = family === undefined ? undefined : entry.shipped[family]
   const stage = { ...platform, ...(stored === undefined ? {} : { family }) }
   const seed = options['seed-start'] ?? stored ?? entry.storedSeed
@@ -210,7 +211,7 @@ function runModelChecker(deviations: number): number {
 }
 
 /**
- * Runs the `--society` workload.
+ * Runs the `--society` workload, a room of agents with mixed personalities.
  * @returns exit code 0 if the chain stayed healthy
  */
 function runSocietyCommand(): number {

@@ -36,7 +36,7 @@ describe('shrink', () => {
     expect(shrunk.runs).toBeLessThan(250)
   })
 
-  it('preserves f < n/3 when the failure needs a Byzantine node', () => {
+  it('keeps enough honest nodes for f < n/3 when the failure needs a Byzantine node', () => {
     const shrunk = shrink(
       run,
       ({ plan }) =>

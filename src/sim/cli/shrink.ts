@@ -126,7 +126,7 @@ function trimToFailure({ scenario, plan }: Run, failed: RunFailure): Run {
 function withoutNode({ scenario, plan }: Run, removed: number): Run | null {
   const nodes = scenario.nodes - 1
   const adversaries = plan.filter(fault => fault.kind === 'liar')
-  // Node 0 must stay online during a break.
+  // Keep node 0 if the plan takes groups of nodes offline, because it must stay online meanwhile.
   if (removed === 0 && plan.some(({ kind }) => kind === 'break')) return null
   if (nodes < 1 || adversaries.some(fault => fault.node === removed)) return null
   const wasWithinBound = 3 * adversaries.length < scenario.nodes

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { BucketTable } from './bucketTable'
 import { Random } from './random'
 
-it('gives each node its own bucket per peer and one for outside peers, and resets them on restart', () => {
+it('gives each node its own rate-limit bucket for each peer, and resets those buckets when the node restarts', () => {
   const random = new Random(1)
   const table = new BucketTable(3)
   const start = node => [table.open(node), new Map()]

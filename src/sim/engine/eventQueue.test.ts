@@ -31,7 +31,7 @@ describe('EventQueue', () => {
     )
   })
 
-  it('accepts an earlier event after nextAt has been read', () => {
+  it('still pops events in time order when an earlier event is pushed after nextAt has been read', () => {
     const queue = new EventQueue<string>(0)
     queue.push(5000, 'late')
     expect(queue.nextAt).toBe(5000)

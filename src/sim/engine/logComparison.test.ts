@@ -22,9 +22,12 @@ it.each([
   ['a longer log', [header, first, second, third, third], '', false, '1 lines of the log differ'],
   ['a changed log of an earlier release', [legacyHeader, first, third], '', true, 'earlier recovery rules'],
   ['a truncated log of an earlier release', [legacyHeader, third], '{"t"', false, 'cut short']
-])('reports the right result for %s', (_, lines, unterminated, isAccepted, message) => {
-  const log = new LogComparison(file(lines, unterminated))
-  for (const event of events) log.compare(event)
-  const verdict = log.finish()
-  expect([verdict.isAccepted, verdict.lines.at(-1)]).toEqual([isAccepted, expect.stringContaining(message)])
-})
+])(
+  'accepts or rejects a replay with the right message when the file holds %s',
+  (_, lines, unterminated, isAccepted, message) => {
+    const log = new LogComparison(file(lines, unterminated))
+    for (const event of events) log.compare(event)
+    const verdict = log.finish()
+    expect([verdict.isAccepted, verdict.lines.at(-1)]).toEqual([isAccepted, expect.stringContaining(message)])
+  }
+)

@@ -31,7 +31,10 @@ export interface SharedMessage extends TrackedMessage {
    * verified.
    */
   admitted: Verified<MessageOf<GossipName>> | Rejection | null
-  /** If nodes forward gossip: the arrival time of the first copy at each node, by node index. */
+  /**
+   * The arrival time of the first copy at each node, by node index. Used only if nodes forward
+   * gossip.
+   */
   due: Map<number, number> | null
 }
 

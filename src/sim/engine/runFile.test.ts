@@ -16,7 +16,7 @@ const editedRun = (
 }
 
 describe('run files', () => {
-  it('round-trip through one line of JSON', () => {
+  it('decode to the same run after being encoded as one line of JSON', () => {
     expect(encodeRun(run)).not.toContain('\n')
     expect(decodeRun(encodeRun(run))).toEqual(run)
     expect(decodeRun(encodeRun({ scenario: { ...scenario, mutant: null }, plan: [] }))).toEqual({
@@ -25,7 +25,7 @@ describe('run files', () => {
     })
   })
 
-  it('round-trip the scenario of every mutant', () => {
+  it('preserve the scenario of every deliberate bug (mutant) through encoding and decoding', () => {
     for (const mutant of MUTANTS) {
       const mutantScenario: Scenario = { ...scenario, ...mutant.scenario, mutant }
       expect(decodeRun(encodeRun({ scenario: mutantScenario, plan: [] })).scenario, mutant.name).toEqual(mutantScenario)
@@ -47,7 +47,7 @@ describe('run files', () => {
     ['unknown mutant "gremlin"', editedRun(file => void (file.scenario.mutant = 'gremlin'))],
     ['unknown family or mode: "martian"', editedRun(file => void (file.scenario.family = 'martian'))],
     ['Event 1 of the fault plan', editedRun(file => void (file.faults[0] = { kind: 'liar', node: 5, lie: 'silent' }))]
-  ])('are rejected when invalid: %s', (reason, text) => {
+  ])('are rejected with the message "%s" when they are invalid', (reason, text) => {
     expect(() => decodeRun(text)).toThrow(reason)
   })
 })

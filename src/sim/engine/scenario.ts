@@ -103,7 +103,10 @@ export interface Mutant {
   hastyStore?: boolean
   /** The store loses all signing records in a crash. */
   forgetVotes?: boolean
-  /** The watermark (simStore.ts) tracks the final height instead of the highest signing record. */
+  /**
+   * The signing watermark (simStore.ts) tracks the final height instead of the greatest height at
+   * which the node has signed.
+   */
   laggingWatermark?: boolean
   /** Replies about unfinalised rounds omit certificates. */
   withholdProofs?: boolean
@@ -118,14 +121,17 @@ export interface Mutant {
 
 export interface Scenario {
   seed: number
-  /** This field and the next two are passed on to `NodeOptions`. */
+  /**
+   * How long the authority waits before it forces a restart of a paused room. It is passed on to
+   * `NodeOptions`, as are the next two fields.
+   */
   anchorAfterMs?: number | null
   recovery?: NodeOptions['recovery']
   renewsRules?: boolean
   /** The rules version. Defaults to the newest. Version 3 also sets its own epoch parameters. */
   rules?: number
   family: string
-  /** The index of the family's mode. */
+  /** The index of the mode, which is a variant of the consensus family. */
   mode: number
   nodes: number
   /** The number of Byzantine nodes. They have the highest indices. */
@@ -133,9 +139,9 @@ export interface Scenario {
   /** The behaviours that a Byzantine node may be given. */
   liars: readonly AdversaryKind[]
   /**
-   * The probability, in permille, that a Byzantine node behaves honestly until a random time. Most
-   * behaviours get the node convicted, so one that misbehaves from the start has lost its vote by
-   * height 30.
+   * The probability, in permille, that a Byzantine node behaves honestly until a random time. This
+   * is needed because most behaviours get the node convicted. One that misbehaves from the start
+   * has lost its vote by height 30.
    */
   lateLiarMilli: number
   virtualMs: number
@@ -146,14 +152,15 @@ export interface Scenario {
   epochLength: number
   lookahead: number
   /**
-   * Long by default, because the guarantees assume f < n/3 in every validator set. If delayed
-   * heartbeats shrink the set, Byzantine nodes can make up a third of it. Membership scenarios use
-   * a short value and no Byzantine nodes.
+   * The number of blocks without a heartbeat after which an agent is considered absent. The default
+   * is long, because the guarantees assume f < n/3 in every validator set. If delayed heartbeats
+   * shrink the set, Byzantine nodes can make up a third of it. Membership scenarios use a short
+   * value and no Byzantine nodes.
    */
   heartbeatTtl: number
   /**
-   * 1 by default, because a committee that falls back to its longest-registered member would leave
-   * no consensus to test.
+   * With fewer members than this, only the longest-registered member validates. The default is 1,
+   * because a single validator would leave no consensus to test.
    */
   minCommittee: number
   /**
@@ -175,32 +182,44 @@ export interface Scenario {
   delayMilli: number
   extraDelayMs: number
   reorderMilli: number
-  /** This rate and the following ones are probabilities per virtual second, in permille. */
+  /**
+   * The probability per virtual second, in permille, that a partition starts. The following fault
+   * rates use the same unit.
+   */
   partitionMilli: number
-  /** One link, or every link of a node, holds messages back and then delivers them in a burst. */
+  /**
+   * The rate of clogs, in which one link or every link of a node holds messages back and then
+   * delivers them in a burst.
+   */
   clogMilli: number
-  /** A node loses power. Its latest writes are kept, torn or lost. */
+  /** The rate of power failures. A crashed node's latest writes may be kept or lost. */
   crashMilli: number
   /**
-   * A node's database is deleted or replaced by a backup, but its key survives. This affects only
-   * as many honest nodes as the bound f < n/3 allows (faultPlan.ts).
+   * The rate of wipes, in which a node's database is deleted or replaced by a backup but its key
+   * survives. Wipes affect only as many honest nodes as the bound f < n/3 allows (faultPlan.ts).
    */
   wipeMilli: number
   freezeMilli: number
-  /** A clock runs up to 10 % fast or slow for a while and is then resynchronised. */
+  /**
+   * The rate of clock faults, in which a clock runs up to 10 % fast or slow for a while and is then
+   * resynchronised.
+   */
   clockMilli: number
   /**
-   * Several users close their tabs and later reopen them together. Node 0 stays online and issues a
-   * recovery checkpoint if there is no quorum (R12).
+   * The rate of breaks, in which several users close their tabs and later reopen them together.
+   * Node 0 stays online and issues a recovery checkpoint if there is no quorum (R12).
    */
   breakMilli: number
   diskMs: readonly [number, number]
   /**
-   * The time that a node needs to open its watermark after each start. The first signing record and
-   * all records behind it wait that long. Defaults to 0.
+   * The time that a node needs to open its signing watermark after each start. Its signing records
+   * cannot be stored until then. Defaults to 0.
    */
   openMarkMs?: number
-  /** The maximum permanent error of each node's clock: an offset in ms and a drift in permille. */
+  /**
+   * The maximum permanent offset of each node's clock. `clockDriftMilli` is the maximum permanent
+   * drift, in permille.
+   */
   clockOffsetMs: number
   clockDriftMilli: number
   transfersPerMinute: number
@@ -215,8 +234,8 @@ export interface Scenario {
   membership: number
   taste: boolean
   /**
-   * Registers the founders' plots in the genesis, for runs that would end before a newly registered
-   * plot counts.
+   * Registers the founders' proof-of-space plots in the genesis, for runs that would end before a
+   * newly registered plot becomes usable.
    */
   plots: boolean
   /**
@@ -240,8 +259,8 @@ export interface Scenario {
    */
   handsOn: boolean
   /**
-   * The number of leaves, a power of two, in each Byzantine node's plot. If 0, their plots have the
-   * same size as the others.
+   * The size of each Byzantine node's proof-of-space plot, in leaves. It must be a power of two, or
+   * 0 for the same size as the other nodes' plots.
    */
   liarLeaves: number
   /**
@@ -251,13 +270,16 @@ export interface Scenario {
   clones: number
   /** The number of nodes that are not in the genesis. They have the highest indices. */
   newcomers: number
-  /** Limits for the checks L5–L8 (roomWatch.ts). A value of 0 or false disables a check. */
+  /**
+   * The limit on consecutive heights that are finalised late (L5). This field and the next three
+   * configure the checks in roomWatch.ts. A value of 0 or false disables a check.
+   */
   rowLimit: number
   singleProposal: boolean
   pauseLimitMs: number
   keepsSeats: boolean
   mutant: Mutant | null
-  /** Replaces the real families. The lab uses this for flawed rules. */
+  /** Replaces the real consensus families. The lab uses this for flawed rules. */
   familyOf?: (genesis: Genesis) => FamilyOf
   /** Overrides genesis options, given the nodes' signers. */
   genesis?: (signers: readonly Signer[]) => Partial<NetworkOptions>
@@ -316,7 +338,9 @@ export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
 /** A network without an authority. Nodes that lack a quorum must wait for the others. */
 export const NO_AUTHORITY = { genesis: (): Partial<NetworkOptions> => ({ authority: new Uint8Array(32) }) }
 
-/** No faults, exact clocks and no taste delays, so the protocol runs at its natural pace. */
+/**
+ * No faults, exact clocks and no vote delays (tastes), so the protocol runs at its natural pace.
+ */
 export const FAULT_FREE = {
   byzantine: 0,
   lateLiarMilli: 0,
@@ -339,8 +363,8 @@ export const FAULT_FREE = {
 
 /**
  * The only faults are users who leave and return, and an operator restarts the chain without them.
- * Partitions are excluded, because a recovery checkpoint or a leak would fork the room if the
- * missing nodes were still running, and no rule can prevent that.
+ * Partitions are excluded. If the missing nodes were still running, a recovery checkpoint or an
+ * inactivity leak would fork the room, and no rule can prevent that.
  */
 export const BREAKS = {
   ...FAULT_FREE,

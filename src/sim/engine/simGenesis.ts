@@ -24,7 +24,9 @@ export const SIM_EPOCH_MS = 1_767_225_600_000
  */
 const MIN_DEPOSIT = 1_000_000n
 
-/** Returns the default configuration of the scenario's family, with the scenario's timing. */
+/**
+ * Returns the default configuration of the scenario's consensus family, with the scenario's timing.
+ */
 function configOf({
   family,
   mode,
@@ -48,7 +50,9 @@ function parametersOf({
   return { schemaVersion: rules, epochLength, lookahead, heartbeatTtl, minCommittee, membership }
 }
 
-/** Returns each founder's plot. Byzantine founders may have a different plot size. */
+/**
+ * Returns each founder's proof-of-space plot. Byzantine founders may have a different plot size.
+ */
 function plotsOf(
   { nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_VERSION }: Scenario,
   founders: readonly Signer[]
@@ -60,8 +64,8 @@ function plotsOf(
 }
 
 /**
- * @param signers one per node, in order. All except clones and newcomers are founders. With
- *   `visitors`, only the first is.
+ * @param signers one per node, in order. All nodes except clones and newcomers are founders. In a
+ *   `visitors` scenario, only the first node is a founder.
  */
 export function genesisOf(scenario: Scenario, signers: readonly Signer[], random: Random): Genesis {
   const founders = signers.slice(
@@ -80,10 +84,11 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
       ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION }
       : parametersOf(scenario)),
     ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),
-    // As in a server's stake-weighted room, the rewards of ten blocks earn a vote.
+    // As in a server's stake-weighted room, the rewards for ten blocks add up to the minimum
+    // deposit for a vote.
     ...(byStake ? { blockReward: MIN_DEPOSIT / 10n } : {}),
-    // Unless the room leaks, node 0 is the authority, which may change the family and issue
-    // recovery checkpoints.
+    // Unless the room has an inactivity leak, node 0 is the authority, which may change the
+    // consensus family and issue recovery checkpoints.
     ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),
     ...(scenario.plots ? { plots: plotsOf(scenario, founders) } : {}),
     ...scenario.genesis?.(signers)

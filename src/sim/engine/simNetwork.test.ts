@@ -62,7 +62,7 @@ describe('SimNetwork', () => {
 })
 
 describe('SimClock', () => {
-  it('`when` returns the first millisecond at which `at` reaches a local time, even after the drift changes', () => {
+  it('converts a local clock reading to the first virtual millisecond that reaches it, even after the drift changes', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: -100, max: 100 }),
@@ -81,7 +81,7 @@ describe('SimClock', () => {
     )
   })
 
-  it('gains 10 % while drifting and jumps back when resynchronised', () => {
+  it('runs 10 % fast while it drifts, and jumps back when it is resynchronised', () => {
     const clock = new SimClock(0, 5, 0)
     clock.drift(1000, 100)
     expect(clock.at(11_000)).toBe(12_005)

@@ -140,7 +140,8 @@ function openCore(
           : taste && index % 2 === 1
             ? header => (header.proposer[0]! + index) % 8
             : undefined,
-      // In families that use personalities, the personality replaces the taste function above.
+      // In consensus families that use personalities, the personality determines the vote delay
+      // instead of the `taste` function above.
       personality: taste && tasteOf === undefined ? personalityAt(index) : undefined,
       // Every run has archive nodes, which keep all blocks, and full nodes, which prune old ones.
       // Visitors are never archive nodes.
@@ -206,7 +207,7 @@ export function describeNode({ index, core, online, adversary }: SimNode): strin
 }
 
 /**
- * Returns the pause that this node reports, without agent names.
+ * Returns this node's report of a pause in finality, without agent names.
  * @param now virtual time
  */
 export function pauseOf(node: SimNode, now: number): PauseView | null {

@@ -79,7 +79,7 @@ describe('SimStore', () => {
     )
   })
 
-  it('loses the write in progress in a torn crash, and completed but unacknowledged writes too in a lost crash', () => {
+  it('a "torn" crash loses only the write in progress, and a "lost" crash also loses completed but unacknowledged writes', () => {
     for (const [writes, final] of [
       ['kept', 3],
       ['torn', 2],
@@ -105,7 +105,7 @@ describe('SimStore', () => {
   })
 
   it.each([true, false])(
-    'R6: after a wipe, rejects votes up to the highest height ever signed with this key (backup: %s)',
+    'R6: after its database is wiped, rejects votes up to the greatest height ever signed with its key (restored from backup: %s)',
     backup => {
       const store = open()
       store.commit(commit(4), 0, 5)
@@ -128,7 +128,7 @@ describe('SimStore', () => {
     }
   )
 
-  it('accepts a conflicting vote after a wipe if the watermark tracks only final blocks', () => {
+  it('accepts a conflicting vote after a database wipe when a deliberate bug makes the signing watermark track only final blocks', () => {
     const store = open({ laggingWatermark: true })
     const { number } = store.castVote(row(1, 'cc', 'finalise'), [], 0, 5)
     store.acknowledge(number)
@@ -138,7 +138,7 @@ describe('SimStore', () => {
     expect(store.castVote(row(1, 'dd', 'finalise'), [], 20, 5).outcome).toEqual({ ok: true })
   })
 
-  it('accepts a further consistent vote at the same height after a crash without a wipe', () => {
+  it('accepts another non-conflicting vote at the same height after a crash that leaves the database intact', () => {
     const store = open()
     const { number } = store.castVote(row(1, 'cc'), [], 0, 5)
     store.acknowledge(number)

@@ -19,7 +19,8 @@ const platform = { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF }
 describe('Simulation', () => {
   it('plans every standard kind of fault, all ending by the time the network heals', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      // The operator's restart of a restored authority is not a fault.
+      // Leave out the restarts that the operator forces after the authority is restored from a
+      // backup, because they are not faults.
       const plan = planFaults(faultyScenario({ seed })).filter(({ ifPaused }) => !ifPaused)
       expect(new Set(plan.map(({ kind }) => kind))).toEqual(
         new Set<FaultKind>(FAULT_KINDS.filter(kind => kind !== 'break' && kind !== 'anchor'))
@@ -71,7 +72,7 @@ describe('Simulation', () => {
     expect(logged.checkers.hashAt(final.h as number)?.startsWith(final.hash as string)).toBe(true)
   })
 
-  it('verifies each distinct signature once, and has the same history with and without shared messages', () => {
+  it('verifies each distinct signature once, and has the same history whether or not nodes share decoded messages', () => {
     const verified: string[] = []
     const counting = {
       verify: (check: Parameters<typeof fast.verify>[0]) => {
@@ -109,7 +110,7 @@ describe('Simulation', () => {
     simulation.checkEndOfRun()
   })
 
-  it('delivers nothing to a frozen tab until it thaws', () => {
+  it('delivers nothing to a frozen tab until the tab resumes', () => {
     const lines: LogLine[] = []
     const simulation = new Simulation(faultFreeScenario({ seed: 2 }), platform, { log: line => lines.push(line) }, [
       { kind: 'freeze', node: 1, at: 20_000, until: 30_000 },

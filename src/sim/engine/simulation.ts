@@ -65,7 +65,10 @@ export type { SimNode } from './simNode'
 const SOCIAL_SUBMIT_ID = 2
 /** Limit on events within one virtual millisecond. Exceeding it indicates a livelock. */
 const MAX_EVENTS_PER_MS = 100_000
-/** Virtual time between checks of L7 and L8. It is a thirtieth of the shortest pause limit. */
+/**
+ * Virtual time between checks for long pauses (L7) and for validators that were wrongly dropped
+ * (L8). It is a thirtieth of the shortest pause limit.
+ */
 const ROOM_CHECK_INTERVAL_MS = 1000
 /** Time until a node learns that a peer has connected or disconnected. */
 const LINK_DELAY_MS = 20
@@ -184,7 +187,7 @@ export class Simulation {
    */
   isOutOfBound = false
   readonly #checkpointWatch = new CheckpointWatch()
-  /** One side of each partition whose links are closed. */
+  /** The partitions whose links are closed, each given as the nodes on one of its two sides. */
   readonly #closedPartitions = new Set<readonly number[]>()
   readonly #queue = new EventQueue<SimEvent>(SIM_EPOCH_MS)
   readonly #log: EventLog
@@ -198,11 +201,14 @@ export class Simulation {
   readonly #socialRandom: Random
   readonly #stalls: StallWatch
   /**
-   * When each final height was first reached by any node. Holds the newest entry that is at least
-   * one slot old, and all later ones.
+   * When each final height was first reached by any node. The list starts with the newest entry
+   * that is at least one slot old, and older entries are dropped.
    */
   readonly #finalHeightHistory = [{ at: SIM_EPOCH_MS, height: 0 }]
-  /** When the watermark becomes available, keyed by node and incarnation. */
+  /**
+   * When each node's signing watermark becomes available after a start, keyed by node and
+   * incarnation.
+   */
   readonly #watermarkOpensAt = new Map<string, number>()
   #finalAtHeal = 0
   #eventsThisMs = 0
@@ -264,8 +270,8 @@ export class Simulation {
         executions: new ExecutionMemo(scenario.familyOf === undefined && mutant === null, scenario.nodes),
         transactions: memoisedTransactionRules()
       },
-      // A shared table does not pay off with visitors, because only a few of hundreds are online at
-      // a time.
+      // Do not share the table of seen messages in a `visitors` scenario. It gains nothing there,
+      // because only a few of the hundreds of nodes are online at a time.
       seen: platform.shareMessages === false || scenario.visitors ? undefined : new SeenTable(nodes),
       buckets: new BucketTable(nodes),
       agentIndex: new AgentIndex(),
@@ -602,13 +608,14 @@ export class Simulation {
         if (effect.verdict !== 'accept') this.#transport.countRejection(effect.code)
         return
       case 'submitted':
-        // L2 does not cover transactions that other agents can invalidate in the meantime, such as
-        // a vote on a poll that has ended or a second answer to an offer.
+        // The inclusion check (L2) skips social transactions, because other agents can invalidate
+        // them in the meantime. Examples are a vote on a poll that has ended and a second answer to
+        // an offer.
         if (effect.id !== SOCIAL_SUBMIT_ID && effect.result.ok) this.#trackInclusion(node, effect.result.value.id)
         return
       default:
-        // The request that caused a 'reply' or 'serveRange' effect handles it. 'penalise' is not
-        // simulated.
+        // 'reply' and 'serveRange' effects are handled by the code that delivered the request.
+        // 'penalise' is not simulated.
         return
     }
   }
@@ -646,8 +653,8 @@ export class Simulation {
   }
 
   /**
-   * The Byzantine bound applies to each validator set, and sets shrink when honest nodes are
-   * absent.
+   * Detects when Byzantine nodes hold a third of the weight of an upcoming validator set. This can
+   * happen because sets shrink when honest nodes are absent.
    */
   #checkBound(): void {
     if (!this.scenario.stopsAtBound) return
@@ -686,8 +693,8 @@ export class Simulation {
   }
 
   /**
-   * Stores a signing record once the watermark is open. The record is validated only then, so it is
-   * rejected if its height was finalised in the meantime.
+   * Stores a signing record once the node has opened its signing watermark. The record is validated
+   * only then, so it is rejected if its height was finalised in the meantime.
    */
   #storeOnceOpen(node: SimNode, effect: Extract<Effect, { type: 'store' }>): void {
     const { openMarkMs: watermarkDelayMs = 0 } = this.scenario
@@ -764,7 +771,8 @@ export class Simulation {
     if (this.checkers.height > this.#finalHeightHistory.at(-1)!.height)
       this.#finalHeightHistory.push({ at: this.now, height: this.checkers.height })
     this.#settledHeight()
-    // Use the time of finalisation, because a block may have been tentative for a while.
+    // Compare the heal time with the moment of finalisation, not with the block's timestamp. A
+    // block may wait a while before it becomes final.
     if (this.now < SIM_EPOCH_MS + this.scenario.healAtMs) this.#finalAtHeal = this.checkers.height
   }
 
@@ -806,14 +814,16 @@ export class Simulation {
       },
       freeze: (index, until) => this.#freeze(this.nodes[index]!, until),
       drift: (index, driftPermille) => this.#drift(this.nodes[index]!, driftPermille),
-      // A second request at the same moment is rejected, as it would be for a user.
+      // Asks the authority to force a recovery checkpoint. A second request at the same moment is
+      // rejected, as it would be for a user.
       anchor: ifPaused => {
         const server = this.nodes[0]!
         if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled)
           this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
       },
       corrupt: index => void (this.nodes[index]!.adversary!.isActive = true),
-      // An unregistered node's goodbye is rejected, but its page still closes.
+      // Announces that the node is leaving. This is rejected if the node is not registered, but the
+      // node still goes offline.
       leave: index => {
         if (awake(this.nodes[index]!, this.now)) this.give(index, { type: 'submit', intent: { kind: 'leave' } })
       },

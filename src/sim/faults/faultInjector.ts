@@ -32,7 +32,7 @@ export interface FaultTarget {
   closeLinks(left: readonly number[]): () => void
   /** Makes the node start its Byzantine behaviour. */
   corrupt(node: number): void
-  /** Makes the node send a goodbye. */
+  /** Makes the node announce that it is leaving (its goodbye message). */
   leave(node: number): void
   /** Records that the node has left permanently. */
   forget(node: number): void
@@ -78,7 +78,8 @@ export class FaultInjector {
         return
       }
       case 'interrupt':
-        // An interrupt has no effect until `takeInterrupt` claims it.
+        // An 'interrupt' fault, which crashes the authority during a recovery, has no effect until
+        // `takeInterrupt` returns it.
         return
       case 'clog':
         return target.network.clog(fault.from, fault.to, target.timeOf(fault.until))
@@ -121,8 +122,9 @@ export class FaultInjector {
   }
 
   /**
-   * Claims the active interrupt, if any, that waits for the call or checkpoint that the authority
-   * has just made. Each interrupt is returned only once.
+   * Returns the active 'interrupt' fault, if any, that is triggered by the authority's latest
+   * recovery step. That step is either a call for abstentions or a checkpoint. Each fault is
+   * returned only once.
    */
   takeInterrupt(on: Interrupt['on']): Interrupt | null {
     for (const index of this.#active) {

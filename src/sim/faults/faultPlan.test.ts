@@ -32,7 +32,7 @@ describe('planFaults', () => {
     expect(plan.map(({ kind }) => kind)).toEqual(['partition', 'clog', 'crash', 'wipe', 'freeze', 'clock'])
   })
 
-  it('spreads the start of Byzantine behaviour over the whole run without changing the other faults', () => {
+  it('across seeds, starts Byzantine behaviour at times spread over the whole run, without changing the other faults', () => {
     const times = Array.from({ length: 60 }, (_, i) => {
       const [adversary, ...others] = planFaults(scenario({ seed: i + 1 }))
       expect(others).toEqual(planFaults(scenario({ seed: i + 1, lateLiarMilli: 0 })).slice(1))
@@ -44,7 +44,7 @@ describe('planFaults', () => {
     for (const begin of [1, third, 2 * third]) expect(share(begin, begin + third)).toBeGreaterThan(5)
   })
 
-  it('uses every standard behaviour, but no snapshot attacks, since a standard run is too short for snapshot sync', () => {
+  it('uses every standard Byzantine behaviour but no snapshot attack, since a standard run is too short for snapshot sync', () => {
     const behaviours = new Set(
       Array.from({ length: 200 }, (_, seed) =>
         planFaults(scenario({ seed })).flatMap(fault => (fault.kind === 'liar' ? [fault.lie] : []))
@@ -55,7 +55,7 @@ describe('planFaults', () => {
     expect(behaviours).not.toContain('stalledServer')
   })
 
-  it('wipes an honest node instead of a Byzantine node that votes reliably', () => {
+  it('wipes the storage of one honest node, not of the Byzantine node, when the Byzantine node votes reliably', () => {
     const wiped = planFaults(scenario({ seed: 5, liars: ['forge'], wipeMilli: 500 })).flatMap(fault =>
       fault.kind === 'wipe' ? [fault.node] : []
     )
@@ -63,7 +63,7 @@ describe('planFaults', () => {
     expect(wiped).not.toContain(3)
   })
 
-  it('wipes only unreliable Byzantine nodes and as many honest nodes as f < n/3 allows', () => {
+  it('wipes the storage only of Byzantine nodes that vote unreliably and of as many honest nodes as f < n/3 allows', () => {
     const wiped = (nodes: number, byzantine: number) => {
       const plan = planFaults(scenario({ seed: 5, nodes, byzantine, liars: ['silent'], wipeMilli: 500 }))
       return new Set(plan.flatMap(fault => (fault.kind === 'wipe' ? [fault.node] : [])))

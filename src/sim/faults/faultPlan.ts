@@ -58,8 +58,9 @@ export type Fault =
    */
   | { kind: 'anchor'; at: number; ifPaused?: boolean }
   /**
-   * The authority crashes `afterMs` after its first call or checkpoint in the span and is off for
-   * `downMs`. With `restores` it returns on a backup.
+   * Crashes the authority during a recovery. The crash comes `afterMs` after its first call for
+   * abstentions or its first checkpoint in the span, and lasts `downMs`. With `restores`, the
+   * authority restarts from a backup.
    */
   | ({
       kind: 'interrupt'
@@ -71,7 +72,7 @@ export type Fault =
     } & Span)
   /** In a `visitors` scenario, every node except node 0 is online only during its visits. */
   | ({ kind: 'visit'; node: number; writes: Writes } & Span)
-  /** The node sends a goodbye. It goes offline when its visit ends. */
+  /** The node announces that it is leaving. It goes offline when its visit ends. */
   | { kind: 'goodbye'; node: number; at: number }
   /**
    * The device is suspended. The node freezes and loses its links, then resumes with its memory
@@ -99,20 +100,23 @@ export const FAULT_KINDS = [
   'liar'
 ] as const satisfies readonly FaultKind[]
 /**
- * Fault kinds that `planFaults` never produces. They come from visitor workloads, the room mix and
- * the lab.
+ * Fault kinds that `planFaults` never produces. They come from visitor workloads, the randomised
+ * room faults (roomMix.ts) and the lab.
  */
 const OTHER_KINDS = ['visit', 'goodbye', 'sleep', 'slow', 'interrupt'] as const satisfies readonly FaultKind[]
 
 /** No random fault starts in the first second, so that the nodes can complete their handshakes. */
 const FIRST_FAULT_MS = 1000
-/** The longest partition lasts about thirty slots, so that tentative chains grow on both sides. */
+/**
+ * Maximum duration of a partition. It is about thirty slots, so that unfinalised chains grow on
+ * both sides.
+ */
 const MAX_PARTITION_MS = 40_000
-/** The longest clog of a link covers several retries of a request. */
+/** Maximum time for which a link holds messages back. It covers several retries of a request. */
 const MAX_CLOG_MS = 20_000
-/** The longest downtime of a node leaves it several heights to catch up on. */
+/** Maximum downtime of a node. It leaves the node several heights to catch up on. */
 const MAX_DOWN_MS = 20_000
-/** The longest freeze of a tab outlasts every timer in the core. */
+/** Maximum time for which a tab is frozen. It outlasts every timer in the node's core. */
 const MAX_FREEZE_MS = 15_000
 /**
  * The longest period of clock drift. At 10 % the clock ends up six seconds off, which is more than
@@ -120,11 +124,15 @@ const MAX_FREEZE_MS = 15_000
  */
 const MAX_DRIFT_MS = 60_000
 /**
- * The longest group absence lasts ninety blocks, so that the room needs a checkpoint or a leak and
- * the returning nodes have state to fetch.
+ * Maximum time for which a group of nodes is offline, equal to ninety blocks. That is long enough
+ * for the room to need a recovery checkpoint or an inactivity leak, and for the returning nodes to
+ * have state to fetch.
  */
 const MAX_BREAK_MS = 180_000
-/** When the operator of a restored authority checks for a pause, counted from the last fault. */
+/**
+ * The times after the last fault at which the operator checks whether the room is paused. They
+ * apply only if the authority's database was wiped or restored.
+ */
 const OPERATOR_CHECK_TIMES_MS = [20_000, 25_000, 30_000, 40_000, 50_000, 60_000]
 /** The largest drift of a clock, in parts per thousand. */
 const MAX_DRIFT_PERMILLE = 100
@@ -224,9 +232,10 @@ export function planFaults(scenario: Scenario): Fault[] {
 }
 
 /**
- * An authority on an old or empty database may not vote below its watermark or recover by itself,
- * so the room can pause with every node online. Its operator then forces a restart. No other run
- * has an operator: there, a pause that outlasts the faults is a liveness failure.
+ * Plans the restarts that an operator forces after the authority's database is wiped or restored.
+ * Such an authority must not vote below its signing watermark and cannot recover by itself, so the
+ * room can pause with every node online. Other runs have no operator, and a pause that outlasts
+ * their faults is a liveness failure.
  */
 export function planOperatorRestarts(faults: FaultPlan, healAt: number): Fault[] {
   const isRestored = faults.some(

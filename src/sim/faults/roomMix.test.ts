@@ -18,7 +18,7 @@ const options = {
   byzantine: null
 }
 
-describe('the room mix', () => {
+describe('the plan of randomised room faults', () => {
   const runs = range(1, 300).map(seed => roomMixRun({ ...options, seed }))
 
   it('can be saved as a run file', () => {
@@ -33,7 +33,7 @@ describe('the room mix', () => {
     expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
   })
 
-  it('forces a restart only if the authority was restored from a backup', () => {
+  it('has the operator force a restart only if the authority was restored from a backup', () => {
     for (const { plan } of runs)
       expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
   })
@@ -43,7 +43,7 @@ it.each([
   ['midnight', 20016],
   ['chaos', 20038]
 ])(
-  'recovers promptly when validators still abstain for an earlier call (%s, seed %i)',
+  'a room recovers promptly while validators still abstain because of an earlier recovery attempt (%s family, seed %i)',
   { tags: 'slow' },
   (family, seed) => {
     const { scenario, plan } = roomMixRun({ ...options, family, seed, byzantine: 0 })
@@ -52,10 +52,10 @@ it.each([
   }
 )
 
-describe('room mix faults', () => {
+describe('a room under the randomised room faults', () => {
   const founders = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
 
-  it('close the links across a partition and reopen them', () => {
+  it('closes the links across a partition and later reopens them', () => {
     const room = defaultRoom(4, founders, [
       { kind: 'partition', left: [0], oneWay: false, closesLinks: true, at: 1000, until: 3000 }
     ])
@@ -66,7 +66,7 @@ describe('room mix faults', () => {
     expect(peers()).toEqual([3, 3, 3, 3])
   })
 
-  it('crash the authority once, during its call', () => {
+  it('has its authority crash exactly once, when it asks the validators to abstain', () => {
     const interrupt = {
       kind: 'interrupt',
       on: 'call',
@@ -86,7 +86,7 @@ describe('room mix faults', () => {
     expect(room.sim.nodes[0].life).toBe(1)
   })
 
-  it('end the run when a Byzantine node holds a third of a shrunken validator set', () => {
+  it('stops running when the validator set shrinks so far that a Byzantine node holds a third of it', () => {
     const room = defaultRoom(4, { ...founders, minCommittee: 1, byzantine: 1, stopsAtBound: true }, [
       { kind: 'liar', node: 3, lie: 'replay', at: 0 }
     ])

@@ -17,7 +17,7 @@ type Range = readonly [number, number]
 const LINK_TIMEOUT_MS: Range = [15_000, 20_000]
 /** Time from the end of a partition until its closed links are redialled. */
 const REDIAL_MS: Range = [0, 5000]
-/** Time from a node's goodbye until its page closes. */
+/** Time from a node's announcement that it is leaving until its page closes. */
 const GOODBYE_MS = 300
 const FIRST_FAULT_MS = 10_000
 /** The fraction of a run in which faults occur. */
@@ -27,7 +27,10 @@ const FAULTY_SHARE = 0.7
  * settle.
  */
 const MIN_SETTLE_MS = 90_000
-/** Time allowed for the operator of a restored authority to act before liveness is required. */
+/**
+ * Time allowed for the operator to force a restart after the authority was restored from a backup.
+ * Liveness is required only afterwards.
+ */
 const OPERATOR_MS = 30_000
 
 export interface RoomMixOptions extends Pick<
@@ -66,8 +69,8 @@ export function roomMixRun(options: RoomMixOptions): Run {
     socialPerMinute: 0
   })
   const adversaries = planAdversaries(room, random)
-  // The second node of each clone is numbered after the members. The simulation clones either all
-  // Byzantine nodes or none.
+  // A cloned adversary runs its key on a second node, whose index follows those of the members. The
+  // simulation clones either all Byzantine nodes or none.
   const clones = adversaries.every(fault => fault.kind === 'liar' && fault.lie === 'clone') ? byzantine : 0
   const cloneFaults = range(members, clones).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
   const planner = new Planner(random, members, clones, Math.floor(options.virtualMs * FAULTY_SHARE))
@@ -158,8 +161,8 @@ class Planner {
   }
 
   /**
-   * Adds a partition. The authority's side is usually the minority and gets one node of each clone.
-   * The authority often restarts during the partition.
+   * Adds a partition. The authority's side is usually the minority, and gets one of the two nodes
+   * of each cloned adversary. The authority often restarts during the partition.
    */
   #partition({ at, until }: { at: number; until: number }): void {
     const { random } = this

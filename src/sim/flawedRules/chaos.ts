@@ -1,6 +1,6 @@
 /**
- * Flawed rules from the original chaos design, in which personalities decide whether a block is
- * valid and may reject it indefinitely.
+ * Flawed rules from the original design of the chaos family, in which validators' personalities
+ * decide whether a block is valid and may reject it indefinitely.
  */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
@@ -14,7 +14,7 @@ import type { RoundsArguments } from './flawedRounds'
 
 /** The Byzantine node, which overpays itself. */
 const ADVERSARY = 3
-/** A thousand times the real block reward. */
+/** The reward that the Byzantine node pays itself, a thousand times the real block reward. */
 const INFLATED_REWARD = 1_000_000n
 
 /**
@@ -89,10 +89,10 @@ export const approvesInvalid = defineFlawedRule({
 
 // ---------------------------------------------------------------------------------- unlimited veto
 
-/** The disliked proposer, and the two nodes that dislike it. */
+/** The proposer whose blocks the two `VETOING` nodes dislike. */
 const DISLIKED = 3
 const VETOING: readonly number[] = [0, 1]
-/** The longest delay that R8 allows. */
+/** The longest vote delay that R8 allows, in slots. */
 const MAX_TASTE_SLOTS = 7
 
 /** Rounds in which a node never votes for a block that it dislikes. */

@@ -1,5 +1,6 @@
 /**
- * Voting rules of the original designs. Each overrides a single step of the real consensus rounds.
+ * Voting rules from the original designs of the consensus families. Each overrides a single step of
+ * the real consensus rounds.
  */
 import { toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'

@@ -25,21 +25,21 @@ const EXPECTED_VIOLATIONS: Record<string, string> = {
 }
 
 describe.each(FLAWED_RULES.map(rule => [rule.id, rule] as const))('flawed rule %s', (_, rule) => {
-  it('fails with the flawed rule', () => {
+  it('shows its characteristic failure on its stored seed', () => {
     const outcome = runStoredSeed(rule, false)
     expect(outcome.failed, formatOutcome(rule, outcome).join('; ')).toBe(true)
     const invariant = EXPECTED_VIOLATIONS[rule.id]
     if (invariant !== undefined) expect(outcome.violation).toMatch(new RegExp(`^${invariant}:`))
   })
 
-  it('neither fails nor violates an invariant with the sound rule on the same seed', () => {
+  it('neither fails nor violates an invariant on the same seed once the sound rule replaces it', () => {
     const outcome = runStoredSeed(rule, true)
     expect(outcome.failed, formatOutcome(rule, outcome).join('; ')).toBe(false)
     expect(outcome.violation).toBeNull()
   })
 })
 
-describe('flawed rules in shipped families', () => {
+describe('flawed rules inserted into the real consensus families', () => {
   const shipped = FLAWED_RULES.flatMap(rule =>
     Object.entries(rule.shipped).map(([family, seed]) => ({
       name: `${rule.id} on ${family}, seed ${seed}`,
@@ -48,17 +48,20 @@ describe('flawed rules in shipped families', () => {
       seed
     }))
   )
-  it.each(shipped)('$name: fails with the flawed rule but not with the sound rule', ({ entry: rule, family, seed }) => {
-    const flawed = rule.run(false, seed, { ...platform, family })
-    expect(flawed.failed, formatOutcome(rule, flawed).join('; ')).toBe(true)
-    const sound = rule.run(true, seed, { ...platform, family })
-    expect(sound.failed, formatOutcome(rule, sound).join('; ')).toBe(false)
-    expect(sound.violation).toBeNull()
-  })
+  it.each(shipped)(
+    'the run $name fails with the flawed rule but not with its sound replacement',
+    ({ entry: rule, family, seed }) => {
+      const flawed = rule.run(false, seed, { ...platform, family })
+      expect(flawed.failed, formatOutcome(rule, flawed).join('; ')).toBe(true)
+      const sound = rule.run(true, seed, { ...platform, family })
+      expect(sound.failed, formatOutcome(rule, sound).join('; ')).toBe(false)
+      expect(sound.violation).toBeNull()
+    }
+  )
 })
 
 describe('flawed rules', () => {
-  it('own-block-only gets one approval and no final block, while the sound rule reaches a quorum', () => {
+  it('under the own-block-only rule a block gets one approval and never becomes final, while the sound rule reaches a quorum', () => {
     const rule = FLAWED_RULES.find(each => each.id === 'own-block-only')!
     expect(runStoredSeed(rule, false).measurements).toMatchObject({ approvals: 1, heights: 0 })
     const sound = runStoredSeed(rule, true).measurements

@@ -1,8 +1,8 @@
 /**
- * Defines flawed rules: rules from the original designs of the families that turn out to be unsafe
- * or to stall. Each can be run on real nodes, either with that single flawed rule or with its sound
- * replacement. Flawed rules exist only in the simulator, and code that runs on a live network must
- * never import them.
+ * Defines flawed rules: rules from the original designs of the consensus families that turn out to
+ * be unsafe or to stall. Each can be run on real nodes, either with that single flawed rule or with
+ * its sound replacement. Flawed rules exist only in the simulator, and code that runs on a live
+ * network must never import them.
  */
 import type { Simulation, SimObserver, SimPlatform } from '../engine/simulation'
 
@@ -13,8 +13,8 @@ import type { Simulation, SimObserver, SimPlatform } from '../engine/simulation'
 export type ObserverFactory = (simulation: () => Simulation) => SimObserver | null
 
 /**
- * The environment of a run: the host platform, optionally a shipped family to use instead of the
- * plain one, and optionally an observer.
+ * The environment of a run. It consists of the host platform, an optional observer, and optionally
+ * a real consensus family to use instead of the minimal one (plainFamily.ts).
  */
 export type TrialEnvironment = SimPlatform & { readonly family?: string; readonly createObserver?: ObserverFactory }
 
@@ -37,7 +37,10 @@ export interface Outcome {
   violation: string | null
 }
 
-/** The family whose original design had the rule, or `all` for a rule of the core protocol. */
+/**
+ * The consensus family whose original design had the rule, or `all` for a rule of the core
+ * protocol.
+ */
 export type Origin = 'chaos' | 'midnight' | 'spacetime' | 'vision' | 'all'
 
 export interface FlawedRule {
@@ -52,9 +55,9 @@ export interface FlawedRule {
   /** A simulator seed that reproduces the failure. */
   storedSeed: number
   /**
-   * The shipped families in which the failure also occurs when only this rule is replaced, each
-   * with a seed that reproduces it. Empty if the rule is specific to one family. Such a rule runs
-   * only on a plain family that adds nothing else.
+   * The real consensus families in which the failure also occurs when only this rule is replaced,
+   * each with a seed that reproduces it. Empty if the rule is specific to one family. Such a rule
+   * runs only on a minimal family that adds nothing else.
    */
   shipped: Readonly<Record<string, number>>
   /** Keyed by measurement name, in display order. */

@@ -42,7 +42,10 @@ export function grindingRounds(
       }
     }
 
-    /** Varies only the claim, which changes the block hash without requiring re-execution. */
+    /**
+     * Varies only the header's `claim` field, which changes the block hash without requiring
+     * re-execution.
+     */
     #grind(parent: BlockEntry, turn: Turn, now: number): Turn {
       const { rules } = this.tree
       const timestamp = rules.familyOf(parent.state!).timestamp(parent.state!, turn, now)

@@ -1,6 +1,7 @@
 /**
- * Flawed rules from the original midnight design, in which all nodes propose in parallel: its three
- * ways to choose a block, and mistakes in approving blocks and counting votes.
+ * Flawed rules from the original design of the midnight family, in which all nodes propose in
+ * parallel. They cover that design's three ways to choose a block, and its mistakes in approving
+ * blocks and counting votes.
  */
 import { compareBytes, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -87,8 +88,9 @@ const GRINDER = 0
 const VARIANTS = 1000
 
 /**
- * Creates a family whose blocks may carry any claim, which gives proposers a field to grind. Blocks
- * are compared by hash if `byBlockHash` is set, and otherwise by rank.
+ * Creates a consensus family that accepts any value in a header's `claim` field, which gives
+ * proposers a field to grind. Blocks are compared by hash if `byBlockHash` is set, and otherwise by
+ * rank.
  */
 function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boolean): Family {
   const plain = plainFamily(config, genesis)

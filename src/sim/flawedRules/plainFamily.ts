@@ -1,6 +1,6 @@
 /**
- * A minimal family on which flawed rules are tested, so that two runs differ only in the rule under
- * test.
+ * A minimal consensus family (a rule for ranking proposers) on which flawed rules are tested, so
+ * that two runs differ only in the rule under test.
  */
 import { u32le } from '../../core/encoding/bytes'
 import { taggedHash } from '../../core/crypto/hash'
@@ -19,8 +19,8 @@ import type { ChainConfig, Genesis } from '../../core/schema'
 import type { WorldState } from '../../core/state/worldState'
 
 /**
- * Ranks agents by tickets that depend only on the beacon and their keys, so a proposer cannot
- * influence the order.
+ * Ranks agents by lottery tickets that depend only on the random beacon and their keys, so a
+ * proposer cannot influence the order.
  */
 export function rankByTicket(seed: Uint8Array, agents: readonly { publicKey: Uint8Array }[]): RankedProposer[] {
   return agents

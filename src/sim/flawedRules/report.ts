@@ -17,7 +17,9 @@ function formatMeasurement(value: number | undefined, { unit }: Measure): string
   return unit === '' ? String(value) : `${value} ${unit}`
 }
 
-/** Returns the families that a rule can run on, which are the valid values of `--family`. */
+/**
+ * Returns the consensus families that a rule can run on, which are the valid values of `--family`.
+ */
 export function supportedFamilies({ family, shipped }: FlawedRule): readonly string[] {
   return [...new Set([...(family === 'all' ? [] : [family]), ...Object.keys(shipped)])]
 }

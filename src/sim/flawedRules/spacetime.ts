@@ -1,6 +1,6 @@
 /**
- * Flawed rules from the original spacetime design: how proof-of-space challenges are derived, and
- * how a plot is bound to its owner.
+ * Flawed rules from the original design of the spacetime family: how proof-of-space challenges are
+ * derived, and how a plot is bound to its owner.
  */
 import { compareBytes, concat, equalBytes, u32le } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
@@ -44,7 +44,7 @@ function rankByScore(challenge: Uint8Array, agents: readonly { publicKey: Uint8A
 
 // -------------------------------------------------------------------------------------- challenges
 
-/** The grinding miner, and the number of variants that it tries per block. */
+/** The miner that grinds its blocks. It tries `VARIANTS` variants of each. */
 const GRINDER = 0
 const VARIANTS = 100
 
@@ -57,8 +57,8 @@ function challengeAfter(header: PendingHeader): Uint8Array {
 }
 
 /**
- * Creates a family whose blocks may carry any claim. The claim models the block contents that a
- * miner is free to choose.
+ * Creates a consensus family that accepts any value in a header's `claim` field. The field models
+ * the block contents that a miner is free to choose.
  */
 function challengeFamily(config: ChainConfig, genesis: Genesis, fromBlock: boolean): Family {
   const challengeOf = (parent: WorldState): Uint8Array => {
@@ -120,13 +120,13 @@ export const challengeIsBlockHash = defineFlawedRule({
 })
 
 /**
- * A miner wins if the first byte of its draw is below this. At 102 of 256, about one challenge in
- * eight has no winner among four miners.
+ * The winning threshold: a miner wins a challenge if the first byte of its draw is below this. At
+ * 102 of 256, about one challenge in eight has no winner among four miners.
  */
 const TARGET = 102
 /**
- * How many challenges a miner searches ahead for its turn. Four miners practically never miss this
- * many in a row.
+ * How many future challenges a miner searches for one that it wins. Four miners practically never
+ * miss this many in a row.
  */
 const MAX_EPOCHS = 64
 /** Ranks per epoch, which must be at least the number of miners. */

@@ -31,8 +31,8 @@ export interface TrialRoom {
   /** Returns the node number, or -1 if the key is not a founder's. */
   indexOf(publicKey: Uint8Array): number
   /**
-   * The family on which a rule of the core protocol is tested: a shipped family, or the plain
-   * family with parallel proposals.
+   * The consensus family on which a rule of the core protocol is tested. It is either a real family
+   * or the minimal family with parallel proposals.
    */
   readonly baseFamily: Family
 }

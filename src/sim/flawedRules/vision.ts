@@ -1,6 +1,6 @@
 /**
- * Flawed rules from the original vision design, which draws a winner and six backups from a pool
- * and runs a producer loop with its own timers.
+ * Flawed rules from the original design of the vision family, which draws a winning proposer and
+ * six backups from a pool and runs a producer loop with its own timers.
  */
 import { equalBytes, u32le } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -19,10 +19,11 @@ import type { TrialRoom } from './trial'
 import { drawUint32, plainFamily, rankSeedOf } from './plainFamily'
 import type { RoundsArguments } from './flawedRounds'
 
-/** One draw for the winner and one for each of six backups. */
+/** The number of proposers drawn per height: the winner and six backups. */
 const DRAWS = 7
 /**
- * How many rotations a node searches ahead for its turn. In a pool of four it is drawn much sooner.
+ * How many repeated draws (rotations) a node searches ahead for its proposer turn. In a pool of
+ * four it is drawn much sooner.
  */
 const MAX_ROTATIONS = 32
 /** The sample size for measurements that need no simulated network. */
@@ -252,7 +253,9 @@ export const rerollsWithReplacement = defineFlawedRule({
 
 /** The height at which the salt from `findUnluckySalt` makes every draw pick the offline node. */
 const UNLUCKY_HEIGHT = 10
-/** Bounds the search for a salt. One salt in 4⁷ = 16,384 qualifies. */
+/**
+ * Maximum number of genesis salts that `findUnluckySalt` tries. One salt in 4⁷ = 16,384 qualifies.
+ */
 const MAX_ROOMS = 1_000_000
 
 function saltedSeed(salt: Uint8Array, height: number): Uint8Array {
@@ -313,7 +316,10 @@ export const heightTriedOnce = defineFlawedRule({
 
 // ------------------------------------------------------------------------------- the producer loop
 
-/** The timers of the original design, in ms. */
+/**
+ * The tick interval of the original design's producer loop. The next three constants are its other
+ * timers, all in ms.
+ */
 const TICK_MS = 250
 const SNAPSHOT_MS = 1000
 const JITTER_MIN_MS = 50

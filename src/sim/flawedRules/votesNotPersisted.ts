@@ -7,8 +7,8 @@ import { startTrial } from './trial'
 import { plainFamily } from './plainFamily'
 
 /**
- * The virtual duration of the run, and a block interval long enough for the first height to end
- * before the second is due.
+ * The virtual duration of the run. `INTERVAL_MS`, the block interval, is long enough for the first
+ * height to end before the second is due.
  */
 const RUN_MS = 30_000
 const INTERVAL_MS = 10_000

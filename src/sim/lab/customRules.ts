@@ -41,7 +41,10 @@ const DISPATCH = `
 const MAX_TASTE_SLOTS = 7
 /** The longest delay that a script can add to a message. Longer delays are capped. */
 const MAX_DELAY_MS = 60_000
-/** The `luck` value passed to a script is below this, so that it is easy to read. */
+/**
+ * The exclusive upper bound of `luck`, the random number that a script receives for each node. It
+ * is small so that the values are easy to read.
+ */
 const RANDOM_RANGE = 1000
 
 interface ScriptNode {

@@ -47,7 +47,7 @@ const VOTE: LabMessageId = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 }
 const NAME = 'vote.3.1.0.0'
 
 describe('LabRun', () => {
-  it('is deterministic, whether played in one piece or in several', { tags: 'slow' }, async () => {
+  it('gives the same result whether it is played in one call or in several', { tags: 'slow' }, async () => {
     const singlePiece = await play({})
     expect((await play({})).digest).toBe(singlePiece.digest)
     expect((await play({ seed: 8 })).digest).not.toBe(singlePiece.digest)
@@ -62,7 +62,7 @@ describe('LabRun', () => {
   })
 
   it(
-    'finalises blocks in every family and mode, and records their proposers',
+    'finalises blocks and records their proposers in every consensus family and each of its variants',
     { tags: 'slow' },
     async () => {
       for (const { name, modes } of FAMILIES) {
@@ -110,7 +110,7 @@ describe('LabRun', () => {
     expect(copies).toHaveLength(2)
   })
 
-  it('finalises nothing during a 2|3 partition, and resumes on all nodes once it heals', async () => {
+  it('finalises nothing while five nodes are partitioned into two and three, and resumes on all nodes once the partition heals', async () => {
     const split: LabAction = { do: 'split', left: [0, 1], at: 5000, until: 11_000 }
     const piece = await play({ acts: [split] }, 20_000)
     expect(eventsOf(piece).filter(({ mark, at }) => mark === 'final' && at > 5200 && at < 11_000)).toEqual([])
@@ -132,7 +132,7 @@ describe('LabRun', () => {
     ).toBe(true)
   })
 
-  it('has other nodes record evidence against a node that equivocates', async () => {
+  it('shows that other nodes record evidence when a node equivocates', async () => {
     const piece = await play({ acts: [{ do: 'lie', node: 3, at: 1000, how: 'two' }] })
     expect(eventsOf(piece).some(({ mark, node }) => mark === 'evidence' && node !== 3)).toBe(true)
   })

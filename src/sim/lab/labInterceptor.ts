@@ -12,8 +12,8 @@ import { Random, streams } from '../engine/random'
 import type { SharedMessage } from '../engine/messagePool'
 
 /**
- * The number of recent heights for which occurrences are counted. For an older height, the count
- * restarts at 0.
+ * The number of recent heights for which repeats of a message on a link are counted. For an older
+ * height, the count restarts at 0.
  */
 const COUNTED_HEIGHTS = 64
 /** The multiplier that mixes the parts of a message name into a 32-bit seed. */
@@ -41,7 +41,7 @@ export interface SentMessage {
 
 /**
  * Returns the kind, height and block hash of a consensus message, or null for any other message.
- * Only consensus messages have names.
+ * The user's actions can refer only to consensus messages.
  */
 export function describeMessage({
   reading

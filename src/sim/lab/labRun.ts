@@ -131,7 +131,8 @@ export function scenarioOfScript({
       ...NO_AUTHORITY,
       ...TIMING,
       blockIntervalMs: pace,
-      // Storage latency is constant, so that all randomness depends only on message names.
+      // Storage latency is constant. The only randomness left is that of each message, which is
+      // derived from the message's identity.
       diskMs: [3, 3],
       rules: PINNED_RULES_VERSION,
       family,

@@ -11,7 +11,7 @@ import { describeLinkedRun } from './linkRun'
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)
 
-/** The platform as it is in a page's worker. */
+/** The simulator platform that a page's worker uses, without a fast signature verifier. */
 const workerPlatform = async (): Promise<SimPlatform> => ({ fastVerify: null })
 
 /** Plays the run piece by piece, as a page does, and returns its digest. */
@@ -29,7 +29,7 @@ async function digestInWorker(link: string): Promise<string> {
 
 describe('lab links', () => {
   it.each(sampleOf(SEEDS, 3))(
-    'give the same four-word digest in the terminal and in a page’s worker (seed %i)',
+    'replay to the same four-word digest of the run in the terminal and in a page’s worker (seed %i)',
     async seed => {
       const link = randomLabLink(seed)
       const lines = await describeLinkedRun(

@@ -11,14 +11,14 @@ const expectNoViolation = (report: ExploreReport) => {
 }
 
 describe('model checker', () => {
-  it('finds no violation of S1, S2, S3, S5 or L1 in any schedule of one height, with one of four replicas equivocating', () => {
+  it('finds no safety (S1, S2, S3, S5) or liveness (L1) violation in any schedule of one height, with one of four replicas equivocating', () => {
     const report = explore(ONE_HEIGHT)
     expectNoViolation(report)
     expect(report.states).toBeGreaterThan(100_000)
     expect(report.progressChecked).toBe(report.states)
   })
 
-  it('finds no violation of S1, S2, S3, S5 or L1 in two heights with up to three deviations from a fair schedule', () => {
+  it('finds no safety (S1, S2, S3, S5) or liveness (L1) violation in two heights, with up to three deviations from a fair schedule', () => {
     const report = explore(twoHeights(3))
     expectNoViolation(report)
     expect(report.states).toBeGreaterThan(100_000)
@@ -45,7 +45,7 @@ describe('model checker', () => {
     expect(explore(twoHeights(1))).toEqual(explore(twoHeights(1)))
   })
 
-  it('finds no stall when tastes delay votes (R8)', () => {
+  it('finds no stall when replicas delay their votes for blocks that they dislike (R8)', () => {
     const report = explore({ ...ONE_HEIGHT_WITH_TASTES, maxSteps: 6 })
     expect(report.violation).toBeNull()
     expect(report.progressChecked).toBe(report.states)
@@ -59,7 +59,7 @@ describe('model checker', () => {
   })
 
   it.each(EXPLORE_MUTANTS.map(mutant => [mutant.name, mutant] as const))(
-    'finds the mutant %s',
+    'finds the deliberate bug %s',
     (_, { options, finds }) => {
       const { violation } = explore(options)
       expect(violation?.invariant).toBe(finds)

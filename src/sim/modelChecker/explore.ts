@@ -80,7 +80,10 @@ export interface ExploreReport {
   /** The number of states in which liveness was checked. */
   progressChecked: number
   violation: Counterexample | null
-  /** The number of steps on which merged histories were compared. See `AUDIT_EVERY`. */
+  /**
+   * The number of steps that were replayed to verify that merged replica histories behave
+   * identically. See `AUDIT_EVERY`.
+   */
   audited: number
 }
 

@@ -12,7 +12,7 @@ import { QUORUM } from './replica'
 import { MUTANTS } from '../checkers/mutants'
 
 const NO_LIMIT = {
-  /** More steps than any schedule can have within the other bounds. */
+  /** This step limit is never reached, because the other bounds end every schedule sooner. */
   maxSteps: 1000,
   /** This many states take about 4 GB. The cases below finish long before that. */
   maxStates: 20_000_000
@@ -68,8 +68,8 @@ export interface ExploreMutant {
 const roundsOf = (name: string): typeof RankedRounds | undefined => MUTANTS.find(mutant => mutant.name === name)?.rounds
 
 /**
- * Tastes that delay votes by three slots: replica 0 dislikes the blocks of replica 2, and replica 1
- * dislikes those of replica 0.
+ * Returns a replica's vote delay (taste) for a proposer's blocks. Replica 0 delays its votes for
+ * replica 2 by three slots, and replica 1 does the same for replica 0.
  */
 const tasteOf = (replica: number, proposer: number): number =>
   (replica === 0 && proposer === 2) || (replica === 1 && proposer === 0) ? 3 : 0
@@ -126,7 +126,7 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
 ]
 
 /**
- * The real rules must stay live (R8) under the same tastes that stall the `taste-in-comparison`
- * mutant.
+ * Runs the real rules with the vote delays that stall the `taste-in-comparison` mutant. The real
+ * rules must stay live (R8).
  */
 export const ONE_HEIGHT_WITH_TASTES: ExploreOptions = { ...ONE_HEIGHT, rules: { taste: tasteOf } }

@@ -45,7 +45,8 @@ export const SLOT_MS = 1200
 /** The time at which height 1 starts. */
 export const START_MS = SIM_EPOCH_MS + INTERVAL_MS
 /**
- * The required proposer ranking at height 1. The tastes in exploreCases.ts depend on this order.
+ * The required proposer ranking at height 1. The vote delays (tastes) in exploreCases.ts depend on
+ * this order.
  */
 const FIRST_RANKING: readonly number[] = [ADVERSARY, 0, 2, 1]
 /**
@@ -97,8 +98,8 @@ export class ModelContext {
   }
 
   /**
-   * Creates a network in midnight's leader mode in which the adversary is ranked first, where it
-   * can do the most harm.
+   * Creates a network of the midnight family in its single-leader mode. The adversary is ranked
+   * first, where it can do the most harm.
    */
   #createNetwork(): { rules: ChainRules; state: WorldState } {
     const module = familyModule('midnight')

@@ -45,7 +45,7 @@ function expectRecorded(name, actual) {
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
 it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))(
-  'keeps the log hash of %s under the room mix, seed %i',
+  'a run of the %s family with randomised room faults still gives its recorded event log hash (seed %i)',
   (family, seed) => {
     const run = roomMixRun({
       seed,
@@ -62,13 +62,13 @@ it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))(
   }
 )
 
-it.each(Object.entries(LINKS))('keeps the digest of the lab link "%s"', async (name, link) => {
+it.each(Object.entries(LINKS))('the lab link "%s" still gives its recorded four-word digest', async (name, link) => {
   const lines = await describeLinkedRun(link, crypto, openSandbox)
   expect(lines.join()).not.toContain('own rules')
   expectRecorded(`lab link: ${name}`, /: (\w+ \w+ \w+ \w+)$/.exec(lines.at(-1))[1])
 })
 
-it('keeps the log hash of a flawed rule', () => {
+it('a run of a deliberately flawed consensus rule still gives its recorded event log hash', () => {
   const rule = FLAWED_RULES.find(({ id }) => id === 'leader-only')
   const simulations = []
   const onlooker = simulation => {

@@ -53,9 +53,12 @@ describe('groups of nodes that go offline and return', () => {
       'firstToQuorum'
     ]
   ] as const
-  it.each(checkpointCases)('with checkpoints, avoids the bug "%s"', (_, seed, nodes, family, mode) => {
-    expect(createRoom(seed, nodes, BREAKS, family, mode).run().minFinalHeight).toBeGreaterThan(100)
-  })
+  it.each(checkpointCases)(
+    'a room that recovers through checkpoints no longer shows the bug "%s"',
+    (_, seed, nodes, family, mode) => {
+      expect(createRoom(seed, nodes, BREAKS, family, mode).run().minFinalHeight).toBeGreaterThan(100)
+    }
+  )
 
   const leakCases = [
     [
@@ -68,11 +71,11 @@ describe('groups of nodes that go offline and return', () => {
     ],
     ['L2: heartbeats for an abandoned branch block all later transactions of their sender', 104]
   ] as const
-  it.each(leakCases)('with a leak, avoids the bug "%s"', (_, seed) => {
+  it.each(leakCases)('a room that recovers through an inactivity leak no longer shows the bug "%s"', (_, seed) => {
     expect(createRoom(seed, 5, LEAKS).run().minFinalHeight).toBeGreaterThan(50)
   })
 
-  it('uses the validator set of a checkpoint from the first vote after a restart (R9)', () => {
+  it('a restarted node uses the validator set of a recovery checkpoint from its first vote onwards (R9)', () => {
     const simulation = new Simulation(
       createScenario('standard', {
         ...BREAKS,

@@ -16,11 +16,14 @@ import { violatedInvariant, faultFreeScenario, finalHeights } from '../testing/r
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 describe('Byzantine nodes', () => {
-  it.each([1, 2, 3, 4, 5, 6])('cannot violate S1–S10 or L1–L3 as one node of four under all faults (seed %i)', seed => {
-    expect(violatedInvariant(platform, { seed })).toBeNull()
-  })
+  it.each([1, 2, 3, 4, 5, 6])(
+    'break neither safety (S1–S10) nor liveness (L1–L3) when one node of four is Byzantine and all faults are injected (seed %i)',
+    seed => {
+      expect(violatedInvariant(platform, { seed })).toBeNull()
+    }
+  )
 
-  it('cause only a short stall when the votes of all three honest nodes are needed and tastes delay them (R8)', () => {
+  it('cause only a short stall when a quorum needs all three honest nodes and those nodes delay their votes (R8)', () => {
     expect(
       violatedInvariant(platform, { family: 'spacetime', seed: 21013, virtualMs: 600_000, healAtMs: 420_000 })
     ).toBeNull()

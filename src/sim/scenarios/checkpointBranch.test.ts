@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest'
 import { defaultRoom } from '../testing/defaultRoom'
 
-it('fetches the branch of a checkpoint, including missing bodies, even when the orphan limit is reached', () => {
-  // With a limit of zero, every proposer has reached it.
+it('a node fetches the blocks that lead to a recovery checkpoint, including missing bodies, even at its limit on orphan blocks', () => {
+  // With a limit of zero, every proposer has already used up its quota of orphan blocks.
   const mutant = { limits: { orphans: { blocks: 256, parentsPerProposer: 0 } } }
   const room = defaultRoom(4, { mutant, visitors: false, recovery: 'none' }, [], {
     randomFor: () => room.sim.network.random,
-    // These replies would deliver a short branch parent first, so that no block is an orphan.
+    // Withhold `roundsReply` messages. They would deliver a short branch in parent-first order, and
+    // no block would be an orphan.
     withholds: (_from, kind) => kind === 'roundsReply',
     intercept: () => ({
       changed: null,

@@ -8,7 +8,7 @@ const labelsOf = core =>
     checkpointHeight === undefined ? [] : [[height, checkpointHeight]]
   )
 
-it('labels exactly the blocks that a checkpoint finalised, including after a restart and in the store', async () => {
+it('only the blocks that a recovery checkpoint finalised are labelled as such, even after a restart or when read from the store', async () => {
   const room = defaultRoom(5)
   room.join([1, 2, 3, 4])
   room.pass(24)

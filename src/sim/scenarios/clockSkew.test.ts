@@ -21,7 +21,7 @@ it.each([
   ['vision', 10 * MINUTE_MS],
   ['spacetime', -3000],
   ['chaos', 1000]
-])('%s: a node whose clock is off by %i ms keeps proposing its blocks', (family, error) => {
+])('in the %s family, a node whose clock is off by %i ms keeps proposing its blocks', (family, error) => {
   const simulation = new Simulation(
     createScenario('fault-free', {
       seed: 5,
@@ -52,41 +52,44 @@ it.each([
   ['chaos', -10 * MINUTE_MS],
   ['spacetime', -10 * MINUTE_MS],
   ['vision', 10 * MINUTE_MS]
-])('%s: keeps finalising while a majority of clocks that were off by %i ms are corrected', (family, error) => {
-  const ahead: string[] = []
-  const simulation = new Simulation(
-    createScenario('fault-free', {
-      seed: 5,
-      rules: RULES_VERSION,
-      nodes: 5,
-      family,
-      plots: true,
-      clockOffsetMs: 1,
-      transfersPerMinute: 0,
-      socialPerMinute: 0
-    }),
-    { ...PLATFORM, cache: new VerificationCache() },
-    // Until the correction, only a minority of clocks show the true time, so R10 violations are
-    // expected.
-    { violation: ({ message }) => ahead.push(message) }
-  )
-  const set = (offset: number) => {
-    for (const node of simulation.nodes.slice(0, 3)) node.clock = new SimClock(SIM_EPOCH_MS, offset, 0)
+])(
+  'in the %s family, the chain keeps finalising while most nodes correct clocks that were off by %i ms',
+  (family, error) => {
+    const ahead: string[] = []
+    const simulation = new Simulation(
+      createScenario('fault-free', {
+        seed: 5,
+        rules: RULES_VERSION,
+        nodes: 5,
+        family,
+        plots: true,
+        clockOffsetMs: 1,
+        transfersPerMinute: 0,
+        socialPerMinute: 0
+      }),
+      { ...PLATFORM, cache: new VerificationCache() },
+      // Until the correction, only a minority of clocks show the true time, so R10 violations are
+      // expected.
+      { violation: ({ message }) => ahead.push(message) }
+    )
+    const set = (offset: number) => {
+      for (const node of simulation.nodes.slice(0, 3)) node.clock = new SimClock(SIM_EPOCH_MS, offset, 0)
+    }
+    set(error)
+    const { core } = simulation.nodes[4]!
+    const heights: number[] = []
+    for (let second = 20; second <= 200; second += 20) {
+      if (second === 80) set(0)
+      simulation.runUntil(SIM_EPOCH_MS + second * 1000)
+      heights.push(core.tree.final.height)
+    }
+    const made = heights.map((height, i) => height - (heights[i - 1] ?? 0))
+    expect(Math.min(...made), `blocks in 20 s: ${made.join(' ')}`).toBeGreaterThanOrEqual(6)
+    expect(ahead.filter(message => !message.startsWith('R10'))).toEqual([])
   }
-  set(error)
-  const { core } = simulation.nodes[4]!
-  const heights: number[] = []
-  for (let second = 20; second <= 200; second += 20) {
-    if (second === 80) set(0)
-    simulation.runUntil(SIM_EPOCH_MS + second * 1000)
-    heights.push(core.tree.final.height)
-  }
-  const made = heights.map((height, i) => height - (heights[i - 1] ?? 0))
-  expect(Math.min(...made), `blocks in 20 s: ${made.join(' ')}`).toBeGreaterThanOrEqual(6)
-  expect(ahead.filter(message => !message.startsWith('R10'))).toEqual([])
-})
+)
 
-it('does not let replayed messages from an offline peer set back the room time of a restarted node', () => {
+it('replayed messages from an offline peer do not set back a restarted node’s estimate of the room’s clock', () => {
   const replayer = { byzantine: 1, liars: ['replay' as const], lateLiarMilli: 0 }
   const simulation = new Simulation(
     createScenario('fault-free', {

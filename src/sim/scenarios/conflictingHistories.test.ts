@@ -39,7 +39,7 @@ function forkedRoom(withPhones: boolean) {
   const penalised: string[] = []
   let isSplit = false
 
-  /** A light node that reaches only the nodes of `side` during the partition. */
+  /** Creates a light node that reaches only the nodes in `side` during the partition. */
   function phoneBeside(side: readonly number[]): LightCrowd {
     const view = {
       genesis: sim.genesis,
@@ -93,7 +93,7 @@ function forkedRoom(withPhones: boolean) {
 }
 
 describe('two final histories after a forced restart', { tags: 'slow' }, () => {
-  it('light nodes keep their history, penalise no peer, and report a conflict with the authority', () => {
+  it('a light node on the discarded history keeps it and reports a conflict with the authority, without penalising any peer', () => {
     const room = forkedRoom(true)
     const [withServer, withMajority] = room.phones as [LightCore, LightCore]
     const discarded = new Map(room.finals[1])
@@ -115,7 +115,7 @@ describe('two final histories after a forced restart', { tags: 'slow' }, () => {
     expect(room.penalised).toEqual([])
   })
 
-  it('full nodes on both sides penalise no peer', () => {
+  it('full nodes do not penalise peers that follow the other history', () => {
     const room = forkedRoom(false)
     for (const node of range(0, NODES - 1)) watchPenalties(room.core(node), room.penalised)
     room.heal()

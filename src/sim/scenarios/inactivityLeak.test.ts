@@ -62,7 +62,7 @@ describe('inactivity leak (R12)', () => {
     expect(leaking.nodes[0]!.core.stalled).toBe(false)
   })
 
-  it('lets a returning node sync across the blocks without certificates and become a validator again (L3)', () => {
+  it('lets a returning node sync the uncertified blocks from the leak period and become a validator again (L3)', () => {
     const simulation = createRoom({ seed: 2 })
     simulation.runUntil(at(40))
     for (const gone of [4, 5, 6]) simulation.crash(gone, null)
@@ -75,7 +75,7 @@ describe('inactivity leak (R12)', () => {
     expect(rounds.setAt(rounds.round)!.weights.size).toBe(7)
   })
 
-  it('makes a returning majority join the chain that continued and was pruned, instead of starting its own leak (S1)', () => {
+  it('makes a returning majority join the minority’s chain instead of starting its own leak, even after that chain was pruned (S1)', () => {
     for (const [nodes, stay] of [
       [5, [1, 3]],
       [3, [1]]
@@ -131,7 +131,7 @@ describe('inactivity leak (R12)', () => {
     }
   )
 
-  it('lets only the majority continue in a long partition, whereas the older one-third rule forks (S1)', () => {
+  it('lets only the majority side finalise during a long partition, whereas the older rules let both sides finalise and fork (S1)', () => {
     const apart = (rules: number): string | null => {
       const simulation = createRoom({ seed: 4, nodes: 5, rules })
       simulation.runUntil(at(20))
@@ -141,7 +141,7 @@ describe('inactivity leak (R12)', () => {
     expect([apart(STATE_VERSION), apart(RULES_VERSION)]).toEqual(['S1', null])
   })
 
-  it('does not count validators that sent a goodbye as missing, so that three of seven can continue', () => {
+  it('does not count validators that announced their departure as missing, so that three of seven can continue', () => {
     const simulation = createRoom({ seed: 6 })
     simulation.runUntil(at(40))
     for (const gone of [3, 4]) simulation.submit(gone, { kind: 'leave' })
@@ -168,7 +168,7 @@ describe('inactivity leak (R12)', () => {
   })
 
   it.each([1, 2, 3, 4])(
-    'does not fork when a partition heals just after one side has started to leak (seed %i)',
+    'does not fork when a partition heals just after the leak has started on one side (seed %i)',
     seed => {
       const begun = new Set<boolean>()
       // Three of five nodes are not a quorum, and two of five are more than a third.

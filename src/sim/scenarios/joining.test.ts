@@ -1,7 +1,8 @@
 /** @module-tag slow */
 /**
- * Tests recovery (R13, R14) when visitors join together on machines so slow that the server needs
- * their votes before it has received their presence messages.
+ * Tests recovery (R13, R14) when visitors join together on very slow machines. The server then
+ * needs their votes before it has received the periodic messages in which they announce their
+ * presence.
  */
 import { expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
@@ -53,40 +54,47 @@ function longestPause(seed: number, family: string): number {
   return Math.max(...[...finalisedAt, simulation.now].map((time, i, all) => time - (all[i - 1] ?? time)))
 }
 
-// A validator must vote again after answering a recovery call that was withdrawn, or after its
-// store rejected the answer. Otherwise the room stalls until the two-minute timeout of R14 expires.
-it.each([1, 3, 8, 9, 31, 37])('pauses only briefly when visitors on slow machines join together (seed %i)', seed => {
-  for (const family of ['chaos', 'vision']) expect(longestPause(seed, family), family).toBeLessThan(25_000)
-})
+// A validator that has offered to abstain for a recovery must vote again if the authority withdraws
+// its request, or if the validator's store rejects the abstention. Otherwise the room stalls until
+// the two-minute timeout of R14 expires.
+it.each([1, 3, 8, 9, 31, 37])(
+  'finality pauses only briefly when visitors on slow machines join together (seed %i)',
+  seed => {
+    for (const family of ['chaos', 'vision']) expect(longestPause(seed, family), family).toBeLessThan(25_000)
+  }
+)
 
 // New validators enter the set before all their first presence messages have arrived. The authority
-// must not start a recovery for this reason. Validators that answer its call abstain until it
-// responds, so all four would stall if it then went offline.
-it.each([4, 13, 26])('does not ask validators to abstain just because new validators enter the set (seed %i)', seed => {
-  for (const family of ['midnight', 'chaos']) {
-    const simulation = createRoom(seed, family, { openMarkMs: 300, latencyMs: [2, 400] })
-    const visitors = [1, 2, 3, 4]
-    for (const visitor of visitors) simulation.crash(visitor, null)
-    simulation.runUntil(simulation.now + 8000)
-    for (const visitor of visitors) {
-      simulation.restart(visitor)
-      simulation.runUntil(simulation.now + 40 * (seed % 7))
+// must not treat that as a reason to start a recovery. Validators that agree to abstain wait for
+// the authority's response, so all four would stall if it then went offline.
+it.each([4, 13, 26])(
+  'the authority does not ask validators to abstain just because new validators enter the set (seed %i)',
+  seed => {
+    for (const family of ['midnight', 'chaos']) {
+      const simulation = createRoom(seed, family, { openMarkMs: 300, latencyMs: [2, 400] })
+      const visitors = [1, 2, 3, 4]
+      for (const visitor of visitors) simulation.crash(visitor, null)
+      simulation.runUntil(simulation.now + 8000)
+      for (const visitor of visitors) {
+        simulation.restart(visitor)
+        simulation.runUntil(simulation.now + 40 * (seed % 7))
+      }
+      const validatorCount = (): number =>
+        simulation.nodes[1]!.core.rounds.setAt(simulation.nodes[1]!.core.tree.final.height + 1)?.weights.size ?? 0
+      const end = simulation.now + 12_000
+      let maxValidators = 0
+      while (simulation.now < end) {
+        simulation.runUntil(simulation.now + 20)
+        maxValidators = Math.max(maxValidators, validatorCount())
+        for (const visitor of visitors)
+          expect(simulation.nodes[visitor]!.core.rounds.abstention, `${family}, node ${visitor}`).toBeNull()
+      }
+      expect(maxValidators).toBe(5)
     }
-    const validatorCount = (): number =>
-      simulation.nodes[1]!.core.rounds.setAt(simulation.nodes[1]!.core.tree.final.height + 1)?.weights.size ?? 0
-    const end = simulation.now + 12_000
-    let maxValidators = 0
-    while (simulation.now < end) {
-      simulation.runUntil(simulation.now + 20)
-      maxValidators = Math.max(maxValidators, validatorCount())
-      for (const visitor of visitors)
-        expect(simulation.nodes[visitor]!.core.rounds.abstention, `${family}, node ${visitor}`).toBeNull()
-    }
-    expect(maxValidators).toBe(5)
   }
-})
+)
 
-it('reports that it is waiting for an authority that went offline during a recovery, and resumes when it returns', () => {
+it('validators report that they are waiting for an authority that went offline during a recovery, and resume when it returns', () => {
   const simulation = createRoom(1, 'midnight', {})
   const [server, ...visitors] = [0, 1, 2, 3, 4]
   const core = (node: number) => simulation.nodes[node]!.core
@@ -99,7 +107,7 @@ it('reports that it is waiting for an authority that went offline during a recov
     () =>
       core(1).rounds.setAt(core(1).tree.final.height + 1)?.weights.size === 5 && simulation.now > SIM_EPOCH_MS + 20_000
   )
-  // These two validators leave without a goodbye.
+  // These two validators leave without announcing it.
   for (const sleeper of [3, 4]) simulation.crash(sleeper, null)
   until(() => [1, 2].every(node => core(node).rounds.abstention !== null))
   simulation.crash(server!, null)

@@ -14,14 +14,14 @@ function partitionedRoom() {
   return { room, cut }
 }
 
-it('only the larger side finalises while every member stays on its side', () => {
+it('with an inactivity leak, only the larger side of a partition finalises as long as no member changes sides', () => {
   const { room } = partitionedRoom()
   const stalledAt = room.height(6)
   expect(room.growth(0, 220)).toBeGreaterThan(40)
   expect(room.height(6)).toBe(stalledAt)
 })
 
-it('both sides finalise once one honest member changes sides', () => {
+it('with an inactivity leak, both sides of a partition finalise once one honest member moves to the other side', () => {
   const { room, cut } = partitionedRoom()
   room.sim.heal(cut)
   room.sim.partition([0, 1, 2])

@@ -96,7 +96,7 @@ describe.each(Object.entries(DEPARTURES))('visitors who %s', (way, leave) => {
 })
 
 it.each([1, 2, 3, 4, 5, 6])(
-  'resumes promptly after the server restarts in the middle of a recovery call (seed %i)',
+  'finality resumes promptly after the server restarts while it is collecting abstentions for a recovery (seed %i)',
   seed => {
     const { simulation, pass, untilFinal } = openRoom(seed, 4)
     pass(60_000)
@@ -113,7 +113,7 @@ it.each([1, 2, 3, 4, 5, 6])(
   }
 )
 
-it('removes a permanently offline server from the validator set, after which three of the four visitors are a quorum', () => {
+it('a permanently offline server is removed from the validator set, after which three of the four visitors are a quorum', () => {
   const { simulation, pass } = openRoom(5, 4)
   const { tree, rounds } = simulation.nodes[1]!.core
   const voters = () => rounds.setAt(tree.final.height + 1)?.weights.size
@@ -128,7 +128,7 @@ it('removes a permanently offline server from the validator set, after which thr
   expect(tree.final.height).toBeGreaterThan(height + 3)
 })
 
-it('with --anchor-after, restarts an abandoned room with rules version 3 for the next visitor and upgrades its rules', () => {
+it('with --anchor-after, the server restarts an abandoned room for the next visitor and upgrades it from rules version 3', () => {
   const simulation = new Simulation(
     createScenario('fault-free', {
       seed: 7,

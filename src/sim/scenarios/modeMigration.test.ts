@@ -15,13 +15,16 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
 const modeOf = (name: string) => midnight.modes.indexOf(name)
 const [LEADER, VRF, LOWEST_HASH] = ['leader', 'vrf', 'lowestHash'].map(modeOf) as [number, number, number]
 
-describe('changing the mode of midnight twice on a running chain', () => {
+describe('switching a running chain of the midnight family from a single leader to parallel proposals in two steps', () => {
   const rooms = [
     ['with four honest nodes', 0],
     ['with one equivocating node', 1]
   ] as const
-  it.each(rooms)('%s: switches mode and proposers at an epoch boundary without stalling', (_, byzantine) => {
-    /** By height: the mode after the final block, and the nodes that proposed. */
+  it.each(rooms)('a room %s changes its proposer selection at an epoch boundary without stalling', (_, byzantine) => {
+    /**
+     * The midnight family's mode after the final block at each height. The next map holds the nodes
+     * that proposed at each height.
+     */
     const modes = new Map<number, number>()
     const proposers = new Map<number, Set<number>>()
     const simulation: Simulation = new Simulation(

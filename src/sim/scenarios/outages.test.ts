@@ -77,7 +77,7 @@ describe('node outages', () => {
     expect(simulation.inclusion.slowest).toBeLessThanOrEqual(3)
   })
 
-  it("L2: a reconnected node's transactions reach the only proposer, although that peer left its requests unanswered (seed 2117302)", () => {
+  it('L2: a reconnected node’s transactions reach the only proposer, even though the proposer ignored that node’s earlier requests (seed 2117302)', () => {
     const simulation = new Simulation(
       createScenario('standard', { seed: 2_117_302, family: 'vision', nodes: 4, byzantine: 1 }),
       platform
@@ -100,7 +100,7 @@ describe('node outages', () => {
     expect(finalHeights(simulation)[0]).toBeGreaterThan(before + 25)
   })
 
-  it('two partitioned halves build tentative chains, then converge after healing without reverting a final block', () => {
+  it('two halves of a partitioned room build unfinalised chains, then converge after healing without reverting a final block', () => {
     const simulation = new Simulation(faultFreeScenario({ seed: 7, ...NO_AUTHORITY }), platform)
     simulation.runUntil(SIM_EPOCH_MS + 30_000)
     const partition = simulation.partition([0, 1])
@@ -129,7 +129,7 @@ describe('node outages', () => {
     expect(Math.max(...finalHeights(simulation)) - finalHeights(simulation)[2]!).toBeLessThanOrEqual(1)
   })
 
-  it('L3: a node that restarts with its only reachable peer catches up within two slots, without waiting for a presence message', () => {
+  it('L3: a node that restarts together with its only reachable peer catches up within two slots, without waiting for the peer’s periodic announcement', () => {
     const waits = Array.from({ length: 5 }, (_, i) => {
       const simulation = new Simulation(
         faultFreeScenario({ seed: i + 1, nodes: 7, byzantine: 0, blockIntervalMs: 1000, slotMs: 1000 }),

@@ -61,13 +61,16 @@ describe('proposer fairness over 10,000 blocks', () => {
     ['midnight', 1, 'B'],
     ['vision', 0, 'fixed']
   ] as const
-  it.each(sampleOf(lotteries, 1))('%s in mode %i (%s) selects all agents about equally often', (family, mode) => {
-    const wins = countBlocksPerAgent(family, mode)
-    const expected = HEIGHTS / AGENTS
-    expect(wins.reduce((sum, count) => sum + count, 0)).toBe(HEIGHTS)
-    expect(
-      wins.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0),
-      wins.join(' ')
-    ).toBeLessThan(CHI_SQUARED_CRITICAL)
-  })
+  it.each(sampleOf(lotteries, 1))(
+    'the %s family (variant %i, named %s) selects all agents as proposer about equally often',
+    (family, mode) => {
+      const wins = countBlocksPerAgent(family, mode)
+      const expected = HEIGHTS / AGENTS
+      expect(wins.reduce((sum, count) => sum + count, 0)).toBe(HEIGHTS)
+      expect(
+        wins.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0),
+        wins.join(' ')
+      ).toBeLessThan(CHI_SQUARED_CRITICAL)
+    }
+  )
 })

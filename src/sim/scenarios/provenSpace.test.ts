@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /**
- * Tests rooms that weight votes by storage space, including nodes that claim more space than they
- * store.
+ * Tests rooms that weight votes by disk space, including nodes that claim more disk space than they
+ * use.
  */
 import { expect, it } from 'vitest'
 import { toHex } from '../../core/encoding/bytes'
@@ -18,7 +18,7 @@ import { Violation } from '../checkers/violation'
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 /**
- * Runs a room of four nodes, one of which claims space without storing any.
+ * Runs a room of four nodes, one of which claims disk space without storing anything.
  * @returns the violated invariant, or null
  */
 function runClaimantAttack(rules: number | undefined, family: string): string | null {
@@ -42,11 +42,11 @@ function runClaimantAttack(rules: number | undefined, family: string): string | 
   }
 }
 
-it('a false claim of space stalls a room that weights votes by claims, but not one that weights them by proofs (seed 1)', () => {
+it('a false claim of disk space stalls a room that weights votes by claimed space, but not one that weights them by proved space (seed 1)', () => {
   expect([runClaimantAttack(PAGE_RULES, 'midnight'), runClaimantAttack(undefined, 'midnight')]).toEqual(['L5', null])
 })
 
-it('vote weights follow the space that each node stores (1 : 1 : 1 : 4)', () => {
+it('vote weights are proportional to the disk space that each node uses (1 : 1 : 1 : 4)', () => {
   const scenario: Scenario = {
     ...faultFreeScenario({
       seed: 4,
@@ -66,7 +66,7 @@ it('vote weights follow the space that each node stores (1 : 1 : 1 : 4)', () => 
   parts.forEach((part, i) => expect(part / (i === 3 ? 4 : 1), parts.join()).toBeCloseTo(1, 0))
 })
 
-it('a room weighted by space tolerates every kind of fault and one Byzantine node of four (seed 1)', () => {
+it('a room that weights votes by disk space tolerates every kind of fault and one Byzantine node of four (seed 1)', () => {
   expect(
     violatedInvariant(platform, {
       seed: 1,

@@ -33,7 +33,7 @@ describe('a server that is partitioned from the majority', () => {
     expectOneChain(room, range(0, 6))
   })
 
-  it('does not restart the chain for a newcomer after the class continued without it and left', () => {
+  it('does not restart the chain for a newcomer after the other validators continued without the server and then left', () => {
     const room = votingRoom(5, {}, 1)
     room.sim.crash(0, null, 'kept')
     room.pass(20)
@@ -46,7 +46,7 @@ describe('a server that is partitioned from the majority', () => {
     expect(room.checkpoints).toEqual([])
   })
 
-  it('does not count time spent alone towards --anchor-after', () => {
+  it('does not count time without any peer towards the --anchor-after timeout for a forced restart', () => {
     const room = votingRoom(5, { anchorAfterMs: 30_000, latencyMs: [100, 200] })
     const partition = room.sim.partition([0])
     room.sim.give(0, { type: 'links', peers: [] })
@@ -61,7 +61,7 @@ describe('a server that is partitioned from the majority', () => {
   it.each([
     ['does not count a peer on its own machine', ['1'], 0],
     ['counts a peer on another machine', [], 1]
-  ])('%s towards --anchor-after', (_, local, checkpoints) => {
+  ])('%s as a connected peer for the --anchor-after timeout, which forces a restart', (_, local, checkpoints) => {
     // Two abstentions of seven are too few for automatic recovery.
     const room = votingRoom(7, { anchorAfterMs: 30_000 })
     room.sim.partition([0, 1])
@@ -71,7 +71,7 @@ describe('a server that is partitioned from the majority', () => {
     expect(room.checkpoints).toHaveLength(checkpoints)
   })
 
-  it('does not recover from an old copy of its database', () => {
+  it('does not start a recovery when it runs on an old copy of its database', () => {
     const room = defaultRoom(6)
     room.pass(10)
     // The simulator's backup is the database as of the last start.
@@ -93,25 +93,29 @@ describe('a server that is partitioned from the majority', () => {
 
 describe('recovery modes', () => {
   it.each([
-    // Columns: mode, validators, validators that crash, whether the chain recovers.
+    // Columns: recovery mode, number of validators, number of validators that crash, whether the
+    // chain recovers.
     ['crash-safe', 6, 4, true],
     ['crash-safe', 7, 5, false],
     ['proven', 6, 3, true],
     ['proven', 6, 4, false],
     ['none', 6, 2, false]
-  ])('%s with %i validators of which %i crash recovers: %s', (recovery, count, vanishing, recovers) => {
-    const room = votingRoom(count, { recovery })
-    for (const node of range(count - vanishing, count - 1)) room.sim.crash(node, null)
-    room.pass(12)
-    expect(room.growth(0, 20) > 0).toBe(recovers)
-    expect(pauseAt(room, 0) === null).toBe(recovers)
-  })
+  ])(
+    'in the recovery mode "%s", when a room has %i validators and %i of them crash, whether the chain recovers is %s',
+    (recovery, count, vanishing, recovers) => {
+      const room = votingRoom(count, { recovery })
+      for (const node of range(count - vanishing, count - 1)) room.sim.crash(node, null)
+      room.pass(12)
+      expect(room.growth(0, 20) > 0).toBe(recovers)
+      expect(pauseAt(room, 0) === null).toBe(recovers)
+    }
+  )
 
   it.each([
     [4, 1],
     [7, 2]
   ])(
-    'an invited room of %i tolerates %i Byzantine validators that abstain on one side and vote on the other',
+    'an invitation-only room of %i members tolerates %i Byzantine validators that abstain on one side of a partition and vote on the other',
     (members, byzantine) => {
       const room = partitionWithClones(members, byzantine)
       expect(room.growth(1, 30)).toBeGreaterThan(5)
@@ -135,20 +139,27 @@ describe('recovery modes', () => {
 })
 
 describe('a restarted authority', () => {
-  it('does not count a late copy of a goodbye that it has released', () => {
+  it('ignores a late copy of a validator’s departure message once it has allowed that validator to vote again', () => {
     const room = replayReleasedGoodbye()
     expect(room.growth(2, 30)).toBeGreaterThan(5)
     expect(room.checkpoints).toEqual([])
   })
 
-  it.each([1, 2, 3])('does not count its own abstention below a height at which it has voted (seed %i)', seed => {
-    const room = restartBelowOwnVote({ seed })
-    expect([room.core(0).rounds.round, room.height(2), room.checkpoints]).toEqual([STUCK_HEIGHT, STUCK_HEIGHT + 1, []])
-  })
+  it.each([1, 2, 3])(
+    'does not count itself as abstaining from a height if it has already voted at a later height (seed %i)',
+    seed => {
+      const room = restartBelowOwnVote({ seed })
+      expect([room.core(0).rounds.round, room.height(2), room.checkpoints]).toEqual([
+        STUCK_HEIGHT,
+        STUCK_HEIGHT + 1,
+        []
+      ])
+    }
+  )
 })
 
 describe('a room whose server has stopped', () => {
-  it('continues when a validator leaves and returns', () => {
+  it('keeps finalising when a validator leaves and returns', () => {
     const room = votingRoom(5)
     room.sim.crash(0, null, 'kept')
     room.pass(10)
@@ -157,7 +168,7 @@ describe('a room whose server has stopped', () => {
     expect(room.growth(1, 20)).toBeGreaterThan(5)
   })
 
-  it('continues when the server stopped just after a recovery', () => {
+  it('keeps finalising when the server stopped just after a recovery', () => {
     const room = votingRoom(7)
     const partition = room.sim.partition([4, 5, 6])
     for (let step = 0; step < 600 && room.core(1).rounds.abstention === null; step++) room.pass(0.05)
@@ -170,7 +181,7 @@ describe('a room whose server has stopped', () => {
   })
 })
 
-it("applies a pending checkpoint before counting the old validator set's votes for the block that carries it", () => {
+it('a lagging node applies a recovery checkpoint before it counts the old validator set’s votes for the block that contains the checkpoint', () => {
   const room = votingRoom(4)
   // Advance to a time between two blocks.
   room.pass(1)

@@ -28,7 +28,7 @@ const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finalHeights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
 describe('recovery checkpoint', () => {
-  it('lets the two remaining validators of five resume, and finalises their tentative chain', () => {
+  it('lets the two remaining validators of five resume, and finalises the blocks that they built without a quorum', () => {
     const simulation = createRoom(3)
     simulation.runUntil(at(40))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -69,7 +69,7 @@ describe('recovery checkpoint', () => {
   })
 
   it.each([1, 2, 3])(
-    'stores each final block with its final pointer when a returning node receives the checkpoint and later blocks together (S2), seed %i',
+    'leaves no gap in the stored final chain of a returning node that receives the checkpoint and later blocks together (S2), seed %i',
     seed => {
       const simulation = createRoom(seed)
       simulation.runUntil(at(30))
@@ -119,7 +119,7 @@ describe('recovery checkpoint', () => {
     }
   )
 
-  it('recovers when the authority lacks the tentative chain and then loses its checkpoint in a crash', () => {
+  it('recovers the room even if the authority lacks its peers’ unfinalised blocks and then loses its checkpoint in a crash', () => {
     const simulation = createRoom(6)
     simulation.runUntil(at(30))
     for (const gone of [0, 3, 4]) simulation.crash(gone, null)
@@ -137,7 +137,7 @@ describe('recovery checkpoint', () => {
     expect(Math.min(...finalHeights(simulation).slice(0, 3))).toBeGreaterThan(stalledHeight! + 15)
   })
 
-  it('immediately stores a checkpoint on an already final block, so that it survives a crash of both remaining nodes', () => {
+  it('is stored immediately when it names an already final block, so that it survives a crash of both remaining nodes', () => {
     const simulation = createRoom(6)
     simulation.runUntil(at(30))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -151,7 +151,7 @@ describe('recovery checkpoint', () => {
     expect(Math.min(...finalHeights(simulation).slice(0, 2))).toBeGreaterThan(stalledHeight + 10)
   })
 
-  it('treats a sole validator that cannot vote after a key import as missing, so that the authority can recover (R6)', () => {
+  it('can be issued when the only validator is online but cannot vote because its key was just imported (R6)', () => {
     const scenario = createScenario('fault-free', { seed: 3, nodes: 3, virtualMs: 600_000, minCommittee: 4 })
     const simulation = new Simulation(scenario, platform)
     simulation.runUntil(at(30))

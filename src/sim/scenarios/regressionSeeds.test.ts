@@ -50,15 +50,18 @@ const REGRESSIONS = [
   ['a forgotten checkpoint is treated as valid after votes have finalised its block', 'vision', 20050]
 ] as const
 
-it.each(REGRESSIONS)('avoids the bug "%s" (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
-  expect(
-    violatedInvariant(platform, {
-      family,
-      seed,
-      ...(rules && { rules }),
-      blockIntervalMs,
-      virtualMs: 600_000,
-      healAtMs: 420_000
-    })
-  ).toBeNull()
-})
+it.each(REGRESSIONS)(
+  'the standard scenario no longer shows the bug "%s" (%s family, seed %i)',
+  (_, family, seed, rules = null, blockIntervalMs = 2000) => {
+    expect(
+      violatedInvariant(platform, {
+        family,
+        seed,
+        ...(rules && { rules }),
+        blockIntervalMs,
+        virtualMs: 600_000,
+        healAtMs: 420_000
+      })
+    ).toBeNull()
+  }
+)

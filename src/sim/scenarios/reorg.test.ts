@@ -1,6 +1,6 @@
 /**
- * Tests a reorganisation. Two partitioned halves of a room build tentative chains. After healing,
- * one half abandons its chain without losing any of its transactions.
+ * Tests a reorganisation. Two partitioned halves of a room each build an unfinalised chain. After
+ * healing, one half abandons its chain without losing any of its transactions.
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../../core/encoding/bytes'
@@ -83,8 +83,8 @@ describe('a reorganisation', () => {
       const losers = [...new Set(reorgsAfterHealing.map(({ node }) => node))].sort()
       expect(['0,1', '2,3']).toContain(losers.join())
       for (const { event } of reorgsAfterHealing) expect(event.depth).toBeGreaterThan(0)
-      // Depth plus ancestor height is the height of the old head, which is the tip of the half's
-      // own chain or a block on top of it.
+      // The reorganisation's depth plus the height of the common ancestor gives the height of the
+      // old head. That head is the tip of the half's own chain, or a block on top of it.
       for (const loser of losers) {
         const [first] = reorgsAfterHealing.filter(({ node }) => node === loser)
         expect(first!.event.depth + first!.event.ancestorHeight).toBeGreaterThanOrEqual(heads[loser]!.height)

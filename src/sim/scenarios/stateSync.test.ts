@@ -95,7 +95,7 @@ describe('a late joiner', () => {
     for (const { step, detail } of events) if (step === 'refused') expect(detail).toMatch(/^1: (chunk|manifest): /)
   })
 
-  it('rejects every peer and replays the blocks when all snapshots are corrupt', () => {
+  it('rejects the snapshots of all peers and replays the blocks instead when every snapshot is corrupt', () => {
     const behaviours = { 0: 'lyingSnapshot', 1: 'lyingSnapshot', 2: 'lyingSnapshot', 4: 'lyingSnapshot' } as const
     const { simulation, late, tip, until, events, steps } = setUp(5, behaviours)
     expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
@@ -107,7 +107,7 @@ describe('a late joiner', () => {
     expect(steps()).not.toContain('complete')
   })
 
-  it('completes the sync after crashes in each phase, whichever writes survive', () => {
+  it('completes the sync even if it crashes in each phase of the sync, whichever disk writes survive', () => {
     const { simulation, late, tip, until, steps } = setUp(9, { 1: 'stalledServer' })
     expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
     simulation.restart(LATE_NODE)
@@ -147,7 +147,7 @@ describe('a late joiner', () => {
     )
   })
 
-  it('finds the few up-to-date peers after a break, although most of its peers are also behind', () => {
+  it('finds the few up-to-date peers after being offline, although most of its peers are also behind', () => {
     const simulation = new Simulation(
       createScenario('fault-free', { seed: 3, nodes: 7, heartbeatTtl: 12, blockIntervalMs: 1000 }),
       { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
@@ -177,7 +177,7 @@ describe('a late joiner', () => {
   it.each([
     ['that all respond', []],
     ['of which one is unreachable before its handshake', [5]]
-  ])('syncs and then registers when it joins a long chain in a group of tabs %s', (_, unresponsive) => {
+  ])('syncs a long chain and then registers when it joins together with other tabs %s', (_, unresponsive) => {
     const together = [1, 2, 3, 4]
     const events: string[] = []
     const simulation = new Simulation(
@@ -223,7 +223,7 @@ describe('a late joiner', () => {
     expect(tip() - before).toBeGreaterThan(50)
   })
 
-  it('replays blocks when it is only slightly behind', () => {
+  it('replays blocks instead of fetching a snapshot when it is only slightly behind', () => {
     const { simulation, late, tip, until, steps } = setUp(11)
     expect(until(() => tip() > STATE_SYNC_FROM / 2, 600_000, 1000)).toBe(true)
     simulation.restart(LATE_NODE)
@@ -233,7 +233,7 @@ describe('a late joiner', () => {
 })
 
 describe('snapshots of a growing chain', () => {
-  it('are taken at the same heights on every node, which keeps three and, if it prunes, no blocks below them', () => {
+  it('every node keeps the same three newest snapshots, and a pruning node keeps no blocks below the oldest of them', () => {
     const { simulation, tip, until } = setUp(12)
     expect(until(() => tip() > 260, 900_000, 5000)).toBe(true)
     for (const { index, store } of simulation.nodes.filter(({ online }) => online)) {

@@ -24,8 +24,8 @@ interface FinalitySample {
   sinceDue: number
   sinceTurn: number
   /**
-   * The number of ranks by which the dead node would have beaten this block, or 0 if it would not
-   * have.
+   * The number of ranks by which the offline node would have outranked this block's proposer, or 0
+   * if it ranked behind that proposer.
    */
   lostRanks: number
 }
@@ -109,14 +109,14 @@ describe('time to finality with 50 ms links', () => {
     ['vision', 1]
   ] as const
   it.each(rules)(
-    '%s, mode %i: finalises a block three message delays after its turn, or one slot later if the top-ranked proposer is dead',
+    'the %s family (variant %i) finalises a block three message delays after voting on it can start, or one slot later if the top-ranked proposer is offline',
     (family, mode) => {
       const limitMs = 1.2 * MIN_FINALITY_MS
       const faultFree = measureFinality(family, mode)
       expect(faultFree.length).toBeGreaterThan(50 * NODES)
       expect(Math.max(...faultFree.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(limitMs)
-      // In vision, the dead node is ranked only while it counts as present, so not every seed ranks
-      // it first.
+      // In the vision family, the offline node is ranked only while it still counts as present, so
+      // not every seed ranks it first.
       let second: FinalitySample[] = []
       for (let seed = 5; second.length === 0 && seed < 9; seed++)
         second = measureFinality(family, mode, { dead: true, overrides: { seed } }).filter(({ rank }) => rank === 1)
@@ -127,7 +127,7 @@ describe('time to finality with 50 ms links', () => {
     }
   )
 
-  it('spacetime: a dead proposer rarely costs more than one slot, because another node has a proof for the same or the next slot', () => {
+  it('in the spacetime family, an offline proposer rarely costs more than one slot, because another node has a proof of space for the same or the next slot', () => {
     // Run about 400 heights. In a smaller sample, random variation sometimes exceeds the 1 % bound.
     const all = measureFinality('spacetime', 0, { dead: true, virtualMs: 900_000 })
     const share = (lost: number) => all.filter(({ lostRanks }) => lostRanks === lost).length / all.length
@@ -135,7 +135,7 @@ describe('time to finality with 50 ms links', () => {
     expect(share(0) + share(1)).toBeGreaterThan(0.99)
   })
 
-  it('spacetime: votes converge despite uneven latency and clocks, and a node that sees a better proof does not propose', () => {
+  it('in the spacetime family, votes converge despite uneven latency and clocks, and a node that sees a better proof of space does not propose', () => {
     let blocks = 0
     const overrides = { latencyMs: [10, 150], clockOffsetMs: 100 } as const
     const all = measureFinality('spacetime', 0, { virtualMs: 500_000, overrides, proposed: () => blocks++ })

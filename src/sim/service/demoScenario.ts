@@ -1,6 +1,6 @@
 /**
- * Builds the scenario of the on-screen simulation: an endless, fault-free room with the family that
- * the user chose.
+ * Builds the scenario of the on-screen simulation: an endless, fault-free room with the consensus
+ * family that the user chose.
  */
 import type { Failure, Result, SimStart } from '../../bridge/api'
 import type { Signer } from '../../core/crypto/ed25519'
@@ -12,8 +12,8 @@ import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 
 /**
- * The founders' plot sizes in leaves, assigned in rotation. A larger plot wins more often. All are
- * small enough to hash before the first frame.
+ * The sizes of the founders' proof-of-space plots in leaves, assigned in rotation. A larger plot
+ * wins more often. All are small enough to hash before the first frame.
  */
 const PLOT_LEAVES = [1024, 256, 512] as const
 
@@ -27,8 +27,8 @@ function unknownFamily({ family, mode }: SimStart): Failure {
 }
 
 /**
- * Registers the founders' plots in the genesis. Otherwise the first proofs would be possible only
- * after the plots had matured.
+ * Registers the founders' proof-of-space plots in the genesis. Otherwise no proof would be possible
+ * until the waiting period for new plots had passed.
  */
 function foundersPlots(signers: readonly Signer[]): Pick<NetworkOptions, 'plots'> {
   const plots = signers.map(({ publicKey }, i) => {
@@ -65,7 +65,8 @@ export function demoScenario(options: SimStart): Result<Scenario> {
     latencyMs,
     ...(family === 'spacetime' ? { genesis: foundersPlots } : {})
   }
-  // Without recovery, a 3|2 split halts both sides, as the lessons teach.
+  // Automatic recovery is disabled, so that a partition into three and two nodes halts both groups,
+  // as the lessons teach.
   return {
     ok: true,
     value: createScenario('standard', {

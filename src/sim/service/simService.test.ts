@@ -29,7 +29,7 @@ afterEach(async () => {
 const firstUpdate = () => new Promise<SimUpdate>(resolve => void service.subscribe(resolve))
 
 describe('SimService: flawed rules', () => {
-  it('runs the flawed and the sound rule on the stored seed, on the plain family and on a shipped one, and reports their measurements', async () => {
+  it('runs a flawed rule and its sound replacement on both a minimal and a real consensus family, and reports their measurements', async () => {
     const plain = await service.asWritten({ asWritten: 'own-block-only' })
     expect(plain.ok && plain.value).toMatchObject({
       id: 'own-block-only',
@@ -45,14 +45,14 @@ describe('SimService: flawed rules', () => {
     expect(structuredClone(shipped.value), 'the report survives structured cloning').toEqual(shipped.value)
   })
 
-  it('skips the sound rule during a fault search if the flawed rule does not fail', async () => {
+  it('when searching for a failing seed, skips the sound rule’s run if the flawed rule does not fail', async () => {
     const passing = await service.asWritten({ asWritten: 'leader-only', seed: 31, seeks: true })
     expect(passing.ok && passing.value.failed).toEqual({ written: false, sound: false })
     const failing = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
     expect(failing.ok && failing.value.failed).toEqual({ written: true, sound: false })
   })
 
-  it('records both runs without changing their results, and shows a fork only under the flawed rule', async () => {
+  it('records the runs of the flawed and the sound rule without changing their results, and shows a fork only under the flawed rule', async () => {
     const unrecorded = await service.asWritten({ asWritten: 'received-votes-only' })
     const recorded = await service.asWritten({ asWritten: 'received-votes-only', told: true })
     if (!unrecorded.ok || !recorded.ok) throw new Error('both comparisons should succeed')
@@ -73,7 +73,7 @@ describe('SimService: flawed rules', () => {
     expect([forked(written), forked(sound)]).toEqual([true, false])
   })
 
-  it('rejects an unknown rule or an unsupported family, and lists the valid choices', async () => {
+  it('rejects an unknown rule or an unsupported consensus family, and lists the valid choices', async () => {
     for (const invalid of [{ asWritten: 'none' }, { asWritten: 'plot-not-bound', family: 'vision' }]) {
       const result = await service.asWritten(invalid)
       expect(result).toMatchObject({ ok: false, code: 'unknown-rule' })
@@ -93,7 +93,7 @@ describe('SimService: on-screen simulation', () => {
   )
 
   for (const { name, modes } of FAMILIES) {
-    it(`runs ${name} (${modes.join(', ')}) with final blocks before the first update, and reports the family and mode`, async () => {
+    it(`starts the ${name} family in each of its variants (${modes.join(', ')}), with blocks already final before the first update`, async () => {
       for (const mode of modes) {
         expect(await service.start({ ...START, family: name, mode })).toEqual({ ok: true, value: null })
         const first = await service.block(1)
@@ -113,19 +113,19 @@ describe('SimService: on-screen simulation', () => {
     })
   }
 
-  it('gives spacetime founders plots, and lists only candidates whose proof has arrived', async () => {
+  it('in the spacetime family, gives the founders proof-of-space plots and lists only candidate proposers whose proof has arrived', async () => {
     await service.start({ ...START, family: 'spacetime' })
     const block = await service.block(1)
     expect(block.ok && block.value.candidates.length).toBeGreaterThan(0)
     expect(block.ok && block.value.candidates.every(({ ticket, hash }) => ticket === '' && hash !== null)).toBe(true)
   })
 
-  it('uses the first mode if none is given', async () => {
+  it('uses the first variant (mode) of the consensus family if none is given', async () => {
     await service.start({ ...START, family: 'midnight' })
     expect((await firstUpdate()).slices.status?.mode).toBe(FAMILIES.find(({ name }) => name === 'midnight')!.modes[0])
   })
 
-  it('rejects an unknown family or mode, lists the valid ones, and accepts the next start', async () => {
+  it('rejects an unknown consensus family or variant with a list of the valid ones, and can still be started afterwards', async () => {
     for (const invalid of [{ family: 'yesterday' }, { family: 'midnight', mode: 'noon' }]) {
       const result = await service.start({ ...START, ...invalid })
       expect(result).toMatchObject({ ok: false, code: 'unknown-family' })
@@ -135,7 +135,7 @@ describe('SimService: on-screen simulation', () => {
     expect(await service.start(START)).toEqual({ ok: true, value: null })
   })
 
-  it('runs the later of two concurrent starts, and starts again after a stop', async () => {
+  it('runs the later simulation when two are started concurrently, and can start again after a stop', async () => {
     await Promise.all([service.start({ ...START, nodes: 3 }), service.start({ ...START, nodes: 6 })])
     expect((await firstUpdate()).nodes).toHaveLength(6)
     const late = service.start(START)

@@ -38,7 +38,7 @@ export function simSlices(simulation: Simulation, node: SimNode, shift: number):
   }
 }
 
-/** @returns null for a kind of message that the ring does not animate */
+/** @returns null for a kind of message that the on-screen ring of nodes does not animate */
 export function messageEventOf(
   from: SimNode,
   to: SimNode,

@@ -59,7 +59,10 @@ export function defaultRoom(
       pass(seconds)
       return height(node) - before
     },
-    /** Closes tabs as a user would. Each node sends a goodbye and stops shortly afterwards. */
+    /**
+     * Closes tabs as a user would. Each node announces that it is leaving and stops shortly
+     * afterwards.
+     */
     leave(leavers: readonly number[], returnAfterMs: number | null = null): void {
       for (const node of leavers) sim.submit(node, { kind: 'leave' })
       pass(0.3)

@@ -1,6 +1,6 @@
 /**
- * Generates a lab link from a seed. Across seeds, the links cover every family, mode and kind of
- * action.
+ * Generates a lab link from a seed. Across seeds, the links cover every consensus family, every
+ * variant of a family and every kind of action.
  */
 import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS } from '../../bridge/lab'
 import type { LabAction, LabMessageId } from '../../bridge/lab'

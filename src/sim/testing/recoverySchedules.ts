@@ -25,7 +25,10 @@ export function votingRoom(count: number, changes: Changes = {}, spareNodes = 0)
   return room
 }
 
-/** Partitions an invited room so that each Byzantine validator has a clone on either side. */
+/**
+ * Partitions an invitation-only room. Each Byzantine validator runs its key on two nodes, one on
+ * each side of the partition.
+ */
 export function partitionWithClones(members: number, byzantine: number, changes: Changes = {}): Room {
   const nodes = members + byzantine
   const plan = range(members - byzantine, nodes - 1).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
@@ -47,7 +50,10 @@ export function partitionWithClones(members: number, byzantine: number, changes:
   return room
 }
 
-/** Restarts the authority in isolation, and replays a goodbye that it had already released. */
+/**
+ * Restarts the authority in isolation. Then replays the departure message of a validator that the
+ * authority had already allowed to vote again.
+ */
 export function replayReleasedGoodbye(changes: Changes = {}): Room {
   const room = votingRoom(4, { latencyMs: [20, 40], ...changes })
   let goodbye: Gossip | undefined

@@ -18,7 +18,7 @@ const configs = Object.fromEntries(
 let room: PresetRoom
 const statsOf = (name: (typeof PRESETS)[number]): PresetStats => room.stats.find(stats => stats.name === name)!
 
-describe('the four presets in one room (docs/PRESETS.md)', () => {
+describe('the four agent presets in one room (docs/PRESETS.md)', () => {
   beforeAll(() => {
     room = runPresets(
       { ...PRESET_ROOM, configs },
@@ -41,17 +41,17 @@ describe('the four presets in one room (docs/PRESETS.md)', () => {
     })
   })
 
-  it('presets that wait ten seconds produce fewer blocks than the preset that waits two', () => {
+  it('presets that wait ten seconds between blocks produce fewer blocks than the preset that waits two seconds', () => {
     for (const slow of ['basic', 'meme', 'social'] as const)
       expect(2 * statsOf(slow).made, slow).toBeLessThan(statsOf('performance').made)
   })
 
-  it('presets with a lower transaction limit produce fuller blocks', () => {
+  it('presets with a lower limit on transactions per block use a larger fraction of that limit', () => {
     expect(statsOf('performance').fill).toBeLessThan(statsOf('basic').fill)
     expect(statsOf('basic').fill).toBeLessThan(statsOf('meme').fill)
   })
 
-  it('only presets with memes enabled publish memes, and a higher threshold gives higher quality', () => {
+  it('only presets with memes enabled publish memes, and a higher quality threshold gives better memes', () => {
     expect(statsOf('performance').memes).toBe(0)
     for (const name of ['basic', 'meme', 'social'] as const) expect(statsOf(name).memes, name).toBeGreaterThan(0)
     for (const name of ['basic', 'meme', 'social'] as const)
@@ -66,9 +66,9 @@ describe('the four presets in one room (docs/PRESETS.md)', () => {
     expect(statsOf('meme').alliances + statsOf('social').alliances).toBeGreaterThan(0)
   })
 
-  it('the presets differ in reputation, and the performance preset has the least approval and influence', () => {
-    // The three presets that publish memes get the same approval, so they differ only in the share
-    // of their blocks that win.
+  it('the "performance" preset gets the lowest approval rate and the least influence, and no two presets score the same', () => {
+    // The three presets that publish memes get the same approval rate, so they differ only in the
+    // fraction of their blocks that become final.
     expect(new Set(room.stats.map(({ liked, acceptance }) => `${liked} ${acceptance}`)).size).toBe(PRESETS.length)
     for (const name of ['basic', 'meme', 'social'] as const) {
       expect(statsOf('performance').liked, name).toBeLessThan(statsOf(name).liked)

@@ -38,12 +38,15 @@ export interface PresetStats {
   readonly name: string
   readonly made: number
   readonly final: number
-  /** The share of its decided blocks that became final. */
+  /**
+   * The fraction of the preset's blocks that became final, among those whose height has been
+   * decided.
+   */
   readonly acceptance: number
-  /** The share of approvals among the opinions on its final blocks. */
+  /** The fraction of validators' opinions on the preset's final blocks that were approvals. */
   readonly liked: number
   readonly transactionsPerBlock: number
-  /** The share of its own transaction limit that its blocks used. */
+  /** The fraction of the preset's own transaction limit that its blocks used. */
   readonly fill: number
   readonly memes: number
   readonly memeQuality: number
@@ -181,8 +184,8 @@ function statsOf(
 }
 
 /**
- * The room behind docs/PRESETS.md and its test. Blocks are frequent enough for a preset's own
- * ten-second interval to matter.
+ * The options of the room that docs/PRESETS.md reports on and that its test runs. Blocks are
+ * frequent enough for a preset's own ten-second interval to matter.
  */
 export const PRESET_ROOM = {
   seed: 5,

@@ -21,13 +21,13 @@ describe('thirty agents with mixed personalities', () => {
     report = runSociety({ seed: 7, agents: AGENTS, heights: HEIGHTS }, platform)
   })
 
-  it('keep the chain making progress despite taste delays of up to seven slots (R8)', () => {
+  it('keep the chain making progress although they delay votes for disliked blocks by up to seven slots (R8)', () => {
     expect(findSocietyProblems(report, HEIGHTS)).toEqual([])
     expect(report.opinions.reject, 'some blocks are disapproved of').toBeGreaterThan(0)
     expect(report.slots.slice(1).some(count => count > 0)).toBe(true)
   })
 
-  it('produce memes, reactions, alliances and drama events', () => {
+  it('produce memes, reactions, alliances and recorded incidents between agents (drama)', () => {
     expect(report.memes).toBeGreaterThan(0)
     expect(report.reactions).toBeGreaterThan(0)
     expect(report.alliances['active'] ?? 0).toBeGreaterThan(0)
@@ -70,7 +70,7 @@ describe('findSocietyProblems', () => {
     ['a notarisation that takes too long', { worstStepMs: 20_001 }],
     ['an invalid block', { refused: 1 }],
     ['unequal vote weights', { unequalSets: 1 }]
-  ])('reports %s', (_, change) => {
+  ])('reports a problem for a run with %s', (_, change) => {
     const healthy = {
       heights: 10,
       worstStepMs: 20_000,

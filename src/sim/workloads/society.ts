@@ -35,7 +35,10 @@ import { ownAlliances, randomMeme } from './socialLoad'
 
 /** Number of recent memes that an agent considers for a reaction. */
 const MAX_MEMES_READ = 8
-/** Probability that an agent with a high drama trait breaks an alliance when it causes drama. */
+/**
+ * The probability, in permille, that an agent with a high `drama` trait breaks an alliance when it
+ * decides to cause an incident.
+ */
 const ALLIANCE_BREAK_PERMILLE = 150
 /** Amount that a greedy agent pays to gain trust, in thousandths of a coin. */
 const TRUST_PAYMENT = 500n
@@ -163,8 +166,8 @@ function supportAlly({ random, state, record }: Actor): Intent | null {
 }
 
 /**
- * A dramatic agent may break an alliance. Otherwise a greedy agent pays for trust, and any other
- * agent opposes the most influential one.
+ * Picks an action that stirs up the room. An agent with a high `drama` trait may break an alliance.
+ * Otherwise a greedy agent pays for trust, and any other agent opposes the most influential one.
  */
 function causeDrama(self: Actor): Intent | null {
   const { random, state, record, personality } = self

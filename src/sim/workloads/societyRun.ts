@@ -26,8 +26,8 @@ const SOCIAL_PER_MINUTE = 180
 /** Virtual time between checks of whether the target height has been reached. */
 const PROGRESS_CHECK_INTERVAL_MS = 10_000
 /**
- * Slots that a height may take beyond the maximum taste delay. They allow for several consecutive
- * proposers whose blocks arrive late.
+ * Slots that a height may take beyond the longest vote delay (taste). They allow for several
+ * consecutive proposers whose blocks arrive late.
  */
 const SPARE_SLOTS = 8
 /** Names of the alliance statuses in the report. */
@@ -43,7 +43,7 @@ export interface SocietyOptions {
   seed: number
   agents: number
   heights: number
-  /** If false, runs the same room without social activity or taste delays, as a baseline. */
+  /** If false, runs the same room without social activity or vote delays, as a baseline. */
   society?: boolean
 }
 
@@ -60,10 +60,13 @@ export interface SocietyReport {
    */
   worstStepMs: number
   worstFinalMs: number
-  /** The limit on `worstStepMs`, given taste delays of up to seven slots. */
+  /** The limit on `worstStepMs`, given vote delays (tastes) of up to seven slots. */
   allowedStepMs: number
   opinions: { approve: number; reject: number }
-  /** The number of opinions, indexed by the delay that they cause (0 to 7 slots). */
+  /**
+   * The number of validators' opinions on blocks, indexed by the vote delay that each causes (0 to
+   * 7 slots).
+   */
   slots: number[]
   /** The number of times a node rejected a block as invalid. */
   refused: number

@@ -12,14 +12,16 @@ import type { HabitName } from './visits'
  */
 const PAUSE_LIMIT_MS = 30_000
 /**
- * The same limit for runs in which more than two thirds of the voting weight may be absent, which
- * only a timeout can detect. This happens when whole groups disappear, or when a Sybil attacker
- * registers keys that no node runs. Registration is open, so such an attacker can exceed f.
+ * The longest time without a final block (L7) in runs where more than two thirds of the voting
+ * weight may be absent. Only a timeout can detect such an absence. It happens when whole groups
+ * disappear, or when a Sybil attacker registers keys that no node runs. Registration is open, so
+ * such an attacker can exceed f.
  */
 const CROWD_PAUSE_LIMIT_MS = 150_000
 const CROWD_HABITS: readonly HabitName[] = ['groups', 'class', 'tabs']
 /**
- * A Byzantine node joins early, behaves honestly until it is a validator, and stays until the end.
+ * When a Byzantine node joins the room. It behaves honestly until it is a validator, and stays
+ * until the end.
  */
 const ADVERSARY_JOIN_MS = 10_000
 const ATTACK_START_MS = 60_000

@@ -16,7 +16,7 @@ const createRun = (virtualMs: number) =>
   createVisitorRun({ seed: 1, family: 'midnight', mode: 0, byzantine: 0, liars: [], virtualMs, habits: ['passing'] })
 
 describe('visitor workload', () => {
-  it('plans deterministically, includes the faults of every habit, and keeps habits independent', () => {
+  it('plans the faults of every visitor behaviour pattern deterministically, and adding a pattern does not change the others', () => {
     for (const seed of [1, 2, 3]) {
       const all = planVisits(seed, HOUR_MS, HABIT_NAMES)
       expect(planVisits(seed, HOUR_MS, HABIT_NAMES)).toEqual(all)
@@ -32,7 +32,7 @@ describe('visitor workload', () => {
     }
   })
 
-  it('registers a visitor and marks it as left after its goodbye, and lets a sleeping visitor catch up', () => {
+  it('a visitor is marked as departed after it announces that it is leaving, and a visitor whose device slept catches up', () => {
     const plan: FaultPlan = [
       { kind: 'visit', node: 1, writes: 'kept', at: 5000, until: 40_000 },
       { kind: 'goodbye', node: 1, at: 39_700 },
@@ -56,7 +56,7 @@ describe('visitor workload', () => {
     expect(server!.core.tree.final.height - sleeper!.core.tree.final.height).toBeLessThanOrEqual(1)
   })
 
-  it('round-trips through a run file, and counts only the time during which visitors are present', () => {
+  it('a run survives saving to a run file, and its report counts only the time during which visitors are present', () => {
     const run = createRun(60_000)
     expect(decodeRun(encodeRun(run))).toEqual(run)
     const { report } = runRoom(run, platform)

@@ -6,7 +6,7 @@
 import type { Fault } from '../faults/faultPlan'
 import { Random, streams } from '../engine/random'
 
-/** The time that a browser gives a closing page to send its goodbye. */
+/** The time that a browser gives a closing page to announce that its node is leaving. */
 const GOODBYE_MS = 300
 /**
  * The probability that a visitor arrives in a given second, one every twenty seconds on average.
@@ -15,8 +15,8 @@ const ARRIVAL_PERMILLE = 50
 /** The shortest and longest stay of a single visitor. */
 const STAY_MS = [20_000, 300_000] as const
 /**
- * The percentages of single visitors who send a goodbye and who are killed. The remaining visitors'
- * tabs freeze for a minute and then continue.
+ * The percentage of single visitors who announce that they are leaving. `KILLED_PERCENT` have their
+ * tab killed instead. The remaining visitors' tabs freeze for a minute and then continue.
  */
 const GOODBYE_PERCENT = 70
 const KILLED_PERCENT = 20
@@ -27,8 +27,8 @@ const GROUP_SIZE = [3, 8] as const
 const GROUP_EVERY_MS = [120_000, 360_000] as const
 const GROUP_STAY_MS = [30_000, 240_000] as const
 /**
- * A class arrives within half a minute, and all its laptops close within ten seconds at the end of
- * each lesson.
+ * The number of students in a class. They arrive within half a minute, and all their laptops close
+ * within ten seconds at the end of each lesson.
  */
 const CLASS_SIZE = 20
 const ARRIVAL_MS = 30_000
@@ -39,8 +39,8 @@ const BREAK_MS = [120_000, 360_000] as const
 const RESTART_EVERY_MS = [240_000, 600_000] as const
 const RESTART_MS = [2000, 15_000] as const
 /**
- * The number of tabs that a browser restores together, and how often. By then the chain is too long
- * to replay block by block.
+ * The number of tabs that a browser restores together. `TABS_EVERY_MS` is the time between two such
+ * restores, which is so long that the chain can no longer be replayed block by block.
  */
 const TABS = 4
 const TABS_EVERY_MS = [300_000, 600_000] as const
@@ -103,8 +103,8 @@ function planSingleVisitors(random: Random, planner: VisitPlanner): void {
 }
 
 /**
- * Plans groups that arrive together and leave together, either with a goodbye or by closing the
- * browser.
+ * Plans groups that arrive together and leave together, either by announcing their departure or by
+ * closing the browser.
  */
 function planGroups(random: Random, planner: VisitPlanner): void {
   for (const at of randomTimes(random, GROUP_EVERY_MS, planner.endMs)) {
@@ -188,8 +188,8 @@ interface Habit {
 }
 
 /**
- * Habits are planned in this order. `clocks` must follow the habits that add visitors, because it
- * picks from the nodes that are present.
+ * The patterns of user behaviour, in the order in which they are planned. `clocks` must follow the
+ * patterns that add visitors, because it picks from the nodes that are present.
  */
 const HABITS = {
   passing: {

@@ -44,7 +44,7 @@ function signedCommand(change, signer = server, networkId = NETWORK) {
   return { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(NETWORK, text))) }
 }
 
-describe('a tab in a class', () => {
+describe('a student’s tab in a classroom lesson', () => {
   beforeEach(() => {
     vi.useFakeTimers()
     return () => vi.useRealTimers()
@@ -65,7 +65,7 @@ describe('a tab in a class', () => {
     expect(cuts).toEqual([])
   })
 
-  it('cuts the peers outside its partition and restores them when the command expires', async () => {
+  it('disconnects from peers on the other side of a commanded partition, and reconnects when the command expires', async () => {
     const { cuts, node } = fakeTab()
     await handleClassRequest(node, {
       follow: signedCommand({
@@ -95,7 +95,7 @@ describe('a tab in a class', () => {
     expect(cuts.at(-1), 'only the peer that the user cut remains cut').toEqual([peer(4)])
   })
 
-  it('reconnects after a timeout when the server is gone, and immediately when the user opts out', async () => {
+  it('ends a commanded disconnection after a timeout if the server is gone, or immediately if the user opts out', async () => {
     for (const end of [
       () => vi.advanceTimersByTime(25_000),
       node => handleClassRequest(node, { follow: null, servers })
@@ -108,7 +108,7 @@ describe('a tab in a class', () => {
     }
   })
 
-  it('delays the messages of a slow node without dropping them', async () => {
+  it('delays its messages without dropping them when it is commanded to be slow', async () => {
     const { node, published } = fakeTab()
     await handleClassRequest(node, { follow: signedCommand({ slow: [keys[0]] }), servers })
     void node.network.publish('vote', new Uint8Array(1))
@@ -118,7 +118,7 @@ describe('a tab in a class', () => {
     expect(published).toEqual(['vote'])
   })
 
-  it('reports its newest blocks and signs its messages', async () => {
+  it('reports its newest blocks on request, and signs the messages that it sends to the class', async () => {
     const { node } = fakeTab()
     expect(await handleClassRequest(node, { tell: 'blocks' })).toEqual({
       ok: true,

@@ -1,8 +1,8 @@
 /**
- * Connects a tab's node to a class. The node identifies itself and applies commands from its server
- * or, if there is none, from the tab that founded the room. Commands act only at the node's network
- * interface, so the node still decides what it votes for and stores. Every command expires by
- * itself, even if its sender disappears.
+ * Connects a tab's node to a classroom lesson. The node identifies itself and applies the teacher's
+ * commands, which come from its server or, if there is none, from the tab that founded the room.
+ * Commands act only at the node's network interface, so the node still decides what it votes for
+ * and stores. Every command expires by itself, even if its sender disappears.
  */
 import type { ClassroomResponse, ClassroomRequest, Result } from '../../bridge/api'
 import type { NetworkCommand, SignedPayload } from '../../bridge/classroom'

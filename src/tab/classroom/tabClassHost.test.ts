@@ -51,10 +51,10 @@ function fakeTab(signer) {
   return { cuts, node: { runtime, network } }
 }
 
-describe('a class in a room without a server', () => {
+describe('a classroom lesson in a room without a server', () => {
   afterEach(() => channels.splice(0).forEach(channel => channel.close()))
 
-  it("is hosted by the founder's tab, whose commands the other tabs accept", async () => {
+  it('is hosted by the tab that founded the room, and the other tabs accept that tab’s commands', async () => {
     const { cuts, node } = fakeTab(founder)
     await hostClass(node, founder)
     await hostClass(node, founder)

@@ -23,11 +23,11 @@ it.each([
   ['http://[::1]:8080', LAN_RELAYS, false],
   ['http://localhost:8080', LAN_RELAYS, false],
   ['https://class.example', [], false]
-])('a page at %s with relays %s needs local network access: %s', (origin, relays, expected) =>
+])('for a page at %s with the relays %s, whether local network access is needed is %s', (origin, relays, expected) =>
   expect(needsLocalNetworkAccess(origin, relays)).toBe(expected)
 )
 
-it('tells the user what to press only if the permission is needed and not yet granted', async () => {
+it('tells the user how to grant local network access only if it is needed and not yet granted', async () => {
   const check = (states: Record<string, string>, relays = LAN_RELAYS) =>
     checkLocalNetworkPermission('https://class.example', relays, fakePermissions(states))
   expect((await check({ 'local-network-access': 'prompt' }))?.remedy).toContain('when the browser asks')

@@ -21,8 +21,8 @@ export interface ChosenNetwork {
   /** Null if this browser does not have the genesis yet. */
   genesis: Uint8Array | null
   /**
-   * The founder of this origin's own network. It becomes the identity of the first slot if that
-   * slot is still empty.
+   * The founder of this origin's own network. It is stored in the browser's first identity slot if
+   * that slot is still empty.
    */
   founder: Identity | null
 }

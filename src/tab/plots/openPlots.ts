@@ -1,4 +1,4 @@
-/** Starts the worker that manages a tab's plots. */
+/** Starts the worker that manages a tab's proof-of-space plots. */
 import { wrap } from 'comlink'
 import { TrustedWorker as Worker } from '../../bridge/trustedWorker'
 import { PLOT_BYTES } from '../../core/limits'

@@ -63,8 +63,8 @@ async function finalHeightIfAhead(
 }
 
 /**
- * Lists the slots after the first. Slots are assigned in ascending order, so the search ends at the
- * first one without a database.
+ * Lists the browser's identity slots other than the first. Slots are assigned in ascending order,
+ * so the search ends at the first one without a database.
  */
 async function otherSlots(networkId: string): Promise<number[]> {
   const slots: number[] = []

@@ -130,8 +130,8 @@ export async function importIntoStore(
 export const storedAgentId = async (store: NodeStore): Promise<string> => agentIdText(await storedIdentity(store))
 
 /**
- * Imports a node file into a free slot of its network. An agent already stored in that slot is kept
- * unless the file contains a key.
+ * Imports a node file into an identity slot of its network that no tab is using. An agent already
+ * stored in that slot is kept unless the file contains a key.
  */
 export async function importIntoFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
   const { store, slot } = await openSlotStore(contents.networkId)

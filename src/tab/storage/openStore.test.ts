@@ -51,24 +51,27 @@ describe('the store of a starting node', () => {
     ['UnknownError', 'unavailable'],
     ['VersionError', 'unavailable'],
     ['AbortError', 'closed']
-  ])('fails on %s and keeps the same agent for the next attempt', async (name, code) => {
-    await visit('Ada')
-    const failing = failOpening('quorumble/', new DOMException('failed', name))
-    await expect(visit('Bob')).rejects.toMatchObject({ code })
-    failing.mockRestore()
-    expect(await visit('Bob')).toEqual({ name: 'Ada', slot: 0 })
-  })
+  ])(
+    'fails to open when the database throws %s, and keeps the stored identity for the next attempt',
+    async (name, code) => {
+      await visit('Ada')
+      const failing = failOpening('quorumble/', new DOMException('failed', name))
+      await expect(visit('Bob')).rejects.toMatchObject({ code })
+      failing.mockRestore()
+      expect(await visit('Bob')).toEqual({ name: 'Ada', slot: 0 })
+    }
+  )
 
   it.each([
     ['Firefox', new DOMException('The operation is insecure.', 'SecurityError')],
     ['Chromium', new DOMException('The user denied permission to access the database.', 'UnknownError')]
-  ])('falls back to memory and reports this when %s blocks site data', async (_, error) => {
+  ])('falls back to memory and tells the user when the browser (%s) blocks site data', async (_, error) => {
     failOpening('', error)
     expect(await visit('Ada')).toEqual({ name: 'Ada', slot: 'memory' })
     expect(limitations).toMatchObject([{ effect: expect.stringContaining('does not let this site store data') }])
   })
 
-  it('leaves the stored agent untouched when a temporary agent is requested', async () => {
+  it('leaves the stored identity untouched when a temporary identity is requested', async () => {
     await visit('Ada')
     expect(await visit('Bob', true)).toEqual({ name: 'Bob', slot: 'memory' })
     expect(await visit('Cy')).toEqual({ name: 'Ada', slot: 0 })
@@ -110,7 +113,7 @@ it('does not create a second network when the stored one cannot be read', async 
   expect((await openOriginNetwork(options, limitations)).networkId).toBe(networkId)
 })
 
-it('uses only the server when BroadcastChannel is unavailable, and fails with the cause if there is no server', () => {
+it('connects only through the server when BroadcastChannel is unavailable, and fails with an explanation if there is no server', () => {
   vi.stubGlobal('BroadcastChannel', undefined)
   const options = {
     transports: { tab: true, webrtc: true, relay: true },

@@ -33,7 +33,7 @@ describe('editing an agent draft', () => {
     expect(workbench.draft.toml).toBe(TEXT)
   })
 
-  it('restores the exact original text when an edit with a valid prefix ends up invalid', () => {
+  it('restores the original TOML text when a typed value starts out valid and ends up invalid', () => {
     const workbench = createWorkbench()
     const original = 'block_interval = 4.0 # slow\nname = "Moth"'
     workbench.change({ toml: original }, 'toml')
@@ -69,7 +69,7 @@ describe('editing an agent draft', () => {
 })
 
 describe('agent drafts', () => {
-  it('survive a reload', () => {
+  it('restores an agent draft after a reload', () => {
     createWorkbench().change({ toml: TEXT, script: 'x', scripted: true }, 'import')
     const reloaded = createWorkbench()
     expect(reloaded.resumed).toBe(true)
@@ -77,7 +77,7 @@ describe('agent drafts', () => {
     expect(reloaded.program).toEqual({ toml: TEXT, script: 'x', peers: [] })
   })
 
-  it('are not restored from malformed or oversized stored data', () => {
+  it('does not restore an agent draft from malformed or oversized stored data', () => {
     for (const text of [
       '3',
       '{',
@@ -90,7 +90,7 @@ describe('agent drafts', () => {
     }
   })
 
-  it('undo one change at a time, treating continuous typing as one change', () => {
+  it('undoes one change to a draft at a time, and treats continuous typing as one change', () => {
     const workbench = createWorkbench()
     for (const toml of ['#', '# a', '# ab']) workbench.change({ toml }, 'toml')
     now = 10_000
@@ -106,7 +106,7 @@ describe('agent drafts', () => {
     expect(workbench.draft.toml).toBe('')
   })
 
-  it('match a preset only if they are identical to it', () => {
+  it('matches a draft to a preset only if the two are identical', () => {
     const files = new Map([['basic', TEXT]] as const)
     const workbench = createWorkbench()
     workbench.change({ toml: TEXT }, 'preset')

@@ -17,7 +17,7 @@ const social = {
 } as unknown as NonNullable<NonNullable<PracticeInput['agent']>['social']>
 
 describe('best practices for agents', () => {
-  it('measures network, transaction selection, memes and relations', () => {
+  it("computes statistics on the node's connectivity, transaction selection, memes and relationships", () => {
     const agent = { attempts: [attempt('a', 2), attempt(null, 50), attempt('b', 1)], metrics, social }
     const peers = [{ peerId: 'x', transport: 'tab' as const }]
     expect(

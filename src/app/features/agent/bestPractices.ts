@@ -4,7 +4,7 @@ import type { AgentRunView, MiningStatus, Status } from '../../../bridge/views'
 export const PRACTICES = ['network', 'selection', 'memes', 'relations'] as const
 export type Practice = (typeof PRACTICES)[number]
 
-/** How many of the most recent attempts that produced a block are measured. */
+/** The number of this node's most recently built blocks that the measurements cover. */
 const RECENT_ATTEMPTS = 8
 
 /** The measurements for each practice. A value is null while there is nothing to measure. */

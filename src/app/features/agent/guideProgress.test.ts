@@ -49,7 +49,7 @@ describe('the first-agent guide', () => {
     expect(currentStep(seen)).toBe('meme')
   })
 
-  it('completes the meme and ally steps once the meme and the signed offer are on the chain', () => {
+  it('completes the "meme" and "ally" steps once the user\'s meme and alliance offer are on the chain', () => {
     const sent = trackIntent(INITIAL_PROGRESS, meme, MEME)
     expect(sent.meme).toBe(MEME)
     expect(advance(sent, NOTHING)).toBe(sent)
@@ -83,7 +83,7 @@ describe('the first-agent guide', () => {
     expect(trackIntent(INITIAL_PROGRESS, { kind: 'heartbeat' }, null)).toBe(INITIAL_PROGRESS)
   })
 
-  it('marks a skipped step as done if it happens later', () => {
+  it('marks a skipped step as done if the user completes it later', () => {
     const skipped = skip(skip(INITIAL_PROGRESS, 'start'), 'block')
     expect(currentStep(skipped)).toBe('votes')
     expect(advance(skipped, running({ outcome: 'accepted', hash: BLOCK })).passed).toEqual({

@@ -13,7 +13,10 @@
   const text = conflictText
   let isConfirming = $state(false)
   let failure = $state('')
-  /** Hides the button after submission. The fact stays on offer until the dispute is in a block. */
+  /**
+   * Hides the button after submission, because the node keeps listing the fact as disputable until
+   * the dispute is in a block.
+   */
   let sent = $state(false)
 
   async function submitDispute() {

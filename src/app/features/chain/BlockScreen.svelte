@@ -65,7 +65,8 @@
     return () => (isCurrent = false)
   })
 
-  // The node searches losing blocks for conflicting transactions only while a screen is subscribed.
+  // Subscribe to the node's social data. The node searches losing blocks for conflicting
+  // transactions only while it has a subscriber.
   $effect(() => (session.full ? session.tab.social.subscribe() : undefined))
   const disputable = $derived(session.full ? (session.node.social?.disputable ?? []) : [])
   const disputesFor = (tx: string) =>

@@ -47,7 +47,10 @@
 
   const view = $derived(session.view)
   let width = $state(0)
-  /** The most tree lanes that still leave space for the labels beside them. */
+  /**
+   * The maximum number of columns (lanes) in the block tree that still leaves room for the labels
+   * beside them.
+   */
   const maxLanes = $derived(Math.max(2, Math.min(MAX_TREE_LANES, Math.floor((width - LABEL_WIDTH_PX) / LANE_PX))))
   const tree = $derived(view.chain ? layoutTree(view.chain, maxLanes) : null)
   const pages = $derived(Math.max(1, Math.ceil((tree?.rows.length ?? 0) / HEIGHTS_PER_PAGE)))

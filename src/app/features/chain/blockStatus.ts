@@ -25,8 +25,9 @@ export function displayStatus(
 }
 
 /**
- * False for a block that was finalised through a descendant during sync. The node never saw the
- * votes for that block, so showing zero votes would be wrong.
+ * Returns whether vote counts can be shown for a block. It is false for a block that was finalised
+ * through a descendant during sync. The node never saw that block's votes, so showing zero votes
+ * would be wrong.
  */
 export const hasVoteCounts = (block: Pick<BlockView, 'status' | 'notarisedWeight'>): boolean =>
   block.status !== 'final' || block.notarisedWeight > 0

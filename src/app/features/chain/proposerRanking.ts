@@ -11,8 +11,8 @@ export interface ProposerRanking {
 }
 
 /**
- * False if the ranking comes only from claims (proofs of space). Such a ranking lists only the
- * claims that have arrived.
+ * Returns whether the whole proposer ranking is known in advance. It is false for a ranking by
+ * proofs of disk space, which lists only the proposers whose proofs have arrived.
  */
 export const isKnownInAdvance = (candidates: readonly Candidate[]): boolean =>
   candidates.some(candidate => candidate.ticket !== '')

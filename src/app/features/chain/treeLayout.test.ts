@@ -15,7 +15,7 @@ const lanesOf = (view: ChainView, max?: number) =>
   Object.fromEntries(layoutTree(view, max).rows.flatMap(row => row.cells.map(cell => [cell.block.hash, cell.lane])))
 
 describe('layoutTree', () => {
-  it('orders rows newest first and puts the head’s chain in lane 0', () => {
+  it('orders rows newest first and draws the head’s chain in the first column', () => {
     const tree = layoutTree(
       chain('c', [block('a', 1, 'g'), block('b', 2, 'a'), block('x', 2, 'a', 1), block('c', 3, 'b')])
     )
@@ -30,7 +30,7 @@ describe('layoutTree', () => {
     expect(tree.lanes).toBe(2)
   })
 
-  it('keeps a branch in one lane for its whole length', () => {
+  it('keeps a branch in one column for its whole length', () => {
     const view = chain('c', [
       block('a', 1, 'g'),
       block('b', 2, 'a'),
@@ -45,7 +45,7 @@ describe('layoutTree', () => {
     expect(lanes.z).toBe(2)
   })
 
-  it('reuses a lane once its branch has ended', () => {
+  it('reuses a column once its branch has ended', () => {
     expect(
       lanesOf(
         chain('d', [
@@ -62,7 +62,7 @@ describe('layoutTree', () => {
     })
   })
 
-  it('never puts two blocks of the same height in one lane', () => {
+  it('never puts two blocks of the same height in one column', () => {
     const blocks = [
       block('m', 1, 'g'),
       ...Array.from({ length: 4 }, (_, i) => block(`s${i}`, 1, 'g', i + 1)),
@@ -75,7 +75,7 @@ describe('layoutTree', () => {
     }
   })
 
-  it('counts the blocks that do not fit into a lane', () => {
+  it('counts the blocks for which no column is free', () => {
     const blocks = [block('m', 1, 'g'), ...Array.from({ length: 30 }, (_, i) => block(`s${i}`, 1, 'g', i + 1))]
     const [row] = layoutTree(chain('m', blocks)).rows
     expect(row!.cells).toHaveLength(MAX_TREE_LANES)
@@ -89,7 +89,7 @@ describe('layoutTree', () => {
     expect(rows[1]!.cells[0]!.parentLane).toBeNull()
   })
 
-  it('is empty for an empty chain', () => {
+  it('returns an empty layout for an empty chain', () => {
     expect(layoutTree(chain('', []))).toEqual({ rows: [], lanes: 1 })
   })
 })

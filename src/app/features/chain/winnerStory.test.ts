@@ -34,7 +34,7 @@ describe('explaining why a block won (R1)', () => {
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })
 
-  it('mentions the user’s rank only in modes where rank matters', () => {
+  it('mentions the user’s proposer rank only under rules in which the rank decides the winner', () => {
     const me = { ...ash, mine: true }
     expect(winnerText([moth, fern, me], proposedBy(moth), MIDNIGHT, true)).toBe(
       'Moth drew the smallest ticket and won; you were ranked third.'
@@ -44,7 +44,7 @@ describe('explaining why a block won (R1)', () => {
     )
   })
 
-  it('reports the position in the ranking rather than the raw rank, which can have gaps', () => {
+  it('reports the user’s position in the proposer list rather than the rank number, which can have gaps', () => {
     const me = { ...candidate(9, 'Wren', ''), mine: true }
     expect(winnerText([candidate(2, 'Moth', ''), me], proposedBy(moth), rulesFor('spacetime'), true)).toBe(
       'Moth’s proof of space was closest to the challenge; you were ranked second.'
@@ -66,12 +66,12 @@ describe('explaining why a block won (R1)', () => {
     expect(winnerText([moth], proposedBy(moth), MIDNIGHT, false)).toBe('Moth was the only proposer.')
   })
 
-  it('reports unknown if the winner is not in the known ranking', () => {
+  it('reports the reason as unknown if the winner is not in the known proposer ranking', () => {
     expect(winnerStory([], proposedBy(moth))).toEqual({ kind: 'unknown', proposerName: 'Moth' })
     expect(winnerStory([fern], proposedBy(moth)).kind).toBe('unknown')
   })
 
-  it('uses each family’s own wording', () => {
+  it('words the explanation differently for each consensus family', () => {
     const ranking = [moth, fern]
     const stories = ['chaos', 'midnight', 'spacetime', 'vision'].map(family => [
       winnerText(
@@ -101,7 +101,7 @@ describe('explaining why a block won (R1)', () => {
     ])
   })
 
-  it('mentions tickets in the spacetime family while no space is registered', () => {
+  it('explains a win by lottery tickets in the spacetime family while no disk space is registered', () => {
     expect(winnerText([moth, fern], proposedBy(moth), rulesFor('spacetime', 'proofOfSpace'), false)).toBe(
       'Moth drew the smallest ticket and won.'
     )

@@ -1,6 +1,6 @@
 /**
- * Works out why a block won, using only the proposer ranking and whose block arrived (R1). How the
- * ranking came about depends on the family, and `winnerText` supplies that wording.
+ * Works out why a block won, using only the proposer ranking and which blocks arrived (R1). Each
+ * consensus family ranks proposers differently, and `winnerText` supplies the wording for that.
  */
 import type { BlockView, Candidate } from '../../../bridge/views'
 

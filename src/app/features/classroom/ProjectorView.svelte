@@ -24,8 +24,8 @@
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
   const isEmpty = $derived(isIdle && present.length === 0)
   /**
-   * Up to this many students leave enough space for a larger QR code, which scans from further
-   * away.
+   * The maximum number of students at which the screen still has room for a larger QR code. A
+   * larger code scans from further away.
    */
   const MAX_STUDENTS_FOR_LARGE_QR = 15
   const isQuestionOpen = $derived(board.question !== null && board.question.counts === null && board.outcome === null)

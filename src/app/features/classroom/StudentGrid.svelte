@@ -14,7 +14,10 @@
     minSlots = 0,
     showsStates = true
   }: { board: ClassBoard; students: readonly ClassStudent[]; minSlots?: number; showsStates?: boolean } = $props()
-  /** More students get more, and therefore smaller, columns. Thirty must fit below a question. */
+  /**
+   * The number of grid columns, which grows with the number of students. Thirty students must fit
+   * below a question.
+   */
   const columns = $derived(
     Math.max(4, Math.ceil(Math.sqrt((minSlots > 0 ? 3.2 : 3.3) * Math.max(students.length, minSlots))))
   )

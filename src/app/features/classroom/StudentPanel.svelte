@@ -73,7 +73,10 @@
     chosen = option
     void client.send({ answer: { question: question!.id, option } })
   }
-  /** Overridden as soon as the student answers, because the board can take a second to update. */
+  /**
+   * The answer that the student chose. It is set locally as soon as the student answers, because
+   * the class state can take a second to update.
+   */
   let chosen = $derived(question === null ? null : predictions.optionOf(question.id))
   const dropped = $derived.by(() => {
     const own =

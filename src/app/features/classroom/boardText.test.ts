@@ -76,11 +76,14 @@ describe('experiment outcomes', () => {
       'Only one block counted, and the Byzantine node was caught.'
     ],
     ['the Byzantine node never gets a turn', { name: 'lie' }, null, 'No node signed two blocks.']
-  ])('derives the answer and the heading when %s', (_, change, correctIndex, heading) => {
-    const observed = outcome(change)
-    expect(correctAnswer(observed)).toBe(correctIndex)
-    expect(resultText(observed).heading).toBe(heading)
-    const { options } = classText.experiments[observed.name]
-    if (correctIndex !== null) expect(options[correctIndex]).toBeTypeOf('string')
-  })
+  ])(
+    'derives the correct answer and the result heading of an experiment when %s',
+    (_, change, correctIndex, heading) => {
+      const observed = outcome(change)
+      expect(correctAnswer(observed)).toBe(correctIndex)
+      expect(resultText(observed).heading).toBe(heading)
+      const { options } = classText.experiments[observed.name]
+      if (correctIndex !== null) expect(options[correctIndex]).toBeTypeOf('string')
+    }
+  )
 })

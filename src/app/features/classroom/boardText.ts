@@ -1,6 +1,6 @@
 /**
- * Derives the text of the class views from the board. The correct answer to a question always comes
- * from the observed outcome and is never fixed in advance.
+ * Derives the text of the class views from the class's shared state (the board). The correct answer
+ * to a question always comes from the observed outcome and is never fixed in advance.
  */
 import type { ClassBoard, Outcome, ClassStudent } from '../../../bridge/classroom'
 import { classText as c } from '../../i18n/classroom'
@@ -73,7 +73,8 @@ export function headline(board: ClassBoard): { heading: string; more: string } {
   }
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
-  // The pause notice lists sleeping devices as missing, so the headline must not count them.
+  // In a paused room, do not count sleeping devices as present, because the pause notice lists them
+  // as missing.
   const presentCount = students.filter(({ state }) => (board.paused ? state === 'here' : state !== 'gone')).length
   return { heading: c.here(presentCount), more: board.address === '' ? c.anotherTab : c.open }
 }

@@ -18,7 +18,7 @@ it.each([
   '192.168.1.5:8080.',
   ' http://192.168.1.5:8080/ ',
   '192.168.1.5：8080'
-])('resolves “%s” to the address of the class', typed => {
+])('resolves the typed input “%s” to the address of the class', typed => {
   expect(String(resolveClassAddress(typed))).toBe('http://192.168.1.5:8080/')
 })
 
@@ -36,11 +36,11 @@ it.each([
   ['NEBOLO', 'named'],
   ['javascript:alert(1)', 'count'],
   ['you@192.168.1.5', 'count']
-])('rejects “%s” with the error %s', (typed, error) => {
+])('rejects the typed input “%s” with the error code %s', (typed, error) => {
   expect(resolveClassAddress(typed)).toBe(error)
 })
 
-it('reports six-letter codes that encode no address as unknown', () => {
+it('returns the error "unknown" for a six-letter class code that encodes no address', () => {
   const consonants = Array.from('BCDFGHJKLMNPQRSTVWXYZ')
   const unknownCodes = consonants
     .flatMap(x => consonants.map(y => `${x}${y}BBBB`))

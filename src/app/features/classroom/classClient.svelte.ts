@@ -6,11 +6,14 @@ import type { ClassBoard, ClassUpdate, TeacherCommand } from '../../../bridge/cl
 import { askClass } from './classTransport'
 
 /**
- * The poll interval is short, because students expect to appear on the projector as soon as they
- * join.
+ * How often the class state is polled. The interval is short because students expect to appear on
+ * the projector as soon as they join.
  */
 const POLL_INTERVAL_MS = 250
-/** The longer delay after an error avoids flooding a server that is restarting. */
+/**
+ * The delay before the next poll after an error. It is longer than the poll interval to avoid
+ * flooding a server that is restarting.
+ */
 const RETRY_MS = 2000
 const REQUEST_TIMEOUT_MS = 10_000
 

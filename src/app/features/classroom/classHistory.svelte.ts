@@ -1,6 +1,6 @@
 /**
- * The history of a class as timestamped boards: either the last ten minutes or the contents of a
- * saved file.
+ * The history of a class as timestamped snapshots of its state (boards). It covers either the last
+ * ten minutes or the contents of a saved file.
  */
 import type { ClassBoard, ClassFrame } from '../../../bridge/classroom'
 import { askClass } from './classTransport'

@@ -14,7 +14,10 @@ const NOT_FOUND: ClassReply = { status: 404, body: null }
  */
 let hasServer: boolean | null = null
 
-/** Records what this tab's node has already found out, which saves an HTTP request. */
+/**
+ * Records whether the page has a server, once this tab's node has found that out. This saves an
+ * HTTP request.
+ */
 export function setHasServer(has: boolean): void {
   hasServer = has
 }

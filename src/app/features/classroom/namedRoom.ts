@@ -18,6 +18,6 @@ export function rememberNamedRoom(networkId: string): void {
   try {
     browserStorage('sessionStorage')?.setItem(STORAGE_KEY, networkId)
   } catch {
-    // The student is asked again after a reload.
+    // Storage is full or blocked, so the student is asked for a name again after a reload.
   }
 }

@@ -38,8 +38,8 @@
     index: number | null
   }
   /**
-   * One row per voter for the node's current phase: votes until it has notarised the block, and
-   * commit votes afterwards.
+   * One row per voter for the node's current voting phase. The rows show first-phase votes until
+   * the node has notarised the block, and commit votes afterwards.
    */
   const votes = $derived.by((): VoteRow[] => {
     const { messages: m } = trace

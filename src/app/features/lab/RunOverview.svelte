@@ -27,7 +27,10 @@
     onseek: (time: number) => void
   } = $props()
 
-  /** The track is kept low because it is a navigation aid rather than a chart. */
+  /**
+   * The height of the slider's track. It is small because the track is a navigation aid rather than
+   * a chart.
+   */
   const HEIGHT_PX = 30
   /** A block that took this many block intervals to finalise gets a full-height bar. */
   const FULL_BAR_INTERVALS = 2

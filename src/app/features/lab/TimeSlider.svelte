@@ -19,7 +19,10 @@
 
   const { session } = useApp()
 
-  /** The window shows as many blocks as have space for their labels, within these limits. */
+  /**
+   * The maximum and minimum numbers of blocks in the visible time window. Within these limits, it
+   * shows as many blocks as there is room to label.
+   */
   const MAX_BLOCKS_SHOWN = 6
   const MIN_BLOCKS_SHOWN = 3
   const BLOCK_PX = 90

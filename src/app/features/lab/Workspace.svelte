@@ -45,8 +45,8 @@
 
   const DEFAULT_SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', nodes: 5, seed: 7, acts: [] }
   /**
-   * The run opens while the votes for block 3 are in flight, so the first frame shows some
-   * activity.
+   * The virtual time at which a run opens. The votes for block 3 are in flight then, so the first
+   * frame shows some activity.
    */
   const DEFAULT_TIME_MS = 6120
 
@@ -82,8 +82,8 @@
         )
 
   async function open() {
-    // A link from another build may name a family that this build lacks. In that case, show the
-    // default run and keep the error message.
+    // A link from another build may name a consensus family that this build lacks. In that case,
+    // show the default run and keep the error message.
     if (linked !== null && goal === null) await lab.open(linked.script, linked.at)
     if (lab.trace !== null) return
     const linkFailure = lab.failure
@@ -134,7 +134,7 @@
     )
       solved?.add(goal.name, moves)
   })
-  // Levels that compare rules run the same script under every other family.
+  // For levels that compare rules, run the same script under every other consensus family.
   $effect(() => {
     if (goal?.comparesRules !== true || lab.script === null) return
     void lab.script

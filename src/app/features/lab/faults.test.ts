@@ -12,7 +12,7 @@ const room = (acts: readonly LabAction[] = []): LabScript => ({
 const split = (left: number[], at: number, until: number | null = null): LabAction => ({ do: 'split', left, at, until })
 
 describe('partitioning with the keyboard', () => {
-  it('moves nodes to the isolated side one at a time, and back again', () => {
+  it('moves nodes to the isolated side of a partition one at a time, and back again', () => {
     const first = togglePartitionSide(room(), 2, 1000)
     expect(first).toEqual([split([2], 1000)])
     const second = togglePartitionSide(room(first), 0, 1000)
@@ -20,7 +20,7 @@ describe('partitioning with the keyboard', () => {
     expect(togglePartitionSide(room(togglePartitionSide(room(second), 0, 1000)), 2, 1000)).toEqual([])
   })
 
-  it('preserves the earlier part of a partition and its planned end time', () => {
+  it('keeps a partition’s history and planned end time when a node changes sides partway through', () => {
     expect(togglePartitionSide(room([split([0, 1], 1000, 9000)]), 1, 3000)).toEqual([
       split([0, 1], 1000, 3000),
       split([0], 3000, 9000)

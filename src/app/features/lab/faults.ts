@@ -48,7 +48,7 @@ export const slowdownAt = ({ acts }: LabScript, node: number, at: number): LabAc
 
 /**
  * Returns the faults with the node isolated from time `at`. If the network is already partitioned,
- * the node moves to the other side instead.
+ * the node moves to the other side of the partition instead.
  */
 export function togglePartitionSide(script: LabScript, node: number, at: number): readonly LabAction[] {
   const partition = partitionAt(script, at)

@@ -36,7 +36,7 @@ const proposalTime = ({ heights }: Trace, height: number) => heights.get(height)
 const crash = (node: number, at: number, until: number | null = null): LabAction => ({ do: 'off', node, at, until })
 
 describe('Trace', () => {
-  it('is the same whether the run arrives in one piece or in several', async () => {
+  it('records the same trace whether the simulator delivers the run in one piece or in several', async () => {
     const [whole, many] = [(await traceOf()).trace, (await traceOf([], [1000, 4100, 4120, 9000, 12_000])).trace]
     expect([many.length, many.fingerprint, many.blocks]).toEqual([whole.length, whole.fingerprint, whole.blocks])
     expect(many.timelines).toEqual(whole.timelines)
@@ -44,7 +44,7 @@ describe('Trace', () => {
       expect([many.sentBy(time), many.scale.position(time)]).toEqual([whole.sentBy(time), whole.scale.position(time)])
   })
 
-  it('convicts only the node that equivocates', async () => {
+  it('marks only the equivocating node as convicted', async () => {
     const { trace } = await traceOf([{ do: 'lie', node: 3, at: 1000, how: 'two' }])
     expect([...trace.convicted.keys()]).toEqual([3])
   })
@@ -92,14 +92,14 @@ describe('the state of a run at one moment', () => {
     expect(after.inFlight).toEqual([])
   })
 
-  it('finds a message by its name, and returns null if the run has no such message', async () => {
+  it('finds a message by its identifier, and returns null if the run has no such message', async () => {
     const { trace } = await traceOf()
     const [first] = inFlightAt(trace, proposalTime(trace, 3) + 60)
     expect(findMessageIndex(trace, messageNameOf(trace, first!))).toBe(first)
     expect(findMessageIndex(trace, { kind: 'vote', height: 99, from: 0, to: 1, nth: 0 })).toBeNull()
   })
 
-  it('is narrated with the current phase or the reason why there is no quorum', async () => {
+  it('describes a moment of the run by its consensus phase or by the reason why there is no quorum', async () => {
     const partitioned = await traceOf([{ do: 'split', left: [0, 1], at: 5000, until: null }])
     const headlineAt = ({ trace, script }: Awaited<ReturnType<typeof traceOf>>, time: number) =>
       narrateMoment(trace, script, momentAt(trace, script, time)).headline
@@ -121,8 +121,8 @@ describe('the state of a run at one moment', () => {
 describe('differenceOf', () => {
   it('reports when two runs diverge and the first height whose outcome differs', async () => {
     const { trace: before } = await traceOf([crash(3, 5000)])
-    // With one node down, every remaining vote is needed. The node that reached a quorum first now
-    // loses one vote and has to request it.
+    // With one node down, every remaining vote is needed for a quorum. Drop one vote to the node
+    // that reached a quorum first, so that it has to request that vote.
     const [[first]] = [...before.heights.get(3)!.notarised].sort(([, a], [, b]) => a.at - b.at) as [[number, unknown]]
     const voters = Array.from({ length: before.length }, (_, i) => i).filter(i => {
       const { kind, height, to } = messageNameOf(before, i)
@@ -159,7 +159,7 @@ describe('the diagram layout', () => {
   })
 })
 
-it('samples messages evenly, and keeps the sampled ones when the sample grows', () => {
+it('samples messages evenly for drawing, and includes a smaller sample in every larger one', () => {
   const all = Array.from({ length: 49 * 500 }, (_, index) => index)
   const [few, more] = [0.05, 0.1].map(share => all.filter(index => isSampled(index, share)))
   expect(Math.abs(few.length / all.length - 0.05)).toBeLessThan(0.005)

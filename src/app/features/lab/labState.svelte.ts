@@ -12,8 +12,8 @@ import { Playback } from './playback.svelte'
 import { Trace } from './trace'
 
 /**
- * How far past the current time a run is simulated, in virtual ms: first before it is shown, and
- * then during playback.
+ * How far past the current time a run is simulated before it is shown, in virtual ms.
+ * `LOOKAHEAD_MS` is the same distance during playback.
  */
 const PRELOAD_MS = 5000
 const LOOKAHEAD_MS = 15_000
@@ -85,7 +85,7 @@ export class Lab extends Playback {
         return false
       }
       const { id, ...room } = opened.value
-      // Nodes that have no name in the cast get the lab's default name.
+      // Nodes that `cast` does not name get the lab's default names.
       const names = room.names.map((name, node) => this.cast?.names[node] || name)
       const trace = new Trace({ ...room, names }, digestHorizonMs(script))
       const until = Math.max(

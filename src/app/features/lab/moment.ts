@@ -61,8 +61,8 @@ export const partitionAt = ({ acts }: LabScript, time: number): Extract<LabActio
   acts.find((act): act is Extract<LabAction, { do: 'split' }> => act.do === 'split' && isActiveAt(act, time)) ?? null
 
 /**
- * Returns the height being decided: the lowest one that no node has notarised yet, or the height
- * before it if it has no proposal so far.
+ * Returns the timeline of the height being decided, which is the lowest height that no node has
+ * notarised yet. If that height has no proposal so far, it returns the previous height's timeline.
  */
 function currentTimeline({ heights }: Trace, time: number): HeightTimeline | null {
   let shown: HeightTimeline | null = null

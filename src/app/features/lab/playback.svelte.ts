@@ -5,8 +5,8 @@ import type { Moment } from './moment'
 import type { Trace } from './trace'
 
 /**
- * How far the time scale advances per second of playback. At this speed, one block takes about four
- * seconds.
+ * The playback speed, in milliseconds on the diagram's compressed time axis per real second. At
+ * this speed, one block takes about four seconds.
  */
 const PLAYBACK_MS_PER_SECOND = 95
 

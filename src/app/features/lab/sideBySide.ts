@@ -43,8 +43,8 @@ export const disableCustomRules = ({ own }: LabScript): Pick<Rules, 'own'> =>
   own === undefined ? {} : { own: { ...own, isRule: false } }
 
 /**
- * Lists the user's custom rules, if any, followed by the rules of every family. The script's own
- * family keeps its current mode.
+ * Lists the user's custom rules, if any, followed by the rules of every consensus family. The
+ * family that the script already uses keeps its current variant (mode).
  */
 export const rulesOfEveryFamily = (script: LabScript, families: RoomRules['families']): Rules[] => [
   ...(script.own?.isRule ? [{ family: script.family, mode: script.mode, own: script.own }] : []),

@@ -3,7 +3,10 @@
  * flight, which leaves more space for the activity.
  */
 
-/** An idle period of one block interval takes up this much of the scale, in ms. */
+/**
+ * An idle period of one block interval is compressed to this many milliseconds on the diagram's
+ * time axis.
+ */
 const IDLE_INTERVAL_LENGTH = 100
 /** A gap of up to this length counts as part of the surrounding busy period. */
 const SHORT_PAUSE_MS = 60

@@ -16,12 +16,12 @@ const chapterStats = (id: string, view: Parameters<typeof roomNumbers>[0]) =>
   Object.fromEntries(CHAPTERS.find(chapter => chapter.id === id)!.stats!(roomNumbers(view)!))
 
 describe('the concept chapters', () => {
-  it('cover agents, roles, block flow, security and economics', () => {
+  it('has chapters on agents, roles, block flow, security and economics', () => {
     expect(CHAPTERS.map(({ id }) => id)).toEqual(['agents', 'roles', 'flow', 'security', 'economics'])
     for (const { text } of CHAPTERS) expect(text.length).toBeGreaterThan(1)
   })
 
-  it('show the numbers of the current room', () => {
+  it('shows the current room’s numbers in the chapters', () => {
     const view = { status, round, agents }
     expect(chapterStats('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
     expect(chapterStats('agents', view)).toEqual({ 'In this room': '7 agents' })
@@ -62,7 +62,7 @@ describe('the concept chapters', () => {
     )
   })
 
-  it('take a room’s terms from its genesis', () => {
+  it('reads a room’s protocol parameters from its genesis', () => {
     const genesis = createGenesis({
       name: 'x',
       time: 0,
@@ -81,7 +81,7 @@ describe('the concept chapters', () => {
     })
   })
 
-  it('state a fault tolerance smaller than the overlap of two quorums, for any total weight', () => {
+  it('states a tolerated Byzantine weight that is smaller than the overlap of two quorums, for any total weight', () => {
     for (let weight = 1; weight < 200; weight++) {
       const overlap = 2 * quorumWeight(weight) - weight
       expect(overlap).toBeGreaterThan(tolerated(weight))
@@ -91,9 +91,10 @@ describe('the concept chapters', () => {
     }
   })
 
-  it('have no numbers without a room', () => expect(roomNumbers({ status: null, round: null, agents: [] })).toBeNull())
+  it('has no live numbers for the chapters when there is no room', () =>
+    expect(roomNumbers({ status: null, round: null, agents: [] })).toBeNull())
 
-  it('link only to existing screens and to flawed rules that the simulator has', () => {
+  it('links from the chapters only to screens and simulator demos that exist', () => {
     for (const [, href] of CHAPTERS.flatMap(({ links }) => links))
       expect(parseRoute(href).screen, href).not.toBe('unknown')
     const known = FLAWED_RULES.map(({ id }) => id)
@@ -102,11 +103,11 @@ describe('the concept chapters', () => {
 })
 
 describe('the message catalogue', () => {
-  it.each(catalogue.entries.map(({ name }) => name))('has a route for %s', name =>
+  it.each(catalogue.entries.map(({ name }) => name))('has a URL for the catalogue entry %s', name =>
     expect(parseRoute(messageHref(name))).toEqual({ screen: 'learn', page: 'messages', entry: name })
   )
 
-  it('decodes the byte spans of an example', () => {
+  it('decodes an example message into its fields and their byte ranges', () => {
     const vote = catalogue.entries.find(({ name }) => name === 'vote')!.example!
     expect(decodeSpans(vote.spans).map(({ path, at, size, reading }) => [path, at, size, reading.kind])).toEqual([
       ['kind', 0, 1, 'number'],

@@ -49,8 +49,8 @@ export function roomNumbers(view: {
     slotMs: view.round?.slotMs ?? null,
     terms: room.terms,
     payout: room.payout,
-    // The last block of the registration epoch decides the validator set `lookahead` epochs after
-    // the next epoch.
+    // The longest wait for a first vote, in blocks. The last block of the registration epoch
+    // decides the validator set `lookahead` epochs after the next epoch.
     votesWithin: (lookahead + 1) * epochLength,
     finalHash: status.finalHash
   }

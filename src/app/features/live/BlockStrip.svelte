@@ -26,8 +26,9 @@
 
   const decided = $derived(view.chain ? newestBlocks(view.chain, view.round?.height ?? Infinity, STRIP_BLOCKS) : [])
   /**
-   * The slide is long enough to show where a block comes from. With a short block interval it is
-   * limited to a fraction of that interval, so that it never lags behind.
+   * The duration of the animation that slides in a new block. It is long enough to show where the
+   * block comes from. It is capped at a fraction of the block interval, so that it never lags
+   * behind the chain.
    */
   const SLIDE_MS = 420
   const SLIDE_INTERVAL_FRACTION = 1 / 8
@@ -186,7 +187,10 @@
     gap: 0.2em;
     min-width: 0;
     padding-inline-end: 0;
-    /* This size fits "Lighthouse", the usual name of a server, which proposes many blocks. */
+    /*
+     * This font size fits "Lighthouse", the usual name of a server node. That name appears often,
+     * because a server proposes many blocks.
+     */
     font-size: 0.875rem;
     font-weight: 650;
   }

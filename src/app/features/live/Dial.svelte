@@ -2,7 +2,10 @@
   /** The clock face and its hand, which shows the elapsed fraction of the block interval. */
   let { radius, size, share }: { radius: number; size: number; share: number } = $props()
 
-  /** The face has one tick per minute, and every fifth tick is an hour tick. */
+  /**
+   * The number of tick marks on the clock face. As on a real clock, every fifth one is an hour
+   * mark.
+   */
   const TICKS = 60
   const TICKS_PER_HOUR = 5
   /** On a smaller dial, the ticks would overlap the text. */

@@ -19,7 +19,10 @@
   const { session, announcer, overlay } = useApp()
 
   const node = $derived(session.node)
-  /** Extra work for the node is postponed until it has a final block. */
+  /**
+   * The subscription to social data is extra work for the node, so it starts only once there is a
+   * final block.
+   */
   const hasFinalBlock = $derived(session.live && (node.status?.finalHeight ?? 0) > 0)
   const isCut = $derived(isCutOff(node.peers))
   const practiceNodeCount = $derived(session.tab.extras?.list.length ?? 0)

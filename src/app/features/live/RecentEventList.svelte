@@ -14,8 +14,9 @@
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   const events = $derived(view.status ? recentEvents(view.events, view.status, head) : [])
   /**
-   * The resolution of the displayed ages. They advance with the node's updates, which cause a paint
-   * anyway, and follow the clock only when no update arrives for this long.
+   * The resolution of the displayed event ages. The ages normally advance with the node's updates,
+   * which cause a repaint anyway. They follow the page's clock only when no update arrives for this
+   * long.
    */
   const AGE_STEP_MS = 10_000
   const now = $derived(clock.seconds - view.updatedAt < AGE_STEP_MS ? view.updatedAt : clock.seconds)

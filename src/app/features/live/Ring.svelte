@@ -53,23 +53,26 @@
   /** Loading that takes longer than this shows an explanation. */
   const SLOW_MS = 5000
   /**
-   * For this fraction of the block interval, the last winner celebrates and all avatars look
-   * towards the chain.
+   * For this fraction of the block interval, the avatar of the last winning proposer celebrates and
+   * all avatars look towards the chain.
    */
   const CELEBRATION_FRACTION = 0.45
   /** The largest ratio of width to height at which the layout still looks like a ring. */
   const MAX_STRETCH = 1.3
   /**
-   * With a shorter block interval, proposals and votes appear without animation, which would
-   * otherwise run half of the time. Only the chain still slides.
+   * The shortest block interval at which proposals and votes are animated. With a shorter interval,
+   * the animations would run half of the time, so only the chain's slide is animated.
    */
   const MIN_ANIMATED_INTERVAL_MS = 3000
   /**
-   * How long the clock's update at the start of a round waits to share a paint with the round's
-   * data. A node reports a new round within this time.
+   * How long the clock waits at the start of a round, so that it is repainted together with the new
+   * round's data. A node reports a new round within this time.
    */
   const ROUND_START_GRACE_MS = 450
-  /** These animations are short enough to finish before the next event. */
+  /**
+   * The durations of the proposal and join animations, which are short enough to finish before the
+   * next event.
+   */
   const PROPOSAL_ANIMATION_MS = 200
   const JOIN_ANIMATION_MS = 260
 
@@ -93,8 +96,9 @@
   )
   const onRing = $derived(nodes.slice(0, capacity))
   /**
-   * A phone has more space at the sides than above, so stretching keeps the names clear of the
-   * clock. The message animation needs a circle.
+   * The factor by which the ring is widened. A phone has more room at the sides than above, so
+   * widening keeps the names clear of the clock. The ring stays a circle while messages are
+   * animated.
    */
   const stretch = $derived(
     isBesideChain || showsMessages ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius))
@@ -131,8 +135,8 @@
   )
 
   /**
-   * The latest speech bubble of each agent. Reading `share` re-evaluates this several times per
-   * round, so that old bubbles expire.
+   * The latest speech bubble of each agent. Reading `share` (the elapsed fraction of the block
+   * interval) re-evaluates this several times per round, so that old bubbles expire.
    */
   const bubbles = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : new Map<string, string>())
 

@@ -15,14 +15,15 @@
     isStatic
   }: { view: NodeState; positions: ReadonlyMap<Hex, RingPosition>; radius: number; isStatic: () => boolean } = $props()
 
-  /** Slow enough to follow by eye, and fast enough to arrive before the block is final. */
+  /**
+   * How long a vote's dot takes to reach the centre. It is slow enough to follow by eye, and fast
+   * enough to arrive before the block is final.
+   */
   const FLIGHT_MS = 260
 
   const dots = $derived([...positions.keys()].map(voter => ({ voter, ...view.avatarOf(voter) })))
 
-  /**
-   * Animates the first round of votes. The second round would look the same, so it is not shown.
-   */
+  /** Animates the first-phase votes. The second phase would look the same, so it is not shown. */
   function animateVotes(container: HTMLElement, messages: readonly MessagePulse[]) {
     const voters = new Set(messages.filter(({ kind, lost }) => !lost && kind === 'vote').map(({ from }) => from))
     for (const [i, { voter }] of dots.entries()) {

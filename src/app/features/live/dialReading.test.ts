@@ -14,21 +14,21 @@ function readings(intervalMs: number): number[] {
 }
 
 describe('readDial', () => {
-  it('uses the longest readable tick and ends at zero', () => {
+  it('counts down to zero in steps of half a second, or of one second for long block intervals', () => {
     expect(readings(2000)).toEqual([2000, 1500, 1000, 500, 0])
     expect(readings(4000)).toEqual([4000, 3500, 3000, 2500, 2000, 1500, 1000, 500, 0])
     expect(readings(10_000)).toHaveLength(11)
     expect(readings(60_000)).toHaveLength(61)
   })
 
-  it('aligns to the same ticks from any point in the interval', () => {
+  it('rounds the remaining time up to a whole step from any point in the block interval', () => {
     expect(readDial(1999, 2000)).toEqual({ remainingMs: 2000, share: 0, nextMs: 499 })
     expect(readDial(1500, 2000)).toEqual({ remainingMs: 1500, share: 0.25, nextMs: 500 })
-    // Clock skew between machines can put midnight more than one interval away.
+    // Clock skew between machines can make the next block due more than one interval from now.
     expect(readDial(2600, 2000)).toMatchObject({ remainingMs: 3000, share: 0 })
   })
 
-  it('does not tick between rapid blocks and shows midnight only when a block is overdue', () => {
+  it('shows no countdown when blocks are rapid, and shows zero only when a block is overdue', () => {
     expect(readings(600)).toEqual([600, 0])
     expect(readDial(-RAPID_INTERVAL_MS + 1, 600).remainingMs).toBe(600)
     expect(readDial(-RAPID_INTERVAL_MS, 600).remainingMs).toBe(0)
@@ -41,7 +41,9 @@ describe('the dial of a node that does not take part in rounds', () => {
     [4000, 4000],
     [4001, 8000],
     [0, 4000]
-  ])('at %i ms, expects the next block at %i ms', (now, due) => expect(nextBlockDueAt(0, 4000, now)).toBe(due))
+  ])('expects, at time %i ms, that the next block is due at %i ms', (now, due) =>
+    expect(nextBlockDueAt(0, 4000, now)).toBe(due)
+  )
   it('restarts the countdown when no block arrives', () => {
     const shown: number[] = []
     for (let now = 0; now <= 8000;) {

@@ -9,8 +9,8 @@
  */
 const TICK_OPTIONS_MS = [1000, 500]
 /**
- * Steps per block interval that make the hand appear to move. A two-second interval gets only four,
- * because of the shortest tick.
+ * The number of steps per block interval that makes the dial's hand appear to move. A two-second
+ * interval gets only four steps, because no step is shorter than 500 ms.
  */
 const PREFERRED_STEPS = 8
 
@@ -25,7 +25,7 @@ const tickOf = (intervalMs: number): number =>
   TICK_OPTIONS_MS.find(tick => intervalMs >= PREFERRED_STEPS * tick) ?? TICK_OPTIONS_MS.at(-1)!
 
 export interface DialReading {
-  /** Time until midnight, rounded up to whole ticks, or 0 once midnight has passed. */
+  /** The time until the next block is due, rounded up to whole ticks, or 0 once it is due. */
   remainingMs: number
   /** The fraction of the interval that has elapsed, from 0 to 1. */
   share: number
@@ -38,8 +38,8 @@ export const nextBlockDueAt = (lastBlockAt: number, intervalMs: number, now: num
   lastBlockAt + intervalMs * Math.max(1, Math.ceil((now - lastBlockAt) / intervalMs))
 
 /**
- * Returns the dial's reading `remainingMs` before midnight. With rapid blocks the hand stays at
- * twelve, and the dial shows midnight only when a block is overdue.
+ * Returns the dial's reading when the next block is due in `remainingMs`. With rapid blocks the
+ * hand stays at twelve, and the countdown shows zero only when a block is overdue.
  */
 export function readDial(remainingMs: number, intervalMs: number): DialReading {
   const rapid = intervalMs <= RAPID_INTERVAL_MS
@@ -52,8 +52,8 @@ export function readDial(remainingMs: number, intervalMs: number): DialReading {
 }
 
 /**
- * Returns the reading for a node that does not take part in rounds. The dial shows midnight for one
- * tick and then starts the next countdown, whether or not a block has arrived.
+ * Returns the dial's reading for a node that does not take part in rounds. The countdown stays at
+ * zero for one tick and then restarts, whether or not a block has arrived.
  */
 export function readFollowerDial(lastBlockAt: number, intervalMs: number, now: number): DialReading {
   const reading = readDial(nextBlockDueAt(lastBlockAt, intervalMs, now) - now, intervalMs)

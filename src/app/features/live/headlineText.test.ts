@@ -30,7 +30,7 @@ describe('Live screen headline', () => {
     expect(headline({ head: mine })).toBe('Your block won.')
     expect(headline({ head: mine, hasMeme: true })).toBe('Your block won, and it carries your meme.')
   })
-  it('does not report a tentative block as a winner', () => {
+  it('does not report a block built without a quorum (tentative) as a winner', () => {
     expect(headline({ head: { ...head, status: 'tentative', voted: true } })).toBe(
       'Moth-42’s block is waiting for votes.'
     )
@@ -40,12 +40,12 @@ describe('Live screen headline', () => {
   })
   it('reports that a light node verified the block', () =>
     expect(headline({ status: { ...status, role: 'light' } })).toBe('You verified that Moth-42’s block is final.'))
-  it('lists who is present when only the server is online, leaving out sleeping nodes', () => {
+  it('names the online nodes instead of a winner when at most one other node is online', () => {
     const few = agents.map(agent => ({ ...agent, online: agent === agents[0] }))
     expect(headline({ nodes: liveNodes(few, peers, status) })).toBe('You and Moth-42 are here.')
     expect(headline({ nodes: [], peers: [] })).toBe('Only you are here now.')
   })
-  it('reports that the user has cut the node off', () =>
+  it('reports that the user has cut this node off from its peers', () =>
     expect(headline({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe(
       'You are cut off from the other nodes.'
     ))

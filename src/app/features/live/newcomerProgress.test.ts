@@ -12,7 +12,7 @@ const chain = (...blocks: { proposer: string; height: number; status: string }[]
 const event = (kind: EventView['kind']) => ({ kind, text: kind }) as EventView
 
 describe('firstSteps', () => {
-  it('reports progress before the agent is registered', () =>
+  it('reports every newcomer step as incomplete before the agent is registered', () =>
     expect(firstSteps(status(11, { registeredAt: null }), null, chain(), [])).toMatchObject({
       registeredAt: null,
       proposing: null,
@@ -46,12 +46,12 @@ describe('firstSteps', () => {
   it('reports the height at which voting starts (R9)', () =>
     expect(firstSteps(status(14, { votesFrom: 25 }), me, chain(), [])).toMatchObject({ votesFrom: 25, voting: false }))
 
-  it('returns null some heights after voting has started', () => {
+  it('returns no newcomer checklist once the agent has been voting for a while', () => {
     expect(firstSteps(status(49, { votesFrom: 25 }, true), me, chain(), [])?.voting).toBe(true)
     expect(firstSteps(status(50, { votesFrom: 25 }, true), me, chain(), [])).toBeNull()
   })
 
-  it('returns null for an agent that has left', () =>
+  it('returns no newcomer checklist for an agent that has left', () =>
     expect(firstSteps(status(14), { ...me, status: 'left' }, chain(), [])).toBeNull())
 })
 
@@ -66,7 +66,7 @@ describe('voteOutlook (R9)', () => {
   it('reports a validator as voting under any membership rule', () =>
     expect(voteOutlook(room('stake', {}, true), withDeposit('0')).kind).toBe('voting'))
 
-  it('asks for a deposit or space where required, before reporting a start height', () => {
+  it('reports that a required deposit or disk space is missing, even if the height at which voting starts is known', () => {
     const decided = { votesFrom: 25 }
     expect(voteOutlook(room('stake', decided), withDeposit('0')).kind).toBe('needs-deposit')
     expect(voteOutlook(room('stake', decided), null).kind).toBe('needs-deposit')
@@ -75,7 +75,7 @@ describe('voteOutlook (R9)', () => {
     expect(voteOutlook(room('open', decided), me)).toEqual({ kind: 'from', height: 25 })
   })
 
-  it('reports too few members only while the room is below the minimum', () => {
+  it('reports "too few members" only while the room has fewer than the minimum number', () => {
     expect(voteOutlook(room('open'), me)).toEqual({ kind: 'too-few', members: 2, needed: 4 })
     expect(voteOutlook(room('invited', { members: 5 }), null).kind).toBe('later')
   })

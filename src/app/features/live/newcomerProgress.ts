@@ -41,7 +41,10 @@ export function firstSteps(
 /** Whether an agent votes in this room and, if not, what it still needs. */
 export type VoteOutlook =
   | { kind: 'voting' }
-  /** Votes are weighted by stake or space, and as far as this node knows the agent has none yet. */
+  /**
+   * Votes are weighted by stake or by disk space, and as far as this node knows the agent has none
+   * yet.
+   */
   | { kind: 'needs-deposit' | 'needs-space' }
   | { kind: 'from'; height: number }
   | { kind: 'too-few'; members: number; needed: number }

@@ -37,7 +37,10 @@ describe('recent events near the headline', () => {
       'Moth-42 2 proposes an alliance to Old Moth-42, Moth-42, Wren-88.',
       'Moth-42 2 proposes an alliance to Old Moth-42, you, Wren-88.'
     ]
-  ])('keeps names that only contain the user’s name: %s', (sentence, expected) => {
-    expect(texts([{ kind: 'social', text: `#0: ${sentence}` }])).toEqual([expected])
-  })
+  ])(
+    'does not replace a longer name that contains the user’s name with “you”, in the event “%s”',
+    (sentence, expected) => {
+      expect(texts([{ kind: 'social', text: `#0: ${sentence}` }])).toEqual([expected])
+    }
+  )
 })

@@ -33,8 +33,8 @@ export const MAX_RING_NODES = 48
 /** Above this number of nodes, the ring on a small phone cannot show them all. */
 export const RING_CROWD_THRESHOLD = 12
 /**
- * An offline agent is hidden this many heights after its last heartbeat, which is twice a
- * heartbeat's lifetime.
+ * An offline agent is hidden this many heights after its last heartbeat transaction. This is twice
+ * as long as a heartbeat stays valid.
  */
 const HIDE_OFFLINE_AFTER_HEIGHTS = 32
 /** Maximum number of rows in the node table beside the ring. */

@@ -1,6 +1,7 @@
 /**
  * Paints a meme on a canvas of any size. Text is drawn as text and never becomes markup. Call
- * `loadFontFor` first. Pixels differ between browsers, so a meme is identified by its recipe.
+ * `loadFontFor` first. Pixels differ between browsers, so a meme is identified by its encoded
+ * drawing instructions (its recipe).
  */
 import type { MemeContentView, MemeLayer, MemePicture } from '../../../bridge/memes'
 import { colourOf, INK, PAPER } from './art/shapes'
@@ -11,7 +12,10 @@ import { MONO, SANS } from './font'
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
-/** The side length of the canvas in recipe units. Must match `CANVAS` in core/social/memeRecipe.ts. */
+/**
+ * The side length of the canvas in the units that encoded memes use. Must match `CANVAS` in
+ * core/social/memeRecipe.ts.
+ */
 export const CANVAS_UNITS = 1000
 /**
  * The spacing of the grid on which strokes are drawn. Must match `STROKE_STEP` in

@@ -5,7 +5,9 @@
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Field from '../../ui/Field.svelte'
 
-  /** Shows the proposer ranking for the next height and a countdown to this node's turn. */
+  /**
+   * Shows the proposer ranking for the next height and a countdown to this node's turn to propose.
+   */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()
   const nameOf = (key: string): string => session.node.names.get(key) ?? key.slice(0, 8)

@@ -7,8 +7,8 @@
   import { blockHref } from '../../shell/routes'
 
   /**
-   * Lists this node's recent turns, newest first, and suggests causes if its blocks do not seem to
-   * reach other nodes.
+   * Lists this node's recent turns to propose, newest first, and suggests causes if its blocks do
+   * not seem to reach other nodes.
    */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()

@@ -84,7 +84,7 @@ describe('winnersOf', () => {
 })
 
 describe('winShares', () => {
-  it('lists past winners and active agents by number of wins, with their shares and balances', () => {
+  it('lists past winners and active agents by number of blocks won, with their percentages and balances', () => {
     const wins = winnersOf({ headHash: 'h4', blocks: chainOf(['a', 'b', 'a', 'x']) })
     const shares = winShares(wins, [
       agent('a'),
@@ -108,7 +108,7 @@ describe('oddsOf', () => {
   const wins = (proposers: readonly string[]) =>
     winnersOf({ headHash: `h${proposers.length}`, blocks: chainOf(proposers) })
 
-  it('returns the pool size, the average wait and the probability of the current wait', () => {
+  it('returns the number of eligible proposers, the average wait for a win and the probability of the current wait', () => {
     expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({
       pool: 4,
       everyBlocks: 4,
@@ -124,7 +124,7 @@ describe('oddsOf', () => {
     })
   })
 
-  it('returns null for a node outside the pool', () => {
+  it('returns no odds for a node that is not an eligible proposer', () => {
     expect(oddsOf(mining({ in_pool: false }), wins(['a']), 2000)).toBeNull()
     expect(oddsOf(mining({ eligible_pool_size: 0 }), [], 2000)).toBeNull()
   })
@@ -137,20 +137,23 @@ describe('eligibilityChecks', () => {
     ['peers', { failing_checks: ['peers', 'streak'], sync_state: 'Isolated' }, ['peers', 'state', 'streak']],
     ['lag', { failing_checks: ['lag', 'streak'], sync_state: 'Behind', lag_blocks: 5 }, ['state', 'lag', 'streak']],
     ['streak', { failing_checks: ['streak'] }, ['streak']]
-  ] as const)('reports the unmet checks, each with advice, when %s is missing', (_, change, missing) => {
-    const status = mining(change as Partial<MiningStatus>)
-    expect(
-      eligibilityChecks(status)
-        .filter(({ met }) => !met)
-        .map(({ name }) => name)
-    ).toEqual(missing)
-    for (const { name } of eligibilityChecks(status)) {
-      expect(miningText.checks.todo[name]).not.toBe('')
-      expect(miningText.checks.values[name](status)).not.toMatch(/undefined|NaN/)
+  ] as const)(
+    'lists the unmet conditions for proposing, each with advice (failing condition: %s)',
+    (_, change, missing) => {
+      const status = mining(change as Partial<MiningStatus>)
+      expect(
+        eligibilityChecks(status)
+          .filter(({ met }) => !met)
+          .map(({ name }) => name)
+      ).toEqual(missing)
+      for (const { name } of eligibilityChecks(status)) {
+        expect(miningText.checks.todo[name]).not.toBe('')
+        expect(miningText.checks.values[name](status)).not.toMatch(/undefined|NaN/)
+      }
     }
-  })
+  )
 
-  it('checks only pool membership if the family has no sync requirements', () => {
+  it('checks only that the node is in the proposer pool if the room’s rules do not require it to be in sync', () => {
     expect(eligibilityChecks(mining({ gate: null, sync_state: 'Behind' }))).toEqual([{ name: 'pool', met: true }])
   })
 })
@@ -161,7 +164,7 @@ describe('diagnoseDelivery', () => {
     { winner_id: 'b', tip_hash: `t${status}`, claimed_at: 0, slot_idx: 0, status, reason: null }
   ]
 
-  it('reports nothing while most turns succeed, and the likeliest causes when most fail', () => {
+  it('reports no delivery problem while most proposals succeed, and the likeliest causes when most fail', () => {
     const lost = mining({ recent_claims: [claim('lost'), claim('failed'), claim('accepted')] })
     expect(
       diagnoseDelivery(mining({ recent_claims: [claim('accepted'), claim('accepted'), claim('lost')] }), [], [])

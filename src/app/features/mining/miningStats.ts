@@ -24,10 +24,11 @@ export interface WinShare {
   mine: boolean
   /** How many of the blocks from `winnersOf` the agent proposed. */
   blocks: number
-  /** The same as a rounded percentage. */
+  /** `blocks` as a rounded percentage of all recent blocks. */
   percent: number
   /**
-   * The agent's final blocks since it registered. `balance` is its current balance in thousandths.
+   * The number of final blocks that the agent has proposed since it registered. `balance` is its
+   * current balance in thousandths.
    */
   blocksFinal: number
   balance: string
@@ -54,7 +55,7 @@ export function winShares(wins: readonly Win[], agents: readonly AgentView[]): W
     .sort((a, b) => b.blocks - a.blocks || (a.name < b.name ? -1 : 1))
 }
 
-/** The odds of winning if every agent in the pool is equally likely to win. */
+/** The odds of winning a height if every eligible proposer is equally likely to win. */
 export interface Odds {
   pool: number
   /** The average number of blocks between two wins. */
@@ -66,7 +67,7 @@ export interface Odds {
   waitProbabilityPercent: number
 }
 
-/** @returns null while this node is not in the pool and therefore cannot win */
+/** @returns null while this node is not an eligible proposer and therefore cannot win */
 export function oddsOf(
   { in_pool, eligible_pool_size, my_node_id }: MiningStatus,
   wins: readonly Win[],
@@ -87,15 +88,15 @@ export function oddsOf(
 
 export type CheckName = 'pool' | 'state' | 'lag' | 'peers' | 'streak'
 
-/** One condition that a node must meet to use its turn. */
+/** One condition that a node must meet before it can propose a block. */
 export interface EligibilityCheck {
   name: CheckName
   met: boolean
 }
 
 /**
- * Returns the checks in the order in which a node can pass them. If the family has no sync
- * requirements, only pool membership is checked.
+ * Returns the conditions for proposing, in the order in which a node can meet them. If the room's
+ * rules do not require the node to be in sync, only membership of the proposer pool is checked.
  */
 export function eligibilityChecks({ in_pool, gate, failing_checks, sync_state }: MiningStatus): EligibilityCheck[] {
   const pool: EligibilityCheck = { name: 'pool', met: in_pool }
@@ -111,8 +112,8 @@ export function eligibilityChecks({ in_pool, gate, failing_checks, sync_state }:
 }
 
 /**
- * A reason why this node's blocks may not be reaching its peers. `diagnoseDelivery` lists the
- * likeliest first, and none while most turns succeed.
+ * A reason why this node's blocks may be failing to reach its peers. `diagnoseDelivery` lists the
+ * likeliest reason first, and lists none while most of the node's proposals succeed.
  */
 export type DeliveryProblem = 'no-peers' | 'no-direct-link' | 'no-relay' | 'lost-turns'
 

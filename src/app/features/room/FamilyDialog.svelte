@@ -11,8 +11,8 @@
   import NumberInput from '../../ui/NumberInput.svelte'
 
   /**
-   * Lets the room's authority change the family, mode or block interval from a future epoch. The
-   * dialog stays open to show the progress of the change.
+   * Lets the room's authority change the consensus family, its mode or the block interval from a
+   * future epoch. The dialog stays open to show the progress of the change.
    */
   let { onclose }: { onclose: () => void } = $props()
   const { clock, session } = useApp()
@@ -29,8 +29,8 @@
   // Initialised only once, so that later chain updates do not overwrite the user's input.
   let paceMs = $state<number | null>(session.node.status?.room.blockIntervalMs ?? null)
   /**
-   * An empty field leaves the parameter at the value shown, which is the current value or the
-   * chosen family's default.
+   * The parameter values that the user has entered. An empty field leaves its parameter at the
+   * value shown, which is the current value or the default of the chosen consensus family.
    */
   const changes = $state<Record<string, number | null>>({})
   const parameters = $derived(room?.families.find(({ name }) => name === rules.family)?.parameters ?? {})
@@ -41,7 +41,8 @@
       )
     )
   )
-  // The `daily` parameter ties blocks to the time of day. Only one family has it.
+  // The `daily` parameter ties blocks to the time of day. Only one consensus family has this
+  // parameter.
   const isDaily = $derived((changedParameters['daily'] ?? parameters['daily']) === 1)
   const slowdown = $derived(
     status && room && paceMs !== null

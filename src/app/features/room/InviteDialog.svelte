@@ -39,7 +39,10 @@
     `${location.origin}${location.pathname}${roomHref(session.node.status?.networkId ?? '', relays, checkpoint)}`
   )
   const thisDeviceOnly = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
-  /** The page's address alone is enough to join if its server belongs to this network. */
+  /**
+   * The page's own address, or null if it is not enough for joining. It is enough when the page's
+   * server belongs to this network.
+   */
   const shortAddress = $derived(
     !thisDeviceOnly && session.tab.server !== null && session.tab.server.networkId === session.node.status?.networkId
       ? `${location.host}${location.pathname.replace(/\/$/, '')}`

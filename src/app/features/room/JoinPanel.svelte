@@ -15,7 +15,10 @@
   const STEPS: StartStep[] = ['server', 'worker', 'node']
   /** A step that takes longer than this shows an explanation. */
   const SLOW_MS = 5000
-  /** Waiting keeps the user's agent, so the alternative appears only after a long wait. */
+  /**
+   * How long storage must delay the start before the user is offered a temporary agent. The delay
+   * is long because waiting lets the user keep the stored agent.
+   */
   const OFFER_TEMPORARY_MS = 15_000
   const stepIndex = $derived(STEPS.indexOf(session.tab.step))
   const waitedMs = $derived(Math.max(0, clock.seconds - session.tab.stepSince))

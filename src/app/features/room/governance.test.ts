@@ -13,33 +13,33 @@ import {
 const rules = { family: 'chaos', mode: 'rotation' }
 const sent = { rules, atHeight: 20 }
 
-describe('progress of a family change', () => {
-  it('counts the blocks that the change has waited for inclusion', () => {
+describe('progress of a change of consensus rules', () => {
+  it('counts how many blocks a rule change has waited to be included', () => {
     expect(changeProgress(sent, null, { height: 20 })).toEqual({ kind: 'waiting', blocks: 0 })
     expect(changeProgress(sent, null, { height: 28 })).toEqual({ kind: 'waiting', blocks: 8 })
   })
 
-  it('is late once the target epoch is too close, unless the change was included', () => {
+  it('reports a rule change as late if it is not in a block by the time its target epoch is too close', () => {
     expect(changeProgress(sent, null, { height: 29 })).toEqual({ kind: 'late' })
     expect(changeProgress(sent, 45, { height: 29 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 16 })
   })
 
-  it('counts down to the change’s first height and is in force from there', () => {
+  it('counts down to the first height of a rule change and reports it as in force from that height', () => {
     expect(changeProgress(sent, 45, { height: 44 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 1 })
     expect(changeProgress(sent, 45, { height: 45 })).toEqual({ kind: 'in-force', fromHeight: 45 })
   })
 
-  it('keeps waiting when a reorg lowers the head', () =>
+  it('reports a rule change as still waiting when a reorg lowers the head', () =>
     expect(changeProgress(sent, null, { height: 18 })).toEqual({ kind: 'waiting', blocks: 0 }))
 
-  it('matches a scheduled change only if it has the same family and mode and a later height', () => {
+  it('recognises a scheduled change as the submitted one only if it has the same rules and starts at a later height', () => {
     expect(scheduledHeight(sent, { ...rules, fromHeight: 45 })).toBe(45)
     expect(scheduledHeight(sent, { family: 'chaos', mode: 'other', fromHeight: 45 })).toBeNull()
     expect(scheduledHeight(sent, { ...rules, fromHeight: 20 })).toBeNull()
     expect(scheduledHeight(sent, null)).toBeNull()
   })
 
-  it('never counts down below zero', () => expect(blocksUntil(5, { height: 9 })).toBe(0))
+  it('never counts the remaining blocks below zero', () => expect(blocksUntil(5, { height: 9 })).toBe(0))
 })
 
 describe('estimateSlowdown', () => {
@@ -55,20 +55,20 @@ describe('estimateSlowdown', () => {
   it.each([
     ['the first midnight after the change takes effect', room, 0],
     ['the first midnight a full day after the change, under older rules', older, 1]
-  ])('expects the first daily block at %s', (_, rules, days) => {
+  ])('expects the first block of a one-block-a-day schedule at %s', (_, rules, days) => {
     const firstAt = (now: number) => (estimateSlowdown(rules, 100, now, daily)!.firstAt! - monday) / DAY_MS
     expect(firstAt(monday + 14 * 3_600_000)).toBe(days + 1)
     expect(firstAt(monday + DAY_MS - 60_000)).toBe(days + 1)
     expect(firstAt(monday + DAY_MS - 10_000), 'the change takes effect after midnight').toBe(days + 2)
   })
 
-  it('returns null unless the new interval is both longer and slow', () => {
+  it('returns no slowdown estimate unless the new block interval is longer than the current one and at least a minute', () => {
     expect(estimateSlowdown(room, 100, monday, { ...hourly, paceMs: 30_000 })).toBeNull()
     expect(estimateSlowdown({ ...room, blockIntervalMs: DAY_MS }, 100, monday, hourly)).toBeNull()
     expect(estimateSlowdown(room, 100, monday, hourly)).toEqual({ firstAt: null, isPrompt: true, revertBlocks: 8 })
   })
 
-  it('is prompt only for grid families under newer rules', () => {
+  it('expects a prompt change of block interval only with fixed block times and a recent rules version', () => {
     expect(estimateSlowdown(room, 100, monday, { ...hourly, family: 'vision' })?.isPrompt).toBe(false)
     expect(estimateSlowdown(older, 100, monday, hourly)?.isPrompt).toBe(false)
   })
@@ -78,7 +78,7 @@ describe('presentAndMissing', () => {
   const agent = (name: string, more: Partial<AgentView>) =>
     ({ name, validator: true, online: true, mine: false, status: 'active', ...more }) as AgentView
 
-  it('includes only validators other than this node', () => {
+  it('lists only validators other than this node as present or missing', () => {
     const agents = [
       agent('me', { mine: true }),
       agent('here', {}),
@@ -93,7 +93,7 @@ describe('presentAndMissing', () => {
 describe('isQuorumLost', () => {
   const quorum = { validators: 5, weight: 5, present: 2, needed: 4 }
 
-  it('requires both a timeout and too few validators present', () => {
+  it('reports a lost quorum only if the node has timed out and too few validators are present', () => {
     expect(isQuorumLost({ reasonCode: 'no-quorum', quorum })).toBe(true)
     expect(isQuorumLost({ reasonCode: 'eligible', quorum })).toBe(false)
     expect(isQuorumLost({ reasonCode: 'no-quorum', quorum: { ...quorum, present: 4 } })).toBe(false)
@@ -113,7 +113,7 @@ describe('whoCanRecover', () => {
     [withAuthority('bb'), false, 'authority-returns'],
     [withAuthority('bb'), true, 'next-tab'],
     [withAuthority('cc'), false, 'authority-returns']
-  ])('picks who recovers the room %j when the browser-only flag is %s', (room, ownNetwork, who) =>
+  ])('names who can recover a room with the settings %j (browser-only room: %s)', (room, ownNetwork, who) =>
     expect(whoCanRecover(room, agents, ownNetwork)).toBe(who)
   )
 })

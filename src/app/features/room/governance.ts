@@ -5,7 +5,7 @@
 import type { AgentView, FamilyRules, RoomRules, Status } from '../../../bridge/views'
 import { sameRules } from '../../ui/familyText'
 
-/** A change of family that has been submitted to the network. */
+/** A change of consensus family that has been submitted to the network. */
 export interface SentChange {
   rules: FamilyRules
   /** The head height at the time of submission. */
@@ -23,8 +23,8 @@ export type ChangeProgress =
   | { kind: 'in-force'; fromHeight: number }
 
 /**
- * With the playground's epoch length, a change has this many blocks to be included before its
- * target epoch is too close.
+ * The number of blocks within which a rule change must be included, assuming the playground's epoch
+ * length. After that, its target epoch is too close for the chain to accept it.
  */
 const INCLUSION_DEADLINE_BLOCKS = 8
 
@@ -64,8 +64,8 @@ const SLOW_INTERVAL_MS = 60_000
 const DAY_MS = 86_400_000
 
 /**
- * Families whose block times lie on a fixed grid (R10). Only these can change their interval
- * promptly.
+ * The consensus families whose blocks are due at fixed, evenly spaced times (R10). Only these can
+ * change their block interval promptly.
  */
 const GRID_FAMILIES: readonly string[] = ['chaos', 'midnight']
 
@@ -77,9 +77,9 @@ export interface SlowdownEstimate {
    */
   firstAt: number | null
   /**
-   * If true, the first slow block comes within one interval of the last fast block, and reverting
-   * the change takes only one more block. If false, the first slow block comes within two
-   * intervals.
+   * Whether the new block interval starts promptly. If true, the first slow block comes within one
+   * interval of the last fast block, and reverting the change takes only one more block. If false,
+   * the first slow block comes within two intervals.
    */
   isPrompt: boolean
   /** The maximum number of blocks between a request to revert the change and its taking effect. */
@@ -102,7 +102,8 @@ export function estimateSlowdown(
   { family, paceMs, isDaily }: { family: string; paceMs: number; isDaily: boolean }
 ): SlowdownEstimate | null {
   if (paceMs <= blockIntervalMs || paceMs < SLOW_INTERVAL_MS) return null
-  // A change targets the epoch after the earliest epoch that could accept it.
+  // The longest wait for a rule change to take effect, in blocks. A change targets the epoch after
+  // the earliest epoch that could accept it.
   const revertBlocks = (lookahead + 2) * epochLength
   const lastAt = now + (revertBlocks - (height % epochLength)) * blockIntervalMs
   const isPrompt = promptPace && GRID_FAMILIES.includes(family)

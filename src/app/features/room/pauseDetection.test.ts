@@ -14,18 +14,18 @@ const light = {
 }
 
 describe('missingInPause', () => {
-  it('uses the pause that a full node reports, and does not treat a stall alone as a pause', () => {
+  it('treats the room as paused on a full node only if the node reports a pause, and not after a mere stall', () => {
     const paused = { since: 0, missing: [{ publicKey: '', name: 'Ada' }], newcomers: 0 }
     expect(missingInPause({ ...status, paused }, agents, 0)).toEqual(['Ada'])
     expect(missingInPause({ ...status, stalledSince: 0, quorum }, partlyOnline, 60_000)).toBeNull()
   })
 
-  it('infers a pause on a light node once an automatic recovery is overdue', () => {
+  it('infers on a light node that the room is paused once an automatic recovery is overdue', () => {
     expect(missingInPause(light, partlyOnline, 10_000)).toBeNull()
     expect(missingInPause(light, partlyOnline, 60_000)).toEqual([agents[3].name, agents[4].name])
   })
 
-  it('infers no pause without peers, and names no validators if a quorum is online', () => {
+  it('infers no pause on a light node without peers, and names no missing validators if a quorum is online', () => {
     expect(missingInPause({ ...light, peers: [] }, partlyOnline, 60_000)).toBeNull()
     expect(missingInPause({ ...light, quorum: { ...quorum, present: 4 } }, partlyOnline, 60_000)).toEqual([])
   })

@@ -1,8 +1,9 @@
 import type { Status } from '../../../bridge/views'
 
 /**
- * Whether this node is the authority of a paused room and its own vote is missing. That happens
- * when a restored key may already have signed at the current height.
+ * Whether this node is the authority of a paused room and its own vote is missing. A node withholds
+ * its vote when its key was restored from a backup and may already have signed at the current
+ * height.
  */
 export const isSilentAuthority = ({ room, paused, publicKey }: Status): boolean =>
   room.authority?.mine === true &&

@@ -10,7 +10,10 @@ import { TestCluster } from '../../../node/testing/testCluster'
 import { roomOf, roomTerms, roundView } from '../../../node/views/nodeViews'
 import { estimateSlowdown } from './governance'
 
-/** A long slot keeps the message count low over days of simulated time. */
+/**
+ * The delay between proposer ranks. A long delay keeps the message count low over days of simulated
+ * time.
+ */
 const SLOT_MS = 600_000
 const quick = { ...playgroundConfig(midnight.defaultConfig(0)), slotMs: SLOT_MS }
 const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
@@ -18,7 +21,7 @@ const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters(
 it.each([
   ['the next midnight, and reverting takes one block', PACE_RULES],
   ['the midnight after next under older rules, and reverting takes the estimated blocks', PACE_RULES - 1]
-])('predicts and counts down to the first daily block at %s', (_, schemaVersion) => {
+])('predicts that a room slowed to one block a day makes its first daily block at %s', (_, schemaVersion) => {
   const parameters = {
     ...RECOVERABLE_PARAMETERS,
     schemaVersion,
@@ -54,8 +57,8 @@ it.each([
 
   cluster.submit(0, { kind: 'configure', config: quick })
   let days = 0
-  // Check one minute after each midnight, because a whole day at the old interval would be 40,000
-  // blocks.
+  // Check just one minute after each daily block is due. Once the fast block interval is restored,
+  // simulating a whole day would take 40,000 blocks.
   for (cluster.run(60_000); days < estimate.revertBlocks && tree.final.state!.config.blockIntervalMs === DAY_MS; days++)
     cluster.run(DAY_MS)
   expect(tree.final.state!.config).toEqual(quick)

@@ -36,7 +36,7 @@ describe('explanation of a block’s status', () => {
       ...change
     })
 
-  it('explains a final block by its smallest ticket and its vote count', () => {
+  it('explains that a final block won because its proposer drew the smallest lottery ticket and it got enough votes', () => {
     const { question, sentence, steps, help } = about({})
     expect(question).toBe('Why did Moth-42’s block win?')
     expect(sentence).toBe('Moth-42 drew the smallest ticket and won; you were ranked second.')
@@ -50,7 +50,7 @@ describe('explanation of a block’s status', () => {
     expect(help).toBeNull()
   })
 
-  it('names the later block whose votes finalised this one', () => {
+  it('names the descendant block whose votes finalised the block in question', () => {
     const finalisation = { ...detail.finalisation, height: 10 }
     expect(about({ detail: { ...detail, finalisation } }).steps[2]!.title).toBe(
       'The block became final together with block #10, which builds on it.'
@@ -102,7 +102,7 @@ describe('explanation of a block’s status', () => {
   })
 
   it.each([0, 5])(
-    'reports the room’s missing votes for a block above a stalled round (total weight %i)',
+    'reports how many votes the room lacks when asked about a block above a stalled height (total weight %i)',
     totalWeight => {
       const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight }
       const { sentence, steps } = about({ block: ahead, quorum: { validators: 5, weight: 5, present: 3, needed: 4 } })
@@ -133,7 +133,7 @@ describe('explanation of a block’s status', () => {
     ).toContain('two different blocks')
   })
 
-  it('credits a checkpoint, and no votes, for a block that a checkpoint finalised', () => {
+  it('explains that a recovery checkpoint, and not votes, made a block final', () => {
     const { sentence, steps } = about({ block: { ...block, checkpointHeight: 99 } })
     expect(sentence).toBe('The authority’s checkpoint at #99 made it final, not a quorum.')
     expect(steps.filter(({ numbers }) => numbers === 'votes')).toEqual([])
@@ -178,7 +178,7 @@ describe('explanation of a stalled room', () => {
     expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/))
   it('suggests opening another tab when the room has no server', () =>
     expect(about(founder(5), true).help).toContain('open another tab'))
-  it('suggests only reconnecting when the user has cut this tab off', () => {
+  it('advises only reconnecting when the user has cut this tab off from its peers', () => {
     const { sentence, help, steps } = explainRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
     expect(sentence).toMatch(/^You cut yourself off/)
     expect(help).toContain('Reconnect')
@@ -201,7 +201,7 @@ describe('explanation of a stalled room', () => {
     const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
     expect(explainRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
   })
-  it('names an offline authority on a light node, and otherwise reports that the cause is not visible', () => {
+  it('blames a stall on an offline authority when asked on a light node, and otherwise says that the cause is not visible', () => {
     const light: Status = {
       ...status,
       role: 'light',
@@ -225,7 +225,7 @@ describe('explanation of a stalled room', () => {
     expect(phone({}, true)).toMatchObject({ help: null, steps: [{}, { title: expect.stringContaining('cannot see') }] })
     expect(phone({ quorum: stuck.quorum }, false).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/)
   })
-  it('shows when the stall began, and omits the quorum size for a single validator', () => {
+  it('shows when the stall began, and mentions the quorum size only if there are several validators', () => {
     const noon = new Date(2026, 5, 1, 12, 4).getTime()
     expect(whyText.time(noon, noon + 60_000)).toBe('12:04')
     expect(whyText.time(noon, noon + 86_400_000)).toContain('1 Jun')

@@ -44,7 +44,7 @@ export function explainRoom(facts: RoomFacts): Answer {
   }
 }
 
-/** The room is paused although enough validators are reachable. */
+/** Explains a room that is paused although enough validators are reachable. */
 function explainPausedWithQuorum({ quorum, room }: Status): Answer {
   return {
     question: text.stuck,
@@ -58,8 +58,8 @@ function explainPausedWithQuorum({ quorum, room }: Status): Answer {
 }
 
 /**
- * Enough validators are online, but they abstain because the authority started a recovery and then
- * went offline.
+ * Explains a stall in which enough validators are online but abstain from voting. They abstain
+ * because the authority started a recovery and then went offline.
  */
 function explainUnfinishedRecovery({ status: { reason, room, quorum }, ownNetwork }: RoomFacts): Answer {
   const name = room.authority?.name ?? ''

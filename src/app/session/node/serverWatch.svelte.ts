@@ -8,8 +8,8 @@ import type { Bootstrap } from '../bootstrap'
 import type { Room } from '../settings.svelte'
 
 /**
- * Short enough that a waiting user soon sees a change, and long enough not to flood a server that
- * is starting.
+ * How often the server is polled. The interval is short enough that a waiting user soon sees a
+ * change, and long enough not to flood a server that is starting.
  */
 const POLL_INTERVAL_MS = 5000
 /**
@@ -48,8 +48,8 @@ export class ServerWatch {
     this.stop()
     let isPolling = false
     /**
-     * The connection time at the previous poll. It starts at Infinity because the server has just
-     * been queried, so the first connection needs no request.
+     * When the server connection was opened, as of the previous poll. The initial value is Infinity
+     * so that the first connection triggers no request, since the server has just been queried.
      */
     let linkedAt: number | null = Infinity
     const poll = async (): Promise<void> => {

@@ -45,7 +45,7 @@ describe('ServerWatch without a connection to the server', () => {
 it.each([
   ['drops for a while', [null]],
   ['is replaced between two polls', []]
-])('does not poll while connected, and polls once after the connection %s', async (_what, between) => {
+])('does not poll the server while connected to it, and polls once after the connection %s', async (_what, between) => {
   const fetchBootstrap = vi.fn(async () => ({ ...SERVER, rules: 5 }))
   const watch = new ServerWatch(fetchBootstrap)
   let linkedAt: number | null = 1000

@@ -1,6 +1,6 @@
 /**
- * Subscribes to the `social` slice only while a screen shows it, because the slice is expensive for
- * the node to compute.
+ * Subscribes to the node's social data (the `social` slice) only while a screen shows it, because
+ * that data is expensive for the node to compute.
  */
 import { untrack } from 'svelte'
 import type { NodeClient } from './nodeClient'

@@ -42,8 +42,8 @@ interface FallbackView {
 export const MAX_UPDATE_LISTENERS = 32
 
 /**
- * How long to wait for the worker to stop. Closing the store and sending the goodbye normally take
- * milliseconds.
+ * How long to wait for the worker to stop. Closing the store and telling peers that the node is
+ * leaving normally take milliseconds.
  */
 const STOP_TIMEOUT_MS = 3000
 
@@ -147,8 +147,8 @@ export class TabNode implements NodeClient {
     const before = isForced ? await this.query(api => api.status()) : null
     const result = await this.ask(api => api.submit(intent))
     if (result.ok) this.lastIntent = intent
-    // A recovery checkpoint alone does not help while this tab's key is barred from voting, so
-    // restart the node and let the key vote again.
+    // This tab's restored key is barred from voting, so a recovery checkpoint alone would not
+    // resume the room. Restart the node with that bar lifted.
     if (before !== null && isSilentAuthority(before) && this.live) {
       await this.#stopNode()
       await this.#start(++this.#generation, null, { reopenHeights: true })
@@ -267,8 +267,8 @@ export class TabNode implements NodeClient {
    *   `room` joins the server's new room
    */
   async rejoin(where: 'chain' | 'room'): Promise<void> {
-    // Clear `network` so that no notice about the old room appears. A user who chose to switch has
-    // already seen one.
+    // Clear the stored `network` so that no notice about the old room appears. A user who chose to
+    // switch rooms has already seen such a notice.
     if (where === 'room') this.#environment.settings.change({ room: null, network: null })
     await this.#stopNode()
     await this.#start(++this.#generation, null, { afresh: where === 'chain' })
@@ -428,8 +428,8 @@ export class TabNode implements NodeClient {
   }
 
   /**
-   * Moves to the server's new room without asking if the old room never registered this tab, which
-   * then has nothing to lose.
+   * Moves to the server's new room without asking if this tab's agent was never registered in the
+   * old room. Such an agent has nothing to lose.
    */
   async #followIfNewcomer(): Promise<void> {
     // Query the node, because a hidden tab's view may predate its registration.
@@ -439,8 +439,8 @@ export class TabNode implements NodeClient {
 
   #saveIdentity({ name, networkId }: Status, place: string | null): void {
     const { settings } = this.#environment
-    // An in-memory node holds no identity slot, and the tab must still find its stored agent after
-    // a reload.
+    // Keep the previous identity slot (`place`) if this node runs only in memory and holds none.
+    // The tab must still find its stored agent after a reload.
     settings.change({ wasNode: true, name, place: place ?? settings.place })
     if (settings.room !== null || this.server?.networkId !== networkId || settings.network === networkId) return
     settings.change({ network: networkId, earlier: settings.network })

@@ -7,8 +7,8 @@ import type { FamilyRules } from '../../../bridge/views'
 import { NodeState } from '../nodeState.svelte'
 
 /**
- * Five nodes, fast enough that a new visitor sees a block within seconds and slow enough to follow
- * a message by eye.
+ * The settings of the default simulation. It is fast enough that a new visitor sees a block within
+ * seconds, and slow enough to follow a message by eye.
  */
 export const DEFAULT_SIMULATION: Omit<SimStart, 'seed' | 'family' | 'mode'> = {
   nodes: 5,

@@ -7,7 +7,7 @@ const countDistinct = (avatars: typeof AVATARS) =>
   new Set(avatars.map(({ outline, mouth, fill }) => `${outline.name} ${mouth} ${fill}`)).size
 
 describe('avatars', () => {
-  it('gives the first 32 nodes distinct outlines with distinct names', () => {
+  it('gives the first 32 nodes distinct avatar shapes with distinct names', () => {
     expect(new Set(OUTLINES.map(({ name }) => name)).size).toBe(32)
     expect(new Set(OUTLINES.map(({ path }) => path)).size).toBe(32)
     expect(new Set(Array.from({ length: 32 }, (_, joinIndex) => avatarAt(joinIndex).outline)).size).toBe(32)
@@ -23,7 +23,7 @@ describe('avatars', () => {
     expect(countDistinct(AVATARS)).toBe(512)
   })
 
-  it('keeps each outline’s eyes inside its box and apart from each other', () => {
+  it('keeps the eyes of every avatar shape inside its bounding box and apart from each other', () => {
     for (const { name, eyes } of OUTLINES) {
       const [x, y, apart, radius] = eyes
       expect(apart, name).toBeGreaterThan(radius)

@@ -12,8 +12,8 @@ export interface Outline {
 }
 
 /**
- * The outlines in assignment order. The room's founder gets the house, and the most distinctive
- * shapes follow.
+ * The avatar outlines in assignment order. The room's founder gets the house shape, and the most
+ * distinctive shapes follow.
  */
 export const OUTLINES: readonly Outline[] = [
   { name: 'house', path: 'M12 2.2 22 11H19.4V21.4H4.6V11H2Z', eyes: [12, 13.4, 3, 2.1] },

@@ -13,22 +13,26 @@ const U32 = new UintNumberType(4)
 
 /** Default time between blocks. */
 export const DEFAULT_INTERVAL_MS = 10_000
-/** How long a producer waits for the previous rank: 2Δ for a message delay Δ of 600 ms. */
+/**
+ * Default slot length, which is how long a proposer waits for the one ranked before it. It is twice
+ * an assumed message delay of 600 ms.
+ */
 export const DEFAULT_SLOT_MS = 1200
 /** Default time after which the UI shows an undecided proposal as timed out. */
 const DEFAULT_DEADLINE_MS = 30_000
 /**
- * Bounds on the deadline. Users would not notice a shorter one and would not wait for a longer one.
+ * Bounds on the time after which the UI shows a proposal as timed out. Users would not notice a
+ * shorter time and would not wait for a longer one.
  */
 const MIN_DEADLINE_MS = 1000
 const MAX_DEADLINE_MS = 3_600_000
 
 /**
- * The parameters of chaos.
+ * The parameters of the chaos family.
  * - `deadlineMs`: time after which the UI shows an undecided proposal as timed out. It has no
  *   effect on consensus.
- * - `tasteSlots`: maximum number of slots, 0 to 7, by which a personality may delay its own vote
- *   (R8). With 0, personalities have no effect.
+ * - `tasteSlots`: maximum number of slots, 0 to 7, by which a validator may delay its vote for a
+ *   block that its personality dislikes (R8). With 0, personalities have no effect.
  */
 export const Parameters = new ContainerType({ deadlineMs: U32, tasteSlots: U8 })
 export type ChaosParameters = ValueOf<typeof Parameters>

@@ -30,8 +30,8 @@ function walk(heights: number, salt: number, membersAt: (height: number) => read
   return firsts
 }
 
-describe('chaos rotation', () => {
-  it('does not depend on the order in which producers are listed (R1)', () => {
+describe('proposer rotation in the chaos family', () => {
+  it('gives the same ranking for any order of the producer list (R1)', () => {
     const seven = keys(7)
     fc.assert(
       fc.property(fc.nat(1000), fc.shuffledSubarray(seven, { minLength: 7 }), fc.nat(6), (salt, shuffled, passed) => {
@@ -42,7 +42,7 @@ describe('chaos rotation', () => {
     )
   })
 
-  it('ranks each of n producers first exactly once in a cycle of n heights, and ranks all of them at every height', () => {
+  it('ranks all n producers at every height, and puts each first exactly once in a cycle of n heights', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.nat(10_000), (count, salt) => {
         const members = keys(count)
@@ -59,14 +59,14 @@ describe('chaos rotation', () => {
     )
   })
 
-  it('never ranks a producer first twice in a cycle while others join and leave, and ranks every permanent producer first once', () => {
+  it('ranks each permanent producer first exactly once per cycle, and none twice, while others join and leave', () => {
     fc.assert(
       fc.property(
         fc.nat(10_000),
         fc.array(fc.array(fc.boolean(), { minLength: 9, maxLength: 9 }), { minLength: 60, maxLength: 60 }),
         (salt, presence) => {
           const pool = keys(9)
-          // The first three never leave.
+          // The first three producers never leave.
           const membersAt = (height: number) => pool.filter((_, i) => i < 3 || presence[height - 1]![i])
           const walked = walk(60, salt, membersAt)
           for (let cycle = 0; cycle < walked.at(-1)!.cycle; cycle++) {
@@ -81,7 +81,7 @@ describe('chaos rotation', () => {
     )
   })
 
-  it('moves rank 1 to rank 0 at the next height of a cycle', () => {
+  it('moves the second-ranked producer to first place at the next height of a cycle', () => {
     const walked = walk(40, 3, () => keys(8))
     for (const [i, turn] of walked.entries()) {
       const next = walked[i + 1]
@@ -91,7 +91,7 @@ describe('chaos rotation', () => {
     }
   })
 
-  it('compares tickets as unsigned bytes, so tickets with the top bit set come last', () => {
+  it('compares producers’ lottery tickets as unsigned bytes, so those with the top bit set come last', () => {
     const seed = seedOf(5)
     const middle = new Uint8Array(32)
     middle[0] = 0x80
@@ -128,7 +128,7 @@ describe('fairness over 10,000 heights', () => {
   const seven = keys(7).map(toHex)
 
   it.each([1, 2, 3])(
-    'passes a chi-square test for the first producer of a cycle and for each producer’s successor (chain %i)',
+    'picks a cycle’s first producer and each producer’s successor uniformly, by a chi-square test (sample chain %i)',
     salt => {
       const members = keys(7)
       const first = seven.map(() => 0)
@@ -158,7 +158,7 @@ describe('fairness over 10,000 heights', () => {
     }
   )
 
-  it('detects the bias of an order that is never reshuffled', () => {
+  it('the chi-square test detects the bias of a producer order that is never reshuffled', () => {
     const stuck = seven.flatMap((_, i) => seven.filter((__, j) => j !== i).map((__, j) => (j === i % 6 ? 1428 : 0)))
     expect(chi(stuck)).toBeGreaterThan(CRITICAL_41)
   })

@@ -1,14 +1,13 @@
 /**
- * The round-robin order of chaos, in which producers sit on a circle and a pointer moves around it.
- *
+ * The round-robin proposer order of the chaos family, in which producers sit on a circle and a
+ * pointer moves around it.
  * A producer's position is its ticket, H("rotation", cycle seed, public key). Rank 0 of a height is
  * the first ticket after the pointer, and the other ranks continue around the circle. After each
  * block the pointer moves to rank 0's ticket, regardless of who proposed the block. When no ticket
  * is left after the pointer, a new cycle starts with a new seed and therefore a new order.
- *
- * A position does not depend on the other producers, so an agent that is a producer for a whole
- * cycle ranks first exactly once in it, however many others join or leave. Using the height modulo
- * the number of producers would shift every producer whenever that number changed.
+ * A position does not depend on the other producers. An agent that is a producer for a whole cycle
+ * therefore ranks first exactly once in it, however many others join or leave. Using the height
+ * modulo the number of producers would shift every producer whenever that number changed.
  */
 import { compareBytes } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
@@ -20,9 +19,9 @@ import type { RankedProposer } from '../family'
 const Bytes32 = new ByteVectorType(32)
 
 /**
- * One pass around the circle, which chaos stores from block to block. It holds the cycle's first
- * height, its seed, and the pointer (`last`): the ticket that ranked first most recently, or zeros
- * if none has yet.
+ * One pass through all producers, which the chaos family stores from block to block. It holds the
+ * cycle's first height, its seed, and the pointer (`last`). The pointer is the ticket of the
+ * producer that ranked first most recently, or zeros if none has yet.
  */
 export const Cycle = new ContainerType({ start: new UintNumberType(4), seed: Bytes32, last: Bytes32 })
 export type Cycle = ValueOf<typeof Cycle>
@@ -30,7 +29,7 @@ export type Cycle = ValueOf<typeof Cycle>
 /** The value of `Cycle.last` before the first turn of a cycle. */
 export const CYCLE_START_POINTER = new Uint8Array(32)
 
-/** Returns a producer's position on the circle of a cycle. */
+/** Returns a producer's ticket, the hash that determines its position in a cycle's order. */
 export function ticketOf(seed: Uint8Array, producer: Uint8Array): Uint8Array {
   return taggedHash('rotation', seed, producer)
 }

@@ -43,8 +43,8 @@ function producerTransaction(network: TestNetwork, signer: Signer, nonce: number
   )
 }
 
-describe('chaos configuration', () => {
-  it('defaults to a 10 s interval, a 30 s deadline and up to seven slots of taste delay (R8)', () => {
+describe('configuration of the chaos family', () => {
+  it('defaults to a 10 s block interval, a 30 s proposal deadline and a vote delay of at most seven slots (R8)', () => {
     const config = chaos.defaultConfig(0)
     expect(checkConfig(config)).toBeNull()
     expect(config).toMatchObject({ family: 1, blockIntervalMs: 10_000, slotMs: 1200 })
@@ -66,11 +66,11 @@ describe('chaos configuration', () => {
     ['a taste delay of eight slots', { parameters: encodeParameters({ tasteSlots: 8 }) }],
     ['a deadline of half a second', { parameters: encodeParameters({ deadlineMs: 500 }) }],
     ['a deadline of two hours', { parameters: encodeParameters({ deadlineMs: 7_200_000 }) }]
-  ])('rejects %s', (_, change) => {
+  ])('rejects a configuration with %s', (_, change) => {
     expect(checkConfig({ ...chaos.defaultConfig(0), ...change })).toMatchObject({ code: 'bad-config' })
   })
 
-  it('accepts only parameter bytes that re-encode to themselves', () => {
+  it('accepts only canonically encoded parameters', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), parameters => {
         const config = { ...chaos.defaultConfig(0), parameters }
@@ -80,9 +80,9 @@ describe('chaos configuration', () => {
   })
 })
 
-describe('chaos ranking on a chain', () => {
+describe('the chaos family’s proposer ranking on a chain', () => {
   it.each([1, 2, 4, 5])(
-    'ranks each of %i producers first once per cycle, even when a lower rank proposes the block',
+    'ranks each of %i producers first once per cycle, even when a worse-ranked producer proposes the block',
     count => {
       const network = createChaosNetwork(count)
       let parent = network.tree.final
@@ -100,7 +100,7 @@ describe('chaos ranking on a chain', () => {
     }
   )
 
-  it('does not let a block’s contents change later rankings (R1)', () => {
+  it('does not let a block’s contents change later proposer rankings (R1)', () => {
     const rankings = Array.from({ length: 8 }, (_, i) => {
       const network = createChaosNetwork(4)
       const [a, b] = network.signers
@@ -119,7 +119,7 @@ describe('chaos ranking on a chain', () => {
     for (const { seen } of rankings) expect(seen).toEqual(rankings[0]!.seen)
   })
 
-  it('computes the same ranking from a decoded copy of the state in a new family instance', () => {
+  it('computes the same proposer ranking after the state is encoded, decoded and given to a new instance of the rules', () => {
     const network = createChaosNetwork(5)
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) {
@@ -130,7 +130,7 @@ describe('chaos ranking on a chain', () => {
     }
   })
 
-  it('keeps a cycle’s seed fixed while the chain’s beacon advances', () => {
+  it('keeps the seed of the proposer order fixed for a whole cycle, while the random beacon changes with each block', () => {
     const network = createChaosNetwork(4)
     const cycleIn = (entry: BlockEntry) => {
       const cycle = decode(Cycle, entry.state!.memory)
@@ -186,7 +186,7 @@ describe('producer registration', () => {
     expect(firsts).toContain(hexOf(late))
   })
 
-  it('removes a producer that withdraws and keeps the order of the others', () => {
+  it('removes a producer from the ranking when it withdraws, and keeps the order of the others', () => {
     const network = createChaosNetwork(4)
     let parent = network.tree.final
     const before = rankingOn(network, parent)
@@ -195,7 +195,7 @@ describe('producer registration', () => {
     expect(rankingOn(network, parent)).toEqual([before[1], before[3], before[0]])
   })
 
-  it('ranks all live agents and charges no missed turns when there are no producers', () => {
+  it('ranks all live agents and penalises none for a missed turn when no agent has registered as a producer', () => {
     const network = createChaosNetwork(4)
     const withdrawals = network.signers.map(signer => producerTransaction(network, signer, 0, false))
     const parent = extend(network, network.tree.final, { transactions: withdrawals })
@@ -205,7 +205,7 @@ describe('producer registration', () => {
     expect(next.state!.agents().map(({ missed }) => missed)).toEqual([0, 0, 0, 0])
   })
 
-  it('still ranks agents after every heartbeat has expired', () => {
+  it('still ranks proposers after the heartbeats of all agents have expired', () => {
     const network = createChaosNetwork(3, { heartbeatTtl: 4, epochLength: 4 })
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) parent = extend(network, parent)
@@ -218,7 +218,7 @@ describe('producer registration', () => {
     [3, 9],
     [4, 9]
   ])(
-    'makes a new key wait for a fresh cycle seed: registered at height %i, it is ranked from height %i',
+    'ranks a producer registered at height %i only from height %i, when a cycle with a newer seed starts',
     (at, from) => {
       const network = createChaosNetwork(4)
       const late = signerAt(9)
@@ -239,7 +239,7 @@ describe('producer registration', () => {
   )
 })
 
-describe('chaos slot timing', () => {
+describe('slot timing in the chaos family', () => {
   it('schedules the proposal and the votes for rank r at the start of slot r', () => {
     const network = createChaosNetwork(4)
     const { final } = network.tree
@@ -254,7 +254,7 @@ describe('chaos slot timing', () => {
     }
   })
 
-  it('rejects a timestamp that is too early or off the grid, a wrong rank and a non-empty claim', () => {
+  it('rejects a header with a wrong rank, a non-empty claim field, or a timestamp that is too early or between intervals', () => {
     const network = createChaosNetwork(2)
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -271,7 +271,7 @@ describe('chaos slot timing', () => {
     expect(family.checkTurn(final.state!, { ...header, claim: Uint8Array.of(1) })).toMatchObject({ code: 'bad-claim' })
   })
 
-  it('counts and penalises up to seven missed turns per block, and resets the count when the agent proposes', () => {
+  it('penalises up to seven skipped producers per block, and resets a producer’s missed-turn count when it proposes', () => {
     const network = createChaosNetwork(9)
     const { final } = network.tree
     const ranking = rankingOn(network, final)
@@ -292,8 +292,8 @@ describe('chaos slot timing', () => {
   })
 })
 
-describe('switching a running chain to chaos', () => {
-  it('starts the first cycle at the epoch boundary and then rotates normally', () => {
+describe('switching a running chain to the chaos family', () => {
+  it('starts the first proposer cycle at the epoch boundary and then rotates the proposers normally', () => {
     const authority = signerAt(0)
     const network = createNetwork(4, {
       authority: authority.publicKey,

@@ -37,14 +37,14 @@ const FAMILY_CHAOS = 1
 const MODES = ['rotation'] as const
 
 /**
- * Maximum number of turns that one block can record as missed. It equals the longest taste delay
- * (R8).
+ * The maximum number of proposers that one block can record as having missed their turn. It equals
+ * the longest vote delay (taste) in slots (R8).
  */
 const MAX_MISSED_TURNS = 7
 
 /**
- * Returns a new cycle that starts with the block after this state. Its seed is the rank seed of its
- * first height, seed(h − 2).
+ * Returns a new proposer cycle that starts with the block after this state. If that block has
+ * height h, the cycle's seed is the beacon value of height h − 2.
  */
 function cycleAfter({ chain }: Pick<WorldState, 'chain'>): Cycle {
   return { start: chain.height + 1, seed: chain.previousSeed, last: CYCLE_START_POINTER }
@@ -72,8 +72,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   })
 
   /**
-   * Returns the producers that have a turn in this cycle. A key newer than the cycle's seed could
-   * have been chosen for its position, so it waits for the next cycle.
+   * Returns the producers that have a turn in this cycle. A key registered after the cycle's seed
+   * was known must wait for the next cycle. It could have been chosen to get a good position.
    */
   function membersOf({ start }: Cycle, parent: WorldState): readonly AgentRecord[] {
     const settled = producers(parent).filter(
@@ -96,8 +96,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   const rankLookupFor = cachePerParent(parent => createRankLookup(parent, rotation(parent).turns))
 
   /**
-   * Returns when a rank's slot starts. Last-resort ranks also wait out the longest taste delay, so
-   * that taste alone never hands a block to an agent outside the rotation.
+   * Returns when a rank's slot starts. Agents outside the rotation also wait for the longest vote
+   * delay (taste), so that delayed votes alone never let one of them win.
    */
   const slotStartTime = (parent: WorldState, rank: number, clock: RoundClock): number =>
     slotAfterStart(rank < rotation(parent).turns.length ? rank : rank + tasteSlots, clock)

@@ -79,13 +79,13 @@ const cycleIn = (memory: string) => ({
 })
 const ZERO_TICKET = '0'.repeat(64)
 
-describe('golden vectors of chaos', () => {
-  it('matches the stored file byte for byte', () => {
+describe('golden vectors of the chaos family', () => {
+  it('generates vectors that match the stored file byte for byte', () => {
     expect(stored).toBe(fresh)
     expect(`${JSON.stringify(chaosVectors(), null, 2)}\n`).toBe(fresh)
   })
 
-  it('derives the beacon from VRF outputs and not from block contents', () => {
+  it('derives the random beacon from VRF outputs and not from block contents', () => {
     for (const { genesis, networkId, genesisSeed, blocks } of chains) {
       expect(referenceTaggedHash('genesis', genesis)).toBe(networkId)
       expect(referenceTaggedHash('seed', networkId)).toBe(genesisSeed)
@@ -102,7 +102,7 @@ describe('golden vectors of chaos', () => {
     }
   })
 
-  it('computes tickets as H("rotation", cycle seed, public key) and ranks them in circular order after the pointer (R1)', () => {
+  it('orders producers by the hash H("rotation", cycle seed, public key), starting after the last top-ranked one (R1)', () => {
     for (const { blocks } of chains) {
       for (const { height, memoryBefore, memoryAfter, rankSeed, ranking, proposer, rank } of blocks) {
         const before = cycleIn(memoryBefore)
@@ -124,7 +124,7 @@ describe('golden vectors of chaos', () => {
     }
   })
 
-  it('lists missed turns in rank order, and covers top-bit tickets, a newcomer and a departure', () => {
+  it('records the skipped producers in rank order, on a chain where one producer joins and one leaves', () => {
     const { blocks, agents } = vectors.chain
     for (const { missed, ranking, rank } of blocks)
       expect(missed).toEqual(ranking.slice(0, rank).map(({ publicKey }) => publicKey))
@@ -139,7 +139,7 @@ describe('golden vectors of chaos', () => {
     ).toEqual([1, 2, 3])
   })
 
-  it('ranks every agent that is a producer for a whole cycle first exactly once in it', () => {
+  it('puts each agent first in the ranking exactly once per cycle if it is a producer throughout that cycle', () => {
     const byCycle = new Map<number, BlockVector[]>()
     for (const block of vectors.chain.blocks) {
       const { start } = cycleIn(block.memoryAfter)
@@ -218,7 +218,7 @@ function scoreOf({ type, facts, judge, block }: JudgementVector): number {
 }
 
 describe('golden vectors of personality scores', () => {
-  it('matches the recomputed score, verdict and delay of all nine personalities in six situations', () => {
+  it('matches an independent computation of how each of the nine personalities judges six sample blocks', () => {
     expect(vectors.judgements).toHaveLength(54)
     for (const vector of vectors.judgements) {
       const about = `${vector.type} on ${vector.block.slice(0, 8)}`
@@ -233,14 +233,14 @@ describe('golden vectors of personality scores', () => {
     ).toBeGreaterThanOrEqual(4)
   })
 
-  it('encodes an opinion as message kind 6 with a signature that Node’s crypto module verifies', () => {
+  it('encodes a validator’s opinion of a block as message kind 6, with a signature that Node’s crypto module verifies', () => {
     const { networkId, signedBytes, message, signature } = vectors.opinion
     const tag = Buffer.from('quorumble/opinion/1').toString('hex')
     expect(signedBytes.startsWith(tag + networkId)).toBe(true)
     const body = signedBytes.slice(tag.length + networkId.length)
     expect(message.slice(0, 2)).toBe('06')
-    // The fixed part holds height, hash, agent, verdict, score and the offset of the reasons. The
-    // signature follows, and is all zeros in the signed bytes.
+    // The length, in hex digits, of an opinion's fields before the signature: height, hash, agent,
+    // verdict, score and the offset of the reasons. The signature is all zeros in the signed bytes.
     const fixed = 2 * (4 + 32 + 32 + 1 + 2 + 4)
     expect(body.slice(fixed, fixed + 128)).toBe('0'.repeat(128))
     expect(message.slice(2)).toBe(body.slice(0, fixed) + signature + body.slice(fixed + 128))

@@ -10,7 +10,7 @@ const seedAt = (i: number) => taggedHash('seed', u32le(i))
 const weighted = (...weights: number[]) => weights.map((weight, i) => ({ publicKey: keys[i]!, weight }))
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
-describe('midnight leader lottery', () => {
+describe('leader lottery of the midnight family', () => {
   it('draws the same leader for any order of the candidates', () => {
     fc.assert(
       fc.property(
@@ -26,7 +26,7 @@ describe('midnight leader lottery', () => {
     )
   })
 
-  it('matches a reference that indexes a list in which each candidate is repeated by its weight', () => {
+  it('draws the same leader as a simple lottery that lists each candidate once per unit of weight', () => {
     fc.assert(
       fc.property(
         bytes32,
@@ -45,7 +45,7 @@ describe('midnight leader lottery', () => {
     expect(drawLeader(seedAt(0), [])).toBeNull()
   })
 
-  it('maps the lowest draws to the first key and the highest draws to the last key', () => {
+  it('selects the first candidate for the lowest random values and the last candidate for the highest', () => {
     let low = 0
     let high = 0
     for (let i = 0; i < 4000; i++) {
@@ -58,11 +58,11 @@ describe('midnight leader lottery', () => {
     expect(low > 0 && high > 0).toBe(true)
   })
 
-  it('uses a different hash domain from the tickets, so tickets reveal nothing about the leader', () => {
+  it('hashes the leader draw with a different tag from the ranking tickets, so tickets reveal nothing about the leader', () => {
     expect(leaderDraw(seedAt(1))).not.toEqual(taggedHash('rank', seedAt(1)))
   })
 
-  it('stores only two public keys in the state', () => {
+  it('stores only the public keys of the next two leaders in the state', () => {
     expect(encode(LeaderMemory, { next: keys[0]!, afterNext: NO_LEADER })).toHaveLength(64)
   })
 })

@@ -1,12 +1,11 @@
 /**
- * The weighted leader lottery of the midnight modes that have a leader. It uses neither modulo nor
- * floating point, so a candidate's probability equals its share of the total weight W to within
- * W/2²⁵⁶.
- *
- * An attacker who knows the draw and can still change the candidate list could choose the winner,
- * for example by registering a key that sorts into the right position, reactivating an agent or
- * making a deposit. The list is therefore fixed before the draw is known. When block h is executed,
- * its beacon selects from the candidates of the state *before* h, and the winner is stored as the
+ * The weighted leader lottery, used by those modes of the midnight family that have a leader. It
+ * uses neither modulo nor floating point, so a candidate's probability equals its share of the
+ * total weight W to within W/2²⁵⁶.
+ * An attacker who knows the draw and can still change the candidate list could choose the winner.
+ * It could register a key that sorts into the right position, reactivate an agent or make a
+ * deposit. The list is therefore fixed before the draw is known. When block h is executed, its
+ * beacon value selects from the candidates in the state *before* h. The winner is stored as the
  * leader of h + 2 (`LeaderMemory`).
  */
 import { compareBytes } from '../../encoding/bytes'
@@ -30,11 +29,14 @@ export const NO_LEADER = new Uint8Array(32)
 
 export interface LotteryCandidate {
   publicKey: Uint8Array
-  /** A positive integer. */
+  /** The candidate's weight in the lottery, a positive integer. */
   weight: number
 }
 
-/** Returns the draw H("leader", rankSeed), which is read as a big-endian integer below 2²⁵⁶. */
+/**
+ * Returns the random value that selects the leader, H("leader", rankSeed). It is read as a
+ * big-endian integer below 2²⁵⁶.
+ */
 export function leaderDraw(rankSeed: Uint8Array): Uint8Array {
   return taggedHash('leader', rankSeed)
 }

@@ -76,12 +76,12 @@ function migrate(): { network: TestNetwork; chain: BlockEntry[] } {
   return { network, chain }
 }
 
-describe('migration between midnight modes on a running chain', () => {
+describe('switching between modes of the midnight family on a running chain', () => {
   const { network, chain } = migrate()
   const stateAfter = (height: number) => chain[height]!.state!
   const familyFor = (height: number) => network.rules.familyOf(stateAfter(height - 1))
 
-  it('switches mode exactly at the first height of the scheduled epoch', () => {
+  it('switches to the new consensus mode exactly at the first height of the scheduled epoch', () => {
     for (let height = 1; height <= HEIGHTS; height++) {
       expect(familyFor(height).config.mode, `block ${height}`).toBe(phaseAt(height))
       expect(stateAfter(height - 1).config, `block ${height}`).toEqual(configOf(phaseAt(height)))
@@ -89,7 +89,7 @@ describe('migration between midnight modes on a running chain', () => {
     expect(PHASES.map(({ from }) => (from - 1) % EPOCH_LENGTH)).toEqual([0, 0, 0])
   })
 
-  it('staggers proposals by slot in the leader phase and starts them together in later phases', () => {
+  it('spaces proposals one slot apart in leader mode, and starts them all together after the switch to other modes', () => {
     const waits = (height: number) => {
       const parent = chain[height - 1]!
       const clock = clockOn(parent)
@@ -105,7 +105,7 @@ describe('migration between midnight modes on a running chain', () => {
       expect(waits(height)).toEqual(phaseAt(height) === MODE.leader ? [0, 1200, 2400, 3600] : [0, 0, 0, 0])
   })
 
-  it('ranks the leader first until the last phase, and by ticket alone afterwards', () => {
+  it('ranks the leader first until the chain switches to the leaderless mode, and then ranks by lottery ticket alone', () => {
     let moved = 0
     for (let height = 1; height <= HEIGHTS; height++) {
       const parent = stateAfter(height - 1)
@@ -124,7 +124,7 @@ describe('migration between midnight modes on a running chain', () => {
     expect(moved, 'the leader often differs from the lowest ticket').toBeGreaterThan(5)
   })
 
-  it('rejects the first block of a phase if its parent state still has the old configuration', () => {
+  it('rejects the first block after a mode switch if the parent state still has the old configuration', () => {
     const families = createFamilyResolver(network.genesis)
     for (const { from } of PHASES.slice(1)) {
       // Rebuild the state after the old phase's last block as it would be without the change.
@@ -148,7 +148,7 @@ describe('migration between midnight modes on a running chain', () => {
     }
   })
 
-  it('preserves records, nonces, supply and the beacon, and lets a node continue from the state alone at each boundary', () => {
+  it('keeps the chain’s state intact across each mode switch, so that a node can continue from a copy of that state', () => {
     const supply = (state: WorldState) =>
       state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
     for (let height = 1; height <= HEIGHTS; height++) {
@@ -177,14 +177,14 @@ describe('migration between midnight modes on a running chain', () => {
     }
   })
 
-  it('resets the family’s memory at the start of each phase', () => {
+  it('resets the data that the midnight family keeps between blocks at each mode switch', () => {
     for (const { from } of PHASES) {
       const state = stateAfter(from - 1)
       expect(state.memory).toEqual(familyFor(from).initialMemory(state))
     }
   })
 
-  it('stores no leader and records no missed turns in the last phase', () => {
+  it('stores no leader and records no missed proposer turns after the switch to the leaderless mode', () => {
     const [leaderPhase, , last] = PHASES
     const ranksOne = (mode: number) =>
       chain.slice(1).filter(({ header }) => phaseAt(header.height) === mode && header.rank === 1)

@@ -16,7 +16,10 @@ const U32 = new UintNumberType(4)
  * in which paying a list of recipients would cost too much.
  */
 export const REWARDS_TO_PROPOSER = 0
-/** Reward scheme that shares a reward pool among the members by deposit tier. */
+/**
+ * Reward scheme that divides a reward pool among the members according to the size class (tier) of
+ * their deposits.
+ */
 export const REWARDS_BY_TIER = 1
 
 /** Length of a UTC day. POSIX time has no leap seconds, so every multiple of this is a midnight. */
@@ -24,23 +27,35 @@ export const DAY_MS = 86_400_000
 
 /** Default time between blocks. */
 export const DEFAULT_PERIOD_MS = 10_000
-/** How long a rank waits for the previous rank: 2Δ for a message delay Δ of 600 ms. */
+/**
+ * Default slot length, which is how long each rank waits for the one before it. It is twice an
+ * assumed message delay of 600 ms.
+ */
 export const DEFAULT_SLOT_MS = 1200
 /** Default share of the reward pool that stays in the treasury. */
 const DEFAULT_TREASURY_PERMILLE = 100
 /** Default share of the fees that the proposer receives. The remainder goes to the treasury. */
 const DEFAULT_FEE_PERMILLE = 500
-/** Default scale of the reward pool, scale · ln(1 + n/50), in milli-units (2,000 whole units). */
+/**
+ * Default scale of the reward pool, in milli-units (2,000 whole units). With n agents that may
+ * propose, a block's pool is scale · ln(1 + n/50).
+ */
 export const DEFAULT_REWARD_SCALE = 2_000_000
 /** Default time after which the UI shows an undecided proposal as timed out. */
 const DEFAULT_VOTE_LIMIT_MS = 60_000
-/** Users would not notice a shorter vote limit. */
+/**
+ * The minimum for `voteLimitMs`, the time after which the UI shows a round as failed. Users would
+ * not notice a shorter time.
+ */
 const MIN_VOTE_LIMIT_MS = 1000
-/** Users regard even a daily round as failed after an hour. */
+/**
+ * The maximum for `voteLimitMs`. After an hour, users regard a round as failed even in a room with
+ * one block a day.
+ */
 const MAX_VOTE_LIMIT_MS = 3_600_000
 
 /**
- * The parameters of midnight.
+ * The parameters of the midnight family.
  * - `rewards`: REWARDS_TO_PROPOSER or REWARDS_BY_TIER. The next three apply only to
  *   REWARDS_BY_TIER.
  * - `treasuryPermille`: share of the pool that stays in the treasury.

@@ -23,8 +23,8 @@ const deposits = fc.array(
   { minLength: 0, maxLength: 40 }
 )
 
-describe('reward pool of 2,000 · ln(1 + n/50) units', () => {
-  it('is within one milli-unit of the floating-point formula for every registry size', () => {
+describe('reward pool of 2,000 · ln(1 + n/50) units for n eligible proposers', () => {
+  it('computes the reward pool to within one milli-unit of the floating-point formula for any number of agents', () => {
     const counts = [...Array.from({ length: 3000 }, (_, n) => n), 10_000, 100_000, 1 << 20]
     for (const n of counts)
       expect(
@@ -33,21 +33,21 @@ describe('reward pool of 2,000 · ln(1 + n/50) units', () => {
       ).toBeLessThanOrEqual(1)
   })
 
-  it('is 0 for no masternodes, 364.643 units for ten (the original design lists 526) and 2,000 · ln 2 for fifty', () => {
+  it('computes a reward pool of 0 units for no eligible proposers, 364.643 for ten and 2,000 · ln 2 for fifty', () => {
     expect([0, 10, 50].map(n => rewardPool(n, DEFAULT_REWARD_SCALE))).toEqual([0n, 364_643n, 1_386_294n])
   })
 
-  it('grows with every masternode, by a decreasing amount', () => {
+  it('increases the reward pool by a smaller amount for each additional eligible proposer', () => {
     const pools = Array.from({ length: 400 }, (_, n) => Number(rewardPool(n, DEFAULT_REWARD_SCALE)))
     const steps = pools.slice(1).map((pool, i) => pool - pools[i]!)
     expect(steps.every(step => step > 0)).toBe(true)
-    // Rounding changes a step by at most one milli-unit.
+    // Rounding changes each increase by at most one milli-unit.
     expect(steps.slice(1).every((step, i) => step <= steps[i]! + 1)).toBe(true)
   })
 })
 
 describe('division of the reward pool', () => {
-  it('divides the pool exactly between the treasury and the recipients, rounding in the treasury’s favour (S6)', () => {
+  it('divides the whole reward pool between the treasury and the recipients, and gives the treasury the remainder (S6)', () => {
     fc.assert(
       fc.property(
         deposits,
@@ -70,7 +70,7 @@ describe('division of the reward pool', () => {
     )
   })
 
-  it('pays the four tiers in the ratio 1 : 10 : 100 : 1000', () => {
+  it('pays agents in the four deposit tiers in the ratio 1 : 10 : 100 : 1000', () => {
     const { pool, shares } = splitPool(
       rewardList(TIERS.map(({ deposit }, i) => agent(i, deposit))),
       defaultParameters,
@@ -94,7 +94,7 @@ describe('division of the reward pool', () => {
       expect(compareBytes(recipients[i - 1]!.publicKey, recipients[i]!.publicKey)).toBeLessThan(0)
   })
 
-  it('pays only the 128 longest-registered agents but sizes the pool by all agents', () => {
+  it('pays only the 128 longest-registered agents, but computes the reward pool from the number of all agents', () => {
     const list = rewardList(Array.from({ length: 300 }, (_, i) => agent(i, 0n, 300 - i)))
     expect(list.masternodes).toBe(300)
     expect(list.recipients.map(({ publicKey }) => toHex(publicKey)).sort()).toEqual(
@@ -123,7 +123,7 @@ describe('rewards on a chain', () => {
     config: playgroundConfig({ ...midnight.defaultConfig(0), parameters: encodeParameters(changes) })
   })
 
-  it('pays the same shares for any proposer, and splits the fees between the proposer and the treasury', () => {
+  it('divides the reward pool in the same way for every proposer, and splits the fees between the proposer and the treasury', () => {
     const network = tieredNetwork(0)
     const parent = network.tree.final
     const [a, b] = network.signers
@@ -149,7 +149,7 @@ describe('rewards on a chain', () => {
     ).toBe(1)
   })
 
-  it('applies the configured shares of the pool and the fees', () => {
+  it('uses the configured fractions for the treasury’s part of the reward pool and the proposer’s part of the fees', () => {
     const network = createNetwork(4, parametersOf({ treasuryPermille: 1000, feeToProposerPermille: 1000 }))
     const [a, b] = network.signers
     const block = makeBlock(network, network.tree.final, {
@@ -168,7 +168,7 @@ describe('rewards on a chain', () => {
     expect(paid.get(toHex(block.header.proposer))).toBe(network.genesis.blockReward)
   })
 
-  it('rejects a block whose state root reflects a different payout', () => {
+  it('rejects a block whose state root results from paying the wrong rewards', () => {
     const network = createNetwork(4)
     const generous = createNetwork(4, parametersOf({ rewardScale: 2 * DEFAULT_REWARD_SCALE }))
     const parent = network.tree.final

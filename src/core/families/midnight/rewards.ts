@@ -1,8 +1,8 @@
 /**
- * Computes midnight's block rewards. The reward pool grows with the logarithm of the number of
- * masternodes (the agents that may propose). By default a tenth stays in the treasury and the
- * remainder is shared by tier weight. The proposer's only advantage is its share of the fees.
- *
+ * Computes block rewards in the midnight family. The reward pool grows with the logarithm of the
+ * number of masternodes (the agents that may propose). By default a tenth stays in the treasury,
+ * and the remainder is divided according to the agents' deposit tiers. The proposer's only
+ * advantage is its share of the fees.
  * All amounts are integer milli-units and every division rounds down. Remainders stay in the
  * treasury, so the supply never changes (S6).
  */
@@ -18,7 +18,10 @@ import type { MidnightParameters } from './parameters'
  */
 export const MAX_REWARD_RECIPIENTS = 128
 
-/** Number of masternodes at which the pool reaches rewardScale · ln 2. */
+/**
+ * The number of masternodes (agents that may propose) at which the reward pool reaches rewardScale
+ * · ln 2.
+ */
 const POOL_REFERENCE_SIZE = 50n
 
 /** Fractional bits of the fixed-point numbers used here. */
@@ -67,14 +70,17 @@ export function rewardPool(masternodes: number, scale: number): bigint {
 
 /** The recipients of the reward pool, sorted by public key. */
 export interface RewardList {
-  /** Total number of masternodes, including those that did not fit into `recipients`. */
+  /**
+   * The total number of agents that may propose, including those that did not fit into
+   * `recipients`.
+   */
   masternodes: number
   recipients: readonly { publicKey: Uint8Array; weight: bigint }[]
 }
 
 /**
  * Selects and weights the recipients of the reward pool.
- * @param masternodes in any order
+ * @param masternodes the agents that may propose, in any order
  */
 export function rewardList(masternodes: readonly AgentRecord[]): RewardList {
   const seniors =
@@ -110,7 +116,10 @@ export function splitPool(list: RewardList, parameters: MidnightParameters, avai
   return { pool, treasury: shares.reduce((left, { amount }) => left - amount, pool), shares }
 }
 
-/** Returns the pool shares followed by the proposer's share of the fees, omitting zero amounts. */
+/**
+ * Returns a block's payouts: each recipient's part of the reward pool, followed by the proposer's
+ * part of the fees. Zero amounts are omitted.
+ */
 export function payByTier(
   list: RewardList,
   parameters: MidnightParameters,

@@ -203,14 +203,14 @@ const disconnect =
 const variableDelay = (from: number, to: number, now: number) =>
   10 + (taggedHash('test-key', u32le(from), u32le(to), u32le(now - TEST_TIME))[0]! * 390) / 255
 
-describe('midnight rounds in small rooms', () => {
+describe('rounds of the midnight family in small rooms', () => {
   for (const [name, mode] of MODES) {
     it.each([
       ['one validator', 1],
       ['two validators', 2],
       ['three validators', 3],
       ['five validators', 5]
-    ])(`${name}: finalises a single chain with %s`, (_, size) => {
+    ])(`in ${name} mode, finalises a single chain in a room of %s`, (_, size) => {
       const room = new Room({ size, mode }).run(16 * INTERVAL)
       expect(room.agreedChain().length).toBeGreaterThanOrEqual(6)
       const heights = Math.min(...room.validators.map(({ rounds }) => rounds.round)) - 1
@@ -220,7 +220,7 @@ describe('midnight rounds in small rooms', () => {
     })
   }
 
-  it('leader mode: only the leader proposes, and every validator votes for that block alone', () => {
+  it('in leader mode, only the leader proposes and every validator votes for that block alone', () => {
     const room = new Room({ size: 4, mode: LEADER }).run(10 * INTERVAL)
     const chain = room.agreedChain()
     expect(chain.length).toBeGreaterThanOrEqual(8)
@@ -234,21 +234,25 @@ describe('midnight rounds in small rooms', () => {
     }
   })
 
-  it.each(MODES)('%s: spreads the winning blocks across validators on a fault-free network', (_, mode) => {
-    const room = new Room({ size: 4, mode, delay: variableDelay }).run(40 * INTERVAL)
-    expect(new Set(room.agreedChain().map(block => room.proposerOf(block))).size).toBeGreaterThanOrEqual(3)
-  })
+  it.each(MODES)(
+    'in %s mode, the final blocks come from several different proposers on a fault-free network',
+    (_, mode) => {
+      const room = new Room({ size: 4, mode, delay: variableDelay }).run(40 * INTERVAL)
+      expect(new Set(room.agreedChain().map(block => room.proposerOf(block))).size).toBeGreaterThanOrEqual(3)
+    }
+  )
 })
 
-describe('midnight rounds with an offline leader', () => {
+describe('rounds of the midnight family with an offline leader', () => {
   const DEAD = 2
   const rooms = new Map(
     MODES.map(([, mode]) => [mode, new Room({ size: 4, mode, delay: disconnect(DEAD) }).run(60_000)])
   )
   const alive = (room: Room) => room.validators.filter(({ number }) => number !== DEAD)
   /**
-   * Returns the milliseconds from a block's timestamp to its certificate, for the heights at which
-   * the offline validator had rank 0 (or did not, if `leaderDead` is false).
+   * Returns the milliseconds from each block's timestamp to its certificate. If `leaderDead` is
+   * true, it covers the heights at which the offline validator had rank 0. Otherwise it covers the
+   * other heights.
    */
   function latencies(room: Room, leaderDead: boolean): number[] {
     const [validator] = alive(room)
@@ -259,14 +263,14 @@ describe('midnight rounds with an offline leader', () => {
   }
   const mean = (list: number[]) => list.reduce((sum, value) => sum + value, 0) / list.length
 
-  it.each(MODES)('%s: the other three validators keep finalising blocks', (_, mode) => {
+  it.each(MODES)('in %s mode, three validators keep finalising blocks while the fourth is offline', (_, mode) => {
     const room = rooms.get(mode)!
     expect(room.agreedChain(alive(room)).length).toBeGreaterThanOrEqual(15)
     expect(room.validators[DEAD]!.finals).toEqual([])
     expect(latencies(room, true).length, 'the offline validator had rank 0 more than once').toBeGreaterThan(1)
   })
 
-  it('leader mode: rank 1 proposes after all validators have waited one slot', () => {
+  it('in leader mode, the second-ranked validator proposes one slot late when the leader is offline', () => {
     const room = rooms.get(LEADER)!
     const [validator] = alive(room)
     const fallbackBlocks = room
@@ -284,7 +288,7 @@ describe('midnight rounds with an offline leader', () => {
     for (const ms of latencies(room, true)) expect(ms).toBeGreaterThanOrEqual(SLOT + 2 * DELAY)
   })
 
-  it('simultaneous proposals save one message delay when the leader is offline, and nothing when it is online', () => {
+  it('modes with simultaneous proposals save one message delay over leader mode, but only when the leader is offline', () => {
     const [a, b, leader] = [LOWEST_HASH, VRF, LEADER].map(mode => mean(latencies(rooms.get(mode)!, true)))
     // Rank 1's block has already arrived when its slot starts.
     expect(a).toBeLessThan(leader! - DELAY / 2)
@@ -292,20 +296,20 @@ describe('midnight rounds with an offline leader', () => {
     for (const mode of [LOWEST_HASH, VRF, LEADER]) expect(mean(latencies(rooms.get(mode)!, false))).toBe(2 * DELAY)
   })
 
-  it('firstToQuorum is slow even with rank 0 online, because each validator first votes for its own block', () => {
+  it('firstToQuorum mode is slow even when the top-ranked proposer is online, because each validator first votes for its own block', () => {
     expect(mean(latencies(rooms.get(FIRST_TO_QUORUM)!, false))).toBeGreaterThan(SLOT / 2)
   })
 })
 
 describe('firstToQuorum mode', () => {
-  it('keeps finalising a single chain for any arrival order', () => {
+  it('keeps finalising a single chain in whatever order the blocks arrive', () => {
     for (const size of [3, 4, 7]) {
       const room = new Room({ size, mode: FIRST_TO_QUORUM, delay: variableDelay }).run(60_000)
       expect(room.agreedChain().length, `${size} validators`).toBeGreaterThanOrEqual(10)
     }
   })
 
-  it('lets a node with fast links win more than its share, unlike lowestHash', () => {
+  it('lets a node with fast links win more blocks than other nodes, which lowestHash mode does not', () => {
     const FAST = 1
     const delay = (from: number, to: number, now: number) => (from === FAST ? 10 : 200 + variableDelay(from, to, now))
     const share = (mode: number) => {
@@ -318,7 +322,7 @@ describe('firstToQuorum mode', () => {
     expect(share(LOWEST_HASH)).toBeLessThan(0.4)
   })
 
-  it('rarely lets a node with slow links win, unlike lowestHash', { tags: 'slow' }, () => {
+  it('rarely lets a node with slow links win a block, unlike lowestHash mode', { tags: 'slow' }, () => {
     const SLOW = 1
     const delay = (from: number, to: number, now: number) =>
       (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
@@ -334,8 +338,8 @@ describe('firstToQuorum mode', () => {
   })
 })
 
-describe('vote limit', () => {
-  it('changes nothing when the limit passes with only two of four validators, and resumes when the others return', () => {
+describe('time limit for voting', () => {
+  it('leaves the state unchanged when voting times out with two of four validators cut off, and resumes when they return', () => {
     const LIMIT = 20_000
     const back = TEST_TIME + 30_000
     // The links of two validators delay all messages until `back`.
@@ -356,7 +360,7 @@ describe('vote limit', () => {
     expect(room.agreedChain().length).toBeGreaterThanOrEqual(5)
   })
 
-  it.each(MODES)('%s: one slow node out of four does not delay the others', (_, mode) => {
+  it.each(MODES)('in %s mode, one slow node out of four does not delay the others', (_, mode) => {
     const SLOW = 3
     const room = new Room({ size: 4, mode, delay: (from, to) => (from === SLOW || to === SLOW ? 3000 : DELAY) }).run(
       60_000
@@ -367,7 +371,7 @@ describe('vote limit', () => {
   })
 })
 
-it('requests the same bodies at the same times when it skips headers that cannot matter as when it re-evaluates all (R3)', () => {
+it('requests the same block bodies at the same times whether or not it re-evaluates the rules for every header (R3)', () => {
   const size = 12
   const { network, validators } = new Room({ size, mode: LOWEST_HASH })
   const root = validators[0].tree.final

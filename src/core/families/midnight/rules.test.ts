@@ -34,15 +34,15 @@ function extend(network: TestNetwork, parent: BlockEntry, options: Parameters<ty
   return entry
 }
 
-describe('midnight configuration', () => {
-  it.each(MODES)('selects mode %s by number and has valid defaults for it', (_, mode) => {
+describe('configuration of the midnight family', () => {
+  it.each(MODES)('selects the %s mode by its number and provides a valid default configuration for it', (_, mode) => {
     const config = midnight.defaultConfig(mode)
     expect(checkConfig(config)).toBeNull()
     expect(decodeParameters(config.parameters)).toEqual({ ok: true, value: defaultParameters })
     expect(config).toMatchObject({ mode, blockIntervalMs: 10_000, slotMs: 1200 })
   })
 
-  it('defaults to lowestHash, a 60 s vote limit, a tenth of the pool for the treasury and half of the fees for the proposer', () => {
+  it('defaults to lowestHash mode, a 60 s voting timeout, a tenth of rewards for the treasury and half of the fees for the proposer', () => {
     expect(midnight.modes[0]).toBe('lowestHash')
     expect(defaultParameters).toEqual({
       rewards: 1,
@@ -65,11 +65,11 @@ describe('midnight configuration', () => {
     ['daily blocks with a 10 s interval', { parameters: encodeParameters({ daily: 1 }) }],
     ['a vote limit of half a second', { parameters: encodeParameters({ voteLimitMs: 500 }) }],
     ['a vote limit of two hours', { parameters: encodeParameters({ voteLimitMs: 7_200_000 }) }]
-  ])('rejects %s', (_, change) => {
+  ])('rejects a configuration with %s', (_, change) => {
     expect(checkConfig({ ...midnight.defaultConfig(0), ...change })).toMatchObject({ code: 'bad-config' })
   })
 
-  it('accepts only parameter bytes that re-encode to themselves', () => {
+  it('accepts only canonically encoded parameters', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 32 }), parameters => {
         const config = { ...midnight.defaultConfig(0), parameters }
@@ -81,8 +81,8 @@ describe('midnight configuration', () => {
   })
 })
 
-describe('midnight ranking (R1)', () => {
-  it('does not depend on the order in which proposers are listed', () => {
+describe('proposer ranking in the midnight family (R1)', () => {
+  it('gives the same ranking for any order of the proposer list', () => {
     fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 32, maxLength: 32 }),
@@ -98,7 +98,7 @@ describe('midnight ranking (R1)', () => {
     )
   })
 
-  it('gives every proposer one rank, by ascending ticket', () => {
+  it('gives every proposer one rank, with the lowest lottery ticket first', () => {
     const ranked = lowestTicketFirst(new Uint8Array(32), keys)
     expect(new Set(hexes(ranked)).size).toBe(keys.length)
     const tickets = ranked.map(({ ticket }) => toHex(ticket))
@@ -106,7 +106,7 @@ describe('midnight ranking (R1)', () => {
     expect(toHex(ranked[0]!.ticket)).toBe(toHex(ticketOf(new Uint8Array(32), ranked[0]!.publicKey)))
   })
 
-  it('ranks the leader first with the draw as its ticket, and keeps the order of the others', () => {
+  it('ranks the drawn leader first and keeps the other proposers in their original order', () => {
     const seed = taggedHash('seed', u32le(1))
     const order = hexes(lowestTicketFirst(seed, keys))
     for (const leader of keys) {
@@ -126,7 +126,7 @@ describe('midnight ranking (R1)', () => {
   })
 
   it.each(MODES)(
-    '%s: computes the same ranking from a decoded copy of the state in a new family instance',
+    'in %s mode, computes the same proposer ranking after the state is encoded, decoded and given to a new instance of the rules',
     (_, mode) => {
       const network = tieredNetwork(mode)
       let parent = network.tree.final
@@ -166,7 +166,7 @@ describe('midnight ranking (R1)', () => {
     }
   })
 
-  it('ranks a new key only with a beacon that is newer than the key (R1)', () => {
+  it('ranks a new agent only once the random beacon used for ranking is newer than its registration (R1)', () => {
     const network = createNetwork(4, { heartbeatTtl: 1000 })
     let parent = extend(network, network.tree.final, {
       transactions: [compose.register(network.networkId, signerAt(8), 'Late')]
@@ -190,7 +190,7 @@ describe('midnight ranking (R1)', () => {
 })
 
 describe('leader lottery on a chain', () => {
-  it('draws a height’s leader two blocks earlier, from the candidates of three blocks earlier', () => {
+  it('draws the leader of height h at height h − 2, from the agents that were candidates at height h − 3', () => {
     const network = tieredNetwork(VRF, { heartbeatTtl: 1000 })
     const states = [network.tree.final.state!]
     let parent = network.tree.final
@@ -209,7 +209,7 @@ describe('leader lottery on a chain', () => {
     }
   })
 
-  it('falls back to ticket order if the leader has left', () => {
+  it('ranks proposers by lottery ticket alone if the drawn leader has left', () => {
     const network = createNetwork(1, { config: playgroundConfig(midnight.defaultConfig(VRF)), heartbeatTtl: 1000 })
     const [founder] = network.signers
     let parent = extend(network, network.tree.final, {
@@ -222,7 +222,7 @@ describe('leader lottery on a chain', () => {
     expect(hexes(rankingOn(network, parent))).toEqual([toHex(signerAt(8).publicKey)])
   })
 
-  it('weights candidates by voting power, so gold wins about 100 of 112 draws among the four tiers', () => {
+  it('draws leaders in proportion to their voting power, for candidates with the weights 1, 1, 10 and 100', () => {
     const weights = [1, 1, 10, 100]
     const candidates = weights.map((weight, i) => ({ publicKey: keys[i]!, weight }))
     const wins = new Map(candidates.map(({ publicKey }) => [toHex(publicKey), 0]))
@@ -240,7 +240,7 @@ describe('leader lottery on a chain', () => {
   })
 })
 
-describe('midnight slot timing', () => {
+describe('slot timing in the midnight family', () => {
   const clock = { start: TEST_TIME + 2000, anchor: TEST_TIME + 2000, slotMs: 1200 }
   const at = (mode: number, rank: number) => {
     const network = inMode(mode)
@@ -255,28 +255,31 @@ describe('midnight slot timing', () => {
     )
   }
 
-  it('lets every rank propose immediately in lowestHash, vrf and firstToQuorum', () => {
+  it('lets every proposer propose immediately in the lowestHash, vrf and firstToQuorum modes', () => {
     for (const mode of [LOWEST_HASH, VRF, FIRST_TO_QUORUM])
       for (const rank of [0, 1, 99]) expect(at(mode, rank)).toBe(0)
   })
 
-  it.each(MODES)('%s: lets an agent that has left propose only after the slots of all other agents', (_, mode) => {
-    const network = inMode(mode)
-    const [gone] = network.signers
-    const parent = extend(network, network.tree.final, { transactions: [compose.leave(network.networkId, gone!, 0)] })
-    const family = familyOn(network, parent)
-    const turn = family.turnOf(parent.state!, gone!.publicKey, clockOn(parent))!
-    expect(turn.rank).toBe(3)
-    expect(family.proposalTime(parent.state!, turn, gone!.publicKey, clockOn(parent)) - clockOn(parent).start).toBe(
-      3600
-    )
-  })
+  it.each(MODES)(
+    'in %s mode, lets an agent that has left the room propose only after all other agents have had their slots',
+    (_, mode) => {
+      const network = inMode(mode)
+      const [gone] = network.signers
+      const parent = extend(network, network.tree.final, { transactions: [compose.leave(network.networkId, gone!, 0)] })
+      const family = familyOn(network, parent)
+      const turn = family.turnOf(parent.state!, gone!.publicKey, clockOn(parent))!
+      expect(turn.rank).toBe(3)
+      expect(family.proposalTime(parent.state!, turn, gone!.publicKey, clockOn(parent)) - clockOn(parent).start).toBe(
+        3600
+      )
+    }
+  )
 
   it('staggers proposals by one slot per rank in leader mode', () => {
     expect([0, 1, 2, 7].map(rank => at(LEADER, rank))).toEqual([0, 1200, 2400, 8400])
   })
 
-  it('votes in arrival order only in firstToQuorum', () => {
+  it('orders blocks for voting by arrival only in firstToQuorum mode', () => {
     expect(MODES.map(([, mode]) => familyOn(inMode(mode), inMode(mode).tree.final).voting)).toEqual([
       'rank',
       'rank',
@@ -285,7 +288,7 @@ describe('midnight slot timing', () => {
     ])
   })
 
-  it('schedules votes by slot, counted from the start of the round (R3)', () => {
+  it('schedules the vote for a block one slot later for each rank, counted from the start of the round (R3)', () => {
     const network = inMode(LOWEST_HASH)
     const { header } = makeBlock(network, network.tree.final, { rank: 2 })
     expect(familyOn(network, network.tree.final).voteTime(network.tree.final.state!, header, clock)).toBe(
@@ -293,7 +296,7 @@ describe('midnight slot timing', () => {
     )
   })
 
-  it('uses the configured vote limit as its deadline', () => {
+  it('uses the configured voting timeout as the deadline for a proposal', () => {
     const limit = (voteLimitMs: number) => {
       const network = createNetwork(1, {
         config: { ...midnight.defaultConfig(0), parameters: encodeParameters({ voteLimitMs }) }
@@ -304,8 +307,8 @@ describe('midnight slot timing', () => {
   })
 })
 
-describe('midnight time grid', () => {
-  it('places blocks every ten seconds from genesis, with the same timestamp throughout a period', () => {
+describe('block timestamps in the midnight family', () => {
+  it('schedules blocks every ten seconds from genesis, and gives all proposals within one such period the same timestamp', () => {
     const network = createNetwork(4, { config: midnight.defaultConfig(0) })
     const parent = network.tree.final
     const family = familyOn(network, parent)
@@ -356,7 +359,7 @@ describe('simultaneous proposals', () => {
   ]
   const blocks = [0, 1, 2, 3].map(rank => makeBlock(network, parent, { rank, transactions: candidates }))
 
-  it('differ only in proposer, rank, VRF proof, beacon, state root and signature when built from the same mempool', () => {
+  it('blocks proposed from the same mempool differ only in proposer, rank, VRF proof, beacon, state root and signature', () => {
     const differing = new Set<string>()
     for (const { header } of blocks) {
       for (const field of Object.keys(header) as (keyof typeof header)[])
@@ -368,14 +371,14 @@ describe('simultaneous proposals', () => {
     expect(new Set(blocks.map(({ signature }) => toHex(signature))).size).toBe(4)
   })
 
-  it('have the same parent, the same height and the same transactions in the same order', () => {
+  it('simultaneously proposed blocks have the same parent, the same height and the same transactions in the same order', () => {
     for (const { header, transactions } of blocks) {
       expect(transactions).toEqual(candidates)
       expect(header).toMatchObject({ height: 1, parent: parent.hashBytes, txRoot: blocks[0]!.header.txRoot })
     }
   })
 
-  it('lead to states that differ in the proposer’s fee share and block counter', () => {
+  it('simultaneously proposed blocks lead to states that differ in which agent is credited with the fees and the block', () => {
     const balances = blocks.map(({ state, header }) =>
       state!.agents().map(({ publicKey, balance, blocksMade }) => ({
         balance: balance - (compareBytes(publicKey, header.proposer) === 0 ? 2n : 0n),
@@ -391,7 +394,7 @@ describe('simultaneous proposals', () => {
     }
   })
 
-  it('are rejected if they carry a wrong rank or a non-empty claim', () => {
+  it('rejects a proposal whose header has a wrong rank or a non-empty claim field', () => {
     const { header } = blocks[0]!
     const family = familyOn(network, parent)
     expect(family.checkTurn(parent.state!, header)).toBeNull()
@@ -402,7 +405,7 @@ describe('simultaneous proposals', () => {
   })
 })
 
-describe('missed turns', () => {
+describe('missed proposer turns', () => {
   it('penalises the proposers that missed their turn in leader mode', () => {
     const network = inMode(LEADER)
     const root = network.tree.final
@@ -416,13 +419,16 @@ describe('missed turns', () => {
     }
   })
 
-  it.each(MODES.slice(0, 3))('%s: records no missed turns when a worse rank wins', (_, mode) => {
-    const network = inMode(mode)
-    const block = extend(network, network.tree.final, { rank: 3 })
-    expect(block.state!.agents().every(agent => agent.missed === 0)).toBe(true)
-  })
+  it.each(MODES.slice(0, 3))(
+    'in %s mode, penalises no proposer for a missed turn when a worse-ranked block wins',
+    (_, mode) => {
+      const network = inMode(mode)
+      const block = extend(network, network.tree.final, { rank: 3 })
+      expect(block.state!.agents().every(agent => agent.missed === 0)).toBe(true)
+    }
+  )
 
-  it('records at most seven missed turns per block', () => {
+  it('records a missed turn for at most seven proposers per block', () => {
     const network = inMode(LEADER, 12)
     const { header } = makeBlock(network, network.tree.final, { rank: 11 })
     expect(familyOn(network, network.tree.final).missed(network.tree.final.state!, header)).toHaveLength(7)
@@ -431,7 +437,7 @@ describe('missed turns', () => {
 
 describe('grinding resistance', () => {
   it(
-    'gives the same rankings at the next two heights for 1,000 variants of a block, in lowestHash and vrf',
+    'in lowestHash and vrf modes, a proposer cannot change the next two rankings by trying 1,000 variants of its block',
     { tags: 'slow' },
     () => {
       for (const mode of [LOWEST_HASH, VRF]) {
@@ -491,7 +497,7 @@ describe('grinding resistance', () => {
     }
   )
 
-  it('shows that under the original lowest-block-hash rule, trying 1,000 variants beats nine others in about 99 of 100 rounds', () => {
+  it('if the lowest block hash won, a proposer that tries 1,000 block variants would beat nine honest ones in about 99% of rounds', () => {
     const ROUNDS = 200
     const VARIANTS = 1000
     const lowest = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
@@ -503,8 +509,8 @@ describe('grinding resistance', () => {
       const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
       if (compareBytes(ground, honest) < 0) wins++
     }
-    // The expected win rate is k/(k + n − 1) = 1000/1009 = 99.1 %. Four standard deviations over
-    // 200 trials are 2.7 %.
+    // With k = 1,000 variants and n = 10 proposers, the expected win rate is k/(k + n − 1) = 99.1
+    // %. Four standard deviations over 200 trials are 2.7 %.
     expect(wins / ROUNDS).toBeGreaterThan(0.964)
   })
 })
@@ -556,7 +562,7 @@ describe('fairness of the ranking', () => {
     ['B', 1],
     ['B', 2]
   ] as const)(
-    'passes a chi-square test for the first and last rank over 10,000 heights and 7 agents (option %s, chain %i)',
+    'gives seven agents the first and last rank equally often over 10,000 heights, by a chi-square test (design option %s, sample chain %i)',
     (option, salt) => {
       const { best, worst } = shares(rankings[option], salt)
       expect(chi(best)).toBeLessThan(CRITICAL)
@@ -564,7 +570,7 @@ describe('fairness of the ranking', () => {
     }
   )
 
-  it('detects the bias of one agent in seven winning a seventh more than its share', () => {
+  it('the chi-square test detects one of seven agents winning 14% more often than it should', () => {
     const more = Math.round(expected * 1.14)
     const biased = [more, ...Array.from({ length: 6 }, () => (HEIGHTS - more) / 6)]
     expect(chi(biased)).toBeGreaterThan(CRITICAL)
@@ -572,7 +578,7 @@ describe('fairness of the ranking', () => {
 })
 
 describe('large rooms', () => {
-  it('ranks a thousand agents and pays 128 of them', () => {
+  it('ranks all agents in a room of a thousand but pays rewards to only 128 of them', () => {
     const network = createNetwork(1)
     const state = network.tree.final.state!.edit()
     const newcomer = (i: number): AgentRecord => ({

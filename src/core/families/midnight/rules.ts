@@ -51,14 +51,14 @@ const FAMILY_MIDNIGHT = 2
 const MODES = ['lowestHash', 'vrf', 'firstToQuorum', 'leader'] as const
 
 /**
- * Maximum number of turns that one block can record as missed. It equals the longest taste delay
- * (R8).
+ * The maximum number of proposers that one block can record as having missed their turn. It equals
+ * the longest vote delay (taste) in slots (R8).
  */
 const MAX_MISSED_TURNS = 7
 
 /**
- * Ranks the leader first, with the draw as its ticket, and the other proposers by ticket (R1). A
- * leader that is not among the proposers is ignored.
+ * Ranks the leader first and the other proposers by lottery ticket (R1). The random value that drew
+ * the leader serves as its ticket. A leader that is not among the proposers is ignored.
  */
 export function leaderFirst(
   rankSeed: Uint8Array,
@@ -75,7 +75,7 @@ export function leaderFirst(
 }
 
 /**
- * Draws a leader, weighting each agent by its tier's voting power (at least 1).
+ * Draws a leader, weighting each agent by the voting power of its deposit (at least 1).
  * @param masternodes the agents that may propose
  * @returns the leader's public key, or zeros if there are no candidates
  */
@@ -90,8 +90,8 @@ function leaderAmong(seed: Uint8Array, masternodes: readonly AgentRecord[]): Uin
 const readLeaders = (parent: WorldState): LeaderMemory => decodeTrusted(LeaderMemory, parent.memory)
 
 /**
- * Implements the memory of the modes with a leader. It stores leaders drawn from candidates that
- * were fixed before the draw (see lottery.ts).
+ * Maintains the upcoming leaders in the chain state, for the modes that have a leader. Each leader
+ * is drawn from candidates that were fixed before the draw (see lottery.ts).
  */
 function leaderMemory(
   masternodes: (parent: WorldState) => readonly AgentRecord[]
@@ -99,8 +99,8 @@ function leaderMemory(
   return {
     initialMemory(state) {
       const { seed, previousSeed } = state.chain
-      // This is the only draw whose candidates are not older than its beacon, because no earlier
-      // state is available.
+      // Candidates normally come from a state older than the beacon value that draws them. This
+      // initial draw is the only exception, because no earlier state is available.
       const candidates = masternodes(state)
       return encode(LeaderMemory, {
         next: leaderAmong(previousSeed, candidates),
@@ -147,7 +147,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     checkTurn: (parent, header) =>
       checkKnownRank(rankLookupFor(parent)(header.proposer), header) ??
       checkGridTimestamp(origin, blockIntervalMs, parent, header),
-    // Last-resort proposers wait for their slot in every mode.
+    // Proposers outside the normal ranking (the last resort) wait for their slot, even in modes
+    // where all others propose immediately.
     proposalTime: (parent, turn, self, clock) =>
       slotAfterStart(mode === 'leader' || rankIn(ranking(parent), self) === null ? turn.rank : 0, clock),
     dueAt: parent => firstGridTimestamp(origin, blockIntervalMs, parent),

@@ -72,13 +72,13 @@ const weighted = (block: BlockVector) =>
   block.ranking.map(({ publicKey }) => ({ publicKey, weight: Math.max(1, powerOf(publicKey)[0]) }))
 const bytes = (hex: string) => fromHex(hex)!
 
-describe('midnight golden vectors', () => {
-  it('generates exactly the stored file, and the same bytes on a second run', () => {
+describe('golden vectors of the midnight family', () => {
+  it('generates vectors that match the stored file byte for byte, on two runs in a row', () => {
     expect(stored).toBe(generated)
     expect(`${JSON.stringify(midnightVectors(), null, 2)}\n`).toBe(generated)
   })
 
-  it('covers twelve heights in each of the four modes', () => {
+  it('contains vectors for twelve heights in each of the midnight family’s four modes', () => {
     expect(vectors.chains.map(({ name }) => name)).toEqual(['lowestHash', 'vrf', 'firstToQuorum', 'leader'])
     for (const { blocks } of vectors.chains)
       expect(blocks.map(({ height }) => height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
@@ -108,7 +108,7 @@ describe('midnight golden vectors', () => {
     }
   })
 
-  it('ranks proposers by the ticket H("rank", rank seed, proposer), after the leader if there is one (R1)', () => {
+  it('ranks the leader first, if there is one, and the other proposers by the hash H("rank", rank seed, proposer) (R1)', () => {
     for (const { mode, genesisSeed, blocks } of vectors.chains) {
       const leaders = [
         leaderOf(referenceTaggedHash('seed', genesisSeed), weighted(blocks[0]!)),
@@ -131,8 +131,8 @@ describe('midnight golden vectors', () => {
           : order
         expect(ranking, `mode ${mode}, height ${block.height}`).toEqual(expected)
         expect(ranking[rank]!.publicKey).toBe(proposer)
-        // The leader is drawn from the candidates that existed before this block, so they could not
-        // be chosen after its beacon value was known.
+        // The leader is drawn from the candidates that existed before this block. No candidate can
+        // therefore be added or removed once the block's beacon value is known.
         leaders.push(leaderOf(block.seed, weighted(block)))
         expect(block.memory).toBe(mode === 1 || mode === 3 ? leaders.join('') : '')
       }
@@ -140,7 +140,7 @@ describe('midnight golden vectors', () => {
     }
   })
 
-  it('ranks an agent that registers in block 3 from block 6, and drops one that leaves in block 6 from block 7', () => {
+  it('starts ranking an agent three blocks after it registers, and stops ranking an agent one block after it leaves', () => {
     for (const { blocks } of vectors.chains) {
       const ranked = (height: number, number: number) =>
         blocks[height - 1]!.ranking.some(({ publicKey }) => publicKey === vectors.agents[number]!.publicKey)
@@ -149,7 +149,7 @@ describe('midnight golden vectors', () => {
     }
   })
 
-  it('picks the expected lottery leader for draws from the lowest to the highest', () => {
+  it('picks the expected leader for random values across the lottery’s whole range', () => {
     for (const { seed, draw, candidates, leader } of vectors.lottery) {
       expect(referenceTaggedHash('leader', seed)).toBe(draw)
       expect(leaderOf(seed, candidates)).toBe(leader)
@@ -174,7 +174,7 @@ describe('midnight golden vectors', () => {
     )
   })
 
-  it('pays the tabulated rewards to the same agents in block 1 of every mode', () => {
+  it('pays the rewards listed in the vectors for block 1, whichever mode the chain uses', () => {
     for (const { blocks } of vectors.chains) {
       const paid = blocks[0]!.balances.map(({ publicKey, balance }) => ({
         to: publicKey,
@@ -184,7 +184,7 @@ describe('midnight golden vectors', () => {
     }
   })
 
-  it('schedules a daily room under version 5 for the first midnight at least a slot after the parent, and applies a decided shorter interval immediately (R10)', () => {
+  it('from rules version 5, schedules a daily block for the first 00:00 UTC at least a slot after its parent, unless a shorter interval has been decided (R10)', () => {
     const DAY_MS = 86_400_000
     const firstFrom = (periodMs: number, time: number) => Math.ceil(time / periodMs) * periodMs
     for (const { version, parent, slotMs, decidedIntervalMs, due } of vectors.dailyPeriods)
@@ -194,7 +194,7 @@ describe('midnight golden vectors', () => {
     expect(new Set(vectors.dailyPeriods.map(({ version }) => version))).toEqual(new Set([4, 5]))
   })
 
-  it('counts missed turns only in leader mode', () => {
+  it('records missed proposer turns only in leader mode', () => {
     for (const { mode, blocks } of vectors.chains) {
       for (const block of blocks) {
         const skipped = block.ranking

@@ -1,4 +1,7 @@
-/** Defines the proof of space that a spacetime header carries as its claim. */
+/**
+ * Defines the proof of disk space that a block header carries in its `claim` field in the spacetime
+ * family.
+ */
 import { decode } from '../../encoding/codec'
 import { HASH_BYTES } from '../../crypto/hash'
 import { MAX_CLAIM_BYTES } from '../../limits'
@@ -9,7 +12,10 @@ import type { ValueOf } from '../../encoding/ssz'
 const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(HASH_BYTES)
 
-/** Merkle depth of the largest plot (2^21 leaves, 64 MiB). Its claim is 720 bytes long. */
+/**
+ * The Merkle depth of the largest plot (2^21 leaves, 64 MiB). A proof from such a plot is 720 bytes
+ * long.
+ */
 export const MAX_PATH_LENGTH = 21
 
 /**

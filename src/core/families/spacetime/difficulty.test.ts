@@ -26,7 +26,7 @@ const score256 = fc.uint8Array({ minLength: 32, maxLength: 32 }).map(scoreNumber
 const scoreAt = (number: number) => scoreNumber(taggedHash('test-score', u32le(number)))
 
 describe('expectedLeaves', () => {
-  it('counts all leaves, but caps the largest owner at twice the others combined', () => {
+  it('counts all owners’ disk space, but caps the largest owner’s at twice that of the others combined', () => {
     expect(expectedLeaves([])).toBe(0n)
     expect(expectedLeaves([1 << 21]), 'a sole owner is not capped').toBe(1n << 21n)
     expect(expectedLeaves([16, 8, 48])).toBe(72n)
@@ -36,7 +36,7 @@ describe('expectedLeaves', () => {
 })
 
 describe('score target', () => {
-  it('is (2^256 − 1) / difficulty, with scores read as big-endian', () => {
+  it('computes the score target as (2^256 − 1) / difficulty and reads scores as big-endian numbers', () => {
     expect(targetOf(1n, 0)).toBe(MAX)
     expect(targetOf(3n, 0)).toBe(MAX / 3n)
     expect(targetOf(U64, 0)).toBe((1n << 192n) + (1n << 128n) + (1n << 64n) + 1n)
@@ -45,7 +45,7 @@ describe('score target', () => {
     expect(scoreNumber(new Uint8Array(32).fill(128, 0, 1))).toBe(1n << 255n)
   })
 
-  it('is met by one leaf in `difficulty` on average', () => {
+  it('sets the target so that one score in d meets it on average at difficulty d', () => {
     for (const difficulty of [2n, 7n, 30n]) {
       const hits = Array.from({ length: 20_000 }, (_, i) => scoreAt(i) < targetOf(difficulty, 0)).filter(Boolean).length
       const expected = 20_000 / Number(difficulty)
@@ -54,7 +54,7 @@ describe('score target', () => {
   })
 
   it(
-    'admits nine proofs per window on average at the initial difficulty, so empty windows are rare',
+    'yields nine valid proofs per challenge on average at the initial difficulty, so challenges without a proof are rare',
     { tags: 'slow' },
     () => {
       expect([0n, 1n, 2n, 3n, 4n, 256n, 1n << 37n].map(initialDifficulty)).toEqual([
@@ -76,12 +76,13 @@ describe('score target', () => {
       const mean = windows.reduce((sum, count) => sum + count, 0) / windows.length
       expect(mean).toBeGreaterThan(0.95 * Number(PROOFS_PER_WINDOW))
       expect(mean).toBeLessThan(1.05 * Number(PROOFS_PER_WINDOW))
-      // A window is empty with probability e^−9 ≈ 0.01 %, or about one in 8,000.
+      // A challenge window has no valid proof with probability e^−9 ≈ 0.01 %, or about one in
+      // 8,000.
       expect(windows.filter(count => count === 0).length).toBeLessThan(3)
     }
   )
 
-  it('admits at least six proofs per window, and uses the initial difficulty if none is stored', () => {
+  it('caps the difficulty so that a challenge yields at least six proofs on average, and uses the initial difficulty if none is stored', () => {
     expect(effectiveDifficulty(0n, 300n)).toBe(34n)
     expect(effectiveDifficulty(40n, 300n)).toBe(40n)
     expect(effectiveDifficulty(U64, 300n)).toBe(50n)
@@ -91,7 +92,7 @@ describe('score target', () => {
 })
 
 describe('scorePositionPermille', () => {
-  it('puts three proofs in the first slot on average, at any network size', () => {
+  it('assigns three proofs to the first time slot on average, at any network size', () => {
     for (const leaves of [16, 100, 1000]) {
       let below = 0
       const windows = 20_000 / leaves
@@ -101,14 +102,14 @@ describe('scorePositionPermille', () => {
     }
   })
 
-  it('is exact beyond double precision, up to the largest network', () => {
+  it('computes a score’s time position exactly, even where floating point would round, up to the largest network', () => {
     expect(scorePositionPermille(0n, 1n << 37n, 0)).toBe(0)
     expect(scorePositionPermille(MAX, 1n << 37n, 0)).toBe(Math.floor((1000 * 2 ** 37 - 1) / 3))
     expect(scorePositionPermille(1n << 255n, 6n, 0)).toBe(1000)
     expect(scorePositionPermille((1n << 255n) - 1n, 6n, 0)).toBe(999)
   })
 
-  it('preserves the order of scores', () => {
+  it('never gives a worse score an earlier time position than a better score', () => {
     fc.assert(
       fc.property(score256, score256, fc.bigInt({ min: 1n, max: 1n << 37n }), fc.nat(5000), (a, b, leaves, window) => {
         const [low, high] = a < b ? [a, b] : [b, a]
@@ -120,8 +121,8 @@ describe('scorePositionPermille', () => {
   })
 })
 
-describe('easing after empty windows', () => {
-  it('doubles the target and halves the position every 20 windows', () => {
+describe('easing the difficulty after challenge windows without a proof', () => {
+  it('doubles the score target and halves each score’s wait after every 20 challenges without a proof', () => {
     expect(targetOf(64n, EASE_AFTER_WINDOWS - 1)).toBe(MAX / 64n)
     expect(targetOf(64n, EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 2n)
     expect(targetOf(64n, 5 * EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 32n)
@@ -130,7 +131,7 @@ describe('easing after empty windows', () => {
     expect(scorePositionPermille(1n << 255n, 64n, 0xffff_ffff)).toBe(166)
   })
 
-  it('accepts any score in the first slot at most 38 · 20 windows after the parent', () => {
+  it('accepts any score in the first slot after at most 760 challenges without a proof', () => {
     fc.assert(
       fc.property(score256, u64, fc.bigInt({ min: 1n, max: 1n << 37n }), (score, stored, leaves) => {
         const window = EASE_AFTER_WINDOWS * leaves.toString(2).length
@@ -141,7 +142,7 @@ describe('easing after empty windows', () => {
     )
   })
 
-  it('keeps the target within 512 bits after four billion windows', () => {
+  it('keeps the score target within 512 bits after four billion challenges without a proof', () => {
     expect(targetOf(U64, 0xffff_ffff).toString(2).length).toBeLessThanOrEqual(512)
   })
 })
@@ -168,13 +169,13 @@ describe('retarget', () => {
     [U64, 2n, 1n, U64, 'no overflow'],
     [U64, 1n, 2n, 16_140_901_064_495_857_663n, 'the maximum difficulty falls by exactly one eighth']
   ])(
-    'adjusts difficulty %i with %i ms expected and %i ms measured to %i (%#)',
+    'adjusts a difficulty of %i, for a period expected to take %i ms that took %i ms, to %i (case %#)',
     (difficulty, expected, actual, next, why) => {
       expect(retarget(difficulty, expected, actual), why).toBe(next)
     }
   )
 
-  it('returns the damped value rounded to the nearest integer and clamped to a u64, for all inputs', () => {
+  it('returns the damped difficulty adjustment, rounded to the nearest integer and clamped to a u64, for all inputs', () => {
     fc.assert(
       fc.property(
         u64,
@@ -182,7 +183,7 @@ describe('retarget', () => {
         fc.bigInt({ min: 1n, max: 1n << 53n }),
         (difficulty, expected, actual) => {
           const next = retarget(difficulty, expected, actual)
-          // The exact result multiplied by 4 · `actual`.
+          // The unrounded new difficulty, multiplied by 4 · `actual` to keep it an integer.
           const exact = difficulty * ((DAMPING - 1n) * actual + expected)
           const bounded = next === U64 || next === 1n
           const error = next * DAMPING * actual - exact
@@ -195,9 +196,10 @@ describe('retarget', () => {
     )
   })
 
-  it('lowers the difficulty when most of the space is offline, until only the slot wait delays blocks', () => {
+  it('lowers the difficulty when most disk space is offline, until blocks are delayed only by the wait for the best proof’s slot', () => {
     const [interval, slot, slots, leaves, onlineLeaves] = [10_000, 1200, 9, 3000n, 600]
-    // Samples the lowest of n uniform scores from a hash.
+    // The counter for `lowest`, which uses a hash to sample the lowest score among all online
+    // leaves.
     let draws = 0
     const lowest = () => {
       const u = Number(scoreAt(draws++) >> 204n) / 2 ** 52

@@ -17,27 +17,28 @@ export const RETARGET_BLOCKS = 100
 /** Each adjustment moves 1/DAMPING of the way to the difficulty that the last period suggests. */
 export const DAMPING = 4n
 /**
- * Expected proofs per slot. With one, more than a third of all slots would be empty, and an offline
- * owner would be similarly costly. With three, one slot in twenty is empty.
+ * The expected number of proofs per slot. With one, more than a third of all slots would be empty,
+ * and an offline owner would cause similar delays. With three, one slot in twenty is empty.
  */
 const PROOFS_PER_SLOT = 3n
 /**
- * Expected proofs below the target per window at the initial difficulty. This fills three slots.
+ * The expected number of proofs that meet the target in one challenge window, at the initial
+ * difficulty. These proofs fill three slots.
  */
 export const PROOFS_PER_WINDOW = 9n
 /**
- * The difficulty is capped so that a window expects at least this many proofs. At the cap, one
- * window in e⁶ ≈ 400 is empty.
+ * The difficulty is capped so that a challenge window has at least this many valid proofs on
+ * average. At the cap, one window in e⁶ ≈ 400 has none.
  */
 const MIN_PROOFS_PER_WINDOW = 6n
 /**
- * The largest owner's leaves count up to this multiple of all other owners' leaves combined,
- * because that owner may be offline or may not really store them.
+ * The largest owner's disk space counts up to this multiple of all other owners' disk space
+ * combined. That owner may be offline or may not really store the data.
  */
 const MAX_LARGEST_SHARE = 2
 /**
- * After each run of this many empty windows, the target doubles and score positions halve, so that
- * the chain cannot stall permanently.
+ * After each run of this many challenge windows without a valid proof, the score target doubles and
+ * each score's wait halves. The chain therefore cannot stall permanently.
  */
 export const EASE_AFTER_WINDOWS = 20
 /** The highest difficulty, because it is stored as a u64. */
@@ -46,14 +47,15 @@ const MAX_DIFFICULTY = (1n << 64n) - 1n
 const SCORE_BITS = 256n
 const MAX_SCORE = (1n << SCORE_BITS) - 1n
 /**
- * Score positions are measured in thousandths of a slot, so that the better of two proofs for one
- * slot can be proposed earlier.
+ * A score's position, which is its wait within a challenge window, is measured in thousandths of a
+ * slot. The better of two proofs for one slot can therefore be proposed earlier.
  */
 export const PERMILLE = 1000
 
 /**
- * The state that spacetime carries from block to block. A difficulty of 0 means that no plot has
- * counted yet. The period is the span that the next adjustment measures.
+ * The state that the spacetime family carries from block to block. A difficulty of 0 means that no
+ * disk space has counted yet. The period is the span of blocks that the next difficulty adjustment
+ * measures.
  */
 export const SpaceMemory = new ContainerType({
   difficulty: new UintBigintType(8),
@@ -68,9 +70,9 @@ function clampToMinOne(value: bigint): bigint {
 }
 
 /**
- * Returns the leaf count against which scores are measured, with the largest owner's share capped.
- * A window has only a few slots. Without the cap, a dominant owner that is offline or never stored
- * its leaves would push all other proofs past the end of the window.
+ * Returns the total disk space, in plot leaves, against which scores are measured. The largest
+ * owner's contribution is capped, because that owner may be offline or may not store its leaves.
+ * Without the cap, all other owners' proofs could fall past the last slot of the challenge window.
  * @param owners the number of leaves of each owner
  */
 export function expectedLeaves(owners: Iterable<number>): bigint {
@@ -97,9 +99,9 @@ export function initialDifficulty(leaves: bigint): bigint {
 }
 
 /**
- * Returns the difficulty that a block must meet. The stored difficulty is capped so that a window
- * expects at least six proofs from the current leaves. Otherwise a network that lost most of its
- * space would stay slow for hundreds of blocks.
+ * Returns the difficulty that a block must meet. The stored difficulty is capped so that the
+ * current disk space yields at least six proofs per challenge window on average. Otherwise a
+ * network that lost most of its disk space would stay slow for hundreds of blocks.
  */
 export function effectiveDifficulty(stored: bigint, leaves: bigint): bigint {
   const difficulty = stored === 0n ? initialDifficulty(leaves) : stored
@@ -131,9 +133,9 @@ export function expectedPeriod(blockIntervalMs: number, slotMs: number): bigint 
 }
 
 /**
- * Returns how many times the requirements are halved in this window. The result is capped at the
- * bit length of a score, at which point every score passes.
- * @param window the number of empty windows since the parent
+ * Returns how many times the difficulty is halved in this challenge window. The result is capped at
+ * the bit length of a score, at which point every score passes.
+ * @param window the number of windows without a valid proof since the parent
  */
 function halvingsAt(window: number): bigint {
   return BigInt(Math.min(Number(SCORE_BITS), Math.floor(window / EASE_AFTER_WINDOWS)))
@@ -145,9 +147,9 @@ export function targetOf(difficulty: bigint, window: number): bigint {
 }
 
 /**
- * Returns a score's position in its window, in thousandths of a slot. Positions ease together with
- * the target. Otherwise, if most of the space were offline, the few remaining proofs would fall
- * past the end of every window.
+ * Returns how far into its challenge window a score is due, in thousandths of a slot. This wait
+ * halves whenever the target doubles. Otherwise, if most disk space were offline, the few remaining
+ * proofs would fall past the end of every window.
  */
 export function scorePositionPermille(score: bigint, leaves: bigint, window: number): number {
   return Number(

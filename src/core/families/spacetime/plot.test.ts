@@ -19,7 +19,7 @@ const challengeAt = (number: number) => taggedHash('challenge', new Uint8Array(3
 const every = (count: number) => Array.from({ length: count }, (_, i) => i)
 
 describe('plot leaves', () => {
-  it('computes leaf i as the tagged SHA-256 of owner, seed and i', () => {
+  it('computes leaf i of a plot as the tagged SHA-256 of the owner’s key, the plot’s seed and i', () => {
     for (const index of [0, 1, 255, 2 ** 21 - 1]) {
       const number = Buffer.alloc(4)
       number.writeUInt32LE(index)
@@ -45,12 +45,15 @@ describe('plot leaves', () => {
     expect(new Set(leaves.map(toHex)).size).toBe(leaves.length)
   })
 
-  it.each([2, 16, 256])('computes the same root with plotRoot as with createPlot for %i leaves', leaves => {
-    const plot = createPlot(owner, seed, leaves)
-    expect(plotRoot(owner, seed, leaves)).toEqual(plot.root)
-    expect(plotRoot(other, seed, leaves)).not.toEqual(plot.root)
-    expect(plot.values).toHaveLength(32 * leaves)
-  })
+  it.each([2, 16, 256])(
+    'computes the same Merkle root with plotRoot as with createPlot for a plot of %i leaves',
+    leaves => {
+      const plot = createPlot(owner, seed, leaves)
+      expect(plotRoot(owner, seed, leaves)).toEqual(plot.root)
+      expect(plotRoot(other, seed, leaves)).not.toEqual(plot.root)
+      expect(plot.values).toHaveLength(32 * leaves)
+    }
+  )
 
   it('throws if the number of leaves is not a power of two', () => {
     expect(() => createPlot(owner, seed, 12)).toThrow('power of two')
@@ -70,7 +73,7 @@ describe('plot proofs', () => {
     )
   })
 
-  it('returns the lowest score with a path that leads to the root', () => {
+  it('returns a plot’s lowest-scoring leaf with a Merkle path to the plot’s root', () => {
     fc.assert(
       fc.property(fc.nat(), number => {
         const challenge = challengeAt(number % 2 ** 32)
@@ -84,7 +87,7 @@ describe('plot proofs', () => {
     )
   })
 
-  it('returns null for an empty range', () => {
+  it('returns no proof when the range of leaves to scan is empty', () => {
     expect(bestProof(plot, challengeAt(0), { start: 0, count: 0 })).toBeNull()
   })
 })
@@ -103,12 +106,12 @@ describe('sampling strategies', () => {
     { kind: 'adaptive', difficulty: 5n, proofs: 3 }
   ]
 
-  it('full: reads every leaf once', () => {
+  it('the full strategy reads every leaf of a plot once', () => {
     expect(read({ kind: 'full' }, 0)).toEqual(every(64))
   })
 
   it.each(STRATEGIES)(
-    '$kind: reads distinct leaves of the plot, and the same ones for the same challenge',
+    'the $kind strategy reads no leaf twice, and always reads the same leaves for the same challenge',
     sampling => {
       for (let number = 0; number < 200; number++) {
         const leaves = read(sampling, number)
@@ -119,7 +122,7 @@ describe('sampling strategies', () => {
     }
   )
 
-  it('sample and adaptive: read the requested number of leaves, capped at the plot size', () => {
+  it('the sample and adaptive strategies read the requested number of leaves, up to the size of the plot', () => {
     expect(STRATEGIES.map(sampling => read(sampling, 1).length).toSpliced(2, 1)).toEqual([64, 10, 15])
     expect(read({ kind: 'sample', leaves: 100 }, 1)).toHaveLength(64)
     expect(
@@ -128,36 +131,36 @@ describe('sampling strategies', () => {
     ).toHaveLength(64)
   })
 
-  it('sample: reads consecutive leaves', () => {
+  it('the sample strategy reads consecutive leaves of a plot', () => {
     const leaves = read({ kind: 'sample', leaves: 16 }, 5)
     for (let i = 1; i < leaves.length; i++) expect(leaves[i]).toBe((leaves[i - 1]! + 1) % 64)
   })
 
-  it('filter: reads the whole plot for one challenge in 2^k, and nothing otherwise', () => {
+  it('the filter strategy reads the whole plot for one challenge in 2^k, and nothing for the others', () => {
     const sizes = every(4000).map(number => read({ kind: 'filter', zeroBits: 3 }, number).length)
     const passed = sizes.filter(size => size > 0)
     expect(new Set(passed)).toEqual(new Set([64]))
-    // The expected count is 500, with a standard deviation of 21.
+    // The filter is expected to pass 500 challenges, with a standard deviation of 21.
     expect(passed.length).toBeGreaterThan(400)
     expect(passed.length).toBeLessThan(600)
     expect(read({ kind: 'filter', zeroBits: 0 }, 0)).toHaveLength(64)
   })
 
   it.each([{ kind: 'sample', leaves: 4 } as const])(
-    '$kind: reads every leaf about equally often over many challenges, unlike a fixed stride',
+    'the $kind strategy reads every leaf about equally often over many challenges',
     sampling => {
       const times = every(64).map(() => 0)
       for (let number = 0; number < 4000; number++) for (const leaf of read(sampling, number)) times[leaf]!++
-      // Each leaf is expected 250 times. χ² with 63 degrees of freedom exceeds 103.4 with
-      // probability 0.001. The bound is higher because the reads for one challenge are not
-      // independent.
+      // Each leaf is expected to be read 250 times. χ² with 63 degrees of freedom exceeds 103.4
+      // with probability 0.001. The bound here is higher because the reads for one challenge are
+      // not independent.
       expect(times.reduce((sum, count) => sum + (count - 250) ** 2 / 250, 0)).toBeLessThan(130)
       const evenSteps = new Set(every(4000).flatMap(() => every(4).map(i => (i * 64) / 4)))
       expect(evenSteps.size).toBe(4)
     }
   )
 
-  it('reads different ranges of two plots with the same owner', () => {
+  it('samples different ranges of leaves from two plots with the same owner', () => {
     const again = selectLeafRange({ kind: 'sample', leaves: 10 }, plotRoot(owner, other, 64), 64, challengeAt(0))
     expect(again).not.toEqual(selectLeafRange({ kind: 'sample', leaves: 10 }, root, 64, challengeAt(0)))
   })

@@ -42,7 +42,11 @@ export function plotRoot(
     : merkleRoot(leaves, leafReader(owner, seed))
 }
 
-/** @param leaves must be a power of two, and at least one page with PAGE_FUNCTION */
+/**
+ * Builds a plot in memory.
+ * @param leaves the number of leaves, a power of two. With PAGE_FUNCTION, it must be at least one
+ *   page (eight leaves).
+ */
 export function createPlot(
   owner: Uint8Array,
   seed: Uint8Array,
@@ -64,8 +68,8 @@ export interface LeafScore {
 }
 
 /**
- * Returns the leaves that a challenge covers, concatenated as they would be on disk. These are all
- * leaves if `column` is null, and otherwise one leaf per page.
+ * Returns the leaves that a challenge covers, concatenated as they would be on disk. If `column` is
+ * null, these are all leaves. Otherwise they are the leaf at that position in each page of eight.
  */
 function challengedLeaves({ values, leaves }: PlotTree, column: number | null): Uint8Array {
   if (column === null) return values
@@ -104,8 +108,8 @@ export function bestScore(
 }
 
 /**
- * Returns the indices of the pages whose challenged leaf qualifies as a share. Shares prove how
- * much space a plot holds.
+ * Returns the indices of the plot's pages that hold a share, which is a challenged leaf with a good
+ * enough score. The number of shares proves how much disk space the plot occupies.
  */
 export function findShares(plot: PlotTree, challenge: Uint8Array, difficulty: number): number[] {
   return scanLeaves(challenge, challengedLeaves(plot, columnOf(challenge, plot.root)), null, difficulty).shares

@@ -33,7 +33,7 @@ function next(network: TestNetwork, parent: BlockEntry, transactions: Transactio
 }
 
 describe('plot lifecycle from registration to block', () => {
-  it('lets a newcomer register a plot, wait 32 blocks, and then propose and vote in proportion to its space', () => {
+  it('lets a newcomer register disk space, wait 32 blocks, and then propose and vote according to the amount', () => {
     const network = createSpaceNetwork([64, 64], { membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 })
     network.signers.push(newcomer)
     let parent = network.tree.final
@@ -59,13 +59,14 @@ describe('plot lifecycle from registration to block', () => {
     expect(made[0]).toBeGreaterThanOrEqual(35)
     expect(made.length).toBeGreaterThan(4)
     expect(decodeSpaceClaim(parent.header.claim)!.plot).toBeLessThan(3)
-    // Weight is one per 64 leaves, capped at twice the median, which gives 2 of 4. The plot is old
-    // enough at height 19, so the set is decided at 20 and takes effect three epochs later.
+    // The newcomer has 2 of the 4 units of voting weight: one per 64 leaves, capped at twice the
+    // median. Its plot counts for voting from height 19. The validator set is decided at height 20
+    // and takes effect three epochs later.
     expect(parent.state!.currentSet.weights.get(toHex(newcomer.publicKey))).toBe(2)
     expect(parent.state!.currentSet.total).toBe(4)
   })
 
-  it('rejects a second registration of the same plot', () => {
+  it('rejects a second registration of the same plot of disk space', () => {
     const network = createSpaceNetwork([64])
     network.signers.push(newcomer)
     const first = next(network, network.tree.final, [
@@ -78,7 +79,7 @@ describe('plot lifecycle from registration to block', () => {
     expect(second.state!.plots()).toHaveLength(2)
   })
 
-  it('keeps producing blocks when one owner registers a maximum-size plot that it does not store', () => {
+  it('keeps producing blocks when one owner registers the maximum disk space without storing the data', () => {
     const plots = Array.from({ length: 8 }, (_, i) => plotOf(signerAt(i).publicKey, i, LEAVES))
     const network = createSpaceNetwork(
       plots.map(() => LEAVES),

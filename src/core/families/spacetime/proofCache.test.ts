@@ -16,7 +16,7 @@ const [small, large] = [
   plotAt(1, 1 << 20, new Uint8Array(32).fill(9))
 ]
 
-it('returns shares of small plots immediately and of plots on disk once the miner answers, sorted by plot index', () => {
+it('returns evidence of disk space (shares) immediately for in-memory plots, and for plots on disk once the miner has scanned them', () => {
   const cache = new ProofCache()
   const own = Array.from({ length: 32 }, (_, page) => ({ plot: 3, page }))
   expect(cache.shares([small], challenge, 256, true)).toEqual(own)

@@ -1,6 +1,6 @@
 /**
- * Caches a miner's answers from plots on disk and merges them with the proofs that the node finds
- * in its own small in-memory plots.
+ * Caches the proofs of space that a miner finds in plots on disk. It merges them with the proofs
+ * that the node finds in its own small in-memory plots.
  */
 import { compareBytes, equalBytes, cachedHex } from '../../encoding/bytes'
 import { GenerationMap } from '../../generationMap'
@@ -19,8 +19,8 @@ export interface ExternalProof {
 }
 
 /**
- * A miner's answer to one challenge from its plots on disk: the best proof, and the pages that
- * qualify as shares.
+ * The result of a miner's scan of its plots on disk for one challenge. It holds the best proof, and
+ * the pages that score well enough to count as evidence of disk space (shares).
  */
 export interface ExternalAnswer {
   proof: ExternalProof | null
@@ -28,8 +28,8 @@ export interface ExternalAnswer {
 }
 
 /**
- * Number of challenges whose answers are cached. This covers several heights with a few windows
- * each.
+ * The number of challenges whose scan results are cached. This covers several heights with a few
+ * challenges each.
  */
 const MAX_CACHED_ANSWERS = 64
 
@@ -55,17 +55,18 @@ export class ProofCache {
     this.source.version++
   }
 
-  /** Returns whether the miner has answered this challenge. */
+  /** Returns whether the miner has reported its scan result for this challenge. */
   hasAnswer(challenge: Uint8Array): boolean {
     return this.#answers.get(cachedHex(challenge)) !== undefined
   }
 
   /**
-   * Returns the shares of these plots, sorted by plot and page as the chain requires.
+   * Returns these plots' shares, which are the pages that score well enough to count as evidence of
+   * disk space. They are sorted by plot and page, as the chain requires.
    * @param plots the plots of one owner
-   * @param waitForMiner whether to wait for plots on disk, because an agent can submit shares only
-   *   once per height
-   * @returns null while waiting for the miner's answer
+   * @param waitForMiner whether to wait for the scan of plots on disk, because an agent can submit
+   *   shares only once per height
+   * @returns null while waiting for the miner's result
    */
   shares(
     plots: readonly NumberedPlot[],
@@ -79,7 +80,8 @@ export class ProofCache {
     if (waitForMiner && external === undefined && small.length < pages.length) return null
     const found = pages.flatMap(({ number, plot }) => {
       const tree = small.some(other => other.number === number) ? this.#treeOf(plot) : null
-      // A plot registered with a false root yields no shares.
+      // A plot whose registered Merkle root does not match its data yields no evidence of disk
+      // space (shares).
       if (tree !== null)
         return equalBytes(tree.root, plot.root)
           ? findShares(tree, challenge, difficulty).map(page => ({ plot: number, page }))

@@ -16,8 +16,8 @@ import { columnOf } from '../../plots/challenge'
  */
 export const MAX_SCANNED_LEAVES = 1 << 16
 /**
- * Maximum leaves of page-based plots that the node computes on its own thread on first use, which
- * takes about 50 ms.
+ * For plots that are generated in pages, the maximum number of leaves that the node computes on its
+ * own thread. It does so on first use, which takes about 50 ms.
  */
 const MAX_COMPUTED_PAGE_LEAVES = 1 << 12
 /**
@@ -46,8 +46,8 @@ export interface FoundProof {
 }
 
 /**
- * A challenge for plots to answer. If `columns` is true, it covers only one of the eight leaves in
- * each page.
+ * The random value against which the leaves of all plots are scored. If `columns` is true, only one
+ * of the eight leaves in each page is scored.
  */
 export interface Challenge {
   readonly bytes: Uint8Array
@@ -62,7 +62,7 @@ export interface Challenge {
  */
 export interface ProofSource {
   (plots: readonly NumberedPlot[], challenge: Challenge, leaves: number): FoundProof | null
-  /** Increases whenever a new answer may be available. */
+  /** A counter that increases whenever a new proof may be available. */
   version: number
 }
 

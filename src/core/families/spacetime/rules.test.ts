@@ -66,8 +66,8 @@ function altered(header: Header, claim: Partial<SpaceClaim>, rank = header.rank)
   }
 }
 
-describe('spacetime configuration', () => {
-  it('defaults to a 10 s window of nine slots and a maturity of 32 blocks', () => {
+describe('configuration of the spacetime family', () => {
+  it('defaults to a 10 s challenge window of nine slots, and to a wait of 32 blocks before new disk space counts', () => {
     const config = spacetime.defaultConfig(0)
     expect(checkConfig(config)).toBeNull()
     expect(config).toMatchObject({ family: 3, blockIntervalMs: INTERVAL_MS, slotMs: SLOT_MS })
@@ -97,7 +97,7 @@ describe('spacetime configuration', () => {
     expect(checkConfig(parameters(3, 2))).toBeNull()
   })
 
-  it('fits the Merkle path of the largest plot into a claim, and rejects a longer path', () => {
+  it('fits the Merkle path of the largest plot into a header’s proof of space, and rejects a longer path', () => {
     expect(2 ** MAX_PATH_LENGTH).toBe(MAX_PLOT_LEAVES)
     const claim = (siblings: number) => ({
       plot: 0,
@@ -114,7 +114,7 @@ describe('spacetime configuration', () => {
 })
 
 describe('proposer selection', () => {
-  it('prefers the lowest score across all plots and derives its rank from the total leaf count', () => {
+  it('prefers the block with the lowest-scoring proof of space, and derives its rank from the total disk space', () => {
     const network = createSpaceNetwork([16, 32, 64])
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
@@ -149,7 +149,7 @@ describe('proposer selection', () => {
     }
   })
 
-  it('uses the best leaf across all of an owner’s plots', () => {
+  it('proposes with the best proof from all of an owner’s plots of disk space', () => {
     const owner = signerAt(0).publicKey
     const plots = [0, 1, 2, 3].map(number => plotOf(owner, number, 16))
     const network = createSpaceNetwork([0], { plots })
@@ -184,7 +184,7 @@ describe('proposer selection', () => {
     expect(block.signature).toEqual(signer.sign(proposalBytes(network.networkId, block.hashBytes)))
   })
 
-  it('returns the same turn on repeated calls and from a new family instance', () => {
+  it('gives an agent the same proposer turn on repeated calls and with a new instance of the rules', () => {
     const network = createSpaceNetwork([16, 16, 16])
     const parent = grow(network, 3)
     const again = createFamilyResolver(network.genesis)(parent.state!)
@@ -196,11 +196,11 @@ describe('proposer selection', () => {
     }
   })
 
-  it('gives an agent without a plot only a late ticket while other agents have plots', () => {
+  it('lets an agent without disk space propose only as a late fallback while other agents have disk space', () => {
     const network = createSpaceNetwork([64, 0])
     const { final } = network.tree
     const turn = familyOn(network, final).turnOf(final.state!, network.signers[1]!.publicKey, clockOn(final))
-    // The ticket is valid only after `heartbeatTtl` windows.
+    // An agent without a proof of space may propose only after `heartbeatTtl` challenge windows.
     expect(turn!.rank).toBeGreaterThanOrEqual(network.genesis.heartbeatTtl * SLOTS)
     expect(turn!.claim).toHaveLength(0)
     expect(
@@ -228,7 +228,7 @@ describe('proof verification', () => {
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, header)).toBeNull()
   })
 
-  it('reports a distinct code for a wrong leaf, path, root, challenge or score', () => {
+  it('rejects a proof of space with a distinct error code for a wrong leaf, Merkle path, root, challenge or score', () => {
     expect(check(altered(header, { leaf: 64 }))).toBe('wrong-leaf')
     expect(check(altered(header, { siblings: claim.siblings.slice(1) }))).toBe('wrong-path')
     expect(check(altered(header, { siblings: [...claim.siblings, new Uint8Array(32)] }))).toBe('wrong-path')
@@ -246,14 +246,14 @@ describe('proof verification', () => {
     ).toBe('wrong-score')
   })
 
-  it('rejects an unknown plot and another owner’s plot', () => {
+  it('rejects a proof of space from an unregistered plot or from another owner’s plot', () => {
     expect(check(altered(header, { plot: 2 }))).toBe('unknown-plot')
     expect(check(altered(header, { plot: 1 - claim.plot }))).toBe('foreign-plot')
     const other = network.signers.find(({ publicKey }) => toHex(publicKey) !== toHex(header.proposer))!
     expect(check({ ...header, proposer: other.publicKey }), 'another agent presents the proof').toBe('foreign-plot')
   })
 
-  it('reports a distinct code for a wrong rank, target, window, timestamp or encoding', () => {
+  it('rejects a header with a distinct error code for a wrong rank, target, challenge window, timestamp or encoding', () => {
     expect(check(altered(header, {}, header.rank + 1))).toBe('wrong-rank')
     expect(check({ ...header, timestamp: header.timestamp + 1 })).toBe('off-slot')
     expect(check({ ...header, timestamp: header.timestamp - SLOT_MS })).toBe('off-slot')
@@ -279,8 +279,8 @@ describe('proof verification', () => {
     }
     const late = scores.find(entry => rankOf(entry) >= SLOTS)!
     const within = scores.find(entry => rankOf(entry) >= 4 && rankOf(entry) < SLOTS)!
-    // Ranks from 9 belong to the next window, which has a different challenge, so the header's rank
-    // no longer matches the claim's window.
+    // Ranks from 9 upwards belong to the next challenge window. The header's rank therefore no
+    // longer matches the window that its proof names.
     expect(show(late)).toBe('wrong-challenge')
     const easy = withDifficulty(parent, 1n)
     expect(
@@ -302,7 +302,7 @@ describe('proof verification', () => {
     expect(show(within, easy), 'the same proof passes at a lower difficulty').toBe('ok')
   })
 
-  it('never throws for arbitrary claims and ranks', () => {
+  it('never throws when it checks a header with arbitrary proof bytes and rank', () => {
     const family = familyOn(network, parent)
     fc.assert(
       fc.property(
@@ -323,17 +323,17 @@ describe('proof verification', () => {
   })
 })
 
-describe('plots that count', () => {
+describe('which plots of disk space count', () => {
   const network = createSpaceNetwork([64, 0])
   const [, newcomer] = network.signers
 
-  it('accepts proofs from a plot only once it is mature', () => {
+  it('accepts proofs from a plot only once enough blocks have passed since its registration', () => {
     const parent = grow(network, 6)
     const plot = plotOf(newcomer!.publicKey, 7, 64, 3)
     const grown = withEditedState(parent, edit => addPlot(edit, plot))
     const at = (height: number) => withEditedState(grown, edit => (edit.chain.height = height))
     const turn = (on: BlockEntry) => familyOn(network, on).turnOf(on.state!, newcomer!.publicKey, clockOn(on))!
-    // The plot was registered at height 3, so it can first answer for block 35.
+    // The plot was registered at height 3, so its proofs are first accepted for block 35.
     expect(turn(at(33)).claim).toHaveLength(0)
     const mature = at(34)
     const found = turn(mature)
@@ -378,7 +378,7 @@ describe('plots that count', () => {
     })
   })
 
-  it('ignores the plots of penalised, departed and expired owners, both as proofs and when computing ranks', () => {
+  it('ignores the disk space of owners that are penalised, have left or have an expired heartbeat, for both proofs and ranks', () => {
     const trio = createSpaceNetwork([64, 64, 64])
     let parent = grow(trio, 2)
     let { header } = makeBlock(trio, parent)
@@ -399,7 +399,8 @@ describe('plots that count', () => {
         if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { lastHeartbeat: 10 })
     })
     expect(familyOn(trio, late).checkTurn(late.state!, { ...header, height: 18 })).toMatchObject({ code: 'owner-gone' })
-    // With two of the three owners gone, the remaining owner's rank falls to a third.
+    // With two of the three owners gone, the remaining owner's rank number falls to a third of its
+    // previous value.
     const alone = withEditedState(parent, edit => {
       for (const { publicKey } of trio.signers)
         if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { status: AGENT_LEFT })
@@ -410,7 +411,7 @@ describe('plots that count', () => {
     expect(lonely.rank).toBe(Number((numberOf(here!.score) * 64n) / (3n << 256n)))
   })
 
-  it('counts the plots of all unpenalised owners when no agent is alive, so that the chain can resume', () => {
+  it('counts the disk space of all unpenalised owners when no agent is alive, so that the chain can resume', () => {
     const trio = createSpaceNetwork([64, 64, 0])
     const dead = withEditedState(trio.tree.final, edit => (edit.chain.height = 1000))
     const claims = trio.signers.map(
@@ -419,7 +420,7 @@ describe('plots that count', () => {
     expect(claims).toEqual([true, true, false])
   })
 
-  it('counts plots in registration order while they fit within leavesPerOwner', () => {
+  it('counts an owner’s plots in registration order and skips any that would exceed the leavesPerOwner limit', () => {
     const owner = signerAt(0).publicKey
     const plots = [plotOf(owner, 0, 64), plotOf(owner, 1, 128), plotOf(owner, 2, 64)]
     const config = {
@@ -449,7 +450,7 @@ describe('proof reuse', () => {
   const codeOn = (on: BlockEntry, candidate: Header) =>
     familyOn(network, on).checkTurn(on.state!, candidate)?.code ?? 'ok'
 
-  it('rejects the same claim at a different height, window or beacon', () => {
+  it('rejects a proof of space that is reused for a different height, challenge window or beacon value', () => {
     expect(codeOn(parent, header)).toBe('ok')
     const next = addBlock(network.tree, makeBlock(network, parent))
     network.tree.stateOf(next)
@@ -475,7 +476,7 @@ describe('proof reuse', () => {
     ).toBe('wrong-score')
   })
 
-  it('accepts two blocks from one proof on the same parent as evidence of equivocation', () => {
+  it('treats two blocks that use the same proof of space on the same parent as evidence of equivocation', () => {
     const [a] = network.signers
     const one = makeBlock(network, parent)
     const two = makeBlock(network, parent, {
@@ -513,9 +514,9 @@ describe('challenge windows', () => {
   const turns = (on: BlockEntry, clock = clockOn(on)) =>
     network.signers.slice(0, 2).map(({ publicKey }) => familyOn(network, on).turnOf(on.state!, publicKey, clock)!)
 
-  it('follows an empty window with a new challenge and continues the ranks', () => {
-    // The target at the highest difficulty for 64 leaves. Only half of them are read, so one window
-    // in twenty is empty.
+  it('issues a new challenge when a time window ends without a valid proof, and keeps counting the ranks upwards', () => {
+    // The score target at the highest difficulty allowed for 64 leaves. Only half of the leaves are
+    // read, so one challenge window in twenty has no valid proof.
     const target = ((1n << 256n) - 1n) / 11n
     let empty = 0
     let on = parent
@@ -542,7 +543,7 @@ describe('challenge windows', () => {
     expect(empty).toBeGreaterThan(2)
   })
 
-  it('finds a turn with a proof within a bounded number of windows, for any difficulty and beacon', () => {
+  it('finds a valid proof of space within a bounded number of challenges, for any difficulty and beacon value', () => {
     const lonely = createSpaceNetwork([2, 0], { heartbeatTtl: 2000 })
     const { final } = lonely.tree
     // Add half a million offline leaves next to the two online ones.
@@ -571,7 +572,7 @@ describe('challenge windows', () => {
     )
   })
 
-  it('resumes an idle chain in the currently open window, with a timestamp close to the current time', () => {
+  it('resumes an idle chain with the current challenge and a timestamp close to the current time', () => {
     const family = familyOn(network, parent)
     const hours = 8 * 3_600_000
     const anchor = parent.state!.timestamp + INTERVAL_MS
@@ -586,7 +587,7 @@ describe('challenge windows', () => {
     }
   })
 
-  it('finds a turn whose rank fits a u32 even after centuries without a block', () => {
+  it('gives a proposer a rank that fits in a u32 even after centuries without a block', () => {
     const anchor = parent.state!.timestamp + INTERVAL_MS
     const clock = { anchor, start: anchor + 0xffff_ffff * SLOT_MS * 10, slotMs: SLOT_MS }
     for (const turn of turns(parent, clock)) {
@@ -596,7 +597,7 @@ describe('challenge windows', () => {
   })
 })
 
-describe('spacetime slot timing', () => {
+describe('slot timing in the spacetime family', () => {
   const network = createSpaceNetwork([32, 32, 32, 32])
   const parent = grow(network, 1)
   const family = familyOn(network, parent)
@@ -610,7 +611,7 @@ describe('spacetime slot timing', () => {
       claim: turn.claim
     }))
 
-  it('proposes better blocks earlier, even within one rank', () => {
+  it('proposes a block with a better proof earlier, even if two proofs have the same rank', () => {
     const ordered = [...blocks].sort((a, b) => family.compare(a, b))
     const times = ordered.map(header => family.proposalTime(parent.state!, header, header.proposer, clock))
     expect(times).toEqual([...times].sort((a, b) => a - b))
@@ -620,7 +621,7 @@ describe('spacetime slot timing', () => {
   it.each([
     ['on time', 0],
     ['late', 5000]
-  ])('proposes a slot’s blocks before voting starts when the node enters the round %s', (_when, late) => {
+  ])('proposes a block before voting on its slot starts, on a node that enters the round %s', (_when, late) => {
     const entered = { ...clock, start: clock.start + late }
     for (const header of blocks) {
       const votes = family.voteTime(parent.state!, header, entered)
@@ -633,7 +634,7 @@ describe('spacetime slot timing', () => {
     }
   })
 
-  it('prefers the lower score within a rank, and a proof over a ticket', () => {
+  it('prefers the lower score among blocks of equal rank, and a block with a proof of space over one without', () => {
     const score = (first: number) => Uint8Array.from({ length: 32 }, (_, i) => (i === 0 ? first : 0))
     const at = (rank: number, first: number) => ({
       ...blocks[0]!,
@@ -651,7 +652,7 @@ describe('spacetime slot timing', () => {
     expect(family.compare(ticket(0), at(1, 0))).toBeLessThan(0)
   })
 
-  it('stretches the waits but not the timestamps when slots grow', () => {
+  it('lengthens the wait before voting, but leaves block timestamps unchanged, when the slot length grows', () => {
     const wide = { ...clock, slotMs: 3 * SLOT_MS }
     for (const header of blocks) {
       const narrow = family.voteTime(parent.state!, header, clock) - clock.start
@@ -663,8 +664,8 @@ describe('spacetime slot timing', () => {
   })
 })
 
-describe('fallback to tickets', () => {
-  it('ranks all live agents by ticket in a repeating order while no plot counts', () => {
+describe('fallback to a lottery without proofs of space', () => {
+  it('ranks all live agents by lottery ticket, in a repeating order, while no disk space counts', () => {
     const network = createSpaceNetwork([0, 0, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -686,7 +687,7 @@ describe('fallback to tickets', () => {
     )
   })
 
-  it('requires proofs and sets the initial difficulty once the first plot matures', () => {
+  it('requires proofs of space and sets the initial difficulty once the first plot is old enough to count', () => {
     const network = createSpaceNetwork([0, 0])
     const parent = grow(network, 2)
     expect(parent.header.claim).toHaveLength(0)
@@ -705,7 +706,7 @@ describe('fallback to tickets', () => {
     })
   })
 
-  it('lets agents without plots propose after heartbeatTtl windows if all plot owners are offline', () => {
+  it('lets agents without disk space propose after heartbeatTtl challenge windows if all owners of disk space are offline', () => {
     const network = createSpaceNetwork([64, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -724,7 +725,7 @@ describe('fallback to tickets', () => {
     expect(family.checkTurn(final.state!, early)).toMatchObject({ code: 'no-proof' })
   })
 
-  it('starts with tickets and no difficulty when a room switches to spacetime', () => {
+  it('starts with lottery ranking and no difficulty when a room switches to the spacetime family', () => {
     const network = createNetwork(3)
     const { final } = network.tree
     const edit = final.state!.edit()
@@ -755,11 +756,11 @@ describe('external proof source', () => {
     return { plot: number, leaf, siblings }
   }
 
-  it('gives the same turn as the node’s own scan', () => {
+  it('gives the same proposer turn for an external miner’s proof as for the node’s own scan', () => {
     expect(turnWith(answer)).toEqual(familyOn(network, final).turnOf(final.state!, signer!.publicKey, clockOn(final)))
   })
 
-  it('falls back to a ticket if the miner returns an invalid proof or none', () => {
+  it('falls back to the agent’s lottery rank if the miner returns an invalid proof or none', () => {
     const wrong: ((found: FoundProof) => FoundProof | null)[] = [
       () => null,
       found => ({ ...found, plot: 1 }),
@@ -771,10 +772,11 @@ describe('external proof source', () => {
       expect(turnWith((plots, challenge) => corrupt(answer(plots, challenge)))!.claim).toHaveLength(0)
   })
 
-  it('queries the source once per window, up to the window of the agent’s ticket', () => {
+  it('asks the miner for a proof once per challenge window, up to the window in which the agent may propose without one', () => {
     const asked: number[] = []
     turnWith((_plots, _challenge) => (asked.push(1), null))
-    // The ticket is in window 16, so there is one challenge for each window up to and including it.
+    // The agent may propose without a proof in window 16. There is one challenge for each window up
+    // to and including that one.
     expect(asked).toHaveLength(network.genesis.heartbeatTtl + 1)
   })
 })
@@ -787,7 +789,7 @@ describe('fairness and grinding', () => {
     return scores.indexOf([...scores].sort()[0]!)
   }
 
-  it('distributes 10,000 challenges in proportion to the leaves, 1 : 2 : 4', { tags: 'slow' }, () => {
+  it('lets owners with disk space in the ratio 1 : 2 : 4 win 10,000 challenges in that ratio', { tags: 'slow' }, () => {
     const wins = [0, 0, 0]
     for (let height = 1; height <= 10_000; height++)
       wins[winnerOf(challengeOf(taggedHash('test-seed', u32le(height)), height, 0))]!++
@@ -799,7 +801,7 @@ describe('fairness and grinding', () => {
     expect(even, 'the same test rejects an even distribution').toBeGreaterThan(1000)
   })
 
-  it('gives the same next two challenges for a thousand variants of a block', () => {
+  it('does not let a proposer change the next two challenges by trying a thousand variants of its block', () => {
     const network = createSpaceNetwork([16, 32, 64])
     const { final } = network.tree
     const [a, b] = network.signers
@@ -832,7 +834,7 @@ describe('fairness and grinding', () => {
     expect(challenges.size, 'there is one challenge for each of the next two heights').toBe(2)
   })
 
-  it('shows that under the original rule (challenge = block hash), trying a thousand variants wins nearly every block', () => {
+  it('if the block hash were the next challenge, a proposer that tries a thousand block variants would win nearly every block', () => {
     const rounds = 60
     let won = 0
     // The smallest of the three owners varies its block until the hash is a challenge that it wins.
@@ -851,7 +853,7 @@ describe('fairness and grinding', () => {
 })
 
 describe('difficulty in the chain state', () => {
-  it('is adjusted every hundred blocks from their timestamps', () => {
+  it('adjusts the difficulty every hundred blocks, based on their timestamps', () => {
     const network = createSpaceNetwork([128, 128])
     const first = grow(network, 1)
     expect(memoryOf(first.state!)).toEqual({
@@ -877,7 +879,7 @@ describe('difficulty in the chain state', () => {
     expect(after(101, 1000 * onTime)!.difficulty).toBe(22n)
   })
 
-  it('is reproduced, along with every state root, by a node that replays the blocks', () => {
+  it('reaches the same difficulty and state roots on a node that replays the blocks', () => {
     const make = () => createSpaceNetwork([64, 64])
     const [network, replay] = [make(), make()]
     let parent = network.tree.final
@@ -892,7 +894,7 @@ describe('difficulty in the chain state', () => {
     expect(memoryOf(copy.state!)).toEqual(memoryOf(parent.state!))
   })
 
-  it('is initialised to zero in the genesis state', () => {
+  it('sets the difficulty to zero in the genesis state', () => {
     const genesis: Genesis = createSpaceNetwork([4]).genesis
     const state = genesisState(genesis, new StateIndex())
     expect(memoryOf(state)).toEqual({ difficulty: 0n, periodStart: BigInt(genesis.time), periodStartHeight: 0 })

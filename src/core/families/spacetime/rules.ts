@@ -56,41 +56,48 @@ import { challengeOf, columnOf, leavesPerValue, scoreOf, leafWithTreeValue } fro
 export const FAMILY_SPACETIME = 3
 
 /**
- * Default time between blocks, which is also the length of a window. Playground rooms set their own
- * pace.
+ * Default time between blocks, which is also the length of a challenge window. Playground rooms set
+ * their own block interval.
  */
 const DEFAULT_INTERVAL_MS = 10_000
-/** Default slot length: 2Δ, as in the other families. */
+/** Default slot length. It is twice the assumed message delay, as in the other families. */
 const DEFAULT_SLOT_MS = 1200
 /**
- * How long before its slot the best possible proof is proposed, in thousandths of a slot. It must
- * not exceed one slot, or R10 would delay the block.
+ * How long before its slot a block with the best possible proof is proposed, in thousandths of a
+ * slot. It must not exceed one slot, because nodes hold back blocks dated further ahead (R10).
  */
 const PROPOSAL_LEAD_PERMILLE = 750
 /**
- * Worse proofs for the same slot are proposed within this many thousandths of a slot, in score
- * order. A proposer that has seen a better block does not propose. The remaining lead time lets the
- * last proposal propagate.
+ * The time span over which the proposals for one slot are spread, best score first, in thousandths
+ * of a slot. A proposer that has seen a better block does not propose. The span ends before the
+ * slot starts, so that the last proposal has time to propagate.
  */
 const PROPOSAL_SPREAD_PERMILLE = 600
 /**
- * Default number of blocks between a plot's registration and its first proof. This fixes the plot's
- * seed long before any challenge that it answers.
+ * Default number of blocks between a plot's registration and its first proof. The plot's contents
+ * are therefore fixed long before the challenges that it is scored against are known.
  */
 const DEFAULT_MATURITY = 32
 /**
- * Default cap on the leaves that count per owner: one plot of the largest size. From rules version
- * 6 the cap applies to challenged leaves, which are one in eight.
+ * Default cap on the leaves that count per owner, which equals one plot of the largest size. From
+ * rules version 6 a challenge covers only one leaf in eight, and the cap applies to those leaves.
  */
 const DEFAULT_LEAVES_PER_OWNER = 1 << 21
-/** A challenge is known two blocks in advance, so a plot must be older than that. */
+/**
+ * The minimum number of blocks between a plot's registration and its first proof. It must exceed
+ * two, because a challenge is known two blocks in advance.
+ */
 const MIN_MATURITY = 3
-/** The longest useful maturity, which is about a day at the default pace. */
+/**
+ * The maximum number of blocks between a plot's registration and its first proof. This is about a
+ * day at the default block interval.
+ */
 const MAX_MATURITY = 10_000
 
 /**
- * Leaves read across all windows while searching for one turn. After that, each further window gets
- * only a small sample. The budget covers two full scans of the largest in-memory owner.
+ * The number of leaves that a node reads, across all challenge windows, while it searches for a
+ * proof. After that, it reads only a small sample for each further window. The budget covers two
+ * full scans of the largest plots that an owner can hold in memory.
  */
 const SCAN_BUDGET_LEAVES = 2 * MAX_SCANNED_LEAVES
 /**
@@ -99,21 +106,21 @@ const SCAN_BUDGET_LEAVES = 2 * MAX_SCANNED_LEAVES
  */
 const MIN_SAMPLE_LEAVES = 256
 /**
- * Maximum windows searched for a turn. If none has a proof, the agent falls back to its ticket or
- * waits for the next round.
+ * The maximum number of challenge windows searched for a proof. If none has one, the agent falls
+ * back to its lottery rank or waits for the next round.
  */
 const MAX_WINDOWS_SCANNED = 64
 /**
- * Maximum slots before tickets become valid, for any heartbeat lifetime. This is about eighty years
- * at the default slot length.
+ * The maximum number of slots before agents may propose without a proof, however long the heartbeat
+ * lifetime is. This is about eighty years at the default slot length.
  */
 const MAX_TICKET_DELAY_SLOTS = 0x8000_0000
 
 /**
- * The parameters of spacetime.
+ * The parameters of the spacetime family.
  * - `maturity`: blocks between a plot's registration and its first proof.
- * - `leavesPerOwner`: an owner's plots count, in the order of `plotsByPriority`, while they fit
- *   within this many leaves.
+ * - `leavesPerOwner`: the maximum number of leaves that count for one owner. Its plots count in the
+ *   order of `plotsByPriority` while they fit within this limit.
  */
 export const SpaceParameters = new ContainerType({
   maturity: new UintNumberType(4),
@@ -123,7 +130,10 @@ export type SpaceParameters = ValueOf<typeof SpaceParameters>
 
 /** The plots that count for the block after a state. */
 interface CountedSpace {
-  /** The number of challenged leaves against which scores are measured. */
+  /**
+   * The total disk space against which scores are measured, as the number of leaves that a
+   * challenge covers.
+   */
   readonly leaves: bigint
   readonly byNumber: ReadonlyMap<number, Plot>
   /** Keyed by the owner's public key in hex. */
@@ -153,8 +163,9 @@ function plotsByPriority(parent: WorldState): [number, Plot][] {
 }
 
 /**
- * Returns the leaf count against which scores are measured. It uses proved space where available,
- * because space that is only registered would slow down every proposer.
+ * Returns the total disk space, in leaves, against which scores are measured. It uses proved disk
+ * space where available. Disk space that is registered but not stored would slow down every
+ * proposer.
  */
 function measuredLeaves(parent: WorldState, registered: ReadonlyMap<string, number>): bigint {
   const proved = provedPages(parent)
@@ -211,7 +222,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   const lastWindow = Math.floor(MAX_RANK / slots) - 1
   const spaceOf = cachePerParent(parent => measureSpace(parent, heartbeatTtl, parameters))
   /**
-   * The agents that may propose by ticket instead of by proof (see `firstTicketRank`), best first.
+   * The agents that may propose by lottery ticket, without a proof of space (see
+   * `firstTicketRank`), best first.
    */
   const ticketsOf = cachePerParent(parent => {
     const keys = settledAgents(parent, heartbeatTtl).map(({ publicKey }) => publicKey)
@@ -224,9 +236,10 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   const turnsOf = cachePerParent(() => new Map<string, Turn | null>())
 
   /**
-   * Returns the first rank at which a ticket is accepted instead of a proof. This is 0 while no
-   * plot counts. Otherwise it comes after `heartbeatTtl` empty windows. By then the plot owners are
-   * presumed offline, and without new blocks their heartbeats would never expire.
+   * Returns the first rank at which an agent may propose by lottery ticket, without a proof of
+   * space. This is 0 while no plot counts. Otherwise it comes after `heartbeatTtl` challenge
+   * windows without a block, when the plot owners are presumed offline. Waiting for their
+   * heartbeats to expire would not work, because that takes new blocks.
    */
   function firstTicketRank(parent: WorldState): number {
     return spaceOf(parent).leaves === 0n ? 0 : Math.min(heartbeatTtl * slots, MAX_TICKET_DELAY_SLOTS)
@@ -297,8 +310,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   }
 
   /**
-   * Returns the turn that the best known proof gives in this window, or null. Proofs from an
-   * external miner are verified too, so this node never proposes an invalid block.
+   * Returns the turn to propose that the best known proof gives in this challenge window, or null.
+   * Proofs from an external miner are verified too, so this node never proposes an invalid block.
    */
   function proofTurn(parent: WorldState, self: Uint8Array, window: number, leaves: number): Turn | null {
     const space = spaceOf(parent)
@@ -375,7 +388,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   return {
     ...familyDefaults(config, genesis),
     name: 'spacetime',
-    // Allow for one empty window, plus the wait for the best proof's slot in the next window.
+    // A healthy round may have one challenge window without a proof, and then wait for the best
+    // proof's slot in the next window.
     graceSlots: 2 * slots,
     ranking: parent => (spaceOf(parent).leaves === 0n ? ticketsOf(parent) : []),
     turnOf(parent, self, clock) {
@@ -443,5 +457,5 @@ export function spacetimeWith(source: () => ProofSource): FamilyModule {
   }
 }
 
-/** The default spacetime family, which finds proofs in small in-memory plots. */
+/** The default spacetime family, which finds its proofs of space in small in-memory plots. */
 export const spacetime: FamilyModule = spacetimeWith(createInMemoryProofSource)

@@ -13,7 +13,10 @@ export type Sampling =
   | { readonly kind: 'sample'; readonly leaves: number }
   /** Reads the whole plot for one challenge in 2^zeroBits, and nothing for the others. */
   | { readonly kind: 'filter'; readonly zeroBits: number }
-  /** Reads enough leaves to expect `proofs` proofs below the target at this difficulty. */
+  /**
+   * Reads enough leaves to find, on average, the given number of `proofs` that meet the target at
+   * this difficulty.
+   */
   | { readonly kind: 'adaptive'; readonly difficulty: bigint; readonly proofs: number }
 
 /** Bits in the random draw that a filter tests, which caps `zeroBits`. */

@@ -81,7 +81,7 @@ function rootOf(leaves: Buffer[]): Buffer {
   return tagged('merkle-node', rootOf(leaves.slice(0, half)), rootOf(leaves.slice(half)))
 }
 
-/** Computes one owner's turn by applying the rules window by window. */
+/** Computes one owner's turn to propose by trying each challenge window in order. */
 function turnOf(chain: Chain, block: Chain['blocks'][0], owner: string, difficulty: bigint): Omit<Turn, 'siblings'> {
   const total = chain.plots.reduce((sum, { leaves }) => sum + BigInt(leaves), 0n)
   for (let window = 0; ; window++) {
@@ -107,58 +107,69 @@ function turnOf(chain: Chain, block: Chain['blocks'][0], owner: string, difficul
   }
 }
 
-describe('golden vectors of spacetime', () => {
-  it('matches the stored file byte for byte', () => {
+describe('golden vectors of the spacetime family', () => {
+  it('generates vectors that match the stored file byte for byte', () => {
     expect(stored).toBe(fresh)
   })
 
-  it.each(['chain', 'single'] as const)('%s: registers the Merkle root of each owner’s leaves', name => {
-    for (const plot of vectors[name].plots) {
-      expect(rootOf(Array.from({ length: plot.leaves }, (_, index) => leafOf(plot, index))).toString('hex')).toBe(
-        plot.root
-      )
-    }
-  })
-
-  it.each(['chain', 'single'] as const)('%s: derives each challenge from the beacon of two heights earlier', name => {
-    const { genesisSeed, networkId, genesis, blocks } = vectors[name]
-    expect(tagged('genesis', bytes(genesis)).toString('hex')).toBe(networkId)
-    let [previous, seed] = [tagged('seed', bytes(genesisSeed)).toString('hex'), genesisSeed]
-    for (const block of blocks) {
-      expect(block.rankSeed).toBe(previous)
-      expect(block.challenge).toBe(tagged('challenge', bytes(previous), u32(block.height), u32(0)).toString('hex'))
-      ;[previous, seed] = [seed, block.seed]
-    }
-  })
-
-  it.each(['chain', 'single'] as const)('%s: matches an independent computation of every owner’s turn', name => {
-    const chain = vectors[name]
-    const total = chain.plots.reduce((sum, { leaves }) => sum + leaves, 0)
-    const difficulty = BigInt(Math.ceil(total / 9))
-    let time = chain.genesisTime
-    for (const block of chain.blocks) {
-      expect(block.turns.length).toBeGreaterThan(0)
-      for (const { siblings, ...turn } of block.turns) {
-        expect(turn, `height ${block.height}`).toEqual(turnOf(chain, block, turn.proposer, difficulty))
-        let node = tagged('merkle-leaf', leafOf(chain.plots[turn.plot]!, turn.leaf))
-        siblings.forEach((sibling, level) => {
-          node =
-            (turn.leaf >> level) % 2 === 0
-              ? tagged('merkle-node', node, bytes(sibling))
-              : tagged('merkle-node', bytes(sibling), node)
-        })
-        expect(node.toString('hex'), 'the path leads to the registered root').toBe(chain.plots[turn.plot]!.root)
+  it.each(['chain', 'single'] as const)(
+    'in the "%s" vectors, each plot is registered with the Merkle root of its leaves',
+    name => {
+      for (const plot of vectors[name].plots) {
+        expect(rootOf(Array.from({ length: plot.leaves }, (_, index) => leafOf(plot, index))).toString('hex')).toBe(
+          plot.root
+        )
       }
-      expect(block.difficulty).toBe(difficulty.toString())
-      const ranks = block.turns.map(({ rank }) => rank)
-      expect(block.rank).toBe(Math.min(...ranks))
-      expect(block.turns.find(({ rank, proposer }) => rank === block.rank && proposer === block.proposer)).toBeDefined()
-      time += INTERVAL_MS + block.rank * SLOT_MS
-      expect(block.timestamp).toBe(time)
     }
-  })
+  )
 
-  it('encodes a claim as plot, leaf, window, score, offset and siblings, with little-endian integers', () => {
+  it.each(['chain', 'single'] as const)(
+    'in the "%s" vectors, each challenge derives from the random beacon of two heights earlier',
+    name => {
+      const { genesisSeed, networkId, genesis, blocks } = vectors[name]
+      expect(tagged('genesis', bytes(genesis)).toString('hex')).toBe(networkId)
+      let [previous, seed] = [tagged('seed', bytes(genesisSeed)).toString('hex'), genesisSeed]
+      for (const block of blocks) {
+        expect(block.rankSeed).toBe(previous)
+        expect(block.challenge).toBe(tagged('challenge', bytes(previous), u32(block.height), u32(0)).toString('hex'))
+        ;[previous, seed] = [seed, block.seed]
+      }
+    }
+  )
+
+  it.each(['chain', 'single'] as const)(
+    'in the "%s" vectors, every plot owner’s proposer turn matches an independent computation',
+    name => {
+      const chain = vectors[name]
+      const total = chain.plots.reduce((sum, { leaves }) => sum + leaves, 0)
+      const difficulty = BigInt(Math.ceil(total / 9))
+      let time = chain.genesisTime
+      for (const block of chain.blocks) {
+        expect(block.turns.length).toBeGreaterThan(0)
+        for (const { siblings, ...turn } of block.turns) {
+          expect(turn, `height ${block.height}`).toEqual(turnOf(chain, block, turn.proposer, difficulty))
+          let node = tagged('merkle-leaf', leafOf(chain.plots[turn.plot]!, turn.leaf))
+          siblings.forEach((sibling, level) => {
+            node =
+              (turn.leaf >> level) % 2 === 0
+                ? tagged('merkle-node', node, bytes(sibling))
+                : tagged('merkle-node', bytes(sibling), node)
+          })
+          expect(node.toString('hex'), 'the path leads to the registered root').toBe(chain.plots[turn.plot]!.root)
+        }
+        expect(block.difficulty).toBe(difficulty.toString())
+        const ranks = block.turns.map(({ rank }) => rank)
+        expect(block.rank).toBe(Math.min(...ranks))
+        expect(
+          block.turns.find(({ rank, proposer }) => rank === block.rank && proposer === block.proposer)
+        ).toBeDefined()
+        time += INTERVAL_MS + block.rank * SLOT_MS
+        expect(block.timestamp).toBe(time)
+      }
+    }
+  )
+
+  it('encodes a proof of space as plot, leaf, window, score, offset and Merkle siblings, with little-endian integers', () => {
     for (const { claim, turns, proposer } of vectors.chain.blocks) {
       const { plot, leaf, window, score, siblings } = turns.find(turn => turn.proposer === proposer)!
       expect(claim).toBe(
@@ -172,7 +183,7 @@ describe('golden vectors of spacetime', () => {
     }
   })
 
-  it('matches independently computed adjustments, positions and targets across the full u64 range', () => {
+  it('matches independently computed difficulty adjustments, score positions and targets across the full u64 range', () => {
     for (const { difficulty, expectedMs, actualMs, next } of vectors.retargets) {
       const [d, expected, actual] = [difficulty, expectedMs, actualMs].map(BigInt) as [bigint, bigint, bigint]
       // Round half up by computing twice the exact value, adding one and halving.

@@ -1,7 +1,7 @@
 /**
- * Measures how often the winner and the first backup both produce a block, under the timing of the
- * original design and under vision's. The two-node model exists only for this comparison and omits
- * the draw, execution and votes.
+ * Measures how often the lottery winner and its first backup both produce a block. It compares the
+ * timing of the original design with that of the vision family. The two-node model exists only for
+ * this comparison and omits the draw, execution and votes.
  */
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../../encoding/bytes'
@@ -25,7 +25,10 @@ interface Draws {
    */
   delays: readonly [number, number, number]
   jitters: readonly [number, number]
-  /** Phase of each node's snapshots and ticks. */
+  /**
+   * The time offsets of each node's two periodic timers: the one that samples the chain tip
+   * (snapshot) and the one that acts on it (tick).
+   */
   snapshotAt: readonly [number, number]
   tickAt: readonly [number, number]
 }
@@ -46,8 +49,9 @@ const nextBeat = (time: number, phase: number, period: number): number =>
   phase + Math.ceil((time - phase) / period) * period
 
 /**
- * The original design. A node notices a new tip at the first tick after its next snapshot. It waits
- * for its slot and jitter, then checks its latest snapshot again, which may be up to a second old.
+ * Returns whether both nodes produce a block under the original design. A node samples the chain
+ * tip once a second (a snapshot) and notices a new tip at its next timer tick. It waits for its
+ * slot and jitter, then checks its latest snapshot again, which may be up to a second old.
  */
 function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): boolean {
   const noticedAt = [0, 1].map(node =>
@@ -60,8 +64,9 @@ function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): bool
 }
 
 /**
- * Vision's timing. Slots count from the parent's timestamp, the jitter falls within the slot, and a
- * node knows every block that has arrived.
+ * Returns whether both nodes produce a block under the vision family's timing. Slots count from the
+ * parent's timestamp, the jitter falls within the slot, and a node knows every block that has
+ * arrived.
  */
 function bothProduceAnchored({ delays, jitters }: Draws): boolean {
   const producedAt = Math.max(jitters[0], delays[0])
@@ -76,13 +81,13 @@ function doubleProductionRate(both: (draws: Draws) => boolean, latencyMs: number
   return count / HEIGHTS
 }
 
-describe('double production', () => {
+describe('double production by the winner and its backup', () => {
   it.each([
     [20, 0.06, 0.1],
     [100, 0.1, 0.17],
     [300, 0.18, 0.29]
   ])(
-    'at %i ms latency, occurs at roughly 7 to 25 percent of heights with the original timing and never with anchored slots',
+    'at %i ms latency, the winner and its backup both produce a block at 6 to 29% of heights with polling timers, but never with slots timed from the parent',
     (latencyMs, minRate, maxRate) => {
       const flawedRate = doubleProductionRate(bothProduceFlawed, latencyMs)
       expect(flawedRate).toBeGreaterThan(minRate)
@@ -91,7 +96,7 @@ describe('double production', () => {
     }
   )
 
-  it('occurs with anchored slots too when the latency exceeds a slot', () => {
+  it('the winner and its backup can both produce a block when latency exceeds a slot, even with slots timed from the parent', () => {
     expect(doubleProductionRate(bothProduceAnchored, 3000)).toBeGreaterThan(0.2)
   })
 })

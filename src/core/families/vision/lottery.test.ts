@@ -22,8 +22,8 @@ const hexes = (list: readonly { publicKey: Uint8Array }[]): string[] => list.map
 const all = (): boolean => true
 const anySeed = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
-describe('vision draw', () => {
-  it('draws a distinct winner and backups for pools of one to a thousand agents', () => {
+describe('proposer lottery of the vision family', () => {
+  it('draws a winner and backup proposers that are all distinct, from pools of one to a thousand agents', () => {
     for (const n of [1, 2, 3, 6, 7, 8, 50, 1000]) {
       const roster = keysOf(n)
       for (let i = 0; i < 20; i++) {
@@ -34,7 +34,7 @@ describe('vision draw', () => {
     }
   })
 
-  it('fills the list with distinct agents, whereas drawing with replacement averages 2.8 of three and 4.9 of eight', () => {
+  it('fills the proposer list with distinct agents, whereas drawing with replacement would repeat some', () => {
     const namesWithReplacement = (n: number): number => {
       const named = new Set<number>()
       const drawn = seedAt(n)
@@ -53,7 +53,7 @@ describe('vision draw', () => {
     expect(drawList(seedAt(0), keysOf(8), all, SIZE)).toHaveLength(7)
   })
 
-  it('picks the winner at index (u64 · n) >> 64', () => {
+  it('picks the winner among n agents at index (random u64 · n) >> 64', () => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 1, max: 40 }), (seed, n) => {
         const roster = keysOf(n)
@@ -63,7 +63,7 @@ describe('vision draw', () => {
     )
   })
 
-  it('reads the draw as an unsigned integer and never returns index n', () => {
+  it('reads the random value as an unsigned integer and never returns an index past the last agent', () => {
     const top = new Uint8Array(32).fill(0xff)
     expect(u64FromSeed(top)).toBe(2n ** 64n - 1n)
     expect(indexOfDraw(2n ** 64n - 1n, 1)).toBe(0)
@@ -73,7 +73,7 @@ describe('vision draw', () => {
     expect(u64FromSeed(Uint8Array.from({ length: 32 }, (_, i) => (i === 0 ? 1 : 0))), 'little-endian').toBe(1n)
   })
 
-  it('eventually draws every agent in a pool of a thousand as the winner', () => {
+  it('makes every agent in a pool of a thousand the winner at least once, given enough draws', () => {
     const roster = keysOf(1000)
     const winners = new Set<string>()
     for (let i = 0; i < 12_000; i++) winners.add(toHex(drawList(seedAt(i), roster, all, 1)[0]!.publicKey))
@@ -94,11 +94,12 @@ describe('grinding resistance (R1)', () => {
     )
   })
 
-  it('gives an attacker no extra wins for toggling five of its six agents, unlike indexing into the pool', () => {
+  it('gives an attacker no extra wins for choosing which of its agents are eligible, unlike a draw by index among eligible agents', () => {
     const SLEEPERS = [4, 9, 14, 19, 24]
     const roster = keysOf(25)
     const own = new Set([12, ...SLEEPERS].map(position => toHex(roster[position]!)))
-    // The previous proposer chooses which heartbeats of its five optional agents to include.
+    // The attacker proposes the previous block and chooses which of five of its agents have their
+    // heartbeats included.
     const isAwake = (position: number, choice: number): boolean =>
       !SLEEPERS.includes(position) || ((choice >> SLEEPERS.indexOf(position)) & 1) === 0
     const indexOfPool = (seed: Uint8Array, choice: number): string => {
@@ -120,7 +121,7 @@ describe('grinding resistance (R1)', () => {
 })
 
 describe('rotation seeds and ranks', () => {
-  it('changes the seed when the rank seed, height, salt or rotation changes', () => {
+  it('derives a different lottery seed when the beacon value, height, salt or list number changes', () => {
     const salt = epochSalt(seedAt(1), 0)
     const base = toHex(rotationSeed(seedAt(0), 7, salt, 0))
     const others = [
@@ -132,12 +133,12 @@ describe('rotation seeds and ranks', () => {
     expect(new Set([base, ...others]).size).toBe(5)
   })
 
-  it('changes the salt for a different network or start height', () => {
+  it('derives a different lottery salt for a different network or start height', () => {
     const salts = [epochSalt(seedAt(0), 0), epochSalt(seedAt(1), 0), epochSalt(seedAt(0), 16)].map(toHex)
     expect(new Set(salts).size).toBe(3)
   })
 
-  it('converts between ranks and list positions in both directions', () => {
+  it('converts between a proposer’s rank and its position in the drawn lists, in both directions', () => {
     for (const size of [1, 3, 7])
       for (let rank = 0; rank < 50; rank++) {
         const position = positionOfRank(rank, size)
@@ -148,7 +149,7 @@ describe('rotation seeds and ranks', () => {
 })
 
 describe('jitter', () => {
-  it('ranges from 50 to 399 ms inclusive', () => {
+  it('delays a proposal by a jitter of 50 to 399 ms inclusive', () => {
     const seen = new Set<number>()
     const [key] = keysOf(1)
     for (let i = 0; i < 6000; i++) seen.add(jitterOf(seedAt(i), key!, DEFAULT_JITTER_MIN_MS, DEFAULT_JITTER_MAX_MS))
@@ -156,7 +157,7 @@ describe('jitter', () => {
     expect(Math.max(...seen)).toBe(399)
   })
 
-  it('is deterministic for a seed and node, and differs between nodes', () => {
+  it('gives a node the same jitter for the same seed, and different nodes different jitters', () => {
     const [a, b] = keysOf(2)
     expect(jitterOf(seedAt(0), a!, 50, 400)).toBe(jitterOf(seedAt(0), a!, 50, 400))
     expect(jitterOf(seedAt(0), a!, 50, 400)).not.toBe(jitterOf(seedAt(0), b!, 50, 400))
@@ -176,7 +177,8 @@ describe('fairness of the lottery', () => {
   }
 
   /**
-   * Counts how often each of ten agents gets each slot of the list, using the real seeds and draw.
+   * Counts how often each of ten agents gets each position in the proposer list, using the real
+   * seeds and draw.
    */
   const winsBySlot = (chain: number, inPool: (position: number) => boolean = all): number[][] => {
     const roster = keysOf(10)
@@ -193,14 +195,14 @@ describe('fairness of the lottery', () => {
   }
 
   it.each([1, 2, 3])(
-    'passes a chi-square test for the winner and the first and last backup over 10,000 heights and ten agents (chain %i)',
+    'makes ten agents winner, first backup and last backup equally often over 10,000 heights, by a chi-square test (sample chain %i)',
     chain => {
       const counts = winsBySlot(chain)
       for (const slot of [0, 1, 6]) expect(chiSquare(counts[slot]!), `slot ${slot}`).toBeLessThan(CRITICAL)
     }
   )
 
-  it('stays fair among the remaining agents when some are outside the pool', () => {
+  it('draws the eligible agents equally often when some other agents are not eligible', () => {
     const winners = winsBySlot(4, position => position % 3 !== 0)[0]!
     expect(winners.filter((_, position) => position % 3 === 0)).toEqual([0, 0, 0, 0])
     expect(
@@ -209,7 +211,7 @@ describe('fairness of the lottery', () => {
     ).toBeLessThan(20.52)
   })
 
-  it('detects the bias of one agent in ten winning a fifth more than its share', () => {
+  it('the chi-square test detects one of ten agents winning 20% more often than it should', () => {
     expect(chiSquare([1200, ...Array.from({ length: 9 }, () => 8800 / 9)])).toBeGreaterThan(CRITICAL)
   })
 })

@@ -25,19 +25,20 @@ import type { RankedProposer } from '../family'
 const DRAW_BITS = 64n
 
 /**
+ * Returns the salt that is mixed into every lottery seed.
  * @param chainId the 32-byte genesis hash
- * @param began the height at which the family took effect, so that every change of family changes
- *   the salt
+ * @param began the height at which the vision family took effect, so that every change of family
+ *   changes the salt
  */
 export function epochSalt(chainId: Uint8Array, began: number): Uint8Array {
   return taggedHash('mining-epoch-v1', chainId, u32le(began))
 }
 
 /**
- * Returns the seed for one list (rotation) of a height.
- * @param rankSeed the beacon seed(h − 2) on the block's own branch
+ * Returns the seed for drawing one list of proposers (a rotation) at a height.
+ * @param rankSeed the beacon value of two heights earlier on the block's own branch
  * @param height the height of the block to propose
- * @param rotation the number of full lists that have passed
+ * @param rotation the number of lists that have already passed at this height without a block
  */
 export function rotationSeed(rankSeed: Uint8Array, height: number, salt: Uint8Array, rotation: number): Uint8Array {
   return taggedHash('mining', rankSeed, u64le(height), salt, u32le(rotation))
@@ -66,12 +67,11 @@ function ticketOfDraw(seed: Uint8Array, draw: number): Uint8Array {
 }
 
 /**
- * Draws a winner and its backups. This takes at most one hash per roster entry, and at most `size`
- * hashes if the whole roster is in the pool.
- * @param roster distinct public keys; entries outside the pool are never read
- * @param inPool returns whether the agent at a roster index is in the pool
- * @returns the list with the winner first; shorter than `size` only if the pool is smaller than
- *   that
+ * Draws a winner and its backup proposers. This takes at most one hash per roster entry, and at
+ * most `size` hashes if all entries are eligible.
+ * @param roster distinct public keys; the entries of ineligible agents are never read
+ * @param inPool returns whether the agent at a roster index is eligible
+ * @returns the list with the winner first; shorter than `size` only if fewer agents are eligible
  */
 export function drawList(
   seed: Uint8Array,
@@ -93,16 +93,16 @@ export function drawList(
 }
 
 /**
- * Returns a proposer's jitter, from `minMs` to `maxMs` − 1.
- * @param baseSeed the seed of rotation 0
+ * Returns a proposer's pseudorandom delay within its slot (jitter), from `minMs` to `maxMs` − 1.
+ * @param baseSeed the seed of the height's first proposer list
  */
 export function jitterOf(baseSeed: Uint8Array, publicKey: Uint8Array, minMs: number, maxMs: number): number {
   return minMs + Number(u64FromSeed(taggedHash('jitter', baseSeed, publicKey)) % BigInt(maxMs - minMs))
 }
 
 /**
- * A rank expressed as a list (rotation) and a slot in it. Ranks count consecutively through all
- * lists.
+ * A rank expressed as the number of a proposer list (`rotation`) and a position in that list
+ * (`slot`). Ranks count consecutively through all lists of a height.
  */
 export interface ListPosition {
   rotation: number

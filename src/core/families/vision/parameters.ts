@@ -12,51 +12,63 @@ const U16 = new UintNumberType(2)
 
 /** Default time between blocks. */
 export const DEFAULT_INTERVAL_MS = 2000
-/** Default claim timeout, which is how long each slot in a list waits for the previous one. */
+/**
+ * Default slot length (claim timeout), which is how long each backup proposer waits for the
+ * proposer before it.
+ */
 export const DEFAULT_SLOT_MS = 1200
-/** Default maximum age, in blocks, of a pool member's latest heartbeat. */
+/**
+ * Default maximum age, in blocks, that an agent's latest heartbeat may have for the agent to enter
+ * the proposer lottery.
+ */
 const DEFAULT_HEARTBEAT_WITHIN = 8
 /**
- * Default age, in blocks, that a registration must reach before its key is drawn. No beacon is
- * known that far in advance.
+ * Default number of blocks between an agent's registration and its entry into the proposer lottery.
+ * No beacon value is known that far in advance, so a key cannot be chosen to win.
  */
 const DEFAULT_SETTLING_BLOCKS = 16
-/** Default number of slots in a list after the winner's. */
+/** Default number of backup proposers that follow the lottery winner. */
 export const DEFAULT_BACKUPS = 6
 /** Default minimum time that a proposer waits within its slot. */
 export const DEFAULT_JITTER_MIN_MS = 50
 /** Default upper bound on the jitter. It is exclusive, so the longest jitter is 1 ms less. */
 export const DEFAULT_JITTER_MAX_MS = 400
-/** Default number of responsive peers that a node needs before it uses its turn. */
+/** Default number of responsive peers that a node needs before it proposes. */
 const DEFAULT_MIN_READY_PEERS = 1
 /** Default number of blocks by which a node may be ahead of or behind its peers. */
 const DEFAULT_MAX_DESYNC_BLOCKS = 2
 /**
- * Default number of consecutive in-sync snapshots required, so that one lucky snapshot is not
- * enough.
+ * Default number of consecutive checks in which a node must be in sync before it proposes. One
+ * lucky check is not enough.
  */
 const DEFAULT_ELIGIBLE_STREAK = 3
-/** Default interval between sync snapshots. */
+/** Default interval between two checks of whether a node is in sync with its peers. */
 const DEFAULT_SNAPSHOT_MS = 1000
 
-/** Maximum number of backups. It limits a block to seven missed turns, as in the other families. */
+/**
+ * The maximum number of backup proposers. A block can therefore record at most seven missed turns,
+ * as in the other families.
+ */
 const MAX_BACKUPS = 7
 /**
- * A heartbeat references one of the 256 block hashes in the state, and half of that span is
- * reserved for its delivery. A heartbeat that references a block older than the room's heartbeat
- * lifetime is rejected, so a longer window would have no effect.
+ * The maximum for `heartbeatWithin`, in blocks. A heartbeat references one of the 256 block hashes
+ * in the state, and half of that span is reserved for its delivery. A larger value would have no
+ * effect, because heartbeats older than the room's heartbeat lifetime are rejected.
  */
 const MAX_HEARTBEAT_WITHIN = 128
-/** A longer jitter would act as a slot of its own. */
+/**
+ * The maximum random delay (jitter) before a proposal. A longer delay would amount to an extra
+ * slot.
+ */
 const MAX_JITTER_MS = 10_000
 
 /**
- * The parameters of vision. These determine who proposes and when:
+ * The parameters of the vision family. These determine who proposes and when:
  * - `heartbeatWithin` and `settlingBlocks`, both in blocks.
- * - `backups`: the number of slots after the winner's.
+ * - `backups`: the number of backup proposers after the winner.
  * - `jitterMinMs` (inclusive) and `jitterMaxMs` (exclusive).
- *
- * The others configure a node's local check of whether it may use its turn (see `GateRules`).
+ * The others configure a node's local check of whether it is in sync enough to propose (see
+ * `GateRules`).
  */
 export const Parameters = new ContainerType({
   heartbeatWithin: U8,
@@ -111,7 +123,8 @@ function ranges(parameters: VisionParameters): { name: string; value: number; mi
     snapshotMs
   } = parameters
   return [
-    // A heartbeat takes one block to arrive and may miss another.
+    // The minimum is three blocks, because a heartbeat takes one block to arrive and may miss the
+    // next.
     { name: 'heartbeatWithin', value: heartbeatWithin, min: 3, max: MAX_HEARTBEAT_WITHIN },
     { name: 'settlingBlocks', value: settlingBlocks, min: 3, max: MAX_HEARTBEAT_WITHIN },
     { name: 'backups', value: backups, min: 0, max: MAX_BACKUPS },

@@ -62,14 +62,16 @@ function heartbeats(network: TestNetwork, parent: BlockEntry, numbers: readonly 
   })
 }
 
-/** Returns the best rank that any of these founders holds in the first list. */
+/**
+ * Returns the best rank that any of these founders holds in the height's first list of proposers.
+ */
 function rankAmong(network: TestNetwork, parent: BlockEntry, numbers: readonly number[]): number {
   const wanted = new Set(numbers.map(number => toHex(network.signers[number]!.publicKey)))
   return keysOf(familyOn(network, parent).ranking(stateOf(parent))).findIndex(key => wanted.has(key))
 }
 
-describe('vision pool', () => {
-  it('is sorted by key, has no duplicates and gives the same ranking on every node with the same state', () => {
+describe('the vision family’s pool of eligible proposers', () => {
+  it('lists each eligible proposer once, sorted by key, so that all nodes with the same state compute the same ranking', () => {
     const network = visionNetwork(9)
     const pool = poolOf(network, network.tree.final)
     expect(pool).toEqual([...pool].sort())
@@ -80,7 +82,7 @@ describe('vision pool', () => {
     )
   })
 
-  it('drops an agent after eight blocks without a heartbeat and restores it on its next heartbeat', () => {
+  it('drops an agent from the proposer pool after eight blocks without a heartbeat, and restores it on its next heartbeat', () => {
     const network = visionNetwork(4)
     let parent = network.tree.final
     const sleeper = toHex(network.signers[3]!.publicKey)
@@ -99,7 +101,7 @@ describe('vision pool', () => {
     expect(poolOf(network, parent)).toHaveLength(4)
   })
 
-  it('ignores the short heartbeat window when it covers less than two thirds of the members, so a censoring proposer cannot take over', () => {
+  it('keeps all members eligible when a proposer censors the heartbeats of more than a third of them', () => {
     const network = visionNetwork(4, {}, { heartbeatTtl: 16 })
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
@@ -111,7 +113,7 @@ describe('vision pool', () => {
     }
   })
 
-  it('admits a new key only after settlingBlocks, so that the key cannot be chosen for a known beacon', () => {
+  it('admits a new key to the lottery only after settlingBlocks blocks, so that it cannot be chosen to suit a known beacon value', () => {
     const network = visionNetwork(4, { settlingBlocks: 5 })
     const guest = signerAt(4)
     network.signers.push(guest)
@@ -127,7 +129,7 @@ describe('vision pool', () => {
     }
   })
 
-  it('draws lists of seven from a pool of a thousand', () => {
+  it('draws a winner and six backup proposers from a pool of a thousand agents', () => {
     const { genesis, rules } = visionNetwork(1)
     const state = genesisState(genesis, new StateIndex())
     const [founder] = state.agents()
@@ -149,7 +151,7 @@ describe('vision pool', () => {
   })
 })
 
-describe('vision turns and claims', () => {
+describe('proposer turns in the vision family', () => {
   const network = visionNetwork(9)
   const parent = network.tree.final
   const state = stateOf(parent)
@@ -157,7 +159,7 @@ describe('vision turns and claims', () => {
   const clock = clockOn(parent)
   const list = family.ranking(state)
 
-  it('gives each listed agent the rank of its slot and a claim that names the slot', () => {
+  it('gives each drawn proposer the rank of its position in the list, and records that position in the header’s claim', () => {
     list.forEach(({ publicKey }, slot) => {
       expect(family.turnOf(state, publicKey, clock)).toEqual({
         rank: slot,
@@ -166,7 +168,7 @@ describe('vision turns and claims', () => {
     })
   })
 
-  it('gives agents outside the first list distinct later ranks', () => {
+  it('gives each agent that is not in the first proposer list a later rank of its own', () => {
     const others = network.signers.filter(
       ({ publicKey }) => !list.some(entry => equalBytes(entry.publicKey, publicKey))
     )
@@ -176,7 +178,7 @@ describe('vision turns and claims', () => {
     expect(new Set(turns.map(({ rank }) => rank)).size).toBe(2)
   })
 
-  it('gives every agent another turn from a fresh draw after a full rotation', () => {
+  it('draws a new proposer list once all slots of the previous list have passed', () => {
     const later = { ...clock, start: clock.anchor + 7 * SLOT_MS }
     const ranks = network.signers.map(({ publicKey }) => family.turnOf(state, publicKey, later)!.rank)
     expect(Math.min(...ranks)).toBeGreaterThanOrEqual(7)
@@ -211,7 +213,7 @@ describe('vision turns and claims', () => {
     return { ...made, ...change }
   }
 
-  it('accepts a block from the holder of a slot', () => {
+  it('accepts a block from the proposer that was drawn for its slot', () => {
     for (let slot = 0; slot < 7; slot++) expect(family.checkTurn(state, header(slot))).toBeNull()
   })
 
@@ -233,11 +235,11 @@ describe('vision turns and claims', () => {
     ['a claim with an extra byte', { claim: new Uint8Array(6) }, 'bad-claim'],
     ['a timestamp before the start of the slot', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS - 1 }, 'bad-timestamp'],
     ['a timestamp after the start of the slot', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS + 1 }, 'bad-timestamp']
-  ])('rejects %s', (_what, change, code) => {
+  ])('rejects a block header with %s', (_what, change, code) => {
     expect(family.checkTurn(state, header(1, change))).toMatchObject({ code })
   })
 
-  it('starts slot k at k · 1200 ms after the first, up to 7200 ms', () => {
+  it('starts the proposers’ slots 1,200 ms apart, so that the last starts 7,200 ms after the first', () => {
     expect([0, 1, 6].map(slot => header(slot).timestamp - TEST_TIME - INTERVAL_MS)).toEqual([0, 1200, 7200])
   })
 
@@ -251,7 +253,7 @@ describe('vision turns and claims', () => {
     })
   })
 
-  it('keeps the jitter within a third of a short slot', () => {
+  it('limits the random proposal delay to a third of the slot when slots are short', () => {
     const quick = createNetwork(9, { config: { ...vision.defaultConfig(0), slotMs: 120 }, heartbeatTtl: NEVER })
     const quickState = stateOf(quick.tree.final)
     const quickFamily = quick.rules.familyOf(quickState)
@@ -265,7 +267,7 @@ describe('vision turns and claims', () => {
     expect(new Set(jitters).size).toBeGreaterThan(1)
   })
 
-  it('uses the configured number of backups, capped by the pool size', () => {
+  it('draws the configured number of backup proposers, or fewer if there are not enough eligible agents', () => {
     const sizeOf = (founders: number, backups: number): number => {
       const other = visionNetwork(founders, { backups })
       return familyOn(other, other.tree.final).ranking(stateOf(other.tree.final)).length
@@ -273,7 +275,7 @@ describe('vision turns and claims', () => {
     expect([sizeOf(9, 0), sizeOf(9, 2), sizeOf(9, 7), sizeOf(3, 6), sizeOf(1, 6)]).toEqual([1, 3, 8, 3, 1])
   })
 
-  it('gives every slot to a single node', () => {
+  it('lets the only node in a room propose in every slot', () => {
     const alone = visionNetwork(1)
     const aloneState = stateOf(alone.tree.final)
     const aloneFamily = alone.rules.familyOf(aloneState)
@@ -284,8 +286,8 @@ describe('vision turns and claims', () => {
   })
 })
 
-describe('vision blocks', () => {
-  it('produces a block every two seconds while the winners propose', () => {
+describe('blocks in the vision family', () => {
+  it('produces a block every two seconds while every lottery winner proposes', () => {
     const network = visionNetwork(4)
     let parent = network.tree.final
     for (let height = 1; height <= 5; height++) {
@@ -294,7 +296,7 @@ describe('vision blocks', () => {
     }
   })
 
-  it('rewards a backup that proposes and penalises the agents that it skipped', () => {
+  it('rewards a backup proposer for its block and penalises the proposers ranked before it', () => {
     const network = visionNetwork(4)
     const parent = network.tree.final
     const list = familyOn(network, parent).ranking(stateOf(parent))
@@ -311,7 +313,7 @@ describe('vision blocks', () => {
     expect(stateOf(again).agent(list[0]!.publicKey)!.missed).toBe(0)
   })
 
-  it('does not let a block’s contents change the list of the next height', () => {
+  it('does not let a block’s contents change the proposer list of the next height', () => {
     const lists = [0, 1, 2, 3, 4, 5].map(count => {
       const network = visionNetwork(4)
       const [a, b] = network.signers
@@ -341,7 +343,7 @@ describe('vision blocks', () => {
 })
 
 describe('adaptive mode', () => {
-  it('uses fewer backups when fewer agents are unreliable, keeping fully unreliable lists to 1 in 1,024', () => {
+  it('draws just enough backup proposers that at most 1 list in 1,024 contains only unreliable agents', () => {
     expect(backupsByAvailability(10, 0, 6)).toBe(1)
     expect(backupsByAvailability(10, 1, 6)).toBe(1)
     expect(backupsByAvailability(1000, 100, 6)).toBe(2)
@@ -355,11 +357,11 @@ describe('adaptive mode', () => {
     }
   })
 
-  it('scales the jitter with the pool size, from none for one member to the full value for eight', () => {
+  it('scales the random proposal delay with the number of eligible agents, from zero for one agent to the full value for eight', () => {
     expect([1, 2, 8, 1000].map(pool => jitterByPool(399, pool))).toEqual([0, 57, 399, 399])
   })
 
-  it('keeps the claim timeout between one and four times the configured value', () => {
+  it('keeps the adaptive slot length between one and four times the configured value', () => {
     let timeout = SLOT_MS
     for (let i = 0; i < 20; i++) timeout = timeoutAfterBlock(timeout, SLOT_MS, true)
     expect(timeout).toBe(4 * SLOT_MS)
@@ -367,7 +369,7 @@ describe('adaptive mode', () => {
     expect(timeout).toBe(SLOT_MS)
   })
 
-  it('raises the claim timeout when a reliable agent is skipped, but not when an already unreliable one is', () => {
+  it('lengthens the slot when a reliable proposer misses its turn, but not when an already unreliable one does', () => {
     const network = visionNetwork(4, {}, {}, 1)
     const slotLength = (parent: BlockEntry): number => {
       const family = familyOn(network, parent)
@@ -391,8 +393,8 @@ describe('adaptive mode', () => {
   })
 })
 
-describe('vision configuration', () => {
-  it('has valid defaults that match the original design', () => {
+describe('configuration of the vision family', () => {
+  it('has a valid default configuration with the values of the original design', () => {
     for (const mode of [0, 1]) expect(checkConfig(vision.defaultConfig(mode))).toBeNull()
     const { gate, heartbeatTtl, config } = vision.create(vision.defaultConfig(0), createNetwork(1).genesis)
     expect(gate).toMatchObject({
@@ -416,7 +418,7 @@ describe('vision configuration', () => {
     ['a maximum jitter of 20 s', { jitterMaxMs: 20_000 }],
     ['a snapshot interval of 10 ms', { snapshotMs: 10 }],
     ['a required streak of 61 snapshots', { eligibleStreak: 61 }]
-  ])('rejects %s', (_what, changes) => {
+  ])('rejects a configuration with %s', (_what, changes) => {
     expect(checkConfig({ ...vision.defaultConfig(0), parameters: encodeParameters(changes) })).toMatchObject({
       code: 'bad-config'
     })

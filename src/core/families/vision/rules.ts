@@ -49,8 +49,8 @@ const FAMILY_VISION = 4
 const MODES = ['fixed', 'adaptive'] as const
 
 /**
- * The jitter takes at most a third of a slot, which leaves time for the block to arrive and be
- * voted for.
+ * The random proposal delay (jitter) takes at most a third of a slot, which leaves time for the
+ * block to arrive and be voted for.
  */
 const JITTER_SLOT_DIVISOR = 3
 
@@ -58,20 +58,21 @@ const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)
 
 /**
- * The claim in a vision header, which gives the proposer's list (rotation) and its slot in that
- * list.
+ * The contents of a header's `claim` field in the vision family: the number of the proposer's list
+ * (`rotation`) and its position in that list (`slot`).
  */
 export const VisionClaim = new ContainerType({ rotation: U32, slot: U8 })
 
 /**
- * Number of lists drawn per height. If they all pass, most of the pool is offline or the room has
- * been idle. From then on every unpenalised agent gets a turn (see `createRankLookup`).
+ * The number of proposer lists drawn per height. If they all pass without a block, most eligible
+ * agents are offline or the room has been idle. From then on every unpenalised agent gets a turn
+ * (see `createRankLookup`).
  */
 const DRAWN_ROTATIONS = 8
 
 /**
- * The state that vision carries from block to block: the height at which it took effect, and the
- * current claim timeout.
+ * The state that the vision family carries from block to block: the height at which it took effect,
+ * and the current slot length (claim timeout).
  */
 export const VisionMemory = new ContainerType({ began: U32, timeoutMs: U32 })
 export type VisionMemory = ValueOf<typeof VisionMemory>
@@ -80,22 +81,25 @@ export type VisionMemory = ValueOf<typeof VisionMemory>
 interface Draw {
   /** The agents that may be drawn, sorted by public key. */
   readonly pool: readonly AgentRecord[]
-  /** Number of slots in a list. */
+  /** The number of proposers in a list, each of which gets one slot. */
   readonly size: number
   /** Length of a slot. */
   readonly timeoutMs: number
-  /** Seed of rotation 0. */
+  /** The seed from which the height's first proposer list is drawn. */
   readonly baseSeed: Uint8Array
-  /** @param rotation must be below DRAWN_ROTATIONS */
+  /**
+   * Returns the proposer list with this number.
+   * @param rotation must be below DRAWN_ROTATIONS
+   */
   listOf(rotation: number): readonly RankedProposer[]
 }
 
 /**
- * Returns the active agents with a heartbeat in the last `within` blocks. A proposer can omit
- * heartbeats, so one that proposes `within` blocks in a row could exclude all other agents
- * permanently. The short window therefore applies only while it covers two thirds of the agents
- * that are alive under the room's longer `lifetime`. If fewer than a third of those are Byzantine,
- * their share of the pool stays below one half.
+ * Returns the active agents with a heartbeat in the last `within` blocks.
+ * A proposer can omit heartbeats, so one that proposes `within` blocks in a row could exclude all
+ * other agents permanently. The `within` limit therefore applies only while it keeps two thirds of
+ * the agents that are alive under the room's longer `lifetime`. If fewer than a third of those
+ * agents are Byzantine, they make up less than half of the result.
  */
 function syncedAgents(parent: WorldState, within: number, lifetime: number): readonly AgentRecord[] {
   const members = eligibleAgents(parent, Math.max(within, lifetime))
@@ -103,11 +107,17 @@ function syncedAgents(parent: WorldState, within: number, lifetime: number): rea
   return 3 * synced.length >= 2 * members.length ? synced : members
 }
 
-/** The agents from which lists are drawn, each at a position that a proposer cannot influence. */
+/**
+ * The agents from which proposer lists are drawn. Each has a fixed position that no proposer can
+ * influence.
+ */
 interface Roster {
   /** The agents that may be drawn, sorted by public key. */
   readonly pool: readonly AgentRecord[]
-  /** Public keys by roster position. The positions of agents outside the pool are empty. */
+  /**
+   * Public keys by roster position. The positions of agents that are not eligible (not in `pool`)
+   * are empty.
+   */
   readonly keys: readonly Uint8Array[]
 }
 
@@ -123,8 +133,8 @@ const settledOn =
     registeredAt === 0 || registeredAt + settlingBlocks <= parent.height + 1
 
 /**
- * Builds the roster in registration order. Outside the pool it reads only the newest records, to
- * find where the settled registrations end.
+ * Builds the lottery's roster in registration order. Apart from the eligible agents, it reads only
+ * the newest records, to find which registrations are too recent to be drawn.
  */
 function rosterByRegistryIndex(
   parent: WorldState,
@@ -135,7 +145,8 @@ function rosterByRegistryIndex(
   while (settled > 0 && !isSettled(parent.agentAt(settled - 1))) settled--
   const placed = synced.map(agent => ({ agent, place: parent.positionOf(agent.publicKey)! }))
   const old = placed.filter(({ place: position }) => position < settled)
-  // If no settled agent is in sync, draw from the newcomers so that the chain can continue.
+  // If no agent that registered long enough ago has a recent heartbeat, draw from the newcomers so
+  // that the chain can continue.
   const drawn = old.length > 0 ? old : placed
   const keys = Array.from<Uint8Array>({ length: old.length > 0 ? settled : parent.agentCount })
   for (const { agent, place: position } of drawn) keys[position] = agent.publicKey
@@ -214,8 +225,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   }
 
   /**
-   * Returns the clock with the current claim timeout as its slot length, stretched by the same
-   * factor as the round's slots.
+   * Returns the round's clock with the vision family's own slot length (the claim timeout). If the
+   * round's slots have grown, that length grows by the same factor.
    */
   const scaledClock = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({
     ...clock,
@@ -233,7 +244,10 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     return adaptive ? jitterByPool(fitting, draw.pool.length) : fitting
   }
 
-  /** Cached, because the node asks for the proposal time on every input until its turn starts. */
+  /**
+   * Caches each agent's jitter, because the node asks for the proposal time on every input until
+   * its turn starts.
+   */
   const jitterFor = memo((draw: Draw) => memo((self: Uint8Array) => jitterMs(draw, self)))
 
   const timeOfRank = (parent: WorldState, rank: number): number =>
@@ -242,8 +256,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   const missed = (parent: WorldState, header: PendingHeader): readonly Uint8Array[] => {
     const position = readClaim(header)
     assert(position !== null, 'the block must have a valid vision claim')
-    // Agents skipped after the drawn lists are presumed offline and are not charged for a missed
-    // turn.
+    // Once all drawn proposer lists have passed, skipped agents are presumed offline and are not
+    // penalised for a missed turn.
     if (position.rotation >= DRAWN_ROTATIONS) return []
     return drawFor(parent)
       .listOf(position.rotation)

@@ -44,8 +44,8 @@ function u64(value: number): Buffer {
 const drawOf = (hash: string): bigint => Buffer.from(hash, 'hex').readBigUInt64LE(0)
 
 /**
- * An independent draw that shuffles the whole roster, removes the agents outside the pool and
- * truncates the result.
+ * An independent implementation of the proposer draw. It shuffles all registered agents, removes
+ * those that are not eligible and truncates the result.
  */
 function shuffled(
   block: Vectors['blocks'][number],
@@ -70,8 +70,9 @@ function shuffled(
 }
 
 /**
- * Returns the order after the eight drawn lists: the pool by ticket, then the founders outside the
- * pool by ticket. The founders are the validators at all these heights.
+ * Returns the proposer order that applies once the eight drawn lists have passed. The eligible
+ * agents come first and the other founders follow, each group sorted by lottery ticket. The
+ * founders are the validators at all these heights.
  */
 function fallbackOrderOf({ rankSeed, pool, registered }: Vectors['blocks'][number]): string[] {
   const byTicket = (keys: string[]): string[] =>
@@ -80,31 +81,32 @@ function fallbackOrderOf({ rankSeed, pool, registered }: Vectors['blocks'][numbe
   return [...byTicket([...pool]), ...byTicket(founders.filter(key => !pool.includes(key)))]
 }
 
-describe('golden vectors of vision', () => {
-  it('matches the stored file byte for byte', () => {
+describe('golden vectors of the vision family', () => {
+  it('generates vectors that match the stored file byte for byte', () => {
     expect(stored).toBe(fresh)
     expect(`${JSON.stringify(visionVectors(), null, 2)}\n`).toBe(fresh)
   })
 
-  it('derives the salt from the tag, the chain id and the height at which the family took effect', () => {
+  it('derives the lottery salt from a domain tag, the chain id and the height at which the vision family took effect', () => {
     expect(vectors.networkId).toBe(referenceTaggedHash('genesis', vectors.genesis))
     expect(vectors.epochSalt).toBe(referenceTaggedHash('mining-epoch-v1', vectors.networkId, u32(0)))
     for (const { began } of vectors.blocks) expect(began).toBe(0)
   })
 
-  it('matches an independent draw of the winner and backups at every height', () => {
+  it('matches an independent draw of the winning proposer and its backups at every height', () => {
     expect(vectors.blocks.length).toBeGreaterThanOrEqual(12)
     for (const block of vectors.blocks) {
       const list = block.list.map(({ publicKey, ticket }) => ({ publicKey, ticket }))
       expect(list, `height ${block.height}`).toEqual(shuffled(block, 0, Math.min(7, block.pool.length)))
     }
-    // Check that the vectors cover skipped agents and a guest that eventually joins the pool.
+    // Check that the vectors include agents that are not eligible, and a newcomer that eventually
+    // becomes eligible.
     expect(vectors.blocks.some(({ pool, registered }) => pool.length < registered.length - 1)).toBe(true)
     const guest = vectors.blocks.at(-1)!.registered.find(({ registeredAt }) => registeredAt > 0)!.publicKey
     expect(vectors.blocks.filter(({ pool }) => pool.includes(guest)).map(({ height }) => height)[0]).toBe(7)
   })
 
-  it('places each proposer where its claim states, and records earlier agents of a drawn list as missed', () => {
+  it('finds each block’s proposer at the list position that its header claims, and records those before it as having missed their turn', () => {
     let parentTime: number | null = null
     for (const block of vectors.blocks) {
       const claim = Buffer.from(block.claim, 'hex')
@@ -127,7 +129,7 @@ describe('golden vectors of vision', () => {
     ).toBe(true)
   })
 
-  it('matches an independent computation of the jitter', () => {
+  it('matches an independent computation of each proposer’s random delay (jitter)', () => {
     for (const block of vectors.blocks) {
       const seed =
         block.list[0] === undefined
@@ -138,7 +140,7 @@ describe('golden vectors of vision', () => {
     }
   })
 
-  it('computes draws and indices correctly at the limits of a u64', () => {
+  it('converts random values to list indices correctly at the limits of a u64', () => {
     for (const { seed, draw, indexOf1, indexOf2, indexOf7, indexOf1000 } of vectors.edges) {
       expect(String(drawOf(seed))).toBe(draw)
       const index = (n: bigint): number => Number((BigInt(draw) * n) / 2n ** 64n)

@@ -72,8 +72,8 @@ export class BlockQueries {
     if (request === null) return badBlockId
     const found = witnessOf(this.core, request)
     const { height } = request
-    // A final block that has left the tree is known to exist, but not even an archive still has the
-    // state to build its witness.
+    // An old final block exists, but its witness cannot be built. Not even an archive retains the
+    // state that it needs.
     const isOld = height > 0 && height <= this.core.tree.final.height && this.core.tree.at(height).length === 0
     if (!found.ok) return apiFailure(isOld ? fail('state-gone') : found)
     const checked = checkLocalWitness(this.core.rules, request, found.value, verifyZip215)

@@ -1,7 +1,7 @@
 /**
- * Serves the class of a room, independently of the transport. It is used by a server's `/api/class`
- * endpoint, and by the tab that founded a room without a server. See docs/CLASS.md for the user
- * guide.
+ * Hosts a classroom lesson in a room, independently of the transport. It is used by a server's
+ * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/CLASS.md for
+ * the user guide.
  */
 import type { Result as ApiResult, TransactionIntent } from '../../../bridge/api'
 import type {
@@ -46,7 +46,10 @@ const CLASS_IDLE_TIMEOUT_MS = 1_800_000
  * replay by another page.
  */
 const MAX_GREETING_AGE_MS = 60_000
-/** A network command includes its remaining duration, so it is signed again at this interval. */
+/**
+ * How often the teacher's current command is signed again. The signed text includes the command's
+ * remaining duration, which keeps changing.
+ */
 const SIGN_EVERY_MS = 1000
 /** How far back a class can be rewound, and the minimum time between recorded frames. */
 const HISTORY_MS = 600_000

@@ -97,7 +97,7 @@ describe('proofs of old blocks', () => {
     }
   })
 
-  it('are built from the store despite sibling blocks, with one read of each era', async () => {
+  it("are built by reading each era's blocks from the store once, even if it also holds losing siblings", async () => {
     expect(old.height).toBeLessThan(core().tree.final.height - RECENT_HASHES)
     const service = queries()
     const before = store.reads
@@ -114,11 +114,12 @@ describe('proofs of old blocks', () => {
       if (!parsed.ok) throw new Error(parsed.code)
       expect(checkProof(parsed.value, verifier)).toMatchObject({ ok: true, proved: { value: { height } } })
     }
-    // An era takes eight pages of 32 blocks, plus one for each page that ended with a sibling.
+    // Reading an era takes eight reads of 32 blocks, plus one for each read that ended with a
+    // sibling block.
     expect(store.reads - before).toBeLessThanOrEqual(16)
   })
 
-  it('cover transactions too, when a peer requests them', async () => {
+  it('can also prove a transaction in an old block when a peer requests it', async () => {
     const text = `transaction/${old.hash}/0`
     const message = decodeMessage(await queries().answer(new TextEncoder().encode(text)), ['proofReply'])
     const subject = parseSubject(text)
@@ -129,7 +130,7 @@ describe('proofs of old blocks', () => {
     expect(opened.ok && (opened.value.value as Transaction).signature).toEqual(old.transaction.signature)
   })
 
-  it('fail for a block that was never finalised, and report pruned or future blocks by error code', async () => {
+  it('fail with an error for a block that was never finalised, was pruned or does not exist yet', async () => {
     const sibling = stored.find(({ height }, i) => height === 10 && stored[i + 1]!.height === 10)!
     expect(await queries().proofOf(`transaction/${sibling.hash}/0`)).toMatchObject({ ok: false })
     const pruned = new CountingStore(stored.filter(({ height }) => height > 20))
@@ -139,7 +140,7 @@ describe('proofs of old blocks', () => {
     expect(await queries().proofOf(`block/${core().tree.final.height + 9}`)).toMatchObject({ code: 'not-yet' })
   })
 
-  it('share one read of the era between concurrent requests, and reject requests beyond the queue limit', async () => {
+  it('use one store read for concurrent requests about the same era, and fail once too many requests are waiting', async () => {
     const counted = new CountingStore(stored)
     const service = queries(counted)
     const answers = await Promise.all(Array.from({ length: 40 }, (_, i) => service.proofOf(`block/${i % 8}`)))
@@ -151,7 +152,7 @@ describe('proofs of old blocks', () => {
     expect(await service.proofOf('block/3')).toMatchObject({ ok: true })
   })
 
-  it('fail with too-old instead of throwing when the store fails', async () => {
+  it('fail with the code too-old instead of throwing when the store fails', async () => {
     const broken = {
       range: async () => Promise.reject(new Error('disk')),
       block: async () => Promise.reject(new Error('disk'))
@@ -232,7 +233,7 @@ describe('proofs of old blocks', () => {
       })
     })
 
-    it("reports state-gone when asked for an old block's witness", () => {
+    it("fails with the code state-gone when asked for an old block's witness", () => {
       expect(newcomer('archive').queries.witness(old.height)).toMatchObject({ ok: false, code: 'state-gone' })
     })
 
@@ -243,7 +244,7 @@ describe('proofs of old blocks', () => {
       expect(asked).toEqual(['rangeRequest'])
     })
 
-    it('rejects a wrong block from a peer, and refers the user to the archive', async () => {
+    it('tells the user to ask an archive node when its peer sends the wrong block or none', async () => {
       for (const peer of ['empty', 'liar'] as const)
         expect(await newcomer(peer).queries.block(old.height)).toMatchObject({
           ok: false,

@@ -74,12 +74,15 @@ describe('DivergenceMonitor on the authority', () => {
     ['is ahead on the same chain', LONG_MS, false, 0],
     ['is behind on a conflicting chain', 7000, true, 1],
     ['is ahead on a conflicting chain', LONG_MS, true, 1]
-  ])('reports only real conflicts when a peer %s', async (_where, ms, diverges, conflictingPeers) => {
-    const { found, whereabouts: monitor } = await compare(room(SHORT_MS), room(ms, diverges), 1)
-    for (const now of [5000, 10_000]) monitor.follow(now)
-    expect(monitor).toMatchObject({ parted: null, conflictingPeers })
-    expect(found).toEqual(diverges ? ['peer'] : [])
-  })
+  ])(
+    'reports a conflict only if the chains differ (case: the peer %s)',
+    async (_where, ms, diverges, conflictingPeers) => {
+      const { found, whereabouts: monitor } = await compare(room(SHORT_MS), room(ms, diverges), 1)
+      for (const now of [5000, 10_000]) monitor.follow(now)
+      expect(monitor).toMatchObject({ parted: null, conflictingPeers })
+      expect(found).toEqual(diverges ? ['peer'] : [])
+    }
+  )
 })
 
 describe('DivergenceMonitor on an ordinary node', () => {
@@ -89,7 +92,7 @@ describe('DivergenceMonitor on an ordinary node', () => {
     ['ahead on the same chain', LONG_MS, false, []],
     ['behind on a conflicting chain', 7000, true, ['chain']],
     ['ahead on a conflicting chain', LONG_MS, true, ['chain']]
-  ])('reports only real divergence when the authority is %s', async (_where, ms, diverges, found) =>
+  ])('reports divergence only if the chains differ (case: the authority is %s)', async (_where, ms, diverges, found) =>
     expect(await findings(room(SHORT_MS), room(ms, diverges))).toEqual(found)
   )
 })

@@ -49,7 +49,8 @@ export class DivergenceMonitor {
     readonly store: Pick<NodeStore, 'range' | 'certificate'>,
     readonly ask: Ask,
     /**
-     * Called once when `parted` is set, and with 'peer' when the first conflicting peer appears.
+     * Called once when this node's chain or rules are found to differ from the room's. It is also
+     * called with 'peer' when the first peer with a conflicting history appears.
      */
     readonly onFound: (found: 'chain' | 'rules' | 'peer') => void
   ) {}

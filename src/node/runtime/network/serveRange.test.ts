@@ -48,7 +48,7 @@ describe('serving final blocks from a store', () => {
     expect(reply.value.value.certificate).toHaveLength(1)
   })
 
-  it('R12: extends a range across a leak to the next certificate and no further', async () => {
+  it('R12: extends a range beyond its usual length to the next certificate after an inactivity leak', async () => {
     const long = createNetwork(4)
     const chain: BlockEntry[] = []
     while (chain.length < 90) {

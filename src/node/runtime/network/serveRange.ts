@@ -49,9 +49,9 @@ function finalRange(source: RangeSource, from: number, count: number): FinalRang
 }
 
 /**
- * Lists the blocks at which a reply could end, best first: from the end of the normal range
- * downwards, and then upwards beyond it. The nearest certificate beyond the range is preferred
- * because the requester cannot know the validator sets of later ones (R12).
+ * Lists the blocks at which a reply could end, in order of preference. Blocks within the normal
+ * range length come first, highest first. Blocks beyond it follow, lowest first, because the
+ * requester cannot know the validator sets of later certificates (R12).
  */
 function candidateEnds(stored: readonly StoredBlock[]): StoredBlock[] {
   const near = stored.findIndex(({ height }) => height >= stored[0]!.height + MAX_RANGE_BLOCKS)

@@ -146,21 +146,25 @@ describe('Miner', () => {
     ])
   })
 
-  it('finds a proof in a later window when the first window has none', { tags: 'slow' }, async () => {
-    // With one-slot windows, more than a third of the windows have no proof.
-    const { core, miner, thread, run } = await startMiner(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
-    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
-    await waitUntilComplete(thread)
-    await run(10)
-    const from = Number((await miner.runCommand(null)).value.plots[0].registeredAt) + MATURITY
-    await run(from + 120)
-    const windows = Array.from(
-      { length: 60 },
-      (_, i) => decodeSpaceClaim(core.tree.at(from + 60 + i)[0].header.claim)?.window ?? 'none'
-    )
-    expect(windows).not.toContain('none')
-    expect(Math.max(...windows)).toBeGreaterThan(0)
-  })
+  it(
+    'finds a proof for a later challenge at the same height when the first challenge yields none',
+    { tags: 'slow' },
+    async () => {
+      // A new challenge is issued every slot, and more than a third of the challenges yield no proof.
+      const { core, miner, thread, run } = await startMiner(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
+      await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+      await waitUntilComplete(thread)
+      await run(10)
+      const from = Number((await miner.runCommand(null)).value.plots[0].registeredAt) + MATURITY
+      await run(from + 120)
+      const windows = Array.from(
+        { length: 60 },
+        (_, i) => decodeSpaceClaim(core.tree.at(from + 60 + i)[0].header.claim)?.window ?? 'none'
+      )
+      expect(windows).not.toContain('none')
+      expect(Math.max(...windows)).toBeGreaterThan(0)
+    }
+  )
 
   it('depends only on its injected host and plot thread', async () => {
     const { core, thread, miner, run } = await startMiner(new MemoryFolder(), 0)
@@ -197,7 +201,7 @@ describe('Miner', () => {
   })
 
   it(
-    'plots with the configured number of threads, and rejects a count that is invalid or exceeds the cores',
+    'generates plots with the configured number of threads, and rejects an invalid or excessive number',
     { tags: 'slow' },
     async () => {
       const { miner, thread } = await startMiner(new MemoryFolder(), 0)
@@ -266,18 +270,22 @@ describe('PlotService', () => {
     expect([...folder.files.keys()]).toEqual([(await again.plots())[0].name, 'letter.txt'])
   })
 
-  it('plots on the GPU if there is one, and falls back to the CPU if the GPU fails', { tags: 'slow' }, async () => {
-    for (const card of [
-      async (...wanted) => plotPages(...wanted),
-      async () => Promise.reject(new Error('The device is lost.'))
-    ]) {
-      const thread = new PlotService(platformFor(new MemoryFolder(), async () => card))
-      await thread.open(owner)
-      await thread.make(plotSeedAt(1), 1 << 14)
-      await waitUntilComplete(thread)
-      expect((await thread.plots())[0].root).toBe(toHex(plotRoot(owner, plotSeedAt(1), 1 << 14, PAGE_FUNCTION)))
+  it(
+    'generates plots on the GPU if there is one, and falls back to the CPU if the GPU fails',
+    { tags: 'slow' },
+    async () => {
+      for (const card of [
+        async (...wanted) => plotPages(...wanted),
+        async () => Promise.reject(new Error('The device is lost.'))
+      ]) {
+        const thread = new PlotService(platformFor(new MemoryFolder(), async () => card))
+        await thread.open(owner)
+        await thread.make(plotSeedAt(1), 1 << 14)
+        await waitUntilComplete(thread)
+        expect((await thread.plots())[0].root).toBe(toHex(plotRoot(owner, plotSeedAt(1), 1 << 14, PAGE_FUNCTION)))
+      }
     }
-  })
+  )
 
   it('reports a full disk and resumes plotting on retry', async () => {
     const folder = new MemoryFolder(200_000)
@@ -293,14 +301,14 @@ describe('PlotService', () => {
     await waitUntilComplete(thread)
   })
 
-  it('leaves no file behind when even the header does not fit', async () => {
+  it('leaves no plot file behind when the disk is too full even for its header', async () => {
     const folder = new MemoryFolder(100)
     const thread = await openService(folder)
     await expect(thread.make(plotSeedAt(1), 1 << 13)).rejects.toThrow('not enough storage space')
     expect([await thread.plots(), folder.files.size]).toEqual([[], 0])
   })
 
-  it('scans large plots with the configured number of threads and finds the same answer', async () => {
+  it('finds the same proof when it scans large plots with several threads', async () => {
     const answers = []
     const [busy, peak] = [[0], [0]]
     for (const manyBytes of [Infinity, 0]) {
@@ -342,32 +350,35 @@ describe('PlotService', () => {
     ['is slower', (scan, wanted) => scan(...wanted), 10, 0.5, false],
     ['misses the best leaf', (scan, wanted) => ({ ...scan(...wanted), best: null }), 1, 0, false],
     ['fails', () => Promise.reject(new Error('The device is lost.')), 1, 0, false]
-  ])('uses the GPU only if it is faster and correct: the GPU %s', async (_, scan, ms, times, isAsked) => {
-    let now = 0
-    let asked = 0
-    const card = async (...wanted) => ((now += ms), asked++, scan(scanLeavesFast, wanted))
-    const thread = new PlotService({ ...platformFor(new MemoryFolder()), gpuScanner: async () => card }, 0)
-    await thread.open(owner)
-    await thread.make(plotSeedAt(1), 1 << 13)
-    await waitUntilComplete(thread)
-    // The CPU is benchmarked first and takes 5 ms.
-    thread.platform.now = () => (now += asked === 0 ? 5 : 0)
-    const [{ root }] = await thread.plots()
-    const ask = () => thread.answer([{ challenge: owner, difficulty: 256 * 99, sampling: { kind: 'full' } }], [root])
-    const [answer] = await ask()
-    const before = asked
-    expect(await thread.cardTimes()).toBeCloseTo(times)
-    const alone = new PlotService(platformFor(new MemoryFolder()))
-    await alone.open(owner)
-    await alone.make(plotSeedAt(1), 1 << 13)
-    await waitUntilComplete(alone)
-    expect(
-      await alone.answer([{ challenge: owner, difficulty: 256 * 99, sampling: { kind: 'full' } }], [root])
-    ).toEqual([answer])
-    expect(before > 2).toBe(isAsked)
-  })
+  ])(
+    'scans plots on the GPU only if it is faster and correct (case: the GPU %s)',
+    async (_, scan, ms, times, isAsked) => {
+      let now = 0
+      let asked = 0
+      const card = async (...wanted) => ((now += ms), asked++, scan(scanLeavesFast, wanted))
+      const thread = new PlotService({ ...platformFor(new MemoryFolder()), gpuScanner: async () => card }, 0)
+      await thread.open(owner)
+      await thread.make(plotSeedAt(1), 1 << 13)
+      await waitUntilComplete(thread)
+      // The CPU is benchmarked first and takes 5 ms.
+      thread.platform.now = () => (now += asked === 0 ? 5 : 0)
+      const [{ root }] = await thread.plots()
+      const ask = () => thread.answer([{ challenge: owner, difficulty: 256 * 99, sampling: { kind: 'full' } }], [root])
+      const [answer] = await ask()
+      const before = asked
+      expect(await thread.cardTimes()).toBeCloseTo(times)
+      const alone = new PlotService(platformFor(new MemoryFolder()))
+      await alone.open(owner)
+      await alone.make(plotSeedAt(1), 1 << 13)
+      await waitUntilComplete(alone)
+      expect(
+        await alone.answer([{ challenge: owner, difficulty: 256 * 99, sampling: { kind: 'full' } }], [root])
+      ).toEqual([answer])
+      expect(before > 2).toBe(isAsked)
+    }
+  )
 
-  it('answers from the remaining plots when one plot cannot be read', async () => {
+  it('searches the remaining plots for a proof when one plot cannot be read', async () => {
     const folder = new MemoryFolder()
     const thread = await openService(folder)
     for (const number of [1, 2]) await thread.make(plotSeedAt(number), 1 << 13)
@@ -403,7 +414,7 @@ describe('PlotService', () => {
     await thread.pause()
   })
 
-  it('abandons an answer that exceeds its timeout', async () => {
+  it('abandons a search for a proof that exceeds its timeout', async () => {
     const thread = await openService(new MemoryFolder())
     await thread.make(plotSeedAt(1), 1 << 13)
     await waitUntilComplete(thread)

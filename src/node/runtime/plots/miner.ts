@@ -1,7 +1,7 @@
 /**
- * Mines with a node's plots. It sends each challenge to the plot thread as soon as the challenge is
- * known, two blocks ahead, passes the answers to the node and registers completed plots. The node
- * never waits for the miner.
+ * Finds proofs of disk space in a node's plots. Each random challenge is known two blocks ahead and
+ * is sent to the plot thread immediately. The miner passes the resulting proofs to the node and
+ * registers completed plots on the chain. The node never waits for the miner.
  */
 import { equalBytes, fromHex, cachedHex, toHex } from '../../../core/encoding/bytes'
 import { decodeTrusted } from '../../../core/encoding/codec'
@@ -39,8 +39,7 @@ const sizesUpTo = (maxBytes: number): number[] =>
   Array.from({ length: 32 - Math.clz32(maxBytes / PLOT_BYTES.min) }, (_, power) => PLOT_BYTES.min * 2 ** power)
 const inMiB = (bytes: number): number => Math.floor(bytes / PLOT_BYTES.min)
 /**
- * The number of heights whose best answers are shown, which is as many as fit on one line on a
- * phone.
+ * The number of recent heights whose best proofs are shown. This many fit on one line on a phone.
  */
 const MAX_BEST_HEIGHTS = 32
 /**
@@ -71,13 +70,16 @@ export class Miner {
   #location: SpaceView['place'] = 'memory'
   #threads: number
   /**
-   * The user's time limit for an answer. The limit derived from the block interval is usually
-   * shorter.
+   * The user's time limit for searching the plots for a proof. The limit derived from the block
+   * interval is usually shorter.
    */
   #answerTimeoutMs = 60_000
   #scan: ScanName = 'whole'
   #gpuSpeedup: number | null = null
-  /** The best answer at each recent height, as N where one leaf in N scores that well. */
+  /**
+   * The rarity of this agent's best proof at each recent height. A value of N means that one plot
+   * entry in N scores that well.
+   */
   readonly #best = new Map<number, number>()
   /**
    * The number of final blocks produced with each plot, by plot root. `#countedTo` is the last
@@ -143,7 +145,8 @@ export class Miner {
     if (state === null || this.#plots.length === 0) return
     const { config, chain, height } = state
     const family = this.host.core.rules.familyOf(state)
-    // A window's challenge is sent one slot before the window opens.
+    // The time since the block was due, plus one slot. Each new challenge for this height is sent
+    // to the plot thread one slot before it takes effect.
     const waited = this.host.now() + config.slotMs - family.dueAt(state)
     const window = Math.max(0, Math.floor(waited / (windowSlots(config) * config.slotMs)))
     const key = `${cachedHex(chain.seed)}/${window}`
@@ -153,8 +156,8 @@ export class Miner {
     if (this.#plots.some(({ state }) => state !== 'whole')) void this.#refresh()
     else this.#register()
     if (!usesProofOfSpace(this.host.core)) return
-    // The next block is already due, and the head's beacon determines the challenge for the block
-    // after it. Shares answer that later challenge too.
+    // Two challenges are known: one for the next block, and one for the block after it, which
+    // follows from the head's beacon. The second is also used to prove this agent's disk space.
     const sampling = samplingOf(this.#scan, state)
     const next = { challenge: challengeOf(chain.previousSeed, height + 1, window), difficulty: 0, sampling }
     const after = {
@@ -347,7 +350,7 @@ export class Miner {
 
   /**
    * Chooses the seed for a new plot. If a registered plot of this size has lost its file, its seed
-   * is reused so that the registration counts again. Otherwise the seed is unused, because a room
+   * is reused so that the registration counts again. Otherwise a new seed is chosen, because a room
    * accepts each of an agent's seeds only once.
    */
   #seedFor(leaves: number): Uint8Array {

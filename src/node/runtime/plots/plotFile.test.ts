@@ -11,7 +11,7 @@ import { columnOf } from '../../../core/plots/challenge'
 
 const owner = taggedHash('test-key', u32le(1))
 const seed = taggedHash('test-plot', u32le(0))
-/** Four parts of 1,024 pages. */
+/** A plot of four parts, each with 1,024 pages of eight leaves. */
 const plan = { owner, seed, leaves: 1 << 15 }
 const challenge = number => taggedHash('test-challenge', u32le(number))
 const never = async () => false
@@ -34,24 +34,28 @@ async function copyReference() {
 }
 
 describe('PlotFile', () => {
-  it('has the same root and answers as the same plot in memory', { tags: 'slow' }, async () => {
-    const plot = await PlotFile.open(await made.open('p'))
-    const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
-    expect(plot.root).toEqual(tree.root)
-    expect(made.files.get('p').length).toBe(plot.bytes)
-    for (let i = 0; i < 12; i++)
-      expect(await plot.answer(challenge(i), never, 256 * 200)).toEqual({
-        root: tree.root,
-        ...bestProof(tree, challenge(i), undefined, columnOf(challenge(i), tree.root)),
-        pages: findShares(tree, challenge(i), 256 * 200),
-        scanned: plan.leaves / 8
-      })
-  })
+  it(
+    'has the same root and yields the same proofs as an in-memory plot with the same seed',
+    { tags: 'slow' },
+    async () => {
+      const plot = await PlotFile.open(await made.open('p'))
+      const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
+      expect(plot.root).toEqual(tree.root)
+      expect(made.files.get('p').length).toBe(plot.bytes)
+      for (let i = 0; i < 12; i++)
+        expect(await plot.answer(challenge(i), never, 256 * 200)).toEqual({
+          root: tree.root,
+          ...bestProof(tree, challenge(i), undefined, columnOf(challenge(i), tree.root)),
+          pages: findShares(tree, challenge(i), 256 * 200),
+          scanned: plan.leaves / 8
+        })
+    }
+  )
 
-  it('returns no more shares than fit into a transaction when the difficulty is low', async () => {
+  it('returns no more proofs of disk space than fit into a transaction when the difficulty is low', async () => {
     const plot = await PlotFile.open(await made.open('p'))
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
-    // At this difficulty all 4,096 pages qualify as shares.
+    // At this difficulty, all 4,096 pages of the plot qualify as proofs of disk space (shares).
     const { pages } = await plot.answer(challenge(1), never, 256)
     expect(pages).toEqual(findShares(tree, challenge(1), 256).slice(0, MAX_SHARES))
     expect(pages).toHaveLength(MAX_SHARES)
@@ -112,7 +116,7 @@ describe('a damaged plot file', () => {
     expect(matchesReference(file)).toBe(true)
   })
 
-  it('still gives correct answers', { tags: 'slow' }, async () => {
+  it('still yields correct proofs', { tags: 'slow' }, async () => {
     const { folder, file } = await copyReference()
     const plot = await PlotFile.open(await folder.open('p'))
     file.bytes.fill(0, 400)
@@ -128,7 +132,7 @@ describe('a damaged plot file', () => {
     expect(file.length).toBe(plot.bytes)
   })
 
-  it('is rejected with no-plot for a bad header or a different plot, and with newer-plot for a later version', async () => {
+  it('fails to open with no-plot if the header is corrupt or describes another plot, and with newer-plot if its version is newer', async () => {
     const openWithByte = async (at, value) => {
       const { folder, file } = await copyReference()
       file.bytes[at] = value
@@ -146,7 +150,7 @@ describe('a damaged plot file', () => {
 
 describe('partial reads of a plot file', () => {
   it(
-    'find the same leaf in a sample as the plot in memory, including samples that wrap around',
+    'find the same best leaf in a sampled range as an in-memory plot, even if the range wraps around',
     { tags: 'slow' },
     async () => {
       const plot = await PlotFile.open(await made.open('p'))
@@ -164,7 +168,7 @@ describe('partial reads of a plot file', () => {
     }
   )
 
-  it('skip the whole plot when the filter fails, and cover fewer leaves for an easy target', async () => {
+  it("read nothing for a challenge that the plot's filter excludes, and read fewer leaves at a low difficulty", async () => {
     const plot = await PlotFile.open(await made.open('p'))
     let pieces = 0
     const counted = async () => (pieces++, false)

@@ -49,13 +49,16 @@ export interface PlotPlan {
   leaves: number
 }
 
-/** A registered plot's answer to a challenge. */
+/** The result of scanning a registered plot for a proof-of-space challenge. */
 export interface PlotAnswer {
   root: Uint8Array
   leaf: number
   score: Uint8Array
   siblings: Uint8Array[]
-  /** The pages that qualify as shares, which prove how much space the plot holds. */
+  /**
+   * The pages that score well enough to count as shares, which prove how much disk space the plot
+   * occupies.
+   */
   pages: number[]
   /** The number of leaves scanned. */
   scanned: number
@@ -328,8 +331,9 @@ export class PlotFile {
   }
 
   /**
-   * Recomputes the candidate shares and returns the valid ones, so that one damaged leaf cannot
-   * invalidate the rest. It stops at MAX_SHARES, because each check computes a page.
+   * Recomputes the plot entries that seem to prove disk space (shares) and returns the valid ones.
+   * One damaged entry therefore cannot invalidate the rest. It stops at MAX_SHARES, because each
+   * check computes a page.
    */
   #verifiedShares(challenge: Uint8Array, column: number, shares: readonly number[], difficulty: number): number[] {
     const verified: number[] = []

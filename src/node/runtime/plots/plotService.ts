@@ -26,8 +26,9 @@ import { PAGE_PARTS } from '../../../core/plots/leafFunctions'
 export type PlotFileView = Omit<PlotView, 'registeredAt' | 'countsFrom' | 'wins' | 'record'> & { root: string | null }
 
 /**
- * A challenge to answer. `difficulty` is the share difficulty, or 0 if no shares are needed.
- * `sampling` sets how much of each plot is read.
+ * A proof-of-space challenge to search the plots for. `difficulty` is the threshold for shares
+ * (entries that prove disk space), or 0 if none are needed. `sampling` sets how much of each plot
+ * is read.
  */
 export interface PlotQuestion {
   challenge: Uint8Array
@@ -61,17 +62,18 @@ export interface PlotThread {
   check(name: string): Promise<number>
   /**
    * Benchmarks the GPU against this thread on the first call.
-   * @returns the speed-up, as in `SpaceView.cardTimes`
+   * @returns the GPU's scan speed as a multiple of this thread's, 0 if its results are wrong, or
+   *   null if there is no GPU
    */
   measureGpu(): Promise<number | null>
   /** Returns the result of the GPU benchmark without running it. */
   cardTimes(): Promise<number | null>
   remove(name: string): Promise<void>
   /**
-   * Answers each challenge from all complete plots with the given roots, in hex. A new call cancels
-   * the previous one, whose remaining answers are null.
+   * Finds the best proof for each challenge in the complete plots with the given roots (hex). A new
+   * call cancels the previous one, whose remaining results are null.
    * @param timeoutMs the time limit for all challenges and plots together. When it expires, the
-   *   best result so far is the answer.
+   *   best proof so far is returned.
    */
   answer(
     questions: readonly PlotQuestion[],
@@ -109,7 +111,9 @@ interface PlotEntry {
   /** True if the GPU generates some of the plot's parts. */
   onCard: boolean
   partMs: number | null
-  /** The duration of the last answer. `scanned` is the number of leaves it covered. */
+  /**
+   * How long the last scan of this plot took. `scanned` is the number of leaves that it covered.
+   */
   answerMs: number | null
   scanned: number
   errorMessage: string | null
@@ -131,11 +135,14 @@ const SAMPLE_PAGES = 64
  * thread needs about 0.2 s for that much.
  */
 const PARALLEL_SCAN_BYTES = 1 << 28
-/** The share difficulty of the GPU benchmark, low enough that some leaves qualify as shares. */
+/**
+ * The difficulty used in the GPU benchmark. It is low enough for some leaves to qualify, so that
+ * this part of the scan is tested too.
+ */
 const TRIAL_DIFFICULTY = PAGE_PARTS * 1024
 /**
- * The number of challenges whose answers are cached. A block's challenge is asked again when its
- * parent is replaced.
+ * The number of challenges whose results are cached. The same challenge is requested again when a
+ * block's parent is replaced.
  */
 const MAX_CACHED_ANSWERS = 64
 
@@ -503,7 +510,8 @@ export class PlotService implements PlotThread {
     }))
     const cachedAnswer = ({ question, key }: (typeof asked)[number]): CachedAnswer | undefined => {
       const known = this.#answers.get(key)
-      // A cached answer with shares also serves a challenge that needs no shares.
+      // A cached result that includes proofs of disk space (shares) also satisfies a request that
+      // needs none.
       return known !== undefined && (question.difficulty === 0 || question.difficulty === known.difficulty)
         ? known
         : undefined
@@ -515,8 +523,8 @@ export class PlotService implements PlotThread {
         answers.push(known.answer)
         continue
       }
-      // Split the remaining time evenly. If the first challenge could use it all, the second would
-      // never be answered in advance.
+      // Split the remaining time evenly between the challenges. Otherwise the first could use it
+      // all, and the second would never be ready in advance.
       const now = this.platform.now()
       const answer = await this.#ask(each.question, roots, requestId, now + (until - now) / unanswered--)
       if (requestId === this.#requestId && answer !== null)
@@ -543,7 +551,7 @@ export class PlotService implements PlotThread {
         await this.platform.yieldToEventLoop()
         return requestId !== this.#requestId || !this.#plots.has(entry.name)
       }
-      // A plot that cannot be read must not stop the others from answering.
+      // A plot that cannot be read must not stop the others from being scanned.
       try {
         const startedAt = this.platform.now()
         const answer = await file.answer(challenge, shouldStop, difficulty, sampling, scanners, isLate)
@@ -562,8 +570,8 @@ export class PlotService implements PlotThread {
       if (requestId !== this.#requestId) return null
     }
     if (best !== null) best.from.record.proofs++
-    // Return null only on a timeout. If the sampling skipped every plot, the answer is empty but on
-    // time.
+    // Return null only on a timeout. If the sampling skipped every plot, return an empty result
+    // instead.
     return best === null && isLate() ? null : { proof: best?.answer ?? null, shares }
   }
 }

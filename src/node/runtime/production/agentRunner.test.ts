@@ -103,7 +103,7 @@ describe('starting an invalid program', () => {
     ['bad-config', { toml: 'max_transactions = 0', script: null }, /line 1, max_transactions/],
     ['bad-config', { toml: '= 3', script: 'x' }, /line 1/],
     ['script-too-long', { toml: '', script: 'x'.repeat(MAX_SCRIPT_LENGTH + 1) }, /32768/]
-  ])('fails with %s and keeps the previous configuration', async (code, program, message) => {
+  ])('fails with the error code %s and keeps the previous configuration', async (code, program, message) => {
     await runner.run({ toml: 'max_transactions = 7', script: null })
     const result = await runner.run(program)
     expect(result).toMatchObject({ ok: false, code, message: expect.stringMatching(message) })
@@ -146,7 +146,7 @@ describe('a running script', () => {
     })
   })
 
-  it('has a decision that exceeds its limits ignored, so that only the configuration applies', async () => {
+  it('is ignored for a height when its decision exceeds the spend limit', async () => {
     answer = () => successfulRun({ produce: false, transfers: [{ to: friend, amount: 1 }] })
     await runner.run({ toml: '', script: 'x' })
     const before = cluster.cores[0]!.tree.final.height
@@ -157,7 +157,7 @@ describe('a running script', () => {
     expect(sent).toEqual([])
   })
 
-  it('stays within the total spend limit, which rejected transfers do not count towards', async () => {
+  it('cannot exceed its total spend limit, and rejected transfers do not count towards that limit', async () => {
     answer = view =>
       successfulRun({ produce: true, transfers: view.limits.spendLeft >= 400 ? [{ to: friend, amount: 400 }] : [] })
     await runner.run({ toml: '[script_config]\nspend_limit = 1', script: 'x' })
@@ -179,7 +179,7 @@ describe('a running script', () => {
     expect(cluster.cores[0]!.tree.final.height).toBeGreaterThan(5)
   })
 
-  it('takes over social actions from the configuration, with the usual rate limit on memes', async () => {
+  it('replaces the social actions of the configured agent, and is subject to the same rate limit on memes', async () => {
     const social = {
       meme: { text: 'gm', tags: ['calm'], targets: [friend] },
       words: [{ to: friend, what: 'support' }],
@@ -214,7 +214,7 @@ describe('a running script', () => {
     ).toBe(true)
   })
 
-  it('leaves social actions to the configuration after it fails', async () => {
+  it('hands social actions back to the configured agent after it fails', async () => {
     const toml = '[meme_config]\nenabled = true\nquality_threshold = 0'
     answer = () => successfulRun({ produce: true, social: {} })
     await runner.run({ toml, script: 'x' })
@@ -236,7 +236,7 @@ describe('a running script', () => {
     })
   })
 
-  it('has its late decision ignored after it is replaced', async () => {
+  it('has no effect if its result arrives after the user has replaced the script', async () => {
     let resolveLate: (run: ScriptRun) => void = () => undefined
     const slow: ScriptRunner = { run: () => new Promise(resolve => (resolveLate = resolve)), stop: () => undefined }
     runner = new AgentRunner(hostOf(async () => slow))
@@ -251,7 +251,7 @@ describe('a running script', () => {
 })
 
 describe('a dry run', () => {
-  it('calls the script for recent heights in order, carries its memory along, and has no side effects', async () => {
+  it('calls the script for each recent height in order, passing its memory from call to call, without side effects', async () => {
     await advance((DRY_RUN_HEIGHTS + 6) * 2000)
     answer = view => successfulRun({ produce: view.height % 2 === 0, memory: view.height, note: String(view.memory) })
     const result = await runner.dryRun({ toml: '', script: 'x' })

@@ -102,8 +102,8 @@ describe('producer start-up', () => {
     expect(asked).toBeGreaterThanOrEqual(0)
     const registered = firstEvent('registered')
     const made = firstEvent('proposed')
-    // The node may send its registration before it has peers, and resends it later. Only the time
-    // of inclusion is ordered.
+    // The node may send its registration before it has peers, and resend it later. The test
+    // therefore checks only when the registration is included.
     for (const [earlier, later] of [
       [connected, synced],
       [asked, registered],
@@ -117,7 +117,7 @@ describe('producer start-up', () => {
   })
 })
 
-describe("a producer's turn", () => {
+describe("a node's turn to propose a block", () => {
   it('builds and announces a block, records the result, then waits for the next interval', async () => {
     const room = new LiveRoom()
     const nodes = await room.founders()
@@ -226,7 +226,7 @@ describe('producer shutdown', () => {
 })
 
 describe('a store that has lost a record', () => {
-  it('R6: fetches the chain again and keeps the sealed key and the signing records', async () => {
+  it('R6: fetches the chain again and keeps the encrypted key and the signing records', async () => {
     const room = new LiveRoom()
     const nodes = await room.founders()
     const backend = new MemoryDatabase()

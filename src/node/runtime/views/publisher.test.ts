@@ -66,11 +66,11 @@ describe('Publisher', () => {
     expect(await updateTimes(900, 'changed')).toEqual([400, 800, 1000])
   })
 
-  it('picks up routine changes at a low rate', async () => {
+  it('publishes minor changes at a low rate', async () => {
     expect(await updateTimes(4000, 'routine')).toEqual([1600, 3200])
   })
 
-  it('sends every slice first, then only what changed', async () => {
+  it('sends all views in the first update, and afterwards only those that changed', async () => {
     const { clock, slices, publisher } = setUp()
     const updates: Update[] = []
     publisher.subscribe(update => void updates.push(update))
@@ -118,7 +118,7 @@ describe('Publisher', () => {
     expect(updates[2]!.slices).toEqual({ peers: [{ ...peer, sinceS: 20 }] })
   })
 
-  it('sends counters with the next urgent change, or on their own after two seconds', async () => {
+  it('delays changes to counters until the next urgent update, but for at most two seconds', async () => {
     const { clock, slices, publisher } = setUp()
     const peer = {
       peerId: 'x',
@@ -185,7 +185,7 @@ describe('Publisher', () => {
     expect(at).toEqual([50, 300, 550, 1100])
   })
 
-  it('updates a new subscriber or newly visible page immediately and coalesces nearby changes', async () => {
+  it('sends an update immediately to a new subscriber or a page that becomes visible', async () => {
     const { clock, slices, publisher } = setUp()
     const updates: Update[] = []
     const change = (blocksFinal: number) => {
@@ -233,7 +233,7 @@ describe('Publisher', () => {
     expect(updates[1]!.slices.agents).toEqual([{ blocksFinal: 5 }])
   })
 
-  it('sends nothing while hidden and limits the number of buffered pulses', async () => {
+  it('sends nothing to a hidden page, and limits how many message animations it buffers', async () => {
     const { clock, publisher } = setUp()
     const updates: Update[] = []
     publisher.subscribe(update => void updates.push(update))

@@ -27,7 +27,10 @@ export const LIVE_MAX_BURST_MS = 400
  * Each check derives all views.
  */
 const ROUTINE_REFRESH_MS = 1500
-/** The number of pulses buffered for the next update. Further pulses are counted but not sent. */
+/**
+ * The number of pulses (sent or received messages to animate) buffered for the next update. Further
+ * ones are only counted.
+ */
 const MAX_PENDING_PULSES = 256
 
 /**

@@ -138,7 +138,8 @@ export class BackendStore implements NodeStore {
   }
 
   async reopenHeights(): Promise<void> {
-    // Reconciling with the signing watermark closes heights, so it must happen first.
+    // Compare the database with the signing watermark first, because that can forbid voting at
+    // further heights.
     await this.#watermarkGuard.ready()
     await this.backend.write(reopenHeights)
   }

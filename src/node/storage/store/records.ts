@@ -19,10 +19,10 @@ import type {
 const MAX_SUBJECTS = 16_384
 /** The length of an Ed25519 secret key (RFC 8032). */
 const SECRET_KEY_BYTES = 32
-/** The maximum size of a sealed key. The salt, nonce, secret key and tag take 76 bytes. */
+/** The maximum size of an encrypted key. The salt, nonce, secret key and tag take 76 bytes. */
 const MAX_SEALED_KEY_BYTES = 256
 
-/** A stored key, either unencrypted or sealed with a passphrase. */
+/** A stored key, either unencrypted or encrypted with a passphrase. */
 export type StoredKey = Identity | SealedKey
 
 /** The row type of each table. */

@@ -7,7 +7,7 @@ import type { Step } from './transaction'
 
 const TERMS = { epochLength: 2, lookahead: 2 }
 
-it('leaves no vote record below the watermark when an abstention ends late', () => {
+it('stores no record for the end of an abstention whose heights are already closed to voting', () => {
   const tables = new MemoryTables()
   const write = <T>(step: (tx: Transaction) => Step<T>): T => {
     const { result, changes } = tables.run(step)

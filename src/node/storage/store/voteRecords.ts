@@ -11,8 +11,8 @@ import type { LoadedWatermark } from './watermarkStore'
 import type { Step, Transaction } from './transaction'
 
 /**
- * Returns the key's signing watermark as derived from this database, together with the database's
- * own vote `watermark`, at or below which all heights are closed.
+ * Returns a summary of what the key has signed according to this database. The extra field
+ * `watermark` is the height up to which the database allows no more votes.
  */
 export function* readSigningWatermark(tx: Transaction): Step<SigningWatermark & { watermark: number }> {
   const { promises = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
@@ -63,8 +63,9 @@ export function* castVote(
 }
 
 /**
- * Raises the vote watermark and deletes the records that it covers. The deletion starts above the
- * current watermark, because databases retain tombstones for a long time and would scan them all.
+ * Forbids further votes up to a height, and deletes the vote records up to it. The deletion skips
+ * heights that were deleted before, because databases would otherwise scan all their old
+ * tombstones.
  */
 export function closeUpTo(tx: Transaction, current: number, watermark: number, rowsUpTo = watermark): void {
   tx.set({ watermark })
@@ -77,12 +78,11 @@ export function* reopenHeights(tx: Transaction): Step<void> {
 }
 
 /**
- * Reconciles the database with the key's external signing watermark.
- *
- * A database with a lower record count is stale, and it never has the records of another database.
- * In either case, heights up to the external watermark are closed, and the count is adopted so that
- * the same gap is not reported again. If another database wrote the watermark, all vote records are
- * deleted, since those above it were never signed.
+ * Reconciles the database with the signing watermark that is stored outside it.
+ * The database lacks some votes if its record count is lower, or if another database wrote the
+ * watermark. Voting is then forbidden up to the watermark's height. The higher count is stored, so
+ * that the same gap is not reported again. If another database wrote the watermark, all vote
+ * records are deleted, since those above it were never signed.
  */
 export function* reconcileWithWatermark(
   tx: Transaction,

@@ -34,7 +34,7 @@ function applyWrite(before: Uint8Array, { at, bytes }: { at: number; bytes: Uint
 }
 
 describe('WatermarkStore (R6)', () => {
-  it('merges concurrent raises into one write and resolves none before it is durable', async () => {
+  it('combines concurrent watermark updates into one write, and resolves them only when it is durable', async () => {
     const file = new SlowFile()
     const store = new WatermarkStore(file, 1)
     const durable: number[] = []
@@ -65,7 +65,7 @@ describe('WatermarkStore (R6)', () => {
     expect(decodeWatermark(file.bytes)).toEqual({ height: 9, promises: 3 })
   })
 
-  it('rejects a raise after another database has written the watermark', async () => {
+  it('refuses to raise the watermark after another database has written it', async () => {
     const file = new SlowFile()
     const [a, b] = [new WatermarkStore(file, 1), new WatermarkStore(file, 2)]
     const raised = a.raise({ height: 9, promises: 3 })
@@ -75,8 +75,8 @@ describe('WatermarkStore (R6)', () => {
     const rejected = expect(late).rejects.toMatchObject({ watermark: { height: 9, promises: 3 } })
     await file.end()
     await rejected
-    // The overtaken instance rejects even a higher watermark. A new instance that has read the file
-    // may raise it.
+    // The instance that missed the other database's write rejects even a higher watermark. A new
+    // instance that has read the file may raise it.
     await expect(b.raise({ height: 10, promises: 9 })).rejects.toMatchObject({ watermark: { height: 9 } })
     const again = new WatermarkStore(file, 2)
     expect(await again.read()).toEqual({ height: 9, promises: 3, foreign: true })

@@ -119,8 +119,8 @@ export class WatermarkStore {
     try {
       await this.file.update(contents => {
         const stored = newestRecord(contents)
-        // The counts of different databases are not comparable, so any unseen record from another
-        // database means that it has signed.
+        // Any new record from another database means that it has signed with this key. The record
+        // counts of different databases cannot be compared.
         if (stored.writer !== this.writer && stored.promises > 0 && !sameRecord(stored, this.#seen)) {
           this.#overtaken = new OvertakenError({ height: stored.height, promises: stored.promises })
           throw this.#overtaken

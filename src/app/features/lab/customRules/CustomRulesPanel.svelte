@@ -41,7 +41,8 @@
     rejection = null
     const script = { ...lab.script, own: { text: rulesSource, isRule: true } }
     try {
-      // Open the script on trial first, so that an invalid one leaves the current run unchanged.
+      // Validate the script in a throwaway run first, so that an invalid script leaves the current
+      // run unchanged.
       const opened = await lab.connection.api.openLab(
         scriptWithCastNames({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) })
       )

@@ -44,7 +44,7 @@ const fatesOf = ({ messages: m }: LabPiece, from: number, kind: (typeof LAB_MESS
   )
 
 describe('custom rules', () => {
-  it('ranks proposers on all nodes with the script’s rank function, which can read block counts', async () => {
+  it('makes every node rank proposers with the script’s `rank` function', async () => {
     const fair = finalBlocksOf(await play(exampleOf('rank', NAMES))).map(({ proposer }) => proposer)
     expect(fair.length).toBeGreaterThanOrEqual(5)
     // Nodes without a block are ranked first, so the first five blocks have five different
@@ -56,7 +56,7 @@ describe('custom rules', () => {
     expect(new Set(always)).toEqual(new Set([3]))
   })
 
-  it('delays votes with the taste function without changing which blocks win', async () => {
+  it('delays votes with the script’s `taste` (vote delay) function without changing which blocks win', async () => {
     const rank = 'const rank = node => node.number\n'
     const [undelayed, delayed] = [
       await play(rank),
@@ -71,7 +71,7 @@ describe('custom rules', () => {
     expect(delayed.broken).toBeNull()
   })
 
-  it('withholds, delays and corrupts messages with the lie function, also under the built-in rules', async () => {
+  it('lets the script’s `lie` function withhold, delay and corrupt messages under both custom and built-in rules', async () => {
     const text = exampleOf('lie', NAMES)
     for (const isRule of [true, false]) {
       const votes = fatesOf(await play(text, { isRule }), 0, 'vote')
@@ -116,7 +116,7 @@ describe('custom rules', () => {
     expect(finalBlocksOf(await play('const rank = () => { for (;;) {} }')).length).toBeGreaterThan(3)
   })
 
-  it('round-trips a script and node names through a link, and rejects oversized or malformed ones', () => {
+  it('round-trips a script and node names through a link, and rejects oversized or malformed links', () => {
     const own = { text: exampleOf('lie', NAMES), isRule: true }
     const link = { script: { ...SCRIPT, own }, at: 6100, cast: { names: NAMES, places: [0, 1, 2, 3, 4] } }
     const query = formatLabLink(link)!

@@ -14,7 +14,7 @@ export interface Layout {
   height: number
   /** True on narrow screens, where time runs downwards instead of to the right. */
   isTall: boolean
-  /** The start and end of the slice along the time axis, in pixels. */
+  /** Where the band that shows the current time starts and ends along the time axis, in pixels. */
   from: number
   to: number
   centre: Point
@@ -28,14 +28,14 @@ export interface Layout {
 
 /** With at least this many nodes, avatars are drawn small and without names. */
 export const COMPACT_NODE_COUNT = 13
-/** The space around the ring for names and votes, followed by the limits of the avatar size. */
+/** The margin around the ring of nodes, which holds their names and votes. */
 const MARGIN_PX = 54
 const COMPACT_MARGIN_PX = 30
 const MAX_AVATAR_PX = 48
 const MIN_AVATAR_PX = 15
 /**
- * The busy time that fits on each side of the ring. It covers one block, from its proposal to the
- * last vote.
+ * How many milliseconds of message traffic fit on each side of the ring of nodes. This covers one
+ * block, from its proposal to the last vote.
  */
 const SHOWN_MS = 460
 

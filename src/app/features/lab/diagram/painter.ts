@@ -32,13 +32,13 @@ const LOST_FRACTION = 0.5
 /** The length of the tail behind a message in flight, as a fraction of its path. */
 const TAIL_FRACTION = 0.2
 /**
- * With more visible messages than this, the lanes omit the beads at the line ends, which would
- * merge into a grey band.
+ * The maximum number of visible messages at which message lines still end in dots (beads). More
+ * dots would merge into a grey band.
  */
 const MAX_BEADS = 700
 /**
- * Above these counts, only a sample of the messages is drawn in the lanes and in the ring. A sample
- * gives the same impression and fits into one frame.
+ * The maximum numbers of messages drawn on the timeline and inside the ring of nodes. Above them,
+ * only a sample is drawn, which looks similar and can be painted within one frame.
  */
 const MAX_LANE_MESSAGES = 650
 const MAX_RING_MESSAGES = 200
@@ -145,7 +145,10 @@ function bead(
 
 // ------------------------------------------------------------------------------------------- lanes
 
-/** Returns a function that maps a time to its coordinate along the lanes, skipping the slice. */
+/**
+ * Returns a function that maps a time to its coordinate on the time axis, skipping the band that
+ * shows the current time.
+ */
 function timeAxisOf({ trace, layout, moment }: Scene): (time: number) => number {
   const now = trace.scale.position(moment.at)
   return time => {

@@ -17,17 +17,20 @@ const api = {
 
 describe('FailingSeedSearch', () => {
   const rules = FLAWED_RULES.map(({ id }) => id)
-  it.each(rules)('finds a seed with which the flawed rule %s fails and its sound version does not', async rule => {
-    const random = new Random(7)
-    const search = new FailingSeedSearch(api, rule, below => random.below(below))
-    let runs = 0
-    const seed = await search.run(tried => {
-      runs = tried
-      search.isRunning = tried < MAX_RUNS
-    })
-    expect(seed, `no failing seed in ${runs} runs`).not.toBeNull()
-    expect((await api.asWritten({ asWritten: rule, seed })).value.failed).toEqual({ written: true, sound: false })
-  })
+  it.each(rules)(
+    'finds a simulation seed with which the flawed rule %s fails and its corrected version does not',
+    async rule => {
+      const random = new Random(7)
+      const search = new FailingSeedSearch(api, rule, below => random.below(below))
+      let runs = 0
+      const seed = await search.run(tried => {
+        runs = tried
+        search.isRunning = tried < MAX_RUNS
+      })
+      expect(seed, `no failing seed in ${runs} runs`).not.toBeNull()
+      expect((await api.asWritten({ asWritten: rule, seed })).value.failed).toEqual({ written: true, sound: false })
+    }
+  )
 
   it('returns null when stopped, and throws the simulator’s error for an unknown rule', async () => {
     const search = new FailingSeedSearch(

@@ -49,7 +49,7 @@ describe('lab lessons', () => {
     ['backup', 'A backup proposes after a short timeout', 'It halts until a node restarts'],
     ['cheats', 'With one, but not with two', 'With two, but not with three']
   ])(
-    'lesson %s yields “%s” for the first question and “%s” for the follow-up',
+    'lesson %s has the correct answer “%s” for its first question and “%s” for its follow-up question',
     async (name, first, again) => {
       expect(await answerOf(name, FIRST_SEED, false)).toBe(first)
       for (const seed of [100, 101]) expect(await answerOf(name, seed, true), `seed ${seed}`).toBe(again)

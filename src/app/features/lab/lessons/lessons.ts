@@ -27,8 +27,8 @@ export interface Experiment {
 export interface Lesson {
   name: LessonName
   /**
-   * For a lesson that compares a flawed rule with a sound one (docs/FLAWED-RULES.md): the rule's id,
-   * and the index of the answer that is correct if the rule fails.
+   * For a lesson that compares a flawed rule with a sound one (docs/FLAWED-RULES.md): the rule's
+   * id, and the index of the answer that is correct if the rule fails.
    */
   rule: { id: string; failureAnswer: number } | null
   /** The seeds allowed for the follow-up question, or null to allow any seed. */
@@ -88,11 +88,15 @@ const describeRuns = (
 ): string[] => traces.map((trace, i) => format(runs[i]!.name, trace))
 
 /**
- * A run counts as faster only if its time to finality is below this fraction of the other's.
- * Smaller differences are noise from how often a crashed node is ranked first.
+ * A run counts as faster only if its time to finality is below this fraction of the other run's.
+ * Smaller differences are noise, caused by how often a crashed node happens to be the first-ranked
+ * proposer.
  */
 const FASTER_RATIO = 0.6
-/** The long run covers about twenty blocks, and the short run about seven. */
+/**
+ * The virtual lengths of the long and the short runs, which cover about twenty and about seven
+ * blocks.
+ */
 const LONG_RUN_MS = 44_000
 const SHORT_RUN_MS = 16_000
 
@@ -186,8 +190,9 @@ const EXPERIMENTS: Partial<Record<LessonName, NonNullable<Lesson['buildExperimen
 }
 
 /**
- * Over only twenty blocks, about one seed in five gives a misleading share of wins. These seeds
- * agree with the result over hundreds of blocks.
+ * The seeds allowed for a lesson's follow-up question. In a run of only twenty blocks, about one
+ * seed in five gives a node a misleading number of wins. The seeds listed here agree with the
+ * result over hundreds of blocks.
  */
 const FOLLOW_UP_SEEDS: Partial<Record<LessonName, readonly number[]>> = { speed: [100, 101, 104, 105, 106, 107] }
 

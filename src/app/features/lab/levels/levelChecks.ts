@@ -17,7 +17,10 @@ export interface Attempt {
   at: number
   /** The selected node, or null. */
   node: number | null
-  /** The same script run under every family's rules. Null for levels that do not compare rules. */
+  /**
+   * The same script run under the rules of every consensus family. Null for levels that do not
+   * compare rules.
+   */
   families: readonly ComparedRun[] | null
 }
 
@@ -189,7 +192,8 @@ export const LEVEL_CHECKS = {
       Math.max(0, ...trace.timelines.filter(({ final }) => final.has(node)).map(({ height }) => height))
     )
     const [highest, lowest] = [Math.max(...heights), Math.min(...heights)]
-    // Allow a difference of one, because the latest block may still be in flight to some nodes.
+    // Allow the nodes' heights to differ by one, because the latest block may still be in flight to
+    // some nodes.
     return lowest >= 3 && highest - lowest <= 1
       ? solved(verdictText.agree(lowest))
       : unsolved(verdictText.apart(highest, lowest))

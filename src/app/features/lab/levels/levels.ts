@@ -19,7 +19,7 @@ export interface Level {
   minMoves: number | null
   /** Whether the script's faults are hidden, so that the user has to discover them. */
   isHidden: boolean
-  /** Whether the check needs a run under every family's rules. */
+  /** Whether the level's check needs a run under the rules of every consensus family. */
   comparesRules: boolean
   /** The index of the correct prediction, or null if the level asks no question. */
   answer: number | null

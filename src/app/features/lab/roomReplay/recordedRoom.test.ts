@@ -56,14 +56,14 @@ const blocks = [
 describe('room replay', () => {
   const recorded = room(blocks, 8 * INTERVAL)
 
-  it('includes the validators and this tab’s node as members', () => {
+  it('includes the validators and this tab’s node in the replay', () => {
     expect(recorded.members.map(({ name }) => name)).toEqual(NAMES.slice(0, 4))
     expect(recorded.me).toBe(1)
     const watching = agents.map((agent, node) => ({ ...agent, mine: node === 4 }))
     expect(membersOf(watching, []).map(({ joinIndex }) => joinIndex)).toEqual([0, 1, 2, 3, 4])
   })
 
-  it('shows the votes that this node had counted, and only whether the other nodes had voted', () => {
+  it('shows all votes that this tab’s node had received, but only each other node’s own vote', () => {
     const at = INTERVAL + 35
     const { timeline, nodeStates } = recordedMomentAt(recorded, at)
     expect(timeline!.height).toBe(101)
@@ -104,7 +104,7 @@ describe('room replay', () => {
     expect(isOut(8 * INTERVAL)).toEqual([false, false, true, true])
   })
 
-  it('continues as a simulation with the same members, rules and interval, with silent nodes crashed', async () => {
+  it('builds a simulation link that copies the room’s settings and crashes the nodes that were silent', async () => {
     const link = simulationLinkOf(recorded, 5 * INTERVAL)
     expect(link.cast).toEqual({ names: NAMES.slice(0, 4), places: [0, 1, 2, 3] })
     expect(link.script).toMatchObject({

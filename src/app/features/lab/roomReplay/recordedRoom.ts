@@ -17,8 +17,9 @@ import { Trace } from '../trace'
 import type { HeightTimeline } from '../trace'
 
 /**
- * The length on the time scale of a typical block, from its arrival to its finalisation. Busy time
- * is stretched to this length, within the limits below, however fast the room is.
+ * How much of the diagram's time axis a typical block takes up, from its arrival to its
+ * finalisation. Periods with message traffic are scaled to this length however fast the room is,
+ * within the limits below.
  */
 const BLOCK_LENGTH = 240
 const BUSY_SCALE_LIMITS = { min: 0.1, max: 8 } as const

@@ -28,7 +28,7 @@ function search(byzantineCount: number, seed: number): FaultSearch {
 }
 
 describe('fault search', () => {
-  it('finds a fork when half of the nodes are Byzantine, and shrinks the set of faults', async () => {
+  it('finds a fork when half of the nodes are Byzantine, and removes the faults that the fork does not need', async () => {
     const found = (await search(2, 4).run(() => undefined))!
     expect(found.what).toBe('fork')
     expect(found.script.acts.length).toBeLessThanOrEqual(5)
@@ -45,7 +45,7 @@ describe('fault search', () => {
     }
   }, 120_000)
 
-  it('runs in a background worker, which it closes on completion or failure', async () => {
+  it('runs the search in a background worker and closes the worker on completion or failure', async () => {
     const random = new Random(4)
     let isOpen = false
     let crashWorker: (message: string) => void = () => undefined

@@ -15,10 +15,7 @@ const FAULTS_END_MS = 10_000
  */
 const RECOVERED_BY_MS = 26_000
 const RUN_LENGTH_MS = 40_000
-/**
- * The maximum number of crashes, partitions and slowdowns in one run, followed by their earliest
- * start and the extra latency of a slow node.
- */
+/** The maximum number of crashes, partitions and slowdowns in one run. */
 const MAX_RANDOM_FAULTS = 7
 const FAULTS_START_MS = 2500
 const SLOW_MS = 600

@@ -40,7 +40,7 @@ const sticker = (x: number): MemePicture['layers'][number] => ({
 })
 
 describe('studio limits and artwork', () => {
-  it('uses the same limits as the recipe encoding', () => {
+  it('uses the same limits in the meme studio as in the on-chain meme encoding', () => {
     expect({ UNITS: CANVAS_UNITS, STEP: GRID_STEP_UNITS, LAYERS_MAX, colours: PALETTE.length }).toEqual({
       UNITS: CANVAS,
       STEP: STROKE_STEP,
@@ -72,7 +72,7 @@ describe('studio limits and artwork', () => {
 })
 
 describe('picture edits', () => {
-  it('clamps any change to a layer to the values that a recipe can hold', () => {
+  it('clamps any change to a layer to the values that the on-chain meme encoding can hold', () => {
     const anyNumber = fc.double({ min: -1e6, max: 1e6, noNaN: true })
     fc.assert(
       fc.property(anyNumber, anyNumber, anyNumber, anyNumber, (x, y, size, turn) => {
@@ -94,7 +94,7 @@ describe('picture edits', () => {
     expect(picture.layers).toHaveLength(MAX_LAYERS)
   })
 
-  it('moves a layer by one position, but not past either end', () => {
+  it('moves a layer by one position in the stacking order, but not past either end', () => {
     const picture = [1, 2, 3].reduce((all, x) => addLayer(all, sticker(x)), EMPTY)
     const order = (of: MemePicture) => of.layers.map(({ x }) => x)
     expect(order(reorderLayer(picture, 0, 1))).toEqual([2, 1, 3])
@@ -121,7 +121,7 @@ describe('freehand strokes', () => {
     fc.double({ min: -400, max: 1400, noNaN: true })
   )
 
-  it('encodes a line as signed bytes that fit in one layer and end within one grid step of its last point', () => {
+  it('encodes a freehand line within the layer size limit, ending within one grid step of the drawn end point', () => {
     fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 40 }), points => {
         const stroke = strokeFromPoints(points, 20, 3)!

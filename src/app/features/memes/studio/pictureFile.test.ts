@@ -76,7 +76,7 @@ describe('checking a picture file’s header before decoding', () => {
     [8064, 6048],
     [9248, 6936],
     [16_382, 3628]
-  ])('accepts a phone photograph of %i × %i', (width, height) =>
+  ])('accepts a phone photograph of %i × %i pixels', (width, height) =>
     expect(checkPictureFile(20_000_000, jpeg(width, height))).toBeNull()
   )
 

@@ -91,7 +91,10 @@ function chain(
   }
 }
 
-/** Inputs for the personalities, from a neutral block to combinations of many factors. */
+/**
+ * The blocks that each personality scores, described by their facts. They range from a neutral
+ * block to combinations of many factors.
+ */
 const SITUATIONS: readonly Partial<EvaluationFacts>[] = [
   {},
   { technical: 600, meme: null },

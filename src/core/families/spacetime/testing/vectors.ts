@@ -18,7 +18,7 @@ import { challengeOf } from '../../../plots/challenge'
 const VECTOR_HEIGHTS = 14
 const SINGLE_HEIGHTS = 3
 
-/** Returns each founder's proof on this parent, omitting founders that have only a ticket. */
+/** Returns each founder's proof of space on this parent, omitting founders that have none. */
 function turnsOn(network: TestNetwork, parent: BlockEntry): object[] {
   const family = network.rules.familyOf(parent.state!)
   return network.signers.flatMap(({ publicKey }) => {
