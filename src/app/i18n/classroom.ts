@@ -154,7 +154,7 @@ export const classText = {
     none: 'No blocks became final.',
     longer: 'Blocks became final, but some took longer.',
     same: 'Blocks became final as usual.',
-    slowAll: 'All nodes had to wait, all the time.',
+    slowAll: 'Every block was delayed by the slow node.',
     slowTurn: 'The room waited only on the slow node’s turn.',
     slowNone: 'No node had to wait.',
     equivocation: 'Only one block counted, and the Byzantine node was caught.',

@@ -67,7 +67,7 @@ describe('experiment outcomes', () => {
       'a slow node delays every block',
       { name: 'slow', finals: 5, longestMs: 7000 },
       0,
-      'All nodes had to wait, all the time.'
+      'Every block was delayed by the slow node.'
     ],
     [
       'a Byzantine node is caught',
