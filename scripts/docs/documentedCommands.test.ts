@@ -16,6 +16,7 @@ import type { Status } from '../../src/bridge/views'
 import { findFreePort } from '../../src/platform/server/freePort'
 import { openSandbox } from '../../src/platform/sandbox/quickjs'
 import { readOptions, SERVER_FLAGS } from '../../server/cli/options'
+import { FLAGS as SIM_FLAGS } from '../../src/sim/cli/flags'
 import { programFile } from '../build/testPrograms.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -296,7 +297,7 @@ describe('a user who copies commands from the documentation', () => {
  * The file that parses a script's options, for npm scripts that do not parse them in their entry
  * point.
  */
-const OPTION_FILES: Record<string, string> = { start: 'server/cli/options.ts' }
+const OPTION_FILES: Record<string, string> = { start: 'server/cli/options.ts', sim: 'src/sim/cli/flags.ts' }
 const SPECS = readdirSync(join(root, 'e2e')).flatMap(name => (name.endsWith('.spec.ts') ? [read(`e2e/${name}`)] : []))
 
 interface DocumentedCommand {
@@ -331,6 +332,7 @@ function commandsIn(page: string): DocumentedCommand[] {
 const acceptsFlag = (file: string, flag: string): boolean => {
   const name = flag.replace(/^no-/, '')
   if (file === OPTION_FILES.start) return name in SERVER_FLAGS
+  if (file === OPTION_FILES.sim) return name in SIM_FLAGS
   return new RegExp(`(^|[\\s{,])'?${name}'?: \\{ type:|'--${name}'`, 'm').test(read(file))
 }
 

@@ -270,7 +270,7 @@ describe('safety checkers', () => {
   it('detects a node that still holds votes or block opinions for heights that were finalised long ago (S10)', () => {
     const size = { size: 0, states: { size: 0 }, final: { height: 65 } }
     const rounds = { peek: () => undefined }
-    const opinions = { of: () => [] }
+    const opinions = { forBlock: () => [] }
     const core = { mempool: size, orphanCount: 0, requestCount: 0, peers: size, tree: size, rounds, opinions }
     checkers.checkLimits(0, core as never)
     expect(() =>
@@ -279,7 +279,9 @@ describe('safety checkers', () => {
         rounds: { peek: (height: number) => (height === 0 ? {} : undefined) }
       } as never)
     ).toThrow(/^S10.*votes/)
-    expect(() => checkers.checkLimits(0, { ...core, opinions: { of: () => [{}] } } as never)).toThrow(/^S10.*opinions/)
+    expect(() => checkers.checkLimits(0, { ...core, opinions: { forBlock: () => [{}] } } as never)).toThrow(
+      /^S10.*opinions/
+    )
   })
 
   it('detects an adopted snapshot of a block that conflicts with the final chain (S1)', () => {

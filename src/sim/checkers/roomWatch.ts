@@ -114,7 +114,10 @@ export class RoomWatch {
     for (const { index, key } of honest) {
       if (voters.has(key)) this.#validators.add(index)
       else if (this.#validators.delete(index))
-        throw new Violation('L8', `node ${index} is here and votes no more after ${height}; ${voters.size} do`)
+        throw new Violation(
+          'L8',
+          `node ${index} is online but was removed from the validator set after height ${height} (set size ${voters.size})`
+        )
     }
   }
 
