@@ -43,7 +43,7 @@ const AGENT_CONFIG_RULES = '^src/core/(limits|result|names|encoding/bytes|social
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
-/** The types shared by the page and the node: view slices, intents and replies. */
+/** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
   '^src/bridge/(views|api|audit|hex|memes|alliances|conflicts|space|classroom|arrivalHistory|resubmission)[.]ts$'
 ]
@@ -51,7 +51,8 @@ const BRIDGE_TYPES = [
 const LAB = '^src/bridge/lab(Link)?[.]ts$'
 /**
  * The interfaces between a node and its platform, and the mapping from peer ids to keys. The clock
- * has its own file because pure drivers need nothing else.
+ * interface has its own file, so that deterministic code can import it without the other
+ * interfaces.
  */
 const PORTS = '^src/node/(ports|clock|peerIds|plots/plotStorage)[.]ts$'
 /**

@@ -12,8 +12,9 @@ import globals from 'globals'
  */
 const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/sim/**/*.ts']
 /**
- * Files exempt from the purity rules: tests, the simulator's command-line entry points (which
- * measure wall time and print), and the shim that sets the global that the codec library needs.
+ * Files that are exempt from the lint rules for deterministic code. They are the tests, the
+ * simulator's command-line entry points (which measure wall time and print), and the shim that
+ * defines a global for the codec library.
  */
 const PURITY_EXCEPTIONS = [
   '**/*.test.ts',
@@ -204,13 +205,14 @@ export default {
       }
     },
     {
-      // The rules are synchronous (`handle(input) → effects`), so nothing can run between a read of
-      // the state and a write. Only the node's runtime and storage may await.
+      // The protocol code is synchronous (`handle(input) → effects`), so nothing can run between a
+      // read of the state and a write. Only the node's runtime and storage may await.
       files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts'],
       excludeFiles: [
         ...PURITY_EXCEPTIONS,
         'src/node/{runtime,storage,testing}/**',
-        // Ingress awaits WebCrypto before a message reaches the core.
+        // This file may await, because it verifies signatures with WebCrypto before a message
+        // reaches the synchronous core.
         'src/core/crypto/verifier.ts'
       ],
       rules: { 'quorumble/synchronous': 'error' }

@@ -2,9 +2,15 @@ import { defineConfig } from 'vitest/config'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { scaledTimeout } from './scripts/test/timeouts.mjs'
 
-/** Leaves ample time for a property test with 10,000 cases, but still ends a test that hangs. */
+/**
+ * The default time limit of a test. It is ample for a property test with 10,000 cases, but still
+ * ends a test that hangs.
+ */
 const TEST_TIMEOUT_MS = 30_000
-/** Pure tests may simulate hours of network time or explore every ordering of some events. */
+/**
+ * The time limit of tests that do no I/O. Such a test may simulate hours of network time or explore
+ * every ordering of some events.
+ */
 const PURE_TIMEOUT_MS = 240_000
 
 /**

@@ -35,8 +35,8 @@ const TRANSFERS = 500
 /** The number of validators. The transfers in a block are divided among them as senders. */
 const MEMBERS = 20
 /**
- * The number of blocks per measured round. They all have the same parent, so one can be verified
- * while another executes.
+ * The number of blocks imported in each benchmark round. All of them have the same parent, so one
+ * block can be verified while another executes.
  */
 const BLOCKS = 4
 const BUDGET_MS = 20_000
@@ -44,7 +44,7 @@ const BUDGET_MS = 20_000
 interface Sample {
   network: TestNetwork
   parent: BlockEntry
-  /** One encoded `bodiesReply` per block. */
+  /** The blocks as a peer would send them: one encoded `bodiesReply` message per block. */
   replies: Uint8Array[]
   checks: Parameters<AsyncFastVerifier['verify']>[0][]
 }

@@ -35,7 +35,9 @@ const TARGETS_MS = { wall: 3_000, turn: 10_000, vote: 20_000 } as const
 const MILESTONE_LABELS = { wall: 'shown on the projector', turn: 'may propose a block', vote: 'votes' } as const
 const PROJECTOR_TARGET_CORES = 0.25
 const PROJECTOR_STUDENTS = 30
-/** A class that is still incomplete after this time is reported with partial results. */
+/**
+ * The timeout for all students to join and vote. After it, the benchmark reports partial results.
+ */
 const TIMEOUT_MS = 180_000
 const POLL_INTERVAL_MS = 150
 const MEASURED_MS = 20_000
@@ -49,7 +51,10 @@ interface Student {
   name: string
   page: Page
   openedAt: number
-  /** Time from `openedAt` to each milestone, in ms. */
+  /**
+   * The time in ms from opening the class address (`openedAt`) until the student appeared on the
+   * projector, could propose a block, and voted.
+   */
   reached: Partial<Record<Milestone, number>>
 }
 

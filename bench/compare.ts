@@ -39,7 +39,9 @@ interface Experiment {
   scenario: Partial<Scenario>
   /** The node that is switched off after the first minute, if any. */
   dead: number | null
-  /** The node whose links take SLOW_MS longer, if any. */
+  /**
+   * The index of the node whose links have SLOW_MS of extra latency, or null if no node is slow.
+   */
   slow: number | null
 }
 
@@ -61,7 +63,10 @@ interface Row {
   medianMs: number
   p95Ms: number
   messagesPerHeight: number
-  /** Gossip bytes, counted once per receiver. */
+  /**
+   * The gossip traffic per block height, in bytes. A message is counted once for each node that
+   * receives it.
+   */
   bytesPerHeight: number
   forkedPerMille: number
   rank0PerMille: number

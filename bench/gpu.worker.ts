@@ -19,9 +19,9 @@ interface AccessHandle {
 
 export interface GpuTimings {
   /**
-   * The time to read the batch from disk. Like the three times below, it is the fastest of all
-   * rounds, in ms. `processor` is the scan on the CPU, `handing` only the copy to the GPU and back,
-   * and `card` the whole scan on the GPU.
+   * The time to read the batch from disk. `processor` is the time to scan it on the CPU, `handing`
+   * the time to copy it to the GPU and back, and `card` the time for the whole GPU scan. Each of
+   * the four is the fastest of all rounds, in ms.
    */
   reading: number
   processor: number
@@ -36,7 +36,7 @@ async function requestDevice(): Promise<GPUDevice> {
   return device
 }
 
-/** Uploads all leaves to the GPU and reads back one 32-bit word per leaf. */
+/** Uploads all plot entries (leaves) to the GPU and reads back one 32-bit word per entry. */
 async function copyToGpuAndBack(device: GPUDevice, leaves: Uint8Array<ArrayBuffer>): Promise<void> {
   const input = device.createBuffer({ size: BYTES, usage: GPUBufferUsage.COPY_DST | GPUBufferUsage.COPY_SRC })
   const output = device.createBuffer({ size: BYTES / 8, usage: GPUBufferUsage.MAP_READ | GPUBufferUsage.COPY_DST })

@@ -12,8 +12,8 @@ import type { Report } from './report'
 const NODES = 10
 const INTERVAL_MS = 2000
 /**
- * The first measurement is taken after WARM_UP_BLOCKS, when three snapshots exist and pruning has
- * begun. The second is taken BLOCKS later.
+ * The number of blocks before the first measurement. By then three state snapshots exist and
+ * pruning has begun. The second measurement is taken BLOCKS blocks later.
  */
 const WARM_UP_BLOCKS = 200
 const BLOCKS = 1800

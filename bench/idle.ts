@@ -29,12 +29,16 @@ const REAL_BLOCKS = 150
 const FILLER_BLOCKS = 400_000
 const BLOCKS_PER_BATCH = 1000
 /**
- * The delay before the measurement, in which garbage from start-up is collected. The measurement
- * itself lasts six times the longest interval between two of the server's store checks.
+ * The delay before the measurement, which lets the server collect its start-up garbage. MEASURED_MS
+ * is the length of the measurement: six times the longest interval at which the server checks its
+ * store.
  */
 const SETTLING_MS = 20_000
 const MEASURED_MS = 60_000
-/** Memory is sampled rarely, because each sample costs the server a few milliseconds. */
+/**
+ * The interval between memory samples. It is long because each sample costs the server a few
+ * milliseconds.
+ */
 const MEMORY_SAMPLE_INTERVAL_MS = 10_000
 const POLL_INTERVAL_MS = 1000
 

@@ -1,6 +1,6 @@
 /**
- * Measures the time and memory needed for a one-hour lab run with five nodes. It runs the code of
- * the page's worker in Node.
+ * Measures the time and memory that the lab (the page's interactive simulator) needs to simulate
+ * five nodes for one hour. The benchmark runs the code of the lab's worker in Node.js.
  */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'

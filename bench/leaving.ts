@@ -15,7 +15,7 @@ import type { Report, Row } from './report'
 
 const VISITORS = 9
 const SEEDS = [1, 2, 3]
-/** By this time every visitor has registered and is a validator. */
+/** The virtual time allowed for every visitor to register and become a validator. */
 const JOIN_MS = 80_000
 const STEP_MS = 100
 /** A room without a final block for this long is reported as paused. */

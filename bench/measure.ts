@@ -4,8 +4,8 @@
  */
 
 /**
- * Bounds on the rounds of a comparison. The minimum makes it likely that some rounds run
- * undisturbed.
+ * The minimum and maximum number of timed rounds in a comparison. The minimum makes it likely that
+ * some rounds run without background load.
  */
 const MIN_ROUNDS = 5
 const MAX_ROUNDS = 400

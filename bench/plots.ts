@@ -27,14 +27,17 @@ const BUDGET_MS = 8_000
 const PAGES = 64
 /** The number of leaves (entries) in the largest plot, which is 64 MiB. */
 const LEAVES = 1 << 21
-/** Pages in the part of a plot that one thread generates. */
+/** The number of plot pages that one thread generates. */
 const PART_PAGES = 1024
 
 const owner = new Uint8Array(32).fill(1)
 const seed = new Uint8Array(32).fill(2)
 const neverCancel = async (): Promise<boolean> => false
 
-/** The baseline: libsodium's scrypt with the same table size, called once per page. */
+/**
+ * Runs the baseline for plot generation: one call to libsodium's scrypt per plot page, with the
+ * same table size as the plot's own function.
+ */
 function scryptWithLibsodium(): void {
   for (let page = 0; page < PAGES; page++) sodium.crypto_pwhash_scryptsalsa208sha256_ll(owner, seed, 512, 2, 1, 256)
 }

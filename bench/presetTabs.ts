@@ -15,8 +15,8 @@ import { waitFor } from '../e2e/support/wait'
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 60_000
 /**
- * Counted from the start of the last tab. The slower presets propose a block only every ten
- * seconds.
+ * The timeout for every preset to get enough final blocks, counted from the start of the last tab.
+ * The slower presets propose a block only every ten seconds.
  */
 const TIMEOUT_MS = 900_000
 /** How often each tab sends a transfer during the run. */
@@ -28,8 +28,8 @@ export interface TabStats {
   readonly accepted: number
   readonly lost: number
   /**
-   * The fraction of the agent's decided proposals that were accepted, in parts per thousand. Null
-   * until the first is decided.
+   * The acceptance rate of the agent's block proposals, in parts per thousand. Pending proposals do
+   * not count. Null until the first proposal has been accepted or rejected.
    */
   readonly acceptanceMilli: number | null
   readonly fillPermille: number | null

@@ -49,7 +49,10 @@ function checkAll(
       throw new Error('a signature check returned the wrong result, so the timings would be meaningless')
 }
 
-/** Performs the curve arithmetic of one verification as it is done without WebAssembly. */
+/**
+ * Runs the elliptic-curve arithmetic of one signature verification in plain JavaScript, without
+ * WebAssembly.
+ */
 function commitWithLibrary({ publicKey, message, signature }: SignatureCheck): void {
   NOBLE_CURVE.keyCommitment(
     signature.subarray(32),

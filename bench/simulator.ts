@@ -11,13 +11,16 @@ import type { Report, Row } from './report'
 
 const SIZES = [4, 10, 30, 50]
 /**
- * Wall-clock time per room size. It covers a few virtual minutes with four nodes, and a few blocks
- * with fifty.
+ * How long each room size is benchmarked, in wall-clock time. That is enough to simulate a few
+ * minutes with four nodes, or a few blocks with fifty.
  */
 const BUDGET_MS = 2_000
 /** Virtual time between two checks of the wall clock. */
 const STEP_MS = 1_000
-/** Untimed virtual time in which the nodes connect and the JIT compiler warms up. */
+/**
+ * The virtual time that is simulated before timing starts, so that the nodes can connect and the
+ * JIT compiler can warm up.
+ */
 const START_UP_MS = 6_000
 
 /** Uses honest nodes and no faults, to measure normal operation rather than fault handling. */

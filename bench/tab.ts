@@ -14,10 +14,16 @@ import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 
 const CHAIN = { blocks: 10_001, agents: 1_000, validators: 30, changes: 10, replaced: 3 }
-/** The number of fresh browser profiles, and of return visits per profile. */
+/**
+ * The number of fresh browser profiles to measure, and the number of repeat visits that each
+ * profile makes.
+ */
 const PROFILES = 5
 const RETURN_VISITS = 3
-/** The product's targets for time and download size. */
+/**
+ * The product's targets for verifying the chain's head: the time on a first visit, the time on a
+ * repeat visit, and the download size.
+ */
 const COLD_TARGET_MS = 2_000
 const WARM_TARGET_MS = 500
 const TARGET_BYTES = 64 * 1024

@@ -21,8 +21,8 @@ const BLOCK_INTERVAL_MS = 2000
 /** Time allowed for all tabs to become validators, which takes more than two epochs. */
 const JOIN_TIMEOUT_MS = 180_000
 /**
- * Wait for a steady state. A newly opened page is still being compiled, and a newly hidden page is
- * still collecting garbage.
+ * The delay before each measurement, which lets CPU use settle. A newly opened page is still being
+ * compiled, and a newly hidden page is still collecting garbage.
  */
 const SETTLE_MS = 45_000
 const MEASURED_MS = 60_000

@@ -19,11 +19,14 @@ import type { Report, Row } from './report'
 
 const FRAME_MS = 1000 / 60
 /**
- * How long the run is played, about nine blocks. That is long enough for the time slider to scroll
- * and for the lab to simulate further ahead.
+ * How long the benchmark plays a simulated run, which is about nine blocks. In that time the time
+ * slider scrolls, and the lab has to simulate further ahead.
  */
 const PLAYBACK_MS = 40_000
-/** Two runs of more than 100,000 messages: one long, and one with many nodes. */
+/**
+ * Two large simulations, each with more than 100,000 messages. One lasts an hour, and the other has
+ * many nodes.
+ */
 const LONG_RUNS = [
   { what: 'an hour of five nodes', query: 'n=5&t=3600000' },
   { what: `half a minute of ${MAX_LAB_NODES} nodes`, query: `n=${MAX_LAB_NODES}&t=30000` }
@@ -34,7 +37,10 @@ const SEEK_ROUNDS = 5
 const SEEK_TARGET_MS = 200
 const SEARCH_TARGET_MS = 60_000
 const LINKS = 100
-/** Long enough to simulate an hour. */
+/**
+ * The timeout for the lab to finish a simulation. It is long enough to simulate an hour of virtual
+ * time.
+ */
 const TIMEOUT_MS = 300_000
 
 /** Runs `body` on a lab page in a fresh browser context. */
@@ -60,8 +66,8 @@ const FRAME_GAPS_SCRIPT = `(async () => {
 })()`
 
 /**
- * Returns a script that measures the time in ms from a key press to the frame after the one that
- * shows its effect.
+ * Returns a script that presses a key and measures the page's response time in ms. The time ends
+ * one frame after the page shows the key's effect.
  */
 const keyPressScript = (key: string): string => `(async () => {
   const begun = performance.now()
@@ -104,7 +110,10 @@ async function measureSeeking(page: Page, what: string): Promise<Row> {
   }
 }
 
-/** Returns the time in ms until the failing run that the search finds is displayed. */
+/**
+ * Runs the lab's search for a simulation in which a flawed rule fails. Returns the time in ms until
+ * the page displays that simulation.
+ */
 async function timeFaultSearch(page: Page): Promise<number> {
   const startedAt = performance.now()
   await page.getByRole('button', { name: 'Find it in another run' }).click()

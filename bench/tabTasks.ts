@@ -15,7 +15,10 @@ const NODES = 10
 const BLOCK_INTERVAL_MS = 2000
 /** Time allowed for all nodes to become validators, which takes more than two epochs. */
 const JOIN_TIMEOUT_MS = 180_000
-/** The duration of each of the two phases, sixty blocks. */
+/**
+ * How long each measurement lasts, which is sixty blocks. The tab is measured once with the servers
+ * at normal priority and once at the lowest priority.
+ */
 const MEASURED_MS = 120_000
 
 export async function tabTasks(): Promise<Report> {

@@ -16,8 +16,8 @@ const BLOCKS = 400
 const PAGES = 1 << 18
 /**
  * The cases to simulate. Each gives the measured owner's fraction of the disk space, the number of
- * other owners, and whether it censors their proofs. It can censor a proof only if it proposes both
- * blocks that could include it.
+ * other owners, and whether the measured owner censors their proofs. Censoring a proof requires
+ * proposing both of the blocks that could include it.
  */
 const OWNERS: readonly [part: number, others: number, censors: boolean][] = [
   [0.02, 9, false],
@@ -47,7 +47,9 @@ function poisson(mean: number, random: Random): number {
 
 interface WeightStats {
   mean: number
-  /** The standard deviation divided by the mean. */
+  /**
+   * The relative error of the owner's voting weight: its standard deviation divided by its mean.
+   */
   error: number
   /** The number of rooms in which the owner ever held a third of the voting weight. */
   third: number

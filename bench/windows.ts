@@ -8,7 +8,7 @@ import { ProfileBrowser } from '../e2e/support/profile'
 import { waitFor } from '../e2e/support/wait'
 
 const OPEN_TIMEOUT_MS = 60_000
-/** Leaves a viewport of 1280 × 800 below the browser's toolbars. */
+/** The window size in pixels. It leaves a viewport of 1280 × 800 below the browser's toolbars. */
 const WINDOW = { width: 1280, height: 887 }
 
 export class Windows {
@@ -17,7 +17,7 @@ export class Windows {
   private constructor(
     readonly profile: ProfileBrowser,
     readonly browser: Browser,
-    /** A browser-level session, not a page session. */
+    /** A DevTools protocol session for the whole browser, rather than for one page. */
     readonly cdp: CDPSession
   ) {}
 

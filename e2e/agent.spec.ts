@@ -22,8 +22,8 @@ const JOIN_MS = 30_000
  */
 const SOON_MS = 40_000
 /**
- * Upper limits on how long a script may run before it is terminated, and on how long it may stall
- * the node.
+ * The longest that a script may run before it is terminated, and the longest that a script may
+ * stall the node.
  */
 const KILLED_WITHIN_MS = 3150
 const MAX_NODE_PAUSE_MS = 250
@@ -89,8 +89,8 @@ const contexts: BrowserContext[] = []
 const pages: Page[] = []
 
 beforeAll(async () => {
-  // In the chaos family, proposers rotate. Every node therefore gets a block accepted, and no test
-  // depends on winning a lottery.
+  // Use the chaos consensus family, in which proposers rotate. Every node then gets a block
+  // accepted, and no test depends on a random choice of proposer.
   server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, env: { QUORUMBLE_FAMILY: 'chaos' } })
 })
 afterAll(async () => {
@@ -144,8 +144,9 @@ const agentOf = (page: Page) => sliceOf<AgentSlice>(page, 'agent')
 const waitForAgent = (page: Page, what: string, accept: (agent: AgentSlice) => boolean) =>
   waitFor(what, () => agentOf(page), accept, SOON_MS)
 /**
- * Returns the current agent once the height at which its program started is final. Tests tell
- * programs apart by `fromHeight`, so the next program must start at a greater height.
+ * Waits until the block at which the agent's program started is final, and returns the agent. Tests
+ * identify a program by its start height (`fromHeight`), so the next program must start at a
+ * greater height.
  */
 async function settledAgent(page: Page): Promise<AgentSlice> {
   const agent = await agentOf(page)
@@ -193,7 +194,7 @@ describe('an agent', () => {
       if (own !== undefined) expect(own).toMatchObject({ maxTransactions: 100, maxBytes: 128 * 1024 })
     }))
 
-  it('switches to another preset from its next block on, without restarting the node', () =>
+  it('switches to another preset configuration without a node restart, and uses it for its next block', () =>
     report('preset while running', async () => {
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       const before = await settledAgent(page)
@@ -220,7 +221,7 @@ describe('an agent', () => {
       await page.getByRole('region', { name: 'Attempts to propose a block' }).getByText('/ 500').first().waitFor()
     }))
 
-  it('has form edits written to its TOML file, and obeys a limit of one transaction per block set there', () =>
+  it('obeys a limit of one transaction per block after the user sets that limit in the configuration form', () =>
     report('limit in the block', async () => {
       await openEditorTab(page, 'Form')
       await page.getByLabel('Block interval').fill('')
@@ -262,7 +263,7 @@ describe('an agent', () => {
       )
     }))
 
-  it('reports a misspelt key with its line number and disables the run button', () =>
+  it('cannot be run with a misspelt configuration key, and the page shows the line of the mistake', () =>
     report('problems', async () => {
       await openEditorTab(page, 'TOML')
       await pasteIntoEditor(page, 'Configuration as TOML', 'name = "x"\nmax_transaction = 3\n')
@@ -297,7 +298,7 @@ describe('an agent', () => {
       await waitForAgent(page, 'the previous program, which has no script', ({ script }) => script === null)
     }))
 
-  it('restores the running script and the draft after a reload', () =>
+  it('still has its running script and its draft script after a page reload', () =>
     report('refresh', async () => {
       await runScript(page, 'function decide() { return { produce: true, note: "I am back" } }')
       await waitForAgent(page, 'the script to run', ({ script }) => script?.note === 'I am back')
@@ -346,7 +347,7 @@ describe('an agent', () => {
       await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
     }))
 
-  it('from a share link is shown as a preview, and runs only after the user opens and starts it', () =>
+  it('is only previewed when it arrives in a shared link, and does not run until the user starts it', () =>
     report('shared', async () => {
       await runScript(page, 'function decide() { return { produce: true, note: "shared" } }')
       await page.getByRole('button', { name: 'Share', exact: true }).click()
@@ -371,7 +372,7 @@ describe('an agent', () => {
       await guest.close()
     }))
 
-  it('from a damaged share link is not loaded, and the page says that the link is damaged', () =>
+  it('is not loaded from a damaged link, and the page reports the damage', () =>
     report('damaged link', async () => {
       const guest = await visit('#/agent/shared/AAAA')
       await guest.getByText('This link is damaged').waitFor()
@@ -486,7 +487,7 @@ describe('several nodes in one tab', () => {
     )
   }
 
-  it('starts an extra node with its own identity and agent, and keeps the first node running when it stops', () =>
+  it('starts an extra node with its own identity, and keeps the first node running after the extra node stops', () =>
     report('extra node', async () => {
       await page.evaluate(() => void (location.hash = '#/node'))
       const card = testnet()
@@ -510,7 +511,7 @@ describe('several nodes in one tab', () => {
       await waitForStatus(page, 'a new final block on the first node', each => each.finalHeight > after, SOON_MS)
     }))
 
-  it('reports a crashed extra node by name, keeps the first node running, and can restart the crashed one', () =>
+  it('names an extra node that has crashed and lets the user restart it, while the first node keeps running', () =>
     report('crashed node', async () => {
       const card = testnet()
       const before = new Set(page.workers())

@@ -159,7 +159,7 @@ describe('one visitor', () => {
   /** The tab that joins in the keyboard test. Later tests reuse it. */
   let main: Page
 
-  it('sees the simulation finalise a block within two block intervals, and no simulated node is called "you"', () =>
+  it('sees the simulation on the first screen finalise a block within two block intervals, and sees no node labelled "you"', () =>
     report('simulation runs', async () => {
       const page = (visitor = await visit())
       const before = await waitFor(
@@ -227,7 +227,7 @@ describe('one visitor', () => {
       await showScreen(page, '#/')
     }))
 
-  it('joins with one tap, sees its own block highlighted, and can read why a block won', () =>
+  it('joins with one tap, sees their own block highlighted, and can read why a block won over competing proposals', () =>
     report('one tap', async () => {
       const page = visitor
       await joinButton(page).click()
@@ -417,7 +417,7 @@ describe('one visitor', () => {
       expect(worker!).toBeLessThan(own! / 2)
     }))
 
-  it('keeps its identity and chain across a reload, and gets a new identity after storage is cleared', () =>
+  it('keeps the same identity and chain after a reload, but gets a new identity after browser storage is cleared', () =>
     report('refresh and wipe', async () => {
       const page = main
       const before = await waitForStatus(
@@ -444,7 +444,7 @@ describe('one visitor', () => {
 describe('an agent’s key', () => {
   useOwnServer()
 
-  it('can be saved and imported to restore an erased agent, while invalid key files are rejected', () =>
+  it('restores an erased agent when imported from a saved key file, and is not imported from an invalid file', () =>
     report('keys', async () => {
       const page = await visitAsNode()
       const first = await status(page)
@@ -516,7 +516,7 @@ describe('an agent’s key', () => {
 describe('several tabs', () => {
   useOwnServer()
 
-  it('can send units to each other, and a third tab joins through a room link with one tap', () =>
+  it('can transfer currency to each other, and let a third tab join through a room link with one tap', () =>
     report('transfer and room', async () => {
       const [sender, recipient] = await Promise.all([visitAsNode(), visitAsNode()])
       const [from, to] = await Promise.all(

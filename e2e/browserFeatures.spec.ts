@@ -53,7 +53,7 @@ describe('without WebAssembly', () => {
     }
   })
 
-  it('the page says that the site blocks WebAssembly if its security policy is the cause, and the tab keeps its identity', async () => {
+  it('the page blames the site’s security policy when that policy blocks WebAssembly, and the tab keeps its identity', async () => {
     const page = await openPage(await newContext(), server.url)
     const { publicKey } = await join(page)
     await page.route(`${server.url}/`, async route => {
@@ -74,7 +74,7 @@ describe('without WebAssembly', () => {
 })
 
 describe('the page', () => {
-  it('joins through the relay without WebRTC, and reports that the browser lacks it', async () => {
+  it('joins through the relay when the browser lacks WebRTC, and reports the missing feature', async () => {
     const context = await newContext()
     await context.addInitScript(() => delete window.RTCPeerConnection)
     const page = await openPage(context, `${server.url}/?role=light`)
@@ -106,7 +106,7 @@ describe('the page', () => {
     }
   })
 
-  it('opens a 48-megapixel photograph in the meme studio', async () => {
+  it('opens a 48-megapixel photograph in the meme editor', async () => {
     const page = await openPage(await newContext(), `${server.url}/#/memes`)
     await page.getByRole('radio', { name: 'Photo' }).check({ force: true })
     await page.locator('input[type=file]').evaluate(async input => {
@@ -155,7 +155,7 @@ describe('a class', () => {
     }
   })
 
-  it('asks to keep the screen awake in the projector and student views, and still works if the browser refuses', async () => {
+  it('requests a screen wake lock in the projector and student views, and still works if the browser denies the lock', async () => {
     const open = async (hash: string) => {
       const context = await newContext()
       await context.addInitScript(() => {

@@ -44,7 +44,7 @@ describe('a classroom lesson', () => {
     () => server.output()
   )
 
-  it('can be run by keyboard from the teacher’s screen, through a prediction, a partition, an equivocation and a rewind, until the next class starts', () =>
+  it('lets the teacher use only the keyboard to run a prediction exercise, a partition, an equivocation and a rewind, and to start the next class', () =>
     report('lesson', async () => {
       room = await Classroom.open(server)
       const { students, teacher, projector } = room

@@ -56,7 +56,7 @@ afterEach(async () => {
 })
 
 describe('a dispute between agents', () => {
-  it('is opened in one tab and voted on by keyboard, and the accused’s tab shows a proof of the outcome', () =>
+  it('can be opened in one tab and decided by a keyboard user’s vote, after which the accused agent’s tab shows a proof of the outcome', () =>
     report('conflict', async () => {
       server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
       pages = await Promise.all([joinNewTab(), joinNewTab(), joinNewTab()])
@@ -66,7 +66,8 @@ describe('a dispute between agents', () => {
       for (const page of pages) await showScreen(page, '#/alliances')
       await conflicts(accused).getByText('There are no conflicts in this room').waitFor()
 
-      // The accused joins two mutually exclusive alliances. Each partner signs in good faith.
+      // Give the accuser a real offence to report: the accused agent joins two alliances that
+      // exclude each other. Both of its partners are honest.
       for (const other of [voter, accuser]) {
         const { publicKey } = (await status(other)) as unknown as { publicKey: string }
         const sent = await accused.evaluate(

@@ -26,8 +26,8 @@ const run = promisify(execFile)
 const TABS = 4
 const INTERVAL_MS = 500
 /**
- * The timeout for chain progress. It covers about twenty blocks, and twenty more until new
- * proof-of-space plots count.
+ * The timeout for the chain to advance. It allows about forty blocks: twenty for a test, and twenty
+ * for new proof-of-space plots to become eligible.
  */
 const CHAIN_MS = 40_000
 /** How many final blocks are compared across the tabs. */
@@ -43,8 +43,8 @@ const ROOMS = [
   ['spacetime', 'chaos']
 ] as const
 /**
- * Rules for the spacetime family in which a new proof-of-space plot counts after 6 blocks instead
- * of the default 32.
+ * The proof-of-space (spacetime) rules with a shorter waiting period: a new plot becomes eligible
+ * after 6 blocks instead of the default 32.
  */
 const QUICK_PLOTS = 'spacetime,maturity=6'
 const familyOption = (rules: string): string => (rules === 'spacetime' ? QUICK_PLOTS : rules)
@@ -210,7 +210,7 @@ describe.each(ROOMS)('a room that starts with the consensus rules %s and switche
 })
 
 describe('simulator determinism', () => {
-  it('gives the same event log hash in a Chromium worker and in Node, with faults, a Byzantine node, real signatures and a real VRF', async () => {
+  it('gives the same event log hash in Chromium and in Node.js for a run that includes faults, a Byzantine node and real cryptography', async () => {
     const host = await startStaticServer()
     const context = await (await sharedBrowser()).newContext()
     const simulator = await programFile('simulator')

@@ -67,8 +67,8 @@ describe.concurrent('a passphrase-protected key', () => {
       const back = await waitForStatus(page, 'the unlocked agent', each => each.agentId === agentId, TIMEOUT_MS)
       // New final blocks show that the node can vote with the unlocked key.
       await waitForStatus(page, 'new final blocks', each => each.finalHeight > back.finalHeight + 1, TIMEOUT_MS)
-      // Restarting the node, as a role change does, reuses the passphrase that this tab already
-      // has.
+      // A role change, for example, restarts the node. The tab must then reuse the passphrase
+      // instead of asking for it again.
       await page.evaluate(() => window.quorumble!.restart())
       await waitForStatus(page, 'the agent after a restart', each => each.agentId === agentId, TIMEOUT_MS)
     })

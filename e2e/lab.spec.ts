@@ -1,6 +1,6 @@
 /**
- * Tests the lab on a static host: moving through time, adding faults to nodes and messages, and
- * links that reproduce a run exactly.
+ * Tests the lab (the page's interactive simulator) on a static host: moving through time, adding
+ * faults to nodes and messages, and links that reproduce a run exactly.
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
@@ -49,7 +49,10 @@ const digest = async (page: Page): Promise<string> => {
   return (await page.getByText('Fingerprint of this run').locator('b').textContent())!
 }
 
-/** Returns the fingerprint that the simulator's command line prints for the same link. */
+/**
+ * Runs a lab link in the command-line simulator, and returns the fingerprint (hash) of the run's
+ * events.
+ */
 async function digestFromCli(query: string): Promise<string> {
   const { stdout } = await promisify(execFile)(process.execPath, [
     '--import',
@@ -118,7 +121,7 @@ describe('the lab', () => {
       })
   )
 
-  it('runs the simulation in a shared link, with its faults, exactly as the command-line simulator does', () =>
+  it('reproduces the simulation in a shared link exactly as the command-line simulator does, including the faults', () =>
     report('a link to a run', async () => {
       const query = 'r=midnight.lowestHash&n=5&s=5c1&t=6100&a=off.2.4400.9500_lose.vote.3.1.0.0_split.0-1.10000.12000'
       const page = await visit(`#/lab?${query}`)
@@ -165,7 +168,7 @@ describe('the lab', () => {
         await page.getByRole('slider', { name: `Time: ${rules}` }).waitFor()
     }))
 
-  it('asks the user to predict a puzzle’s outcome first, and marks the puzzle as solved based on the simulated run', () =>
+  it('asks the user to predict a puzzle’s outcome, and then uses the simulation to decide whether the puzzle is solved', () =>
     report('levels of the lab', async () => {
       const page = await visit('#/lab/level/6')
       expect(await audit(page, 'a question')).toEqual([])
@@ -191,7 +194,7 @@ describe('the lab', () => {
       expect(await audit(page, 'the level map')).toEqual([])
     }))
 
-  it('compares all consensus families on a phone, in a puzzle that asks which rules are best', () =>
+  it('shows a phone user a comparison of all consensus families in the puzzle about choosing the best rules', () =>
     report('a level about rules', async () => {
       const page = await visit('#/lab/level/16', true)
       await page.getByRole('button', { name: 'All nodes propose at the same time' }).tap()

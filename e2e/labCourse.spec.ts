@@ -40,8 +40,8 @@ interface Controls {
   /** Applies an action to the selected node or message, by its button label or its shortcut key. */
   act(name: string, key: string): Promise<void>
   /**
-   * Selects one of the votes in transit by its index.
-   * @returns false if there are no more votes
+   * Selects a vote message that is in transit between two simulated nodes, by its index.
+   * @returns false if no vote has that index
    */
   chooseVote(number: number): Promise<boolean>
   undo(): Promise<void>
@@ -292,7 +292,7 @@ describe('the lab’s levels and lessons', () => {
       [thing, 'by touch']
     ])
   const levels = withBothInputs(Object.keys(SOLUTIONS).map((name, i) => `${i + 1}, ${name}`))
-  it.each(levels)('a user can solve level %s, %s', (title, by) =>
+  it.each(levels)('a user can solve the puzzle at level %s (played %s)', (title, by) =>
     report(`level ${title} ${by}`, async () => {
       const [number, name] = title.split(', ') as [string, string]
       const controls = await visit(`#/lab/level/${number}`, by === 'by touch')
@@ -314,26 +314,28 @@ describe('the lab’s levels and lessons', () => {
   )
 
   const lessons = withBothInputs(Array.from({ length: LESSONS }, (_, i) => String(i + 1)))
-  it.each(lessons)('a user can complete lesson %s %s, with correct or incorrect predictions', (title, by) =>
-    report(`lesson ${title} ${by}`, async () => {
-      const controls = await visit(`#/lab/lesson/${title}`, by === 'by touch')
-      const open = page.getByRole('radio').and(page.locator(':enabled'))
-      const nameOf = async (answer: Locator): Promise<string> =>
-        (await answer.locator('xpath=ancestor::label').textContent())!.trim()
-      await open.first().waitFor()
-      const first = await nameOf(open.first())
-      await controls.press(first, 'radio')
-      await controls.press('Run the simulation')
-      await page.getByRole('heading', { name: 'What happened' }).waitFor()
-      expect(await audit(page, `lesson ${title}`)).toEqual([])
-      await open.first().waitFor()
-      const last = await nameOf(open.last())
-      await controls.press(last, 'radio')
-      await controls.press('Run the simulation')
-      await page.getByRole('heading', { name: 'What happened' }).nth(1).waitFor()
-      expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
-      await controls.press('All lessons', 'link')
-      await page.getByText('✓ done').waitFor()
-    })
+  it.each(lessons)(
+    'a user can finish lesson %s (played %s), whether or not they predict its outcomes correctly',
+    (title, by) =>
+      report(`lesson ${title} ${by}`, async () => {
+        const controls = await visit(`#/lab/lesson/${title}`, by === 'by touch')
+        const open = page.getByRole('radio').and(page.locator(':enabled'))
+        const nameOf = async (answer: Locator): Promise<string> =>
+          (await answer.locator('xpath=ancestor::label').textContent())!.trim()
+        await open.first().waitFor()
+        const first = await nameOf(open.first())
+        await controls.press(first, 'radio')
+        await controls.press('Run the simulation')
+        await page.getByRole('heading', { name: 'What happened' }).waitFor()
+        expect(await audit(page, `lesson ${title}`)).toEqual([])
+        await open.first().waitFor()
+        const last = await nameOf(open.last())
+        await controls.press(last, 'radio')
+        await controls.press('Run the simulation')
+        await page.getByRole('heading', { name: 'What happened' }).nth(1).waitFor()
+        expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
+        await controls.press('All lessons', 'link')
+        await page.getByText('✓ done').waitFor()
+      })
   )
 })

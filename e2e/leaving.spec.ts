@@ -106,7 +106,7 @@ describe('a room that visitors join and leave', () => {
     return (Date.now() - since) / 1000
   }
 
-  it('syncs four simultaneous visitors to its 2,000-block chain within ten seconds, and keeps finalising while they become validators', () =>
+  it('syncs a 2,000-block chain to four simultaneous visitors within ten seconds, and keeps finalising blocks while they become validators', () =>
     report('joining', async () => {
       const joins = Promise.all(Array.from({ length: VISITORS }, timeJoin))
       const allVoting = joins.then(() =>
@@ -127,7 +127,7 @@ describe('a room that visitors join and leave', () => {
       expect(gap).toBeLessThan(LONGEST_GAP_MS * loadFactor())
     }))
 
-  it('keeps finalising as tabs close, navigate away or crash and the server restarts, and then admits a new visitor', () =>
+  it('still finalises blocks and admits a new visitor after tabs close, navigate away or crash and the server restarts', () =>
     report('leaving', async () => {
       const [closed, away, killed, last] = pages as [Page, Page, Page, Page]
       const pauses: number[] = []

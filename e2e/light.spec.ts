@@ -127,7 +127,7 @@ describe('a tab that runs a light node', () => {
       })
     }))
 
-  it('verifies a final block using only the state excerpt (witness) from a peer, and gets the same result as the server', () =>
+  it('verifies a final block from a peer’s excerpt of the state (a witness), and gets the same result as the server', () =>
     report('block without state', async () => {
       const { finalHeight } = await serverStatus(server.url)
       await light.goto(`${server.url}#/chain/block/${finalHeight - 2}`)
@@ -152,7 +152,7 @@ describe('a tab that runs a light node', () => {
       expect(unknown).toMatchObject({ code: 'unknown-block' })
     }))
 
-  it('starts from the trusted checkpoint in a room link, and rejects a link that is damaged or conflicts with its chain', () =>
+  it('syncs from the trusted checkpoint in a room link, but rejects a link that is damaged or contradicts the tab’s stored chain', () =>
     report('light checkpoint', async () => {
       const [sharer] = pages
       await showTab(sharer!)
@@ -229,8 +229,8 @@ describe('a tab that runs a light node', () => {
       )
       const after = await provedBalance(pages[0]!, `agent/${to}`)
       expect(Number(after.balance) - Number(before.balance)).toBeGreaterThanOrEqual(1500)
-      // A light node sends a registration and then immediately asks to leave the validator set. If
-      // the two transactions land in different blocks, it is a validator for one epoch.
+      // A light node registers and then immediately asks to leave the validator set. If these two
+      // transactions land in different blocks, the node is a validator for one epoch.
       for (const each of [pages[0]!, pages[1]!])
         await waitForStatus(
           each,

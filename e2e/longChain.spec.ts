@@ -19,8 +19,8 @@ import type { WireMeter } from './support/wireMeter'
 
 const CHAIN = { blocks: 301, agents: 120, validators: 30, changes: 4, replaced: 8 }
 /**
- * The height of a block that is too old to have its own record in the state, which stores only the
- * newest 256 directly.
+ * The height of an old block that the state no longer lists individually. The state has individual
+ * records only for the newest 256 blocks.
  */
 const OLD_BLOCK = 5
 const CAP_BYTES = 64 * 1024
@@ -52,7 +52,7 @@ describe('a long chain', () => {
     () => server.output()
   )
 
-  it('has its certificate signatures verified by the tab’s helper thread, as the Node screen reports', () =>
+  it('is verified on the tab’s helper thread, and the Node screen reports that thread’s signature checks', () =>
     report('compute worker', async () => {
       const { here, elsewhere } = first
       if ((await tab.page.evaluate(() => navigator.hardwareConcurrency)) < 2) return expect(elsewhere).toBe(0)
@@ -62,7 +62,7 @@ describe('a long chain', () => {
       await tab.page.getByText(/by the node, \d+ by its helper thread, and \d+ found in the cache/).waitFor()
     }))
 
-  it('is verified by a light tab across four validator set changes in at most 64 KiB, on a first and a repeat visit', () =>
+  it('costs a light node at most 64 KiB to verify across four validator set changes, on both a first and a repeat visit', () =>
     report('light over a long chain', async () => {
       expect(await serverStatus(server.url)).toMatchObject({ finalHeight: chain.height, finalHash: chain.hash })
       expect(first.hash).toBe(chain.hash)
@@ -74,7 +74,7 @@ describe('a long chain', () => {
       expect(again.wireBytes).toBeLessThanOrEqual(CAP_BYTES)
     }))
 
-  it('lets a light tab prove an old block through the Merkle root of its 256-block range, in a self-contained proof file', () =>
+  it('lets a light node create a self-contained proof file for an old block, using the Merkle root of the block’s 256-block range', () =>
     report('proof of an old block', async () => {
       const { page } = tab
       await page.goto(`${meter.url}#/proof`)

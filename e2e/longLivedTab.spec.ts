@@ -57,13 +57,13 @@ async function visit(
   return page
 }
 
-/** Long enough for several blocks of the simulation. */
+/** The timeout for steps that take several blocks. */
 const BLOCKS_MS = 60_000
 
 const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload the page' })
 
 describe('a tab that has not joined and has not loaded all of its code', () => {
-  it('reports that a newer version of the page exists, and keeps its drafts across the reload', () =>
+  it('reports that a newer version of the page exists, and keeps the user’s drafts when it reloads', () =>
     report('another build', async () => {
       const page = await visit('#/agent')
       await page.getByText('TOML', { exact: true }).click()
@@ -85,7 +85,7 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       await page.getByRole('heading', { name: 'Chain' }).waitFor()
     }))
 
-  it('reports that the server is unreachable, and offers a reload when it is back', () =>
+  it('reports that the server is unreachable, and offers a reload once the server is back', () =>
     report('server unreachable', async () => {
       const page = await visit('')
       await page.getByRole('button', { name: 'Take part' }).waitFor()
@@ -272,12 +272,13 @@ describe('a tab in a room', () => {
         ((await (await fetch(`${server.url}/api/blocks/final`)).json()) as { proposerName: string }).proposerName
       await waitFor('a final block proposed by this tab', finalProposer, found => found === name, BLOCKS_MS)
       expect(await page.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
-      // A tab that only watches receives final blocks but no votes.
+      // The tab that only watches must also detect its wrong clock, although it receives only final
+      // blocks and no votes.
       await watcher.getByText('This computer’s clock is 10 minutes behind').waitFor()
       expect(await watcher.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
     }))
 
-  it('opens direct peer connections in a browser from early 2023, and keeps them while it is suspended', () =>
+  it('opens direct peer connections in a browser from early 2023, and keeps them while the tab is suspended', () =>
     report('old browser', async () => {
       const [old, other] = [await joinWithOldBrowser(), await joinMember()]
       expect(await old.page.evaluate(() => 'withResolvers' in Promise)).toBe(false)

@@ -147,7 +147,7 @@ describe('a room of three tabs and a server', { tags: 'quick' }, () => {
       })
     }))
 
-  it('runs an example agent script in the sandbox, and the script makes decisions', () =>
+  it('runs an example agent script in the sandbox and gets decisions from it', () =>
     report('main job agent', async () => {
       const tab = tabs[2]!
       const script = () =>
@@ -201,7 +201,7 @@ describe('a class', { tags: 'quick' }, () => {
     () => server.output()
   )
 
-  it('lets students join by address and by QR code, and counts their answers on the projector view', () =>
+  it('lets students join by URL or QR code, and counts their answers to a question on the projector view', () =>
     report('main job class', async () => {
       room = await Classroom.open(server)
       await room.enter('Anna')
@@ -216,7 +216,7 @@ describe('a class', { tags: 'quick' }, () => {
 describe('the lab', { tags: 'quick' }, () => {
   const visit = withoutServer()
 
-  it('runs from a static host, and shows a partition in which neither side has a quorum', () =>
+  it('runs from a static host, and simulates a network partition in which neither side has a quorum', () =>
     visit(
       'main job lab',
       async ({ url, context, pages }) => {

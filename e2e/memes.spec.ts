@@ -172,7 +172,7 @@ describe('memes', () => {
       for (const page of others) await showScreen(page, '#/memes/gallery')
       await author.getByRole('link', { name: 'Make', exact: true }).click()
       await author.getByRole('button', { name: /^Finish line/ }).click()
-      // The node must calculate the meme's size even while status updates keep arriving.
+      // The editor must show the meme's size even while the node keeps sending status updates.
       await author.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
       await author.getByRole('button', { name: 'Publish' }).click()
       await waitForProgress(author, /Final in block/)
@@ -320,7 +320,7 @@ describe('memes', () => {
 })
 
 describe('alliances', () => {
-  it('shows an accepted alliance with its proof in a third tab, and warns a member of the penalty for breaking it', () =>
+  it('shows an accepted alliance and its proof in a third tab, and warns a member about the penalty for breaking the alliance', () =>
     report('alliance', async () => {
       const [proposer, target, watcher] = pages as [Page, Page, Page]
       const { name } = await status(target)
@@ -413,12 +413,12 @@ describe('hostile memes', () => {
       PAYLOADS.map(payload => payload.slice(0, maxLength))
     )
 
-  it('runs no code and fetches nothing when meme text fields contain injection payloads, in the author’s tab or a viewer’s', () =>
+  it('runs no code and fetches no URL in the author’s or a viewer’s tab when a meme’s text fields contain injection payloads', () =>
     report('payloads', async () => {
       const [author, viewer] = pages as [Page, Page, Page]
       // A background tab renders only once a second.
       await author.bringToFront()
-      // Leave and reopen the studio to reset the tool that earlier tests selected.
+      // Leave and reopen the meme editor to reset the drawing tool that earlier tests selected.
       await showScreen(author, '#/')
       await showScreen(author, '#/memes')
       await author.getByRole('button', { name: 'Start over' }).click()

@@ -218,7 +218,7 @@ describe('the network in real tabs', () => {
     })
     afterAll(closeRoom)
 
-    it('connects every pair by WebRTC, with one peer connection per link and data channels transferred to the worker', async () => {
+    it('connects every pair of tabs by one WebRTC peer connection, and transfers the data channels to the worker', async () => {
       await waitForLinks('webrtc')
       const all = await waitFor(
         'relayed links to be closed',
@@ -232,7 +232,7 @@ describe('the network in real tabs', () => {
       await expectRequests()
     })
 
-    it('drops traffic across a partition even if only one side enforces it, and reconnects when it heals', async () => {
+    it('drops traffic across a partition even if only one side enforces the partition, and reconnects afterwards', async () => {
       const all = await states()
       const ids = all.map(({ peerId }) => peerId)
       const relayId = all[0]!.links.find(({ transport }) => transport === 'websocket')!.peerId
@@ -264,7 +264,7 @@ describe('the network in real tabs', () => {
       await expectRequests()
     })
 
-    it('notices that a tab has closed, and reconnects to it under the same peer ID', async () => {
+    it('notices that a tab has closed, and reconnects when the tab reopens with the same peer ID', async () => {
       // Replace one tab with a tab whose secret key this test knows.
       await pages.pop()!.context().close()
       const seed = [...randomBytes(32)]
@@ -290,8 +290,8 @@ describe('the network in real tabs', () => {
       const [sender, receiver] = pages as [Page, Page]
       await call(receiver, { op: 'clearArrivals' })
       await receiver.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals.splice(0))
-      // One page blocks its main thread while the other publishes every few milliseconds for twice
-      // as long.
+      // One page blocks its main thread. Meanwhile the other page publishes every few milliseconds,
+      // for twice as long as the first page is blocked.
       const blocked = receiver.evaluate(
         ms => void setTimeout(() => (globalThis as unknown as { harness: Harness }).harness.block(ms), 200),
         BLOCK_MS

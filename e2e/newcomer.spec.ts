@@ -144,7 +144,7 @@ describe('a newcomer', () => {
       expect(await page.locator('main').innerText()).toMatch(new RegExp(`proposed by\\s+${ownName}\\s+you`))
     }))
 
-  it('returns later and resumes the same identity without pressing anything', () =>
+  it('gets the same identity back automatically on a later visit', () =>
     report('come back', async () => {
       const context = page.context()
       await page.close()

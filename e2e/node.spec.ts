@@ -26,8 +26,8 @@ const JOIN_MS = 30_000
 const SET_CHANGE_MS = 120_000
 const BACK_AT_TIP_MS = 5_000
 /**
- * The timeout during a partition. It covers several rounds, after which a side without a quorum
- * starts to build non-final (tentative) blocks.
+ * The timeout for progress during a partition. It covers several consensus rounds, after which the
+ * side without a quorum starts to build non-final (tentative) blocks.
  */
 const TENTATIVE_MS = 60_000
 
@@ -126,14 +126,15 @@ describe('four tabs and a server', () => {
         true
       ])
       await expectMissing(pages[0]!, 'Secure origin')
-      // Without the origin private file system, plots are stored in a database.
+      // An insecure origin has no origin private file system (OPFS), so the tab stores its
+      // proof-of-space plots in a database.
       await plots(pages[0]!, { kind: 'make', bytes: MIB })
       await waitForPlots(pages[0]!, 'that are complete', ({ state }) => state === 'whole')
     }))
 
   it('all become validators (R9)', () => report('votes', () => waitForValidators(pages, 5)))
 
-  it('continue without the relay and then without a tab, which returns as the same agent and catches up', () =>
+  it('keep finalising blocks after losing the relay and then one tab, and that tab returns as the same agent and catches up', () =>
     report('relay and tab killed', async () => {
       await server.kill()
       await waitForMoreFinalBlocks(pages, 5)
@@ -174,7 +175,7 @@ describe('four tabs and a server', () => {
       await waitForMoreFinalBlocks(pages, 2)
     }))
 
-  it('finalise blocks during a partition only on the side with the room’s authority, and lose no final block when it heals', () =>
+  it('finalise blocks only on the administrator’s (authority’s) side of a partition, and lose no final block when the partition heals', () =>
     report('split', async () => {
       await waitForDirectLinks(pages)
       await waitFor(

@@ -10,7 +10,7 @@ import { reporter } from './support/report'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
 
-it('every screen reports that a class has lost its quorum, and blocks finalised by a forced restart are labelled as such', async () => {
+it('every screen reports that a class has lost its quorum, and the page labels the blocks that a forced restart then finalises', async () => {
   const server = await startServer()
   const room = await Classroom.open(server)
   const report = reporter(
@@ -20,7 +20,13 @@ it('every screen reports that a class has lost its quorum, and blocks finalised 
   try {
     await report('paused', async () => {
       const { teacher } = room
-      const voters = [await room.enter('Anna'), await room.enter('Ben'), await room.enter('Mira')]
+      const voters = [
+        await room.enter('Anna'),
+        await room.enter('Ben'),
+        await room.enter(
+          'Disconnect all three students at once, so that none can announce its departure and the room has no time to recover between departures.'
+        )
+      ]
       await room.waitForStates('voting', voters.length)
       const phone = await room.enter('Omar', { phone: true })
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)

@@ -19,16 +19,16 @@ const INTERVAL_MS = 1000
 const PLOT_SIZES_MIB = [1, 2, 4, 8]
 const BLOCKS = 60
 /**
- * Timeouts for the plots to be registered and old enough to count, and for the blocks to become
- * final.
+ * The timeout for the proof-of-space plots to be registered and become eligible, and the timeout
+ * for the measured blocks to become final.
  */
 const MATURITY_MS = 60_000
 const CHAIN_MS = 120_000
 /**
- * The lower bound for the mean plot size of the blocks' proposers. The expected mean is 5.67 MiB if
- * wins are proportional to space, and 3.75 MiB if all tabs win equally often. In 200,000 simulated
- * samples of 60 blocks, 1 in 10,000 fell below this bound with proportional wins, and 96 in 100 did
- * with equal wins.
+ * The test passes if the blocks' proposers have at least this mean plot size. The expected mean is
+ * 5.67 MiB if wins are proportional to disk space, and 3.75 MiB if all tabs win equally often. The
+ * bound was checked on 200,000 simulated samples of 60 blocks. It rejected 1 in 10,000 samples with
+ * proportional wins, and 96 in 100 with equal wins.
  */
 const MIN_MEAN_PLOT_MIB = 4.36
 
@@ -73,8 +73,8 @@ it('four tabs that dedicate 1, 2, 4 and 8 MiB of disk space win blocks in propor
           },
           [from, BLOCKS]
         )
-        // The server has only the default plot, which is a thousandth of the smallest one here, so
-        // it counts as 0.
+        // Count the server's plot size as 0, because its default plot is a thousandth of the size
+        // of the smallest tab's plot.
         const sizes = proposers.map(proposer => owners.get(proposer) ?? 0)
         const winsPerTab = (count: number): string =>
           PLOT_SIZES_MIB.map(size => sizes.slice(0, count).filter(each => each === size).length).join(' : ')

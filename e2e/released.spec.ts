@@ -73,7 +73,7 @@ describe('browser data from release 9675733', () => {
       await waitForStatus(page, 'a new final block', each => each.finalHeight > 26, START_MS)
     }))
 
-  it('still shows which lab level was solved and which lesson was finished', () =>
+  it('still shows the user’s solved puzzle and finished lesson in the simulator lab', () =>
     report('released-progress', async () => {
       await showScreen(page, '#/lab/levels')
       await page.getByText(/^You have solved 1 of \d+ levels/).waitFor()

@@ -15,8 +15,8 @@ import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 /**
- * The number of new final blocks to wait for before closing a tab. The margin is needed because a
- * tab may not yet have stored its latest blocks, or those that it has just synced.
+ * The number of new final blocks to wait for before closing a tab. Without this wait, the tab might
+ * not yet have stored the blocks that it has just finalised or synced.
  */
 const MIN_FINAL_BLOCKS = 3
 const BLOCKS_MS = 30_000
@@ -65,7 +65,7 @@ describe('a server that opens a new network', () => {
     return bytes
   }
 
-  it('notifies both an open tab and a returning tab, and lets each save its old key and chain', () =>
+  it('causes both an open tab and a reopened tab to report the change, and each tab can save its old key and chain', () =>
     report('new network', async () => {
       page = await openPage(context, server.url)
       const first = await join(page)

@@ -17,8 +17,8 @@ import type { StaticServer } from './support/staticServer'
 import { waitFor } from './support/wait'
 
 /**
- * The number of tabs. In a room of four or more, all members vote, and that still holds after the
- * founder leaves. Two of five validators are not a quorum.
+ * The number of tabs. All members vote only in a room of four or more, and five tabs leave four
+ * after the founder has gone. Five tabs also ensure that two validators alone are not a quorum.
  */
 const TABS = 5
 const JOIN_MS = 30_000
@@ -31,7 +31,8 @@ const SOON_MS = 20_000
 /** The epoch length in a room founded by a browser. */
 const EPOCH_BLOCKS = 2
 /**
- * The timeout for a node to treat silent validators as missing, which takes a few proposer slots.
+ * The timeout for a node to notice that silent validators have cost the room its quorum. That takes
+ * a few missed proposer turns.
  */
 const STALL_MS = 60_000
 
@@ -40,8 +41,8 @@ type RoomStatus = NodeStatus & {
   room: { scheduled: { fromHeight: number } | null; authority: { name: string; mine: boolean } | null }
 }
 
-describe('a room without an authority', () => {
-  it('shows from the start that it uses the inactivity leak, and warns that a long partition voids finality (R12)', async () => {
+describe('a room without an authority (administrator key)', () => {
+  it('tells the user that it drops inactive validators (inactivity leak), and warns that a long partition can break finality (R12)', async () => {
     const server = await startServer({ env: { QUORUMBLE_LEAK: '36' } })
     const context = await (await sharedBrowser()).newContext()
     try {
@@ -57,7 +58,7 @@ describe('a room without an authority', () => {
   })
 })
 
-describe('a room and its authority', () => {
+describe('a room with an authority (administrator key)', () => {
   let host: StaticServer
   let context: BrowserContext
   const pages: Page[] = []
@@ -96,7 +97,7 @@ describe('a room and its authority', () => {
       })
     }, first)
 
-  it('lets the authority change the consensus family from a dialog, and shows the change first as scheduled and then as in effect', () =>
+  it('lets the authority change the consensus family in a dialog, and shows the change as scheduled until it takes effect', () =>
     report('change of family', async () => {
       const page = await openPage(context, host.url)
       pages.push(page)
@@ -195,7 +196,7 @@ describe('a room and its authority', () => {
       CHANGE_MS
     )
 
-  it('restarts the chain without the unreachable validators once the authority confirms, and lets them rejoin with one tap', () =>
+  it('restarts the chain without the unreachable validators after the authority confirms the restart, and lets those validators rejoin with one tap', () =>
     report('re-anchor', async () => {
       await waitForAllValidators()
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)
@@ -244,7 +245,7 @@ describe('a room and its authority', () => {
       expect(all).toHaveLength(TABS)
     }))
 
-  it('passes the authority to the next tab that opens after the founder and all other tabs have closed', () =>
+  it('makes the next tab that opens the authority, once the founder’s tab and all other tabs have closed', () =>
     report('succession', async () => {
       await waitForAllValidators()
       const { agentId, name } = await roomOf(founder())

@@ -14,7 +14,7 @@ const BACK_MS = 60_000
 describe('tabs of one browser', () => {
   const visit = withoutServer()
 
-  it('keep their identities when they reload together, even after a tab that has not joined has changed the theme', () =>
+  it('keep their identities when they reload together, even if a tab without an identity has just changed the theme setting', () =>
     visit('settings and identities', async ({ url, context, pages }) => {
       const watching = await openPage(context, url)
       const nodes = [await joinTab(context, url), await joinTab(context, url, 'unseen')]
@@ -40,7 +40,7 @@ describe('tabs of one browser', () => {
       expect(back.map(each => each.agentId)).toEqual(agents)
     }))
 
-  it('keep the newest meme draft, whichever tab leaves the meme editor last', () =>
+  it('keep the newest meme draft, regardless of which tab leaves the meme editor last', () =>
     visit('drafts', async ({ url, context, pages }) => {
       const [idle, busy] = [await openPage(context, `${url}#/memes`), await openPage(context, `${url}#/memes`)]
       pages.push(idle, busy)
@@ -52,7 +52,8 @@ describe('tabs of one browser', () => {
         idle.evaluate(text => Object.values(localStorage).some(value => String(value).includes(text)), draftText)
       await waitFor('the draft to be stored', isStored, Boolean, SOON_MS)
       await busy.close()
-      // Leaving the studio saves only that tab's changes, and this tab has none.
+      // Leaving the meme editor saves a draft only if the tab has changed it, and this tab has
+      // changed nothing.
       await showScreen(idle, '#/chain')
       await idle.getByRole('heading', { name: 'Chain' }).waitFor()
       const next = await openPage(context, `${url}#/memes`)

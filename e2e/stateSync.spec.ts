@@ -63,7 +63,7 @@ describe('state sync from four peers', () => {
   const relayOf = async ({ url }: RunningServer): Promise<string> =>
     ((await (await fetch(`${url}/api/bootstrap`)).json()) as { relays: string[] }).relays[0]!
 
-  it('completes despite a Byzantine and a silent peer, shows the time left and resumes after a reload', () =>
+  it('completes despite one Byzantine peer and one silent peer, shows the remaining time, and resumes after a page reload', () =>
     withReport(
       'state from four peers',
       () => pages,

@@ -14,7 +14,7 @@ import { withReport } from './support/report'
 import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
 
-/** Long enough for several blocks at the default block interval. */
+/** The timeout for steps that take several blocks at the default block interval. */
 const BLOCKS_MS = 90_000
 
 // These tests are cheap enough to run concurrently, because each room has a single validator and
@@ -59,7 +59,7 @@ describe.concurrent('a tab', () => {
       await reopened.getByText('Outdated database').waitFor()
     }))
 
-  it('exports its chain and encrypted key to a file that another browser can import, unless the file is corrupted', () =>
+  it('exports its chain and encrypted key to a file, which another browser imports only if the file is intact', () =>
     visit('moved node', async ({ url, context, pages }) => {
       const from = await joinTab(context, url, 'unseen')
       pages.push(from)
@@ -104,7 +104,7 @@ describe.concurrent('a tab', () => {
       await otherContext.close()
     }))
 
-  it('reports a full storage quota and stops voting, then resumes with an intact database within 10 s of space being freed', () =>
+  it('stops voting and warns the user when its storage quota is full, and resumes with an intact database within 10 s after space is freed', () =>
     visit(
       'quota',
       async ({ url, context, pages }) => {
@@ -143,7 +143,8 @@ describe.concurrent('a tab', () => {
         // The node stops using the GPU if it computes different plot data than the CPU. The GPU is
         // still in use, so the data matched.
         expect(plot!.onCard).toBe(true)
-        // The GPU's search results also match the CPU's, however slow this emulated GPU is.
+        // A positive speed-up means that the GPU and the CPU found the same results. The emulated
+        // GPU does not have to be faster.
         expect(await gpuSpeedup(page)).toBeGreaterThan(0)
         expect((await inspectDatabase(page, networkId, 0)).torn).toEqual([])
       },
@@ -198,8 +199,8 @@ describe('a room whose processes are killed', () => {
           ]) {
             expect(stats).toMatchObject({ torn: 0, lost: 0, doubleVotes: 0, back: stats.kills })
           }
-          // Any tab may now own the proof-of-space plot, because tabs that reopen together each
-          // take whichever stored identity is free.
+          // Look for the proof-of-space plot in every tab, because tabs that reopen together may
+          // swap their stored identities.
           const survivingPlots = await waitFor(
             'the interrupted plot to be complete',
             async () => (await Promise.all(harness.pages().map(page => plots(page)))).flat(),

@@ -65,7 +65,7 @@ async function occupyNodeWorker(page: Page): Promise<() => Promise<void>> {
 describe('a starting tab', () => {
   const visit = withoutServer()
 
-  it('reports that it is waiting for a slow database, and keeps its stored identity even if the user joins with a temporary one meanwhile', () =>
+  it('reports that its database is slow to open, and keeps its stored identity even if the user meanwhile joins with a temporary identity', () =>
     visit('slow database', async ({ url, context, pages }) => {
       const page = await joinTab(context, url)
       const other = await openPage(context, `${url}no-such-page`)
@@ -86,7 +86,7 @@ describe('a starting tab', () => {
       expect(await agentOf(page)).toBe(agentId)
     }))
 
-  it('never takes the identity of a busy tab on plain http, and gets its own identity back when reloaded or reopened', () =>
+  it('never takes an identity that another, busy tab is using on plain HTTP, and regains its own identity when reloaded or reopened', () =>
     visit('busy tab', async ({ url, context, pages }) => {
       const first = await joinTab(context, insecure(url), 'unseen')
       pages.push(first)
@@ -111,21 +111,23 @@ describe('a starting tab', () => {
   it.each([
     ['localhost', (url: string) => url],
     ['plain http', insecure]
-  ])('reports a full storage quota when served on %s, and starts its node once space is free', (name, address) =>
-    visit(`quota at start on ${name}`, async ({ url, context, pages }) => {
-      const page = await openPage(context, address(url))
-      pages.push(page)
-      const cdp = await context.newCDPSession(page)
-      const { origin } = new URL(page.url())
-      await cdp.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
-      await page.evaluate(() => window.quorumble!.join())
-      await page.getByText('storage space that the browser gives this site is used up').first().waitFor()
-      await page.getByRole('button', { name: 'Join as a temporary agent' }).waitFor()
+  ])(
+    'reports a full storage quota when the page is served on %s, and starts its node once storage space is freed',
+    (name, address) =>
+      visit(`quota at start on ${name}`, async ({ url, context, pages }) => {
+        const page = await openPage(context, address(url))
+        pages.push(page)
+        const cdp = await context.newCDPSession(page)
+        const { origin } = new URL(page.url())
+        await cdp.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
+        await page.evaluate(() => window.quorumble!.join())
+        await page.getByText('storage space that the browser gives this site is used up').first().waitFor()
+        await page.getByRole('button', { name: 'Join as a temporary agent' }).waitFor()
 
-      await cdp.send('Storage.overrideQuotaForOrigin', { origin })
-      const { agentId } = await join(page)
-      await page.reload()
-      expect(await agentOf(page)).toBe(agentId)
-    })
+        await cdp.send('Storage.overrideQuotaForOrigin', { origin })
+        const { agentId } = await join(page)
+        await page.reload()
+        expect(await agentOf(page)).toBe(agentId)
+      })
   )
 })

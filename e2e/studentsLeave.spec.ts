@@ -44,27 +44,29 @@ describe('a class that loses a third of its students', () => {
     () => server.output()
   )
 
-  it.each(EXPERIMENTS)('keeps finalising blocks after the experiment “%s”', experiment =>
-    report(`leaving-${experiment.toLowerCase().replaceAll(' ', '-')}`, async () => {
-      await fillClass()
-      const { students, teacher } = room!
-      await press(teacher, new RegExp(`^${experiment}`))
-      await press(teacher, 'Run it now')
-      const [closing, crashing] = students.splice(0, CLASS_SIZE / 3)
-      if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
-      await teacher.getByText(/seconds? left$/).waitFor()
-      await closing!.context().close()
-      await crashTab(crashing!)
-      await press(teacher, 'Back to normal')
-      const { finalHeight } = await serverStatus(server.url)
-      await waitFor(
-        'blocks finalised by the remaining nodes',
-        () => serverStatus(server.url),
-        each => each.finalHeight > finalHeight + 2,
-        FINAL_MS
-      )
-      await press(teacher, 'Done')
-      expect((await serverStatus(server.url)).reasonCode).not.toBe('no-quorum')
-    })
+  it.each(EXPERIMENTS)(
+    'keeps finalising blocks after the students leave during the classroom experiment “%s”',
+    experiment =>
+      report(`leaving-${experiment.toLowerCase().replaceAll(' ', '-')}`, async () => {
+        await fillClass()
+        const { students, teacher } = room!
+        await press(teacher, new RegExp(`^${experiment}`))
+        await press(teacher, 'Run it now')
+        const [closing, crashing] = students.splice(0, CLASS_SIZE / 3)
+        if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
+        await teacher.getByText(/seconds? left$/).waitFor()
+        await closing!.context().close()
+        await crashTab(crashing!)
+        await press(teacher, 'Back to normal')
+        const { finalHeight } = await serverStatus(server.url)
+        await waitFor(
+          'blocks finalised by the remaining nodes',
+          () => serverStatus(server.url),
+          each => each.finalHeight > finalHeight + 2,
+          FINAL_MS
+        )
+        await press(teacher, 'Done')
+        expect((await serverStatus(server.url)).reasonCode).not.toBe('no-quorum')
+      })
   )
 })

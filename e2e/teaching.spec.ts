@@ -54,7 +54,10 @@ describe('a teacher', () => {
     await press(teacher, 'Back to normal')
     await press(teacher, 'Done')
   }
-  /** Moves a student to the other half with the mouse, and back with the keyboard. */
+  /**
+   * Moves a student to the other side of the planned network partition with the mouse, and back
+   * with the keyboard.
+   */
   const moveStudentAndBack = async (teacher: Page) => {
     await teacher.setViewportSize({ width: 1280, height: 800 })
     const [left, right] = ['Left half', 'Right half'].map(name => teacher.getByRole('region', { name })) as [
@@ -163,7 +166,7 @@ describe('a teacher', () => {
       await expectProgress()
     }))
 
-  it('can continue the class after losing the server in one experiment, and their own device and a third of the students in another', () =>
+  it('can continue the class after the server crashes, and again after the teacher’s device and several students disconnect', () =>
     report('class-failures', async () => {
       const { address, students, teacher } = room!
       await startExperiment(teacher, /^Disconnect a third/)

@@ -25,9 +25,9 @@ const THROTTLED_RUN_MS = 200
 const WINDOW_BLOCKS = 8
 const SLOT_MS = 1200
 /**
- * The largest allowed ratio of the mean block interval with a slow tab to that without one. It
- * leaves room for the leader's random delay, which alone is a third of the interval. A frozen
- * member also costs one slot whenever it ranks first.
+ * The largest factor by which a slow tab may lengthen the mean block interval. The factor allows
+ * for the leader's random delay, which is a third of the interval. It also allows for the wait for
+ * a backup proposer whenever a frozen tab is the leader.
  */
 const MAX_SLOWDOWN = 1.5
 /**
@@ -35,7 +35,7 @@ const MAX_SLOWDOWN = 1.5
  * only about once in ten thousand runs.
  */
 const MAX_BLOCKS_UNTIL_TURN = 40
-/** The most tabs to kill while trying to hit a leader before it proposes. */
+/** The maximum number of attempts to kill a leader's tab before that leader proposes its block. */
 const MAX_KILLS = 6
 
 interface BlockDetail {
@@ -83,8 +83,8 @@ describe('a room with a random leader and backup proposers (the vision family)',
   }
 
   /**
-   * Returns the mean time between blocks according to their timestamps. `lostSlots` controls
-   * whether to count the slot that each missed turn costs.
+   * Returns the mean time between blocks according to their timestamps. `lostSlots` says whether to
+   * include the time spent waiting for proposers that missed their turn.
    */
   function meanBlockIntervalMs([before, ...blocks]: readonly BlockDetail[], lostSlots: 'counted' | 'left out'): number {
     const lost = lostSlots === 'counted' ? 0 : blocks.reduce((sum, { rank }) => sum + rank * SLOT_MS, 0)
@@ -119,7 +119,7 @@ describe('a room with a random leader and backup proposers (the vision family)',
     await server?.stop()
   })
 
-  it('shows the same leader and backups for the next block on every tab’s Turns screen, and updates them automatically', () =>
+  it('shows the same leader and backup proposers for the next block in every tab, and keeps that list up to date', () =>
     report('turns screen', async () => {
       const page = pages[0]!
       await showScreen(page, '#/miner')
@@ -181,7 +181,7 @@ describe('a room with a random leader and backup proposers (the vision family)',
       )
     }))
 
-  it('is not slowed by a tab that runs only a fifth of the time, and that tab still proposes blocks and keeps up', () =>
+  it('keeps its pace when one tab is throttled to a fifth of its running time, and that tab still proposes blocks and stays in sync', () =>
     report('throttled tab', async () => {
       const [watcher, , throttled] = pages as [Page, Page, Page]
       const own = (await mining(throttled)).my_node_id
@@ -219,8 +219,8 @@ describe('a room with a random leader and backup proposers (the vision family)',
         const keys = new Map(
           await Promise.all(pages.map(async page => [(await mining(page)).my_node_id, page] as const))
         )
-        // Wait for a height that has just started, so that most of the interval is left to kill its
-        // leader.
+        // Wait until a new height has just started, so that most of the block interval remains for
+        // killing that height's leader.
         let height = Infinity
         const ranking = await waitFor(
           'a new height whose leader is another tab',

@@ -4,13 +4,13 @@ import { defineConfig } from 'vitest/config'
 import { LongestFirst } from './support/longestFirst.mjs'
 
 /**
- * Every wait in a spec has its own timeout and description. This timeout only catches a hang that
- * has neither.
+ * The timeout of a whole test. Every wait in a spec has its own timeout, so this one only ends a
+ * test that hangs elsewhere.
  */
 const BACKSTOP_TIMEOUT_MS = 1_200_000
 /**
- * While one file waits for votes, another can use the CPU. More than two files would starve each
- * other.
+ * The number of spec files that run in parallel. While one file waits for votes, another can use
+ * the CPU. More than two would starve each other.
  */
 const PARALLEL_FILES = Math.min(2, availableParallelism())
 

@@ -43,8 +43,9 @@ export interface Configuration extends Network {
 }
 
 /**
- * Settings shared by all configurations. Epochs are one block long, so three heights suffice for a
- * validator set to change and for a validator's promise not to vote (abstention) to expire.
+ * Settings shared by all configurations. Each epoch is one block long. Three heights are then
+ * enough for the validator set to change, and for a validator's promise to stop voting (abstention)
+ * to expire.
  */
 const BASE = { mode: 'crash-safe', epochLength: 1, lookahead: 1, checkpoints: 1, lastRecoveryRound: 1 } as const
 const FOUR = [0, 1, 2, 3]

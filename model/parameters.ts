@@ -12,7 +12,10 @@ export interface Block {
    * root, which is already final.
    */
   parent: number
-  /** The number of the recovery checkpoint that this block contains. */
+  /**
+   * Identifies the recovery checkpoint that this block contains, by its number. Omitted if the
+   * block contains none.
+   */
   carries?: number
   /**
    * The validator set that this block chooses for a later epoch. The default is the last of

@@ -7,11 +7,19 @@ import type { Bug, Configuration } from './configurations'
 import { maskOf, parametersHeader, setupHeader } from './parameters'
 import type { Trace } from './recorder'
 
-/** Stops a search whose state space has grown too large. */
+/**
+ * The memory limit of the model checker. It stops a search whose state space has grown too large.
+ */
 const MEMORY_LIMIT_MB = 1024
-/** A search for assertion failures that stores every state in full. */
+/**
+ * The C compiler flags for the model checker. They select a search for assertion failures that
+ * stores every state in full.
+ */
 const COMPILER_FLAGS = ['-w', '-DSAFETY', '-DNOREDUCE', '-DNOFAIR', '-DNOCOMP', `-DMEMLIM=${MEMORY_LIMIT_MB}`]
-/** Large enough for the steps that spin prints for the longest trace. */
+/**
+ * The size limit for a command's captured output. It is large enough for spin to print every step
+ * of the longest trace.
+ */
 const MAX_OUTPUT_BYTES = 16 * 1024 * 1024
 
 export interface Verdict {
@@ -53,8 +61,8 @@ export function search(name: string, configuration: Configuration, bug?: Bug): V
   })
   const output = [
     run('spin', '-a', 'search.pml'),
-    // Optimise only the full searches. A search with an injected bug finds its fork in less time
-    // than optimising would take.
+    // Turn on compiler optimisation only for exhaustive searches. A search with an injected bug
+    // finds a chain fork in less time than the optimisation would take.
     run('gcc', ...(bug === undefined ? ['-O1', '-DNOBOUNDCHECK'] : []), ...COMPILER_FLAGS, '-o', 'pan', 'pan.c'),
     // With -E, a state that has no next step is not an error. With -n, unreached steps are not
     // listed.

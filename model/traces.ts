@@ -24,7 +24,7 @@ interface Corruption {
   rejectedAt: EventKind
 }
 
-/** Newcomers register and reach their first epoch as validators within this time. */
+/** The simulated time allowed for new nodes to register and become validators. */
 const JOIN_SECONDS = 24
 
 const without = (kind: EventKind) => (events: readonly TraceEvent[]) => events.filter(event => event[0] !== kind)

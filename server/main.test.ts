@@ -114,8 +114,8 @@ describe('npm start with --invite', () => {
       try {
         await invitationLogged
         expect(output).toContain('Ada is invited.')
-        // In an invited room, only the server and its guests have an agent record that can be
-        // proved.
+        // Poll until the guest's on-chain record can be proved. In an invitation-only room, only
+        // the server and its guests have such a record.
         while ((await fetch(`http://127.0.0.1:${port}/api/proof/agent/${ada}`)).status !== 200)
           await new Promise(resolve => setTimeout(resolve, 100))
       } finally {

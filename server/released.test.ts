@@ -93,7 +93,7 @@ function fieldsOf(value, path = '') {
 }
 
 describe('a server started on data from release 9675733', () => {
-  it('resumes a room of the midnight consensus family, with its class and teacher secret', async () => {
+  it('resumes a room of the "midnight" consensus family, and restores the saved class and the teacher’s secret', async () => {
     const { secret, get } = await resumeSample('midnight-class')
     expect(secret).toBe('WCQs8ajW8aeV__f4UlRoVw')
     const { board } = await get('/api/class')
@@ -106,7 +106,7 @@ describe('a server started on data from release 9675733', () => {
     expect(await get('/api/status')).toMatchObject({ family: 'chaos', quorum: { validators: 1 } })
   })
 
-  it('resumes a proof-of-space room with the stored plots of server and miner, and the miner catches up', async () => {
+  it('resumes a proof-of-space room from the stored plot files, and a separate miner catches up with the chain', async () => {
     const { port, get } = await resumeSample('spacetime-plot')
     await expect
       .poll(async () => (await get('/api/space')).plots, POLL)
@@ -166,7 +166,7 @@ describe('given files from release 9675733, the current code', () => {
   it.each([
     ['vision-with-key.node', {}],
     ['vision-with-sealed-key.node', { QUORUMBLE_PASSPHRASE: PASSPHRASE }]
-  ])('imports the exported node %s with its key and continues the chain', async (name, environment) => {
+  ])('imports the node export file %s, including its key, and continues the chain', async (name, environment) => {
     const data = scratchFolder()
     await exportOrImport(readOptions(['--data', data, '--import', samplePath(`nodes/${name}`)], environment))
     const { get } = await resume(data, {

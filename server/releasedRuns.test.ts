@@ -57,7 +57,7 @@ const links = linesOf('links/lab-links.tsv')
   .map(line => line.split('\t'))
 
 it.each(links)(
-  'the lab link %s from an earlier release still gives the same four-word fingerprint of its run',
+  'the simulation link %s from an earlier release still produces a run with the same fingerprint (event log hash)',
   async (link, digest) => {
     const lines = await describeLinkedRun(link, { fastVerify: createNodeFastVerifier() }, openSandbox)
     expect(lines.at(-1)).toBe(`four words: ${digest}`)

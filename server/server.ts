@@ -74,7 +74,10 @@ export async function startServer(
   const metrics = createMetrics(node, () => gate.size)
   let secret: string | null = null
   let endSupervision: (() => void) | null = null
-  /** The latest switch to another room, which `stop` must wait for. The promise never rejects. */
+  /**
+   * Resolves when the latest switch to another room has finished. `stop` must wait for this
+   * promise, which never rejects.
+   */
   let changing: Promise<void> = Promise.resolve()
   const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
     opened = room
@@ -127,7 +130,8 @@ export async function startServer(
       await started.node.stop()
       throw error
     })
-    // The API answers 503 until this point, so no request is checked against a missing secret.
+    // Start serving only after the teacher's secret has been read. Until then the API returns 503,
+    // so no request is checked against a missing secret.
     serve(started, options)
   } catch (error) {
     await front.close()

@@ -76,7 +76,7 @@ async function waitForFullValidatorSet({ server, tabs }: Room): Promise<void> {
 describe.each([
   ['secure', SECURE_HOST, true],
   ['plain-http', INSECURE_HOST, false]
-])('a mixed room on a %s origin', (_, host, isSecure) => {
+])('a room with Chromium, Firefox and WebKit tabs on a %s origin', (_, host, isSecure) => {
   const room = useRoom(ENGINES, host)
   const { tabs } = room
 
@@ -114,7 +114,7 @@ describe.each([
     await waitForSignatures(room)
   })
 
-  it('lets each tab keep its identity when the user visits another page and returns, with Back or by address', async () => {
+  it('lets each tab keep its identity when the user leaves the page and returns through the Back button or the URL', async () => {
     for (const tab of tabs) {
       const { agentId } = await tab.status()
       for (const goBack of [() => tab.run(() => void setTimeout(() => history.back())), () => tab.open(room.url)]) {
@@ -161,7 +161,7 @@ describe.each([
     }
   })
 
-  it('ends with the same final block hash and state root on every node, and no uncaught errors', async () => {
+  it('leaves every node with the same final block hash and state root, and causes no uncaught errors', async () => {
     const server = () => serverStatus(room.server.url)
     const statuses = await waitForAgreement(
       [server, ...tabs.map(tab => () => tab.status())],

@@ -13,7 +13,10 @@ import type { Tab } from './support/tab'
 
 interface Screen {
   name: string
-  /** An address to switch to, or the steps that lead here from the previous screen. */
+  /**
+   * How to open this screen: either a URL hash, or a function that navigates here from the previous
+   * screen.
+   */
   reach: string | ((tab: Tab, room: Room) => Promise<void>)
   /** A selector that matches once the screen has its content. */
   ready: string

@@ -8,9 +8,10 @@ import { findChromium, hasUsableSandbox } from '../../scripts/test/chromium.mjs'
 const LAUNCH_TIMEOUT_MS = 60_000
 
 /**
- * Browser features to disable. The omnibox popups would start extra processes for every window, and
- * no spec needs them. Chromium honours only the last `--disable-features` flag, so this list
- * repeats those of Playwright's entries that a page could notice.
+ * Browser features to disable. The address bar (omnibox) popups would start extra processes for
+ * every window, and no spec needs them. Chromium honours only the last `--disable-features` flag,
+ * which replaces Playwright's. This list therefore repeats the Playwright entries that affect
+ * pages.
  */
 const DISABLED_FEATURES = [
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup'],
@@ -43,14 +44,15 @@ export const FLAGS = [
 ]
 
 /**
- * Whether the sandbox works. `ordinaryChromium` probes this once per process. Root never has a
- * sandbox.
+ * Whether Chromium's sandbox works. `ordinaryChromium` probes this once per process. The sandbox
+ * never works for the root user.
  */
 let sandboxed = process.getuid?.() === 0 ? false : undefined
 
 /**
- * Returns `--no-sandbox` if the sandbox does not work, which `ordinaryChromium` must have probed
- * first. This is safe because tests load only our own pages.
+ * Returns `--no-sandbox` if Chromium's sandbox does not work. Call `ordinaryChromium` first,
+ * because it probes the sandbox. Running without a sandbox is safe here, because tests load only
+ * our own pages.
  */
 export const sandboxFlags = () => (sandboxed === false ? ['--no-sandbox'] : [])
 

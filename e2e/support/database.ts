@@ -26,8 +26,8 @@ const databaseName = (networkId: string, slot: number): string => `quorumble/${n
 export interface DatabaseReport {
   finalHeight: number
   /**
-   * The height of the newest snapshot. The node starts from there, and older blocks may have been
-   * pruned.
+   * The height of the newest state snapshot in the database. The node starts from this height, and
+   * older blocks may have been pruned.
    */
   from: number
   blocks: number

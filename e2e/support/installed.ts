@@ -20,8 +20,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 export type Source = 'npm pack' | 'git URL' | 'Containerfile'
 
 /**
- * Long enough for an install from the repository, where npm fetches the build dependencies and
- * builds.
+ * The timeout for installing the package. It allows for an install from the git repository, in
+ * which npm fetches the build dependencies and builds the package.
  */
 const INSTALL_MS = 300_000
 const START_MS = 30_000
@@ -69,7 +69,10 @@ interface ExitResult {
   output: string
 }
 
-/** The installer for each source. Each returns the path of the `quorumble` program. */
+/**
+ * The install function for each installation method. Each function returns the path of the
+ * installed `quorumble` program.
+ */
 const INSTALL: Record<Source, (top: string, folder: string) => Promise<string>> = {
   'npm pack': async (top, folder) => {
     await npm(root, 'pack', '--pack-destination', top)

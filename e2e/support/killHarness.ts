@@ -30,8 +30,8 @@ const TIMEOUT_MS = 180_000
 const MAX_PAUSE_MS = 1500
 const QUOTA_BYTES = 20 * 1024 * 1024
 /**
- * How many blocks pass between checks of the two tabs that share a key. Their logs hold more than
- * this, so no entry is missed.
+ * The number of blocks between two reads of the logs of the tabs that share a key. Each log covers
+ * more blocks than this, so no entry is missed.
  */
 const LOG_CHECK_INTERVAL_BLOCKS = 10
 
@@ -43,14 +43,17 @@ export interface KillStats {
   lost: number
   /** The number of conflicting signatures that any node has seen. */
   doubleVotes: number
-  /** The number of databases that the browser discarded, whose tabs became new agents. */
+  /**
+   * The number of tabs whose database the browser discarded. Each such tab returned with a new
+   * identity.
+   */
   thrownAway: number
   /** The number of kills after which all nodes caught up again. */
   back: number
   /**
-   * The longest recovery, measured until all nodes were past the previous final height. The clock
-   * starts when a tab crashes, the server restarts, a new browser opens its first tab, or storage
-   * is freed.
+   * The longest time that all nodes needed to pass their previous final height after a fault. The
+   * time starts when a tab crashes, the server restarts, a new browser opens its first tab, or
+   * storage is freed.
    */
   slowestReturnMs: number
 }
@@ -84,7 +87,7 @@ export class KillHarness {
   #agents: string[] = []
   #pages: Page[] = []
   #networkId = ''
-  /** The height of the newest snapshot that any tab has stored to start from. */
+  /** The height of the newest state snapshot that any tab has stored. */
   #snapshotHeight = 0
 
   private constructor(
@@ -321,8 +324,8 @@ export class KillHarness {
     for (const [height, hash] of newest) {
       for (const page of this.#pages) {
         const found = await page.evaluate(async at => window.quorumble!.block(at), height)
-        // Blocks below a snapshot may have been pruned, but a different block at such a height
-        // still counts as a loss.
+        // A missing block below the snapshot height may just have been pruned. A block with a
+        // different hash always counts as lost.
         const gone = found.ok ? found.value.hash !== hash : height >= this.#snapshotHeight
         if (gone)
           console.log(

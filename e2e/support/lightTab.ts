@@ -18,7 +18,9 @@ export interface LightSyncStats {
   pageMs: number
   /** The time until the page had verified a head at or above the target height. */
   headMs: number
-  /** The time until a peer had shown that no newer head exists. */
+  /**
+   * The time until a peer had confirmed that the tab's verified block was the newest final block.
+   */
   newestMs: number
   /** The size of the peers' replies, as counted by the node. */
   answerBytes: number

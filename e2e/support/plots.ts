@@ -20,7 +20,7 @@ interface PlotCommand {
 }
 
 export const MIB = 1024 * 1024
-/** Long enough to create a plot of a few MiB on a slow machine. */
+/** The timeout for creating a proof-of-space plot. It allows for a few MiB on a slow machine. */
 const CREATE_TIMEOUT_MS = 60_000
 
 interface Space {

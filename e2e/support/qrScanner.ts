@@ -3,8 +3,8 @@ import decodeQR from 'qr/decode.js'
 import type { Page } from 'playwright-core'
 
 /**
- * The time limit for decoding. The decoder gets longer than one video frame, because a camera would
- * also keep trying.
+ * The time limit for decoding a QR code. It is much longer than one video frame, because a real
+ * camera would keep trying over many frames.
  */
 const DECODE_TIMEOUT_MS = 5000
 

@@ -62,8 +62,8 @@ export async function withReport<T>(
  */
 function replayCommand(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
-  // The name is used as a regular expression in a shell command, so cut it at the first character
-  // that is special in either.
+  // The test name becomes a regular expression in a shell command. Cut it at the first character
+  // that is special to the shell or to regular expressions.
   const [group = ''] = /^[\w ,’:-]*/.exec(currentTestName) ?? []
   return `npm run test:e2e -- ${relative(root, testPath)}${group.trim() === '' ? '' : ` -t "${group.trim()}"`}`
 }

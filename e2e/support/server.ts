@@ -27,7 +27,8 @@ export interface ServerOptions {
    */
   dataDir?: string
   /**
-   * The block interval of a new network on an idle machine. Defaults to the product's own default.
+   * The block interval of a new network, which is lengthened on a slow machine. If omitted, the
+   * server's default applies.
    */
   intervalMs?: number
   env?: Record<string, string>

@@ -31,8 +31,8 @@ export interface StaticServer {
   readonly url: string
   readonly port: number
   /**
-   * The requested paths that are not in dist/, in order. They show what the page expected from a
-   * real server.
+   * The paths that the page requested but that do not exist in dist/, in request order. They show
+   * what the page expected from a real server.
    */
   readonly missed: string[]
   /** Simulates deploying a new build: the page is the same, but its assets have different paths. */

@@ -39,8 +39,8 @@ const SOURCES = ['src', 'server', 'scripts', 'package.json', 'package-lock.json'
 const folder = join(root, 'program')
 
 /**
- * Rewrites the `npm …` commands that messages suggest, which work only in a checkout, to the
- * installed `quorumble` command.
+ * Some user messages suggest `npm …` commands, which work only in a source checkout. This plugin
+ * replaces them with the installed `quorumble` command.
  */
 const installedCommandsPlugin = {
   name: 'own-commands',

@@ -60,7 +60,7 @@ it('includes only the entry and its static imports in the download for the first
   expect(readBundle(dist).firstScreen).toEqual(['assets/index.js', 'assets/shared.js'])
 })
 
-it('includes the lazy client, the node worker and its wasm in the download needed to reach a peer, but no other screen or worker', () => {
+it('counts the lazily loaded client, the node worker and its wasm in the download for reaching a peer, and no other screen or worker', () => {
   const expected = [
     'assets/client.js',
     'assets/index.js',
@@ -75,7 +75,7 @@ it('includes the script worker and its wasm in the download for the script sandb
   expect(readBundle(dist).sandbox).toEqual(['assets/agent.worker-1.js', 'assets/quick.wasm'])
 })
 
-it('lists for a lazily loaded screen only the files that the first screen has not already loaded', () => {
+it('omits the first screen’s files from the download of a lazily loaded screen', () => {
   expect(readBundle(dist).screens).toEqual([
     { name: 'src/app/Chain.svelte', files: ['assets/Chain.js', 'assets/rows.js'] }
   ])

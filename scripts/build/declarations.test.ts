@@ -27,7 +27,7 @@ function typeErrors(script: string): string[] {
     .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
 }
 
-it('generates type declarations against which a script that reads the node status and sends transactions compiles', () => {
+it('generates type declarations that let a sample script using the library pass type checking', () => {
   writeDeclarations(join(root, 'server/library/library.ts'), root, folder)
   const scriptWith = (line: string) =>
     `import { startNode } from './server/library/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`

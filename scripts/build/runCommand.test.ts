@@ -24,7 +24,7 @@ it('captures stdout, stderr and spawn errors', async () => {
   expect((await runCommand(['/nowhere/at/all'], { timeoutMs: TIMEOUT_MS })).output).toMatch(/ENOENT/)
 })
 
-it('runs each queued job once, with one job at a time per worker', async () => {
+it('two concurrent drainJobs calls run each queued job exactly once, and at most two jobs at a time', async () => {
   const done: number[] = []
   let [busy, maxBusy] = [0, 0]
   const jobs = Array.from({ length: 7 }, (_, number) => async () => {

@@ -7,7 +7,10 @@ import { dirname, join, normalize } from 'node:path'
 import ts from 'typescript'
 
 export interface NamedNumber {
-  /** `NAME`, or `NAME.property` for a member of an object of numbers. */
+  /**
+   * The constant's name. For a number inside a constant object, the name has the form
+   * `NAME.property`.
+   */
   name: string
   value: number
   /** The path relative to the repository root. */

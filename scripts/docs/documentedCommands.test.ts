@@ -139,7 +139,7 @@ it('every code block declares its language, so that no command is missed', () =>
   expect(indented).toEqual([])
 })
 
-it('every documented command is either run or listed as an exception', () => {
+it('every documented command is either run by a test or listed as not runnable', () => {
   const known = [
     SERVER_COMMAND,
     ...[RUN_ELSEWHERE, NOT_RUNNABLE, SIMULATIONS, WHILE_SERVER_RUNS, AFTER_SERVER_STOPS].flatMap(Object.keys)
@@ -149,7 +149,7 @@ it('every documented command is either run or listed as an exception', () => {
   expect(curlCommands.length).toBeGreaterThan(0)
 })
 
-it('the server accepts every option that the documentation shows inline', () => {
+it('the server accepts every command-line option that the documentation’s prose mentions', () => {
   const shown = pages.flatMap(page =>
     [...read(page).matchAll(/`(?:npm start --|(?:npx )?quorumble) (--[^`]+)`/g)].map(match => match[1]!)
   )

@@ -106,7 +106,7 @@ describe('message catalogue', () => {
     ])
   })
 
-  it('gives sizes that fit each entry’s example, and that equal the sum of the field sizes for a fixed-size entry', () => {
+  it('lists sizes that are consistent with each entry’s example and, for fixed-size entries, with the sum of the field sizes', () => {
     for (const { name, min, max, fields, example } of catalogue.entries) {
       const size = example?.size ?? 0
       expect(size, name).toBeGreaterThanOrEqual(min)
@@ -134,7 +134,7 @@ const valueAtPath = (value: unknown, path: string): unknown =>
 
 describe('the byte ranges of a catalogue example', () => {
   it.each(exportedSchemas)(
-    'cover the encoding of %s without gaps, and each contains the value of the field that it names',
+    'cover every byte of the encoded %s example, and each range holds the value of the field that it names',
     (_, schema) => {
       const codec = schema as unknown as Schema<unknown>
       fc.assert(
@@ -180,7 +180,7 @@ describe('catalogue examples', () => {
     }
   })
 
-  it('include a valid state header, agent record proof and block witness', () => {
+  it('include a valid state header, a valid proof of an agent’s record, and a valid witness of the state that a block reads', () => {
     const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
     const [header] = traffic.stateHeaderReply.headers
     expect(verifyStateHeader(light, genesisTrust(genesis), header!, verifier).ok).toBe(true)

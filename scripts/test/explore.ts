@@ -1,10 +1,8 @@
 /**
  * Runs the model checker, which explores every ordering of events in a small scenario.
- *
  * Usage: `node --import tsx scripts/test/explore.ts --heights 2 --slots 2 --deviations 4`
- *
- * Without `--deviations`, it follows every choice. `--mutant NAME` injects a deliberate bug and
- * prints the schedule that exposes it.
+ * Without `--deviations`, the search is exhaustive. `--mutant NAME` injects a deliberate bug and
+ * prints the order of events that exposes the bug.
  */
 import { parseArgs } from 'node:util'
 import { explore, formatExploreReport } from '../../src/sim/modelChecker/explore'

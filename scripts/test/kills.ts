@@ -55,7 +55,8 @@ try {
   const heights = Number(values['twin-heights'])
   if (heights > 0) {
     const sharedKey = await harness.runWithSharedKey(heights)
-    // If neither tab ever abstained, the two never competed for the key and the run proved nothing.
+    // The run also fails if neither tab ever withheld a vote. In that case the tabs never competed
+    // for their shared key, and nothing was tested.
     failures += sharedKey.doubleVotes + sharedKey.forks + (sharedKey.heldBack.every(count => count === 0) ? 1 : 0)
     console.log(
       `two tabs with one key and no lock: ${sharedKey.heights} heights, ${sharedKey.doubleVotes} double votes, ${sharedKey.forks} conflicting final blocks; the tabs abstained at ${sharedKey.heldBack.join(' and ')} heights`

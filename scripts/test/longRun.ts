@@ -56,19 +56,19 @@ const STRATEGIC_ADVERSARIES = [
   'claimant'
 ] as const satisfies readonly AdversaryKind[]
 /**
- * Virtual minutes per seed for each kind of campaign: randomised faults (`mix`), visitors who come
- * and go, and a single attack. An attack takes effect within about sixty blocks.
+ * The virtual minutes simulated per seed, for each kind of scenario: randomised faults (`mix`),
+ * visitors who come and go, and a single attack. An attack takes effect within about sixty blocks.
  */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
 /**
  * The number of seeds per campaign. `open` applies to each consensus family without Byzantine
- * nodes, and `adversary` to each Byzantine behaviour. `visitors` applies to each main pattern of
- * joining and leaving (25 virtual hours), and `otherVisitors` to the remaining patterns.
+ * nodes, and `adversary` to each Byzantine behaviour. The visitor patterns `passing` and `groups`
+ * add up to 50 virtual hours, most of it for `groups`, which can pause a room.
  */
-const ROOM_SEEDS = { open: 100, adversary: 100, visitors: 75, otherVisitors: 1 } as const
+const ROOM_SEEDS = { open: 100, adversary: 100, passing: 25, groups: 125, otherVisitors: 1 } as const
 /**
- * The longest seed, in virtual minutes, that is replayed to verify the recorded results. Longer
- * seeds are too slow for every test run.
+ * The longest simulation, in virtual minutes, that is replayed to verify the recorded results.
+ * Longer simulations are too slow to replay in every test run.
  */
 const MAX_SAMPLE_MINUTES = 10
 /**
@@ -173,7 +173,12 @@ function roomCampaigns(): Campaign[] {
   )
   return [
     ...families.map(family => ({ ...mix, family, byzantine: 0, seeds: ROOM_SEEDS.open })),
-    ...['passing', 'groups'].map(visitors => ({ ...withVisitors, visitors, byzantine: 0, seeds: ROOM_SEEDS.visitors })),
+    ...(['passing', 'groups'] as const).map(visitors => ({
+      ...withVisitors,
+      visitors,
+      byzantine: 0,
+      seeds: ROOM_SEEDS[visitors]
+    })),
     ...mixedAdversaries.map((adversary, i) => ({
       ...mix,
       family: families[i % families.length]!,
@@ -339,8 +344,8 @@ async function runInParallel<T>(work: T[], jobs: number, perform: (item: T) => P
 }
 
 /**
- * Replays the samples.
- * @returns how many of them no longer produce the recorded history
+ * Replays the sampled seeds.
+ * @returns the number of seeds that no longer produce their recorded event history
  */
 async function verify(run: LongRun, samples: Sample[], jobs: number): Promise<number> {
   let differing = 0

@@ -40,12 +40,12 @@ describe('the plan that splits a long simulation into slices of seeds', () => {
     ])
   })
 
-  it('uses smaller slices for seeds that take longer', () => {
+  it('puts fewer seeds in a slice when each seed takes longer to simulate', () => {
     const plan = [newProgress({ ...campaign('chaos', 50), minutes: 60 }, 0)]
     expect(remainingSlices(plan).map(({ seeds }) => seeds)).toEqual([8, 8, 8, 8, 8, 8, 2])
   })
 
-  it('alternates between the slices of short and long campaigns from the start', () => {
+  it('interleaves the slices of small and large seed ranges (campaigns), so that both advance at the same relative pace', () => {
     const plan = [
       newProgress(campaign('chaos', 40 * SLICE_SEEDS), 0),
       newProgress(campaign('vision', 10 * SLICE_SEEDS), 0)
@@ -110,7 +110,7 @@ describe('the plan that splits a long simulation into slices of seeds', () => {
     expect(page).toContain('Total: 3 seeds and 0.1 virtual hours')
   })
 
-  it('reports the time actually simulated under randomised faults, and how many runs had too many Byzantine validators', () => {
+  it('reports the time simulated under randomised faults, and the number of runs that had too many Byzantine validators', () => {
     const mix = newProgress({ ...campaign('chaos', 100), mix: 'room', nodes: null, minutes: 4 }, 0)
     recordResult(mix, 0, { ...seedResult(0), virtualMs: 3_540_000, isOutOfBound: false })
     recordResult(mix, 0, { ...seedResult(1), virtualMs: 60_000, isOutOfBound: true })
@@ -147,7 +147,7 @@ describe('the recorded results of a long simulation', () => {
     return progress
   }
 
-  it('get a different digest when one seed’s history or the order of the histories changes', () => {
+  it('get a different digest when one seed’s event history changes or the histories are reordered', () => {
     const digests = [
       progressAfter([seedResult(1000), seedResult(1001)]),
       progressAfter([seedResult(1000), { ...seedResult(1001), logHash: 'other' }]),
@@ -169,7 +169,7 @@ describe('the recorded results of a long simulation', () => {
     expect(resumed).toEqual(whole)
   })
 
-  it('are spot-checked with seeds from started slices only, taking each slice in rotation', () => {
+  it('are spot-checked by replaying a seed from each started batch (slice) in rotation', () => {
     const progress = newProgress(campaign('chaos', 3 * SLICE_SEEDS), 1000)
     const run = runOf(progress, newProgress(campaign('vision', 10), 1000))
     expect(pickSamples(run, 5)).toEqual([])
@@ -182,14 +182,14 @@ describe('the recorded results of a long simulation', () => {
     ])
   })
 
-  it('are never spot-checked with a failed seed, because a fix changes that seed’s history', () => {
+  it('are never spot-checked by replaying a failed seed, because a bug fix changes that seed’s event history', () => {
     expect(pickSamples(runOf(progressAfter([seedResult(1000, 'S1')])), 0)).toEqual([])
     expect(pickSamples(runOf(progressAfter([seedResult(1000), seedResult(1001, 'S1')])), 0)).toMatchObject([
       { seed: 1000 }
     ])
   })
 
-  it('can be reset for all campaigns, or for one consensus family while the others keep their progress', () => {
+  it('can be reset entirely, or for one consensus family while the other families keep their progress', () => {
     const earlier = runOf(
       progressAfter([seedResult(1000), seedResult(1001, 'S1')]),
       newProgress(campaign('vision', SLICE_SEEDS), 1000)
@@ -213,7 +213,7 @@ describe('the recorded results of a long simulation', () => {
     ])
   })
 
-  it('include the totals of seeds, virtual hours, safety violations and stalls over all campaigns', () => {
+  it('include overall totals of seeds, virtual hours, safety violations and liveness stalls', () => {
     const run = runOf(
       progressAfter([seedResult(1, 'S1'), seedResult(2), seedResult(3, 'L2')]),
       progressAfter([seedResult(1), seedResult(2), seedResult(3)])

@@ -9,13 +9,13 @@
 import { createHash } from 'node:crypto'
 
 /**
- * Limits on the seeds and the virtual minutes in one slice, the batch that one process runs. A
- * slice should take a few minutes. Shorter slices would waste time starting processes, and longer
- * ones would leave workers idle at the end.
+ * The maximum number of seeds and the maximum number of virtual minutes in one slice (the batch
+ * that one process runs). A slice should take a few minutes. Shorter slices would waste time
+ * starting processes, and longer ones would leave workers idle at the end.
  */
 export const SLICE_SEEDS = 50
 const SLICE_MINUTES = 500
-/** A digest has as many hex digits as an event log hash. */
+/** The length of a slice's digest in hex digits, which equals the length of an event log hash. */
 const DIGEST_DIGITS = 16
 
 /** One network configuration, simulated with many seeds. */
@@ -25,7 +25,7 @@ export interface Campaign {
   family: string
   /** The variant of the consensus family. Null selects the family's first variant. */
   mode: string | null
-  /** Null lets the seed choose the number of nodes. */
+  /** The number of nodes, or null to derive the number from each seed. */
   nodes: number | null
   /**
    * Which set of randomised faults to use. With `room`, members come and go. By default the
@@ -50,7 +50,7 @@ export interface Campaign {
 export interface RoomTotals {
   /**
    * `peopledMs` is the time during which the server and at least one other node were present.
-   * `quietMs` is the part of that time without a new final block.
+   * `quietMs` is how much of `peopledMs` passed without a new final block.
    */
   peopledMs: number
   quietMs: number
@@ -160,8 +160,8 @@ export function remainingSlices(plan: readonly Progress[]): Slice[] {
     records.map(({ done }, slice): Slice & { turn: number } => {
       const offset = slice * sliceSeeds(campaign)
       const size = Math.min(sliceSeeds(campaign), campaign.seeds - offset)
-      // Sorting by relative position spreads the slices of a short campaign among those of a long
-      // one.
+      // Sort each slice by its relative position within its campaign. This spreads the slices of a
+      // short campaign evenly among those of a long one.
       return {
         campaign: campaignIndex,
         slice,
@@ -239,8 +239,8 @@ export function resetFailedSlices({ campaign, firstSeed, failures, slices, rooms
     rooms.peopledMs -= peopledMs
     rooms.quietMs -= quietMs
     rooms.dead -= dead
-    // Recompute the longest pause only if every started slice has its own statistics. Older records
-    // lack them.
+    // Recompute the longest pause in finality only if every started slice has its own statistics.
+    // Older records have no statistics per slice.
     if (slices.every(each => each.done === 0 || each.rooms !== undefined))
       rooms.longestMs = Math.max(0, ...slices.map(each => each.rooms?.longestMs ?? 0))
   }
@@ -251,8 +251,8 @@ export function seedsDone({ slices }: Progress): number {
 }
 
 /**
- * Counts failures of liveness invariants, whose ids start with L, as stalls, and all others as
- * violations.
+ * Counts the failures by kind. A failed liveness invariant (its id starts with L) is a stall, and
+ * any other failure is a safety violation.
  */
 export function countFailures({ failures }: Progress): { violations: number; stalls: number } {
   const stalls = failures.filter(({ failed }) => failed?.invariant.startsWith('L') === true).length
@@ -294,7 +294,8 @@ export function summariseRun({ commit, minutes, plan }: LongRun): RunSummary {
 }
 
 /**
- * Creates the record that replaces `earlier` after histories have changed.
+ * Creates a new progress record from `earlier`, after a code change has altered the simulated
+ * histories.
  * @param changed selects the campaigns to restart; the others keep their progress
  */
 export function restartCampaigns(

@@ -170,7 +170,8 @@ mkdirSync(REPORTS, { recursive: true })
 try {
   process.env.CHROMIUM_PATH = await ensureChromium()
 } catch (error) {
-  // The browser specs will fail with the same message; the other stages can still run.
+  // Continue without a browser. The browser specs will fail with this same error, but the other
+  // stages can still run.
   console.error(error instanceof Error ? error.message : error)
 }
 
@@ -181,7 +182,7 @@ const build = await runCommand([...toolCommand('vite'), 'build'], {
 recordSingle('build', 'npm run build', build)
 // The simulator, the specs and the size check all need the build.
 if (!build.ok) finish()
-// Built here, because stages that run side by side would otherwise each try to build the programs.
+// Build the simulator now, because parallel stages would otherwise each try to build it.
 await programFile('simulator')
 
 const jobs = [

@@ -14,7 +14,7 @@ import { countVitest, replayCommandsFor } from './testResults.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
 
-/** Ends a run that hangs. A healthy one takes a few minutes. */
+/** The timeout for the whole cross-browser run, which normally takes a few minutes. */
 const TIMEOUT_MS = 30 * 60_000
 const REPORT = join(root, '.cache', 'browsers-report.json')
 

@@ -40,7 +40,8 @@ const eachFamily = seeds => FAMILIES.map(family => fixedMixRun(family, `--family
 
 /** @type {Simulation[]} */
 const ALL_SIMULATIONS = [
-  // These two replay recorded seeds, so they fail after any change in the behaviour of the node.
+  // These two simulations replay recorded seeds, so they fail after any change in the behaviour of
+  // the node.
   { name: 'record', script: 'sim:long', options: '--verify' },
   { name: 'record of rooms', script: 'sim:long', options: '--rooms --verify' },
   { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 1' },
@@ -86,8 +87,9 @@ export const FULL_PLAN = {
 }
 
 /**
- * A shard runs whole test files, including their quick tests. It leaves out the checks and the
- * cross-browser suite, which CI runs on every commit. The last shard checks the model.
+ * Returns the test plan for one shard. A shard runs whole test files, including the tests that `npm
+ * test` also runs. It omits the static checks and the cross-browser suite, because CI runs those on
+ * every commit. The last shard also runs the model checker.
  * @param {Shard} shard
  * @returns {Plan}
  */

@@ -78,7 +78,7 @@ describe('sampleOf', () => {
     ['quick', [1, 2]],
     ['all', [1, 2, 3]],
     [undefined, [1, 2, 3]]
-  ])('selects these cases when QUORUMBLE_TESTS is %s: %j', (tier, expected) => {
+  ])('with QUORUMBLE_TESTS set to %s, selects the test cases %j out of three', (tier, expected) => {
     vi.stubEnv('QUORUMBLE_TESTS', tier)
     expect(sampleOf([1, 2, 3], 2)).toEqual(expected)
   })

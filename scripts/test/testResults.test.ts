@@ -47,7 +47,7 @@ it.each([
   ['5 passed, 0 failed', false, 5, 1],
   ['no summary', true, 0, 1]
 ])(
-  'countSummary gets the test counts from the output %j (exit code was 0: %s)',
+  'countSummary reads the pass and fail counts from the command output %j (command succeeded: %s)',
   (output, exitedCleanly, passed, failed) => {
     expect(countSummary(output, exitedCleanly)).toMatchObject({ passed, failed })
   }
@@ -95,7 +95,7 @@ describe('run summary', () => {
     ])
   })
 
-  it('gives a replay command for each failed test, with its reason, and for each file that could not be loaded', () => {
+  it('gives a rerun command and the failure reason for each failed test, and a rerun command for each file that failed to load', () => {
     expect(replayCommandsFor(report, '/q', 'npm run test:unit --')).toEqual([
       String.raw`npm run test:unit -- src/a.test.ts -t 'R5: it'\''s \(so\) fast'` + '\n  # Error: too slow',
       'npm run test:unit -- src/b.test.ts'
@@ -109,7 +109,7 @@ describe('run summary', () => {
     ])
   })
 
-  it('is empty if the run wrote no report', () => {
+  it('lists no slow files and no rerun commands if the test run wrote no report', () => {
     expect(slowestFiles(null, '/q')).toEqual([])
     expect(replayCommandsFor(null, '/q', 'npm run test:unit --')).toEqual([])
   })

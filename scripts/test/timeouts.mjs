@@ -14,7 +14,10 @@ const REFERENCE_MS = 50
  * Caps the slowdown, so that a hanging test ends in reasonable time even on a very slow machine.
  */
 const MAX_SLOWDOWN = 30
-/** `npm test` runs several processes per core, so each test gets only a share of one. */
+/**
+ * An extra multiplier for all timeouts. `npm test` runs several processes per core, so each test
+ * gets only part of a core.
+ */
 const CONTENTION_FACTOR = 3
 
 /**

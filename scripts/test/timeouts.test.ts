@@ -3,7 +3,7 @@ import { machineSlowdown, scaledTimeout } from './timeouts.mjs'
 
 afterEach(() => vi.unstubAllEnvs())
 
-it('measures the machine’s slowdown factor if the environment has none, stores it there, and never shortens a timeout', () => {
+it('measures the machine’s slowdown factor when no environment variable provides it, and saves a factor of at least 1 in the environment', () => {
   vi.stubEnv('QUORUMBLE_PACE', undefined)
   const measured = machineSlowdown()
   expect(measured).toBeGreaterThanOrEqual(1)

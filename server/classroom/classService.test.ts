@@ -65,7 +65,7 @@ function signedGreeting(signer, at = now, networkId = fakeStatus.networkId, name
 }
 
 describe('/api/class', () => {
-  it('reports no class until the projector view or the teacher has requested one', async () => {
+  it('reports that no class exists until the projector view or the teacher’s screen opens one', async () => {
     expect(await get()).toEqual({ now, board: null, wish: null })
     expect(await post(signedGreeting(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
     const { board } = await get('?wall')
@@ -177,7 +177,7 @@ describe('/api/class', () => {
     expect((await get()).board).toMatchObject({ experiment: null, question: null, pupils: [{ state: 'here' }] })
   })
 
-  it('resumes the class after a server restart interrupts an experiment, and returns the room to normal operation', async () => {
+  it('resumes the class and ends the running classroom experiment after a server restart', async () => {
     const teach = command => post({ teacher: SECRET, do: command })
     await get('?wall')
     const [ada, ben, eve] = [5, 6, 7].map(signerAt)
@@ -227,7 +227,7 @@ describe('/api/class', () => {
     expect((await get()).board, 'the saved class has expired').toBeNull()
   })
 
-  it('ends an experiment after a timeout if the teacher is offline, or when the teacher ends it from another device', async () => {
+  it('ends a classroom experiment when the teacher stops it from another device, or after a timeout if the teacher stays offline', async () => {
     await get('?wall')
     const { token } = await post(signedGreeting(signerAt(5)))
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })

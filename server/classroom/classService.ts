@@ -49,7 +49,8 @@ export class ClassService {
    * Returns whether a class is in progress, including one that began before the server restarted.
    */
   isRunning(node: ServerNode): boolean {
-    // Asking the host for the class state (`board`) makes it resume a stored class synchronously.
+    // Requesting the class state (`board`) makes the class host resume any stored class
+    // synchronously.
     void this.#host.answer({ ask: 'board', since: 0, wall: false }, node)
     return this.#host.isOpen
   }

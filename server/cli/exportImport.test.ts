@@ -51,7 +51,7 @@ beforeAll(async () => {
   await exportOrImport(options('first', '--export', file, '--with-key'))
 })
 
-it('--import refuses to overwrite a different room and its key, unless --new-network archives that room first', async () => {
+it('--import refuses to overwrite a different room and its key, unless --new-network archives the existing room first', async () => {
   const key = await withRoom('another')
   const rejection = await exportOrImport(options('another', '--import', file)).catch((error: unknown) => error)
   expect(rejection).toBeInstanceOf(StartError)
@@ -63,7 +63,7 @@ it('--import refuses to overwrite a different room and its key, unless --new-net
   expect(readdirSync(path('another')).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
 })
 
-it('export and import preserve the stored votes of a node that was stopped in the middle of a round', async () => {
+it('export and import preserve the stored votes of a node that was stopped in the middle of a consensus round', async () => {
   const row = { kind: 'notarise', height: 1, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) } as const
   const store = await openStore(options('first'))
   await store.castVote(row, [])

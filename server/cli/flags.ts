@@ -1,4 +1,6 @@
-/** Derives a command's argument parser, environment lookup and help text from one table of flags. */
+/**
+ * Derives a command's argument parser, environment lookup and help text from one table of flags.
+ */
 import { parseArgs } from 'node:util'
 import { StartError } from './startError'
 
@@ -24,7 +26,7 @@ export type HelpRow = readonly [usage: string, variable: string, description: st
 
 export const HELP_FLAG = { short: 'h', help: 'show this help' } as const satisfies Flag
 
-/** The help wraps descriptions at this column. */
+/** The column at which the help text wraps flag descriptions. */
 const HELP_WIDTH = 120
 
 interface Syntax {
@@ -64,7 +66,10 @@ function parse(table: FlagTable, args: readonly string[], { helpCommand, ...synt
   }
 }
 
-/** Accepts any common spelling. An empty variable counts as unset. */
+/**
+ * Reads a boolean environment variable, accepting the common spellings of true and false. An empty
+ * variable counts as unset.
+ */
 function readBooleanEnv(name: string, env: Environment): boolean | undefined {
   const text = env[name]?.trim()
   if (!text) return undefined

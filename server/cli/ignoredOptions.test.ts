@@ -26,7 +26,7 @@ it('warns that options for a new room have no effect when joining another server
     'The room at http://class:1 keeps its rules, so the server ignores --membership open (current: invited).'
   ))
 
-it('does not warn when the options match the room, or ask it to switch to another consensus family', () => {
+it('does not warn when the options match the room’s settings or request a switch to another consensus family', () => {
   expect(warningFor()).toBeNull()
   expect(warningFor('--membership', 'invited', '--authority', KEY, '--block-interval', '2000')).toBeNull()
   expect(warningFor('--family', 'vision', '--block-interval', '500')).toBeNull()

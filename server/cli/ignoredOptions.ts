@@ -1,6 +1,6 @@
 /**
- * Warns about options that apply only to a new room when the server reopens a stored room or joins
- * another server's.
+ * Warns the operator about options that have no effect. Some options apply only to a new room, and
+ * the server ignores them when it reopens a stored room or joins another server's room.
  */
 import type { RoomRules } from '../../src/bridge/views'
 import type { ServerOptions } from './options'
@@ -26,8 +26,8 @@ export function ignoredOptionsWarning(
     ['membership', membership, room.membership],
     ['authority', authority, room.authority?.publicKey ?? 'none'],
     ['leak', leakAfter, room.leakAfter ?? 'none'],
-    // Together with --family, the interval is submitted to the chain as a rule change, so it is not
-    // ignored.
+    // --block-interval is not ignored if --family is also given, because the server then submits
+    // the interval to the chain as a rule change.
     ['block-interval', family === null ? blockIntervalMs : null, room.blockIntervalMs]
   ]
   const ignored = options.filter(([, requested, current]) => requested !== null && requested !== current)

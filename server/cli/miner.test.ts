@@ -74,7 +74,7 @@ it('formats statistics only when performance monitoring is enabled', () => {
 })
 
 it(
-  'a miner joins its room, wins blocks with its disk space, survives the loss of one server, and can be stopped more than once',
+  'a proof-of-space miner joins its room, wins blocks, survives the loss of one server, and tolerates repeated stop calls',
   { tags: 'slow' },
   async () => {
     const first = await serve('first', '--family', 'spacetime,maturity=3', '--block-interval', '500')

@@ -211,8 +211,8 @@ async function applySettings(
 }
 
 /**
- * Returns warnings about plots that the metadata file at `path` lists but that no longer exist, and
- * about a miner that has no plot at all.
+ * Returns a warning if plots listed in the metadata file at `path` no longer exist. Also warns if
+ * the miner has no plot at all.
  */
 export async function missingPlotWarnings(
   path: string,

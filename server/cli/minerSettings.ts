@@ -20,8 +20,8 @@ export interface MinerSettings {
   /** The number of threads that create and read plots. */
   maxConcurrentProofs: number
   /**
-   * The time limit for finding a proof of disk space for one challenge. After it, the miner skips
-   * that challenge.
+   * The time limit for searching the plots for a proof that matches one block's random challenge.
+   * When the time is up, the miner skips that challenge.
    */
   proofGenerationTimeoutSeconds: number
   /** The delay before the first retry to reach the server. It doubles with each further retry. */
@@ -43,7 +43,10 @@ interface SettingSpec {
   example: string
 }
 
-/** Upper limit for durations. A longer one is assumed to be a typo. */
+/**
+ * One hour in seconds, which is the maximum for duration settings. A longer duration is assumed to
+ * be a typo.
+ */
 const HOUR_S = 3600
 
 const SETTINGS: Readonly<Record<SettingName, SettingSpec>> = {

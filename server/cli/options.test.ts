@@ -158,7 +158,7 @@ describe('readOptions', () => {
     )
   })
 
-  it('R12: accepts only inactivity leak lengths (--leak) that the default genesis allows, and the help warns of the risk', () => {
+  it('R12: accepts an inactivity leak delay (--leak) only within the range that the default genesis allows, and the help warns that it can fork the chain', () => {
     expect(readOptions(['--leak', '40'], {})).toMatchObject({ leakAfter: 40, authority: null })
     expect(readOptions([], { QUORUMBLE_LEAK: '56' })).toMatchObject({ leakAfter: 56 })
     const genesis = createGenesis({ name: 'x', time: 1, salt: new Uint8Array(32), founders: [] })
@@ -220,10 +220,13 @@ describe('readOptions', () => {
     [['--leak', '40', '--authority', 'ab'.repeat(32)], {}, /through an authority or a leak/],
     [['--invite', 'ada'], {}, /"ada" is not a valid guest.*64 hex digits/],
     [['extra'], {}, /--help/]
-  ] as const)('rejects the arguments %j with the environment %j, and gives a helpful message', (args, env, message) => {
-    expect(() => readOptions(args, env)).toThrow(StartError)
-    expect(() => readOptions(args, env)).toThrow(message)
-  })
+  ] as const)(
+    'gives a helpful error message for the invalid combination of arguments %j and environment variables %j',
+    (args, env, message) => {
+      expect(() => readOptions(args, env)).toThrow(StartError)
+      expect(() => readOptions(args, env)).toThrow(message)
+    }
+  )
 
   it('parses --family into a consensus family, its variant and its parameters, and rejects malformed values', () => {
     expect(readOptions(['--family', 'vision:adaptive,backups=3, jitterMaxMs=200'], {})?.family).toEqual({

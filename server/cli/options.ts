@@ -31,8 +31,8 @@ export interface ServerOptions {
    */
   blockIntervalMs: number | null
   /**
-   * The consensus family and its variant (mode) for a new room. An existing room switches to them
-   * at the next possible epoch. Null leaves them unchanged.
+   * The consensus family (the rule that ranks proposers) and its variant (mode). An existing room
+   * switches to them at the next possible epoch. Null keeps the room's current family.
    */
   family: { name: string; mode: string | null; parameters: Record<string, number> } | null
   /** The address of the server whose room this server joins, or null to host its own room. */
@@ -45,17 +45,19 @@ export interface ServerOptions {
    */
   authority: string | null
   /**
-   * The public keys (hex) and names that the server invites if it is the authority of an invited
-   * room.
+   * The public keys (hex) and names of the guests to invite. They apply only if the room is
+   * invitation-only and the server holds its administrator key (authority).
    */
   invited: readonly { publicKey: string; name: string }[]
   /**
-   * The inactivity leak of a new room without an authority (R12). After this many heights without a
-   * final block, the validators that are still present continue alone. Null disables the leak.
+   * The number of heights without a final block after which the remaining validators continue alone
+   * (the inactivity leak, R12). It applies to a new room that has no administrator key (authority).
+   * Null disables the leak.
    */
   leakAfter: number | null
   /**
-   * Whether the room uses, or upgrades to, the rules that let it continue when validators leave.
+   * Whether the room uses the newer protocol rules, which let the chain continue when validators
+   * leave. An existing room with the older rules is upgraded.
    */
   carriesOn: boolean
   /**
@@ -76,8 +78,8 @@ export interface ServerOptions {
   /** An archive node keeps all blocks. A full node prunes those below its oldest snapshot. */
   role: Role
   /**
-   * Whether to force one restart of the chain with the validators that are present, if the room has
-   * no quorum after the server starts.
+   * Whether to force the chain to restart if the room has no quorum after the server starts. The
+   * chain is restarted once, with only the validators that are present.
    */
   reanchor: boolean
   /**
@@ -94,8 +96,8 @@ export interface ServerOptions {
    */
   passphrase: string | null
   /**
-   * Misread forms of the passphrase. Releases up to 9e61ab7 decoded a passphrase file wrongly if it
-   * was not plain UTF-8, and may have encrypted the key with one of these forms.
+   * Alternative passphrases to try. Releases up to 9e61ab7 misread a passphrase file that was not
+   * plain UTF-8, and may have encrypted the key with the misread text.
    */
   legacyPassphrases?: readonly string[]
   /** Remove the passphrase and store the key unencrypted. */
@@ -118,13 +120,14 @@ const BLOCK_INTERVAL_MS = {
 /** Maximum size of a passphrase file. Only the first line is used, but notes may follow it. */
 const MAX_PASSPHRASE_FILE_BYTES = 65_536
 /**
- * Range of `--anchor-after`. A shorter delay would drop a validator that is only reloading its
- * page, and the maximum is one day.
+ * The allowed range of `--anchor-after`, the seconds without a quorum before a forced restart. A
+ * shorter delay would drop a validator that is only reloading its page. The maximum is one day.
  */
 const ANCHOR_AFTER_S = { min: 10, max: 86_400 }
 /**
- * The range of `--leak`, in heights, that `checkGenesis` accepts with the default epoch and
- * heartbeat settings. A test keeps the two in sync. Below the minimum, validators that were silent
+ * The allowed range of `--leak`, the number of heights without finality before silent validators
+ * are dropped. It matches what `checkGenesis` accepts with the default epoch and heartbeat
+ * settings, and a test keeps the two in sync. Below the minimum, validators that were silent
  * throughout could still be in the validator set when the leak starts.
  */
 export const LEAK_HEIGHTS = { min: 24, max: 56 }
@@ -299,7 +302,7 @@ export function readOptions(
   return options
 }
 
-/** Rejects conflicting options before any room is set aside or created. */
+/** Rejects conflicting options before any room is archived or created. */
 function rejectConflictingOptions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
   if (reopen !== null && newNetwork)
     throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
@@ -482,8 +485,8 @@ function readPassphrase(env: Environment): Pick<ServerOptions, 'passphrase' | 'l
   if (text === null) throw new StartError(notUnicodeMessage(file))
   const passphrase = text.split('\n', 1)[0]!
   if (passphrase === '') throw new StartError(`The first line of ${file} is empty. Put the passphrase on that line.`)
-  // The second candidate covers a file that was in a legacy encoding and has since been converted
-  // to UTF-8, as this release requires.
+  // List the ways in which earlier releases may have misread the passphrase. The second entry
+  // applies if the file was in a legacy encoding then and has since been converted to UTF-8.
   const legacyPassphrases = [
     bytes.toString('utf8').split(/\r?\n/, 1)[0]!,
     passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')

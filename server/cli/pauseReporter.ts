@@ -3,7 +3,8 @@ import type { PauseView, Status } from '../../src/bridge/views'
 import { NEW_ROOM_AFTER_MS } from '../../src/node/recovery/newRoomPolicy'
 
 /**
- * Limits the missing validators that are listed by name, since more would bury the instructions.
+ * The maximum number of missing validators that the pause message names. A longer list would bury
+ * the instructions for the operator.
  */
 const MAX_NAMES = 12
 
@@ -35,7 +36,8 @@ export class PauseReporter {
 
 function missingText({ missing }: PauseView): string {
   if (missing.length === 0) return 'The validators are connected, but too few of them can vote.'
-  // Names come from visitors, and must not carry escape sequences or reorder the line.
+  // Visitors choose these names, so remove control characters that could send terminal escape
+  // sequences or reorder the text.
   const names = missing
     .slice(0, MAX_NAMES)
     .map(({ name }) => name.replaceAll(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ''))

@@ -25,7 +25,7 @@ describe('pageUrls', () => {
 })
 
 describe('QR code', () => {
-  it('draws every square of the code, two per terminal character', () => {
+  it('draws the whole QR code, with two of its squares in each terminal character', () => {
     const lines = (qrCode(URL, { ...piped, forceQr: true }) ?? '').split('\n')
     const modules = lines.flatMap(line => {
       const characters = Array.from(line)
@@ -51,7 +51,7 @@ describe('banner', () => {
     pageIsBuilt: true
   }
 
-  it('shows the URL, the network, the data folder and how to stop', () => {
+  it('shows the URL, the network, the data folder and how to stop the server', () => {
     const text = banner(init, piped)
     for (const part of ['http://127.0.0.1:8080/', 'abababababababab', './data', 'Ctrl-C', '--host 0.0.0.0'])
       expect(text).toContain(part)

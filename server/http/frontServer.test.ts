@@ -171,7 +171,7 @@ describe('FrontServer: limits and errors', () => {
     expect((await rawRequest('/')).status).toBe(200)
   })
 
-  it('throws a helpful StartError when the port is taken or the host is not local', async () => {
+  it('throws a helpful StartError when the port is in use or the host address does not belong to this machine', async () => {
     const other = createServer()
     await new Promise<void>(resolve => other.listen(0, '127.0.0.1', resolve))
     const taken = (other.address() as AddressInfo).port
@@ -197,7 +197,7 @@ describe('FrontServer: limits and errors', () => {
 })
 
 describe('FrontServer: slow clients', () => {
-  it('disconnects a client that stops reading its response, but not one that reads', async () => {
+  it('disconnects a client that stops reading its response, and keeps a client that continues reading', async () => {
     // The response must be larger than the socket buffers.
     const large = Buffer.alloc(64 * 1024 * 1024)
     const handler: ConstructorParameters<typeof FrontServer>[0]['handler'] = async (_, response) => {

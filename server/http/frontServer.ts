@@ -18,7 +18,7 @@ import type { StaticFile } from './staticFiles'
 const MAX_URL_LENGTH = 2_048
 /** Maximum size of a request's headers. Browsers send a few hundred bytes. */
 const MAX_HEADER_BYTES = 16 * 1024
-/** GET and HEAD requests must not have a body. */
+/** The maximum body size of a GET or HEAD request. These requests must not have a body. */
 const MAX_BODY_BYTES = 0
 /** Time allowed for sending the request headers, so that a slow client cannot tie up a socket. */
 const HEADERS_TIMEOUT_MS = 10_000
@@ -29,7 +29,8 @@ const IDLE_TIMEOUT_MS = 30_000
 /** How long an idle connection stays open for the page's next request. */
 const KEEP_ALIVE_MS = 5_000
 /**
- * Maximum concurrent TCP connections: enough for all relay sockets and as many HTTP clients again.
+ * The maximum number of concurrent TCP connections. Half is enough for all relay sockets, which
+ * leaves the other half for HTTP clients.
  */
 const MAX_CONNECTIONS = 2_048
 

@@ -38,7 +38,8 @@ const get = async (path: string): Promise<{ status: number; body: Record<string,
 }
 
 /**
- * Retries on 429, because on a loaded machine the previous request may have triggered a cooldown.
+ * Requests a block's witness (the state that the block reads). Retries on 429, because on a loaded
+ * machine the previous request may have triggered the rate limit.
  */
 const witnessOf = (id: string) =>
   vi.waitFor(
@@ -122,7 +123,7 @@ describe('GET /api', () => {
     }
   )
 
-  it('returns proof files, or an error code when there is no proof', async () => {
+  it('returns the proof file for a requested chain value, or an error code if that value cannot be proved', async () => {
     expect((await get('/api/proof/head')).body).toEqual({ format: 'quorumble-proof' })
     const unknown = await get(`/api/proof/agent/${'00'.repeat(32)}`)
     expect([unknown.status, unknown.body.code]).toEqual([404, 'unknown-agent'])
@@ -130,7 +131,7 @@ describe('GET /api', () => {
     expect([nonsense.status, nonsense.body.code]).toEqual([400, 'bad-subject'])
   })
 
-  it('serves one request for a block witness at a time, and returns 429 to others meanwhile', async () => {
+  it('returns 429 to a request for a block witness while another such request is running', async () => {
     const slow = new FakeNode()
     const { witness } = slow
     let release = (): void => undefined
@@ -157,7 +158,7 @@ describe('GET /api', () => {
     expect(asked).toHaveBeenCalledWith(expect.any(String), false)
   })
 
-  it('returns the state that a block reads (its witness), and the result of verifying the block with that alone', async () => {
+  it('returns the part of the state that a block reads (its witness), and the result of verifying the block from that witness', async () => {
     const found = await witnessOf('10')
     expect(found.status).toBe(200)
     expect(found.body).toEqual({ networkId: 'a'.repeat(64), check: fakeCheck, witness: '07ff' })
@@ -167,7 +168,7 @@ describe('GET /api', () => {
     expect([nonsense.status, nonsense.body.code]).toEqual([400, 'bad-block-id'])
   })
 
-  it('resolves the block id "final" to the newest final block, or to its parent in a witness request', async () => {
+  it('resolves the block id "final" to the newest final block for /api/blocks, and to that block’s parent for /api/witness', async () => {
     const [block, witness] = [vi.spyOn(fake, 'block'), vi.spyOn(fake, 'witness')]
     await get('/api/blocks/final')
     await witnessOf('final')
@@ -186,7 +187,7 @@ describe('GET /api', () => {
     ['{"a":1}', 400, { code: 'bad-hex' }],
     ['ab'.repeat(20_000), 413, { code: 'body-too-large' }]
   ])(
-    'accepts a posted transaction or explains why it is rejected, for the request body %.12s',
+    'answers a posted transaction with the body %.12s by accepting it or giving the reason for rejection',
     async (body, status, expected) => {
       const answer = await fetch(`${base}/api/transactions`, { method: 'POST', body })
       expect([answer.status, await answer.json()]).toEqual([status, expect.objectContaining(expected)])
@@ -312,7 +313,7 @@ describe('GET /metrics', () => {
     expect(text).toContain('process_cpu_user_seconds_total')
   })
 
-  it('reports block production metrics, with a histogram that counts each block once across scrapes', async () => {
+  it('reports block production metrics, and counts each block only once in the histogram even after repeated scrapes', async () => {
     const lines = async (): Promise<string[]> => (await (await fetch(`${base}/metrics`)).text()).split('\n')
     const expected = (more: number): string[] => [
       'quorumble_mining_eligible_nodes 8',

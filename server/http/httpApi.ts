@@ -17,15 +17,15 @@ import { send, sendError, sendJson } from './responses'
 import { streamSpace, wantsEvents } from './spaceStream'
 
 /**
- * `/healthz` returns 503 if the node has not ticked for this long. The node ticks several times per
- * second, so such a gap means that it hangs, not that the machine is busy.
+ * `/healthz` returns 503 if the node's periodic timer (tick) has not fired for this long. The timer
+ * fires several times per second, so a gap this long means that the node hangs.
  */
 export const MAX_TICK_AGE_MS = 10_000
 
 /**
- * Sets the cooldown after a witness request, as a multiple of the time that the request took.
- * Further witness requests are rejected during the cooldown, because verifying a witness occupies
- * the main thread.
+ * The length of the cooldown after a block witness request, as a multiple of that request's
+ * duration. The server rejects further witness requests during the cooldown, because verifying a
+ * witness occupies the main thread.
  */
 const WITNESS_COOLDOWN_FACTOR = 4
 /** A witness request that finishes faster than this causes no cooldown. */
@@ -282,13 +282,14 @@ const proofFile: Route = async ({ request, response, node, parameter }) => {
  * and the witness with which the client can repeat that (docs/LIGHT.md).
  */
 const blockWitness: Route = async ({ request, response, node, parameter, limiter }) => {
-  // Verifying a block needs the next block, which holds the expected result. Here `final` therefore
-  // means the parent of the newest final block.
+  // Here `final` means the parent of the newest final block. A block can be verified only once its
+  // successor exists, because the successor holds the expected result.
   const id = blockId(parameter, Math.max(0, node.status().finalHeight - 1))
   if (id === null) return sendError(request, response, 400, BAD_BLOCK_ID, CORS_HEADERS)
   const startedAt = performance.now()
   if (startedAt < limiter.freeAt) {
-    // The duration of a running request is unknown, so suggest one second.
+    // Tell the client when to retry. If another request is still running, its duration is unknown,
+    // so suggest one second.
     const seconds = limiter.freeAt === Infinity ? 1 : Math.ceil((limiter.freeAt - startedAt) / 1000)
     return sendError(
       request,

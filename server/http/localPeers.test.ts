@@ -24,7 +24,7 @@ it.each([
   ['::1', OWN_ADDRESS, true],
   ['::1', '[::1]:5000, 127.0.0.1:5001', true]
 ])(
-  'decides whether a client at the address %s with the X-Forwarded-For header %s is on this machine (expected: %s)',
+  'classifies a client with the address %s and the X-Forwarded-For header %s as local or remote (local: %s)',
   (remoteAddress, forwarded, isLocal) => {
     expect(isLocalClient({ socket: { remoteAddress }, headers: { 'x-forwarded-for': forwarded } })).toBe(isLocal)
   }

@@ -6,8 +6,8 @@ import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerNode } from '../node/serverNode'
 
 /**
- * Maximum number of values per label. There are only a few reasons and counter names, so this
- * guards against a bug that would produce unbounded output.
+ * The maximum number of distinct values per metric label. Normally there are only a few, so this
+ * limit only stops a bug from producing unbounded output.
  */
 const MAX_SERIES = 128
 
@@ -194,8 +194,8 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
 }
 
 /**
- * Registers the histogram of final blocks by the time slot of their proposer. The node holds
- * cumulative counts, so each scrape adds only the increase since the previous one.
+ * Registers a histogram that counts final blocks by the time slot in which they were proposed. The
+ * node holds cumulative counts, so each scrape adds only the increase since the previous scrape.
  */
 function slotHistogram(registry: Registry, node: () => MetricsSource | null): void {
   const observed: number[] = []

@@ -114,7 +114,7 @@ describe('RelayGate', () => {
     await late.closes()
   })
 
-  it('enforces the per-address and total socket limits, and frees capacity on close (S10)', async () => {
+  it('enforces the per-address and total socket limits, and frees capacity when a socket closes (S10)', async () => {
     const listener = await echoListener()
     const { port } = await startGate(listener.port, { maxSocketsPerAddress: 2 })
     const [first, second] = [new Client(port, upgrade('/')), new Client(port, upgrade('/'))]

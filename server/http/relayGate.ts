@@ -36,8 +36,8 @@ export const RELAY_LIMITS: RelayLimits = {
    */
   bytesPerSecond: 2 * 1024 * 1024,
   /**
-   * Burst allowance before the rate limit applies. A joining node fetches a few range replies of 2
-   * MiB each.
+   * The number of bytes that a socket may send in a burst before the rate limit applies. A joining
+   * node fetches a few batches of blocks of 2 MiB each.
    */
   burstBytes: 8 * 1024 * 1024,
   /**
@@ -49,7 +49,10 @@ export const RELAY_LIMITS: RelayLimits = {
 
 /** libp2p dials the root path. `/relay` is an alias for proxies that route by path. */
 const PATHS = new Set(['/', '/relay'])
-/** The listener is on this machine, so it either accepts quickly or is down. */
+/**
+ * The timeout for connecting to the libp2p listener. The listener is on this machine, so it either
+ * accepts quickly or is down.
+ */
 const CONNECT_TIMEOUT_MS = 5_000
 
 export class RelayGate {

@@ -36,8 +36,8 @@ export function requestedAddress(headers: IncomingHttpHeaders): RequestedAddress
 }
 
 /**
- * Whether the client runs on this machine. Behind a reverse proxy on this machine, the forwarded
- * addresses decide.
+ * Returns whether the client runs on this machine. If the request came through a local reverse
+ * proxy, the addresses in X-Forwarded-For are checked too.
  */
 export function isLocalClient({ socket, headers }: IncomingMessage): boolean {
   const forwarded = String(headers['x-forwarded-for'] ?? '').match(/[^\s,]+/g) ?? []

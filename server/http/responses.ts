@@ -2,7 +2,10 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { StaticFile } from './staticFiles'
 
-/** One year, the longest lifetime that caches honour. */
+/**
+ * The cache lifetime of files that never change. One year is the longest lifetime that caches
+ * honour.
+ */
 const IMMUTABLE_MAX_AGE_S = 31_536_000
 
 /**

@@ -8,7 +8,10 @@ import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 
-/** The page has a few dozen files, so a folder with more than this is not a Quorumble build. */
+/**
+ * The maximum number of files to load. The page has a few dozen, so a folder with more than this is
+ * not a Quorumble build.
+ */
 const MAX_FILES = 2_000
 /** Limits the total size of the files held in memory. The page is a few megabytes. */
 const MAX_BYTES = 64 * 1024 * 1024

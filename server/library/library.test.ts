@@ -24,7 +24,7 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-it('until() rejects if the node stops while it waits, or has already stopped', async () => {
+it('until() rejects if the node has already stopped, or stops before the awaited condition holds', async () => {
   const node = await startNode({ join: 'unused' })
   await Promise.all([expect(node.until(() => false)).rejects.toThrow('The node has stopped.'), node.stop()])
   await expect(node.until(() => false)).rejects.toThrow('The node has stopped.')

@@ -66,8 +66,8 @@ export interface RunningNode {
    */
   subscribe(listener: (update: Update) => void): () => void
   /**
-   * Tells the other validators that this node is leaving, if that helps them continue. Then closes
-   * the network and the store.
+   * Stops the node and closes its network and store. If the other validators need to know that this
+   * node is leaving in order to continue, it tells them first.
    */
   stop(): Promise<void>
 }
@@ -91,7 +91,8 @@ export async function startNode({ join, name, data, agent }: NodeOptions): Promi
       new Promise((resolve, reject) => {
         const onStop = (): void => reject(new Error('The node has stopped.'))
         if (stopped.signal.aborted) return onStop()
-        // Added before subscribing, because the first update may already meet the condition.
+        // Add the stop listener before subscribing, because the first status update may already
+        // meet the condition.
         stopped.signal.addEventListener('abort', onStop, { once: true })
         const unsubscribe = subscribe(() => {
           const status = node.status()

@@ -16,8 +16,8 @@ import { payloadOf } from '../../src/node/transactions/payloads'
 import { parseIntent } from '../../src/node/transactions/intents'
 
 /**
- * The error for transactions that refer to blocks or depend on the state, which only a node can
- * build.
+ * The error returned for a transaction that only a running node can build, because it refers to
+ * blocks or depends on the chain state.
  */
 const NEEDS_NODE: ApiResult<never> = {
   ok: false,

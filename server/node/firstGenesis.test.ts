@@ -37,7 +37,7 @@ describe('firstGenesis', () => {
     }
   )
 
-  it('dates the genesis of a one-block-per-day room to the start of the day, so that its first block is due at the start of the next', () => {
+  it('sets the genesis time to the preceding midnight in a room that produces one block per day', () => {
     const family = { name: 'midnight', mode: null, parameters: { daily: 1 } }
     const at = (time: number) => {
       const options = { ...defaults, family, blockIntervalMs: 86_400_000, membership: 'open' as const, carriesOn: true }

@@ -44,7 +44,7 @@ type GenesisOptions = Pick<
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
 /**
- * Gives the founder whatever each membership kind requires, so that it can vote from the first
+ * For each kind of membership, gives the founder what it needs in order to vote from the first
  * block.
  */
 const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admission> = {
@@ -63,9 +63,10 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
 }
 
 /**
- * Builds a genesis with the server as its only founder. An authority with a different key registers
- * later, when its tab connects. If it were a second founder, it could be chosen as the small room's
- * only validator, and no block would be final until it connected.
+ * Builds a genesis with the server as its only founding member. If the room's administrator
+ * (authority) has a different key, it registers later, when its tab connects. As a second founder,
+ * the authority could be chosen as the room's only validator, and no block would be final until it
+ * connected.
  * @param founder the server's agent
  * @param unique the genesis time (Unix ms) and 32 random bytes of salt
  * @throws StartError if the options are invalid, such as an unknown family or an invalid authority

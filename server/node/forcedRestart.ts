@@ -15,7 +15,10 @@ const POLL_MS = 250
  * be the node catching up.
  */
 const RUNNING_STEPS = 3
-/** Long enough for peers to reconnect and for several proposers to miss their slots. */
+/**
+ * How long to watch the room before concluding that it needs no restart, or that a restart has
+ * failed. In this time peers can reconnect and several proposers can miss their turns.
+ */
 const SETTLE_MS = 60_000
 
 /**

@@ -105,7 +105,7 @@ describe('a room with several servers and scripts', () => {
     await expect(agentWith('/no/address')).rejects.toThrow(/relay address under "peers" is invalid/)
   })
 
-  it('refuses to start a node with a bad address, an outdated invitation, an invalid name or a data folder that is in use', async () => {
+  it('refuses to start a node if the address or name is invalid, the invitation is outdated, or the data folder is in use', async () => {
     await expect(findRoom('http://127.0.0.1:1')).rejects.toThrow(
       /No server responds at http:\/\/127.0.0.1:1.*Start the server/
     )

@@ -20,7 +20,8 @@ export function mayReplaceRoom(
 }
 
 /**
- * Drops the options that apply only to the first room: a recording, for example, covers one room.
+ * Returns the options for a replacement room. It drops those that apply only to the server's first
+ * room, such as `--record`.
  */
 export function nextRoomOptions(options: ServerOptions): ServerOptions {
   return { ...options, newNetwork: true, reopen: null, join: null, reanchor: false, invited: [], record: null }

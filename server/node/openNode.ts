@@ -122,8 +122,9 @@ async function createAndStoreGenesis(
 }
 
 /**
- * Returns the addresses of the front server that the node announces to peers, based on HOST. Tabs
- * get theirs from /api/bootstrap instead, based on the address they used.
+ * Returns the server's public addresses, derived from HOST, which the node announces to its peers.
+ * Tabs do not use them: /api/bootstrap gives each tab an address derived from the URL that it
+ * requested.
  */
 function announcedAddresses({ host, port }: ServerOptions): string[] {
   const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'

@@ -58,8 +58,8 @@ export interface PeerOptions {
 export interface Peer {
   node: NodeRuntime
   /**
-   * Tells the remaining validators that this node is leaving, if that helps them continue. Then
-   * stops the node and its threads.
+   * Stops the node and its threads. If the other validators need to know that this node is leaving
+   * in order to continue, it tells them first.
    */
   stop: () => Promise<void>
 }

@@ -69,7 +69,7 @@ async function stopAfter(isLast, act = async () => undefined) {
 }
 
 it.each(['propose', 'notarise', 'finalise'])(
-  'a server restored from a backup taken just after it stored its "%s" decision continues with the same block',
+  'a server finalises the block that it had already signed, when restored from a backup taken just after its "%s" step',
   SLOW,
   async kind => {
     let signed
@@ -103,7 +103,7 @@ it(
 )
 
 it(
-  'a restored server reports a pause while its key is barred from voting, and continues after a forced restart (--re-anchor)',
+  'a restored server reports a pause when its key may already have signed the next height, and continues after a forced restart (--re-anchor)',
   SLOW,
   async () => {
     await stopAfter(batch => batch.final?.height === 2)
@@ -129,7 +129,7 @@ it(
 )
 
 it(
-  'a server rolled back to an old backup in the same folder needs --re-anchor once, and then restarts normally',
+  'a server whose data folder is rolled back to an old backup needs one forced restart (--re-anchor), and starts normally afterwards',
   SLOW,
   async () => {
     await stopAfter(batch => batch.final?.height === 2)

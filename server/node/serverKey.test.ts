@@ -33,7 +33,7 @@ async function start(passphrase: string | null, openKey = false, legacyPassphras
 
 describe('server key', () => {
   it(
-    'is encrypted by the first start with a passphrase and decrypted by --open-key, without the key itself changing',
+    'stays the same key when a start with a passphrase encrypts it and --open-key later decrypts it',
     { tags: 'slow' },
     async () => {
       const key = await start(null)
@@ -46,7 +46,7 @@ describe('server key', () => {
     }
   )
 
-  it('is never written in plain text if the first start has a passphrase', async () => {
+  it('is never written in plain text if the server’s first start has a passphrase', async () => {
     const key = await start('correct horse')
     for (const name of await readdir(join(root, 'node'))) {
       const bytes = await readFile(join(root, 'node', name))

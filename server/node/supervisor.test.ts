@@ -59,14 +59,14 @@ async function serve(data, ...args) {
 }
 
 describe('an unattended server', () => {
-  it('replaces a paused room with a new one only after two minutes, and only if a newcomer is waiting', () => {
+  it('replaces a room that has lost its quorum only after two minutes, and only if a newcomer is waiting', () => {
     expect(shouldStartNewRoom(paused, NEW_ROOM_AFTER_MS)).toBe(true)
     expect(shouldStartNewRoom(paused, NEW_ROOM_AFTER_MS - 1)).toBe(false)
     expect(shouldStartNewRoom({ ...paused, newcomers: 0 }, NEW_ROOM_AFTER_MS)).toBe(false)
     expect(shouldStartNewRoom(null, NEW_ROOM_AFTER_MS)).toBe(false)
   })
 
-  it('never replaces another server’s room or an invitation-only room, or any room when --no-auto-new-room is set', () => {
+  it('never replaces another server’s room or an invitation-only room, and replaces no room when --no-auto-new-room is set', () => {
     const options = (...args) => readOptions(args, {})
     expect(mayReplaceRoom(own, options())).toBe(true)
     expect(mayReplaceRoom(own, options('--no-auto-new-room'))).toBe(false)
@@ -98,7 +98,7 @@ describe('an unattended server', () => {
     ['spacetime', 'space'],
     ['chaos', 'open']
   ])(
-    'carries the %s family and %s membership over to a replacement room without the original flags, and can reopen the old room',
+    'keeps the %s consensus family and %s membership when it replaces a room, even if it was restarted without those flags',
     { tags: 'slow' },
     async (family, membership) => {
       const data = scratchFolder()
@@ -126,7 +126,7 @@ describe('an unattended server', () => {
     }
   )
 
-  it('deletes the smallest automatically archived rooms beyond the limit, but never the newest or those that the operator archived', async () => {
+  it('deletes the smallest automatically archived rooms when there are too many, but keeps the newest room and all rooms that the operator archived', async () => {
     const data = scratchFolder()
     const sizes = [900, 5, ...Array(MAX_AUTOMATIC_ROOMS - 2).fill(50), 1]
     const rooms = [['node-until-000', 0], ...sizes.map((bytes, i) => [`node-until-${100 + i}-auto`, bytes])]
@@ -141,7 +141,7 @@ describe('an unattended server', () => {
 })
 
 describe('operator messages', () => {
-  it('report a pause and its end once each, offer --re-anchor and --new-network, and contain no control characters', () => {
+  it('report a room’s pause once and its resumption once, suggest --re-anchor and --new-network, and contain no control characters', () => {
     const reporter = new PauseReporter(() => true)
     const status = { ...own, paused: { ...paused, missing: [{ name: 'A\u001b[2J\u202e\u009b\nda' }, { name: 'Zoë' }] } }
     expect(reporter.update(own)).toBeNull()
@@ -154,7 +154,7 @@ describe('operator messages', () => {
     expect(reporter.update({ ...own, finalHeight: 12 })).toBeNull()
   })
 
-  it('do not call a forced restart successful until another block is final', async () => {
+  it('report a forced restart as failed if no further block becomes final', async () => {
     let at = 0
     const node = { status: () => ({ ...own, paused, at: (at += 40_000) }) }
     expect(await forceRestart(node, async () => ({ ok: true }), new AbortController().signal)).toContain(
@@ -162,7 +162,7 @@ describe('operator messages', () => {
     )
   })
 
-  it('say that --re-anchor signed no recovery checkpoint when the room is already finalising blocks', async () => {
+  it('say that no forced restart was made when --re-anchor is given to a room that is already finalising blocks', async () => {
     let finalHeight = 0
     const submit = vi.fn()
     expect(
@@ -191,7 +191,7 @@ describe('recovery options', () => {
   it.each([
     ['--anchor-after', /Warning: --anchor-after .* 40 s .* discards blocks/],
     ['--leak', /Warning: .*40 heights.*even one member is on both sides/]
-  ])('print a warning when the risky flag %s is used', async (flag, warning) => {
+  ])('cause a warning when the risky flag %s is used', async (flag, warning) => {
     await serve(scratchFolder(), flag, '40')
     expect(output).toMatch(warning)
   })

@@ -23,7 +23,7 @@ const waitUntilComplete = async thread => {
   }
 }
 
-it('a worker thread produces proofs from a proof-of-space plot, even after a restart that finds the plot’s file truncated', async () => {
+it('a worker thread produces proofs from a proof-of-space plot, even after the plot’s file is truncated and the thread is restarted', async () => {
   expect(await openServerPlots(folder, owner, true), 'no plots are stored yet').toBeNull()
   const first = await openServerPlots(folder, owner, false)
   expect(await first.thread.open(owner)).toBe('disk')
@@ -44,7 +44,7 @@ it('a worker thread produces proofs from a proof-of-space plot, even after a res
   second.end()
 }, 60_000)
 
-it('creates only those requested proof-of-space plots that do not exist yet', async () => {
+it('creates a requested proof-of-space plot only if it does not already exist', async () => {
   const MIB = 1 << 20
   const errorLog = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const commandsFor = async (bytes, plots, countedBytes = null) => {

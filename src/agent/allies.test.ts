@@ -33,7 +33,7 @@ describe('compatibility', () => {
     ['greedy', 500],
     ['rational', 500]
   ] as const)(
-    'depends only on the other agent’s personality type for a chaotic agent, which rates the type %s at %i',
+    'is fixed per personality type for an agent with the chaotic personality: the type %s scores %i',
     (type, expected) => {
       expect(compatibility(personalityOf('chaotic'), personalityOf(type))).toBe(expected)
     }
@@ -41,7 +41,7 @@ describe('compatibility', () => {
 })
 
 describe('suggestAllies', () => {
-  it('excludes candidates who have too little influence, or with whom an alliance or offer already exists', () => {
+  it('excludes candidates that have too little influence or already have an alliance or offer with the agent', () => {
     const found = suggestAllies(
       personalityOf('neutral'),
       [
@@ -72,7 +72,7 @@ describe('suggestAllies', () => {
 })
 
 describe('termsFor', () => {
-  it('gives an alliance a duration of one hour in blocks, capped at the chain’s limit', () => {
+  it('sets an alliance’s duration to one hour’s worth of blocks, up to the maximum that the chain allows', () => {
     expect(termsFor(personalityOf('lawful'), 10_000).durationBlocks).toBe(360)
     expect(termsFor(personalityOf('lawful'), 1000).durationBlocks).toBe(3600)
     expect(termsFor(personalityOf('lawful'), 100).durationBlocks).toBe(10_000)

@@ -20,11 +20,14 @@ export const PROPOSE_ABOVE = 700
 export const ACCEPT_ABOVE = 600
 /** Agents with less influence than this, in permille, are never suggested. */
 export const MIN_ALLY_INFLUENCE = 200
-/** Keeps the list of suggestions short enough for the user to read. */
+/** The maximum number of suggested allies, which keeps the list short enough to read. */
 export const MAX_SUGGESTIONS = 6
 /** Suggested alliances last for one hour. */
 const DEFAULT_DURATION_MS = 3_600_000
-/** Upper limits on the meme boost and the duration in suggested terms. */
+/**
+ * The largest meme bonus (`memeBoost`) that a suggested alliance may offer, and the longest
+ * duration that it may have.
+ */
 const MAX_MEME_BOOST_PERMILLE = 200
 const MAX_DURATION_BLOCKS = 10_000
 /** The fraction of rewards, in permille, that is offered to an ally with the greedy personality. */

@@ -56,7 +56,7 @@ describe('membershipIntent', () => {
     expect(membershipIntent({ ...view, ...change })).toBe(expected)
   })
 
-  it('chooses a heartbeat interval that fits three times into any TTL of at least three blocks', () => {
+  it('fits at least three heartbeats into the heartbeat TTL whenever the TTL is three blocks or more', () => {
     for (let ttl = 1; ttl < 200; ttl++) {
       expect(heartbeatIntervalBlocks(ttl)).toBeGreaterThanOrEqual(1)
       if (ttl >= 3) expect(3 * heartbeatIntervalBlocks(ttl)).toBeLessThanOrEqual(ttl)

@@ -16,7 +16,10 @@ export interface MembershipView {
   producersAsk: boolean
   /** Returns true if the agent already has a pending transaction of this kind. */
   pending: (kind: 'register' | 'heartbeat' | 'produce') => boolean
-  /** True if the user has asked to leave. The agent sends nothing until the user rejoins. */
+  /**
+   * True if the user has asked to leave the network. The agent sends no transactions until the user
+   * rejoins.
+   */
   leaving: boolean
 }
 

@@ -20,14 +20,14 @@ describe('meme reactions', () => {
       'like'
     ]
   ] as const)(
-    'picks the expected reactions of the "memetic" and "lawful" personalities to %s',
+    'computes how agents with the "memetic" and "lawful" personalities react to %s',
     (_, meme, memetic, lawful) => {
       expect(reactionTo(personalityOf('memetic'), meme)).toBe(memetic)
       expect(reactionTo(personalityOf('lawful'), meme)).toBe(lawful)
     }
   )
 
-  it('gives a meme an integer appeal score that never falls as its quality, relevance or trust in its creator rises', () => {
+  it('never lowers a meme’s integer appeal score when quality, relevance or trust in the creator increases', () => {
     fc.assert(
       fc.property(facts, fc.constantFrom(...PERSONALITIES), (meme, personality) => {
         const appeal = memeAppeal(personality, meme)

@@ -17,12 +17,12 @@ const THRESHOLDS: readonly (readonly [Reaction, number])[] = [
 ]
 
 /**
- * The appeal score that is the same for all personalities. It lies between the thresholds for a
- * neutral reaction and a like.
+ * The midpoint of the appeal scale. A meme with this base score appeals equally to all
+ * personalities. The value lies between the thresholds for a neutral reaction and a like.
  */
 const MIDPOINT_APPEAL = 450
 
-/** All values are in permille. `trust` ranges from −1000 to 1000. */
+/** The inputs to a meme's appeal score, all in permille. `trust` ranges from −1000 to 1000. */
 export interface MemeFacts {
   readonly quality: number
   readonly relevance: number

@@ -24,7 +24,10 @@ export function defaultName(publicKey: Uint8Array): string {
   return `${baseName}-${10 + (((publicKey[1] ?? 0) * 256 + (publicKey[2] ?? 0)) % 90)}`
 }
 
-/** Returns the name of the simulated node at `index`, with a number once the list is used up. */
+/**
+ * Returns the name of the simulated node at `index`. Once every name in `BASE_NAMES` is taken, the
+ * names repeat with a number appended.
+ */
 export function nameAt(index: number): string {
   const baseName = BASE_NAMES[index % BASE_NAMES.length]!
   return index < BASE_NAMES.length ? baseName : `${baseName} ${Math.floor(index / BASE_NAMES.length) + 1}`

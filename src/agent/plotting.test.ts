@@ -41,14 +41,14 @@ describe('plotIntent', () => {
     expect(plotIntent({ ...view, ...change })).toBeNull()
   })
 
-  it('requests a new plot when the existing one cannot prove disk space under the current rules', () => {
+  it('requests a new proof-of-space plot when the existing plot is unusable under the current rules', () => {
     expect(plotIntent({ ...view, own: () => [plot], counts: ({ leafFunction }) => leafFunction === 2 })).toEqual({
       seed: plotSeedAt(1),
       leaves: AUTO_PLOT_LEAVES
     })
   })
 
-  it('derives a different plot seed for each sequence number and a different plot for each owner', () => {
+  it('derives proof-of-space plots that differ for each sequence number and for each owner', () => {
     expect(new Set([0, 1, 256, 65_536].map(number => plotSeedAt(number).join())).size).toBe(4)
     expect(plotRoot(record.publicKey, plotSeedAt(0), 4)).not.toEqual(
       plotRoot(new Uint8Array(32).fill(2), plotSeedAt(0), 4)

@@ -27,7 +27,10 @@ export interface PlottingView {
   counts: (plot: Plot) => boolean
   /** Returns true if the agent already has a pending plot registration. */
   pending: () => boolean
-  /** True if the user has asked to leave. The agent sends nothing until the user rejoins. */
+  /**
+   * True if the user has asked to leave the network. The agent sends no transactions until the user
+   * rejoins.
+   */
   leaving: boolean
 }
 

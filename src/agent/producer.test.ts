@@ -19,19 +19,19 @@ const DECISION: Decision = {
 
 describe('earliestProductionTime', () => {
   const config = { ...DEFAULT_CONFIG, blockIntervalMs: 10_000 }
-  it('allows the first block immediately and later blocks one interval after the previous start', () => {
+  it('lets a proposer start its first block immediately, and each later block one interval after it started the previous one', () => {
     expect(earliestProductionTime(config, { lastStart: null, decision: null })).toBe(0)
     expect(earliestProductionTime(config, { lastStart: 5000, decision: null })).toBe(15_000)
     expect(earliestProductionTime(DEFAULT_CONFIG, { lastStart: 5000, decision: null })).toBe(5000)
   })
-  it('lets an agent script skip a proposer turn but not propose earlier', () => {
+  it('lets an agent script skip proposing a block, but does not let it propose early', () => {
     expect(earliestProductionTime(config, { lastStart: null, decision: { ...DECISION, produce: false } })).toBe(NEVER)
     expect(earliestProductionTime(config, { lastStart: 5000, decision: DECISION })).toBe(15_000)
   })
 })
 
 describe('selectionFor', () => {
-  it('lets a script lower the transaction limit but not raise it', () => {
+  it('lets an agent script lower the number of transactions per block, but not raise it', () => {
     const config = { ...DEFAULT_CONFIG, maxTransactions: 60, maxBlockSize: 5000 }
     expect(selectionFor(config, null)).toEqual({ maxBytes: 5000, maxTransactions: 60, ordering: 'fee' })
     expect(selectionFor(config, { ...DECISION, maxTransactions: 7, ordering: 'own' })).toEqual({
@@ -55,7 +55,7 @@ describe('orderTransactions', () => {
     ['age', 'cab'],
     ['own', 'bac'],
     ['small', 'bca']
-  ] as const)('applies the "%s" ordering', (ordering, expected) =>
+  ] as const)('orders pending transactions by the "%s" policy', (ordering, expected) =>
     expect(
       orderTransactions(ordering, byFee, byAge)
         .map(({ id }) => id)
@@ -63,7 +63,7 @@ describe('orderTransactions', () => {
     ).toBe(expected)
   )
 
-  it('neither drops nor duplicates a transaction', () => {
+  it('neither drops nor duplicates a transaction when ordering the pending transactions', () => {
     const items = fc.array(fc.record({ id: fc.nat(), bytes: fc.nat(), own: fc.boolean() }))
     fc.assert(
       fc.property(items, fc.constantFrom(...ORDERINGS), (list, ordering) => {
@@ -76,7 +76,7 @@ describe('orderTransactions', () => {
 
 describe('effectivePersonality', () => {
   const own = personalityOf('lawful')
-  it("uses the configured personality instead of the agent's built-in one, with any weights that the script sets", () => {
+  it('prefers the configured personality to the agent’s built-in one, and applies the script’s trait weights on top', () => {
     const weights = { technical: 500, social: 300, meme: 200, extra: 0 }
     expect(effectivePersonality(DEFAULT_CONFIG, own, null)).toBe(own)
     expect(effectivePersonality({ ...DEFAULT_CONFIG, personality: personalityOf('greedy') }, own, null)?.type).toBe(

@@ -7,7 +7,10 @@ import type { Personality } from '../core/social/personalities'
 import type { ProducerConfig } from './config/config'
 import type { Decision, Ordering } from './script/decision'
 
-/** The production time of a block that must not be built on the current parent. */
+/**
+ * A production time that never arrives. It means that the agent must not build a block on the
+ * current parent.
+ */
 export const NEVER = Infinity
 
 export interface TurnView {

@@ -51,7 +51,10 @@
   const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
   let hasNavigated = false
-  /** Only this node's first winning block is announced. Later wins appear only in the feed. */
+  /**
+   * Whether the app has announced that a block of this node won. Only the first win is announced,
+   * and later wins appear only in the event feed.
+   */
   let hasAnnouncedWin = false
 
   /**
@@ -75,8 +78,8 @@
       ...Object.values(SCREEN_LOADERS)
     ]) {
       await new Promise(resolve => setTimeout(resolve, PREFETCH_DELAY_MS))
-      // The user has not requested this module, so undo the increase of the failure count that
-      // would show an error banner.
+      // A failed prefetch increases the failure count, which would show an error banner. Undo that
+      // increase, because the user did not request this module.
       await load().catch(() => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1)))
     }
   }
@@ -314,7 +317,7 @@
   .toast.shown {
     padding: var(--gap-3) var(--gap-5);
   }
-  /* An open dialog displays the announcement itself. */
+  /* Hide the toast while a dialog is open, because the dialog displays the announcement itself. */
   :global(body:has(dialog[open])) .toast {
     visibility: hidden;
   }

@@ -73,8 +73,8 @@ function start(): void {
   if (hasStarted) return
   hasStarted = true
   if (!isClassPage) {
-    // A room link waits for the user to confirm, because it may lead to a different network than
-    // last time.
+    // If the page was opened through a room link, the node starts only after the user confirms. The
+    // link may lead to a different network than last time.
     const isRoomLink = parseRoute(location.hash).screen === 'room'
     void (settings.wasNode && !isRoomLink ? session.tab.join() : session.simulation.open())
   }
@@ -84,8 +84,8 @@ function start(): void {
     )
   )
 }
-// Load the workers only after the first paint, which is complete two frames from now. A timer
-// serves as the fallback, because a hidden tab gets no frames but must still resume its node.
-// Browsers restore most tabs hidden.
+// Load the workers after the first paint, which is complete two frames from now. Browsers restore
+// most tabs hidden, and a hidden tab gets no frames. A fallback timer resumes the node in such a
+// tab.
 requestAnimationFrame(() => requestAnimationFrame(start))
 setTimeout(start, document.hidden ? 0 : FIRST_PAINT_TIMEOUT_MS)

@@ -1,4 +1,7 @@
-/** View types for alliances, trust, influence and drama events, as sent to the page. */
+/**
+ * The types of the data that the node sends to the page about alliances, trust, influence and
+ * notable incidents between agents (dramas).
+ */
 import type { ConflictView, DisputableView } from './conflicts'
 import type { Hex } from './hex'
 
@@ -6,8 +9,8 @@ export type AlliancePurpose = 'blockProduction' | 'mutualVote' | 'memePromotion'
 export type AllianceStatus = 'offered' | 'active' | 'expired' | 'broken' | 'lapsed'
 
 /**
- * Ratios are in permille. `breakPenalty` is deducted from the reputation of the member that breaks
- * the alliance.
+ * The terms of an alliance. Ratios are in permille. `breakPenalty` is deducted from the reputation
+ * of the member that breaks the alliance.
  */
 export interface AllianceTermsView {
   durationBlocks: number
@@ -43,8 +46,8 @@ export interface AllySuggestion {
   name: string
   personality: string
   /**
-   * In permille. `compatibility` depends on personality traits only, `influence` comes from the
-   * chain state, and `score` combines the two.
+   * Three measures of the suggested ally, all in permille. `compatibility` depends on personality
+   * traits only, `influence` comes from the chain state, and `score` combines the two.
    */
   compatibility: number
   influence: number
@@ -99,7 +102,7 @@ export interface PollView {
   question: string
   askedBy: string
   options: { text: string; votes: number; mine: boolean }[]
-  /** The last height at which an answer counts. */
+  /** The last block height at which an answer to the poll is counted. */
   until: number
 }
 
@@ -109,7 +112,10 @@ export interface SocialView {
   poll: PollView | null
   /** `total` counts all memes ever published. `version` changes whenever any meme data changes. */
   memes: { total: number; version: string }
-  /** This node's agent comes first, followed by the most recently active agents. */
+  /**
+   * The influence of each agent. This node's agent comes first, followed by the most recently
+   * active agents.
+   */
   influence: InfluenceView[]
   suggestions: AllySuggestion[]
   /** The alliances, newest first. */
@@ -117,8 +123,14 @@ export interface SocialView {
   trust: TrustView[]
   /** Notable incidents between agents, newest first. */
   drama: DramaView[]
-  /** Open conflicts come first. Within each group, the newest comes first. */
+  /**
+   * Disputes between agents. Open disputes come before decided ones, and each group is ordered
+   * newest first.
+   */
   conflicts: ConflictView[]
-  /** Contradictions that this node has found and that no agent has disputed yet. */
+  /**
+   * Contradictions by agents that this node has found. Each could be the evidence for a dispute,
+   * but no agent has opened one yet.
+   */
   disputable: DisputableView[]
 }

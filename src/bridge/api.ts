@@ -36,8 +36,8 @@ export type Result<T> = { ok: true; value: T } | Failure
 export const RTC_PORT_MESSAGE = 'rtc-port'
 
 /**
- * The result of starting a node. `place` is the identity slot that the node holds in this browser,
- * or null if the node is stored in memory only.
+ * The result of starting a node. The browser stores several node identities, and `place` identifies
+ * the one that this node holds. It is null if the node is stored in memory only.
  */
 export type StartResult = Result<Status> & { place?: string | null }
 
@@ -62,7 +62,10 @@ export interface StartOptions {
    * own chain.
    */
   checkpoint: Checkpoint | null
-  /** Decrypts the agent's key if the key is protected. Null if the user gave no passphrase. */
+  /**
+   * The passphrase that decrypts the agent's key if the key is protected. Null if the user gave no
+   * passphrase.
+   */
   passphrase: string | null
   /**
    * The hex public key of an agent whose passphrase is lost. If the node finds this agent in
@@ -84,9 +87,9 @@ export interface StartOptions {
    */
   reopenHeights?: boolean
   /**
-   * Which of this browser's stored identities (identity slots) this tab held before, so that it
-   * remains the same agent. The value comes from `StartResult.place`. If omitted or null, the node
-   * takes the first free slot.
+   * The browser stores several node identities. This value identifies the one that this tab held
+   * before, so that the tab remains the same agent. It comes from `StartResult.place`. If omitted
+   * or null, the node takes the first identity that is not in use.
    */
   place?: string | null
   /** Runs as a new agent in memory and leaves this browser's storage untouched. */
@@ -141,8 +144,8 @@ export interface ImportedNode {
 /** @see NodeApi.checkpoint */
 export interface SharedCheckpoint extends Checkpoint {
   /**
-   * For this many blocks after the checkpoint, full nodes retain the data that a light node needs
-   * to start from it.
+   * The number of blocks after the checkpoint for which a light node can still start from it. Full
+   * nodes retain the necessary data for that long.
    */
   keptBlocks: number
 }
@@ -171,7 +174,7 @@ export interface NodeApi {
   start(options: StartOptions): Promise<StartResult | LockedFailure>
   status(): Promise<Status>
   /**
-   * Returns the current proposer turns, the outcomes of this node's recent turns, and whether the
+   * Returns the current proposer ranking, how this node's recent proposals ended, and whether the
    * node is in sync enough to propose.
    */
   mining(): Promise<MiningStatus>
@@ -230,14 +233,14 @@ export interface NodeApi {
    * run proposes, sends and spends nothing.
    */
   dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>>
-  /** Validates and scores a draft against the current state without sending it. */
+  /** Validates and scores a meme draft against the current state without sending it. */
   inspectMeme(draft: MemeDraft): Promise<Result<MemeInspection>>
   /** @param before only memes with a lower number are returned; null starts at the newest */
   memes(before: number | null): Promise<Result<MemePage>>
   meme(id: Hex): Promise<Result<MemeView>>
   /**
-   * Pushes at most ten updates per second, each only after the previous `listener` call has
-   * settled. The first update contains every slice.
+   * Subscribes to the node's updates. The node pushes at most ten per second, each only after the
+   * previous `listener` call has settled. The first update contains the complete view state.
    * @returns an id for `unsubscribe`
    */
   subscribe(listener: (update: Update) => void | Promise<void>): Promise<number>
@@ -262,8 +265,9 @@ export interface NodeApi {
    */
   changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>>
   /**
-   * Replaces the agent in this identity slot, effective at the next start. The new key is encrypted
-   * with the same passphrase, if there is one. The old key is returned so that it is not lost.
+   * Replaces this tab's stored agent with the imported key, effective at the next start. The new
+   * key is encrypted with the same passphrase, if there is one. The old key is returned so that it
+   * is not lost.
    */
   importKey(text: string): Promise<Result<{ agentId: Hex; replaced: string | null }>>
   /**
@@ -278,11 +282,10 @@ export interface NodeApi {
    */
   exportEarlier(networkId: Hex): Promise<Result<Uint8Array>>
   /**
-   * Verifies a whole node file and then imports it. On failure nothing changes. A key in the file
-   * replaces the key in this identity slot.
-   *
-   * If the file belongs to the network that this node is running, the node halts. The caller must
-   * then start it again, even after IMPORT_ROLLED_BACK.
+   * Verifies a whole node file and then imports it. On failure nothing changes. If the file
+   * contains a key, it replaces this tab's stored key. If the file belongs to the network that this
+   * node is running, the node halts. The caller must then start it again, even after
+   * IMPORT_ROLLED_BACK.
    */
   importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>>
   /**
@@ -291,8 +294,9 @@ export interface NodeApi {
    */
   ownHistory(): Promise<Result<DiscardedHistory>>
   /**
-   * Waits until the node has the room's chain, and then re-signs and sends this agent's discarded
-   * transfers that are missing from it. Call it only once.
+   * Resends this agent's transfers from a discarded chain. It waits until the node has the room's
+   * chain, and then re-signs and sends the transfers that are missing from that chain. Call it only
+   * once.
    */
   resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>>
   /**
@@ -393,7 +397,7 @@ export interface FlawedRuleRun {
   asWritten: string
   /**
    * The consensus family to apply the flawed rule to. The family's other rules stay in force.
-   * Defaults to the lab's basic family.
+   * Defaults to the basic consensus rules that the lab uses.
    */
   family?: string
   /** The simulation seed. Defaults to a stored seed that is known to show the failure. */
@@ -419,7 +423,10 @@ export interface FlawedRuleReport {
   soundRule: string
   seen: string
   figures: { label: string; expected: string; written: string; sound: string }[]
-  /** Whether the failure occurred under the flawed rule (`written`) and under the sound rule. */
+  /**
+   * Whether the failure occurred under the flawed rule (`written`) and under its corrected version
+   * (`sound`).
+   */
   failed: { written: boolean; sound: boolean }
   /** The first invariant that was violated under the flawed rule. */
   violation: string | null
@@ -431,15 +438,15 @@ export interface FlawedRuleReport {
   wallMs: number
 }
 
-/** A complete lab run, recorded as a single piece. */
+/** The complete recording of a simulated run in the lab. */
 export interface RecordedLabRun {
   room: LabRoom
   piece: LabPiece
 }
 
 /**
- * The simulator worker's API. It publishes the same slices as a live node, from the point of view
- * of the node in focus.
+ * The simulator worker's API. It publishes the same view data as a live node, from the point of
+ * view of the selected simulated node.
  */
 export interface SimApi {
   /**
@@ -457,7 +464,7 @@ export interface SimApi {
    */
   run(options: SimRun): Promise<Result<SimRunReport>>
   /**
-   * Runs the flawed rule and then the sound rule. Each run takes a few seconds.
+   * Simulates a flawed consensus rule and then its corrected version. Each run takes a few seconds.
    * @returns `unknown-rule` if the rule does not exist or does not apply to the family
    */
   asWritten(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>>

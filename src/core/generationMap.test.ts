@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { GenerationMap } from './generationMap'
 
 describe('GenerationMap', () => {
-  it('never exceeds its size limit or returns a stale value, and always keeps the limit / 2 most recently used keys (S10)', () => {
+  it('behaves as a bounded cache that returns current values and keeps at least the most recently used half of its capacity (S10)', () => {
     const operations = fc.array(fc.tuple(fc.boolean(), fc.nat(14)), { minLength: 100, maxLength: 200 })
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 12 }), operations, (limit, list) => {

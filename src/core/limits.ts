@@ -22,50 +22,52 @@ export const MAX_MEMORY_BYTES = 256
 /** Maximum number of epochs for which validator sets are decided in advance (R9). */
 export const MAX_LOOKAHEAD_EPOCHS = 8
 /**
- * Maximum number of epochs by which a configuration change can be postponed: a pending change
- * blocks all other changes and cannot be withdrawn. The limit is about four minutes with the
+ * Maximum number of epochs between scheduling a configuration change and applying it: a pending
+ * change blocks all other changes and cannot be withdrawn. The limit is about four minutes with the
  * playground defaults.
  */
 export const MAX_CONFIG_NOTICE_EPOCHS = 64
 /**
- * Maximum proof-of-space plots per owner: 14 plots take an owner from its small automatic plot to
- * the most disk space that a room counts, if each plot doubles its total. At the limit, a new plot
- * replaces the oldest.
+ * Maximum number of proof-of-space plots per owner: an owner that doubles its disk space with each
+ * plot needs 14 plots to reach the most space that a room counts. At the limit, a new plot replaces
+ * the oldest.
  */
 export const MAX_PLOTS_PER_OWNER = 16
 /**
- * Maximum shares (small proofs of disk space) in one transaction: even an owner of all the disk
- * space finds only 16 per height on average, and exceeds this limit once in ten million heights.
+ * Maximum number of shares (small proofs of disk space) in one transaction: an owner of all the
+ * disk space finds 16 per height on average. Even that owner exceeds this limit only once in ten
+ * million heights.
  */
 export const MAX_SHARES = 40
 /**
- * Maximum shares (small proofs of disk space) counted in one block: each takes 0.2 ms to verify.
- * One owner's shares always fit, for both heights whose challenges are still open.
+ * Maximum number of shares (small proofs of disk space) counted in one block: each takes 0.2 ms to
+ * verify. A block accepts shares for two heights, and one owner's shares for both heights always
+ * fit.
  */
 export const MAX_BLOCK_SHARES = 128
 /**
- * Maximum plot owners whose proved disk space is recorded: this is nearly twice the largest
- * validator set, and fits in the storage of one custom transaction kind.
+ * Maximum number of plot owners whose proved disk space is recorded: this is nearly twice the
+ * largest validator set. The list still fits in `MAX_CUSTOM_BYTES`.
  */
 export const MAX_PROVERS = 240
 /**
- * Size range of a proof-of-space plot that a user creates: the smallest plot takes a second to
- * create, and the largest equals the disk space that a room counts per owner by default.
+ * Size range of a proof-of-space plot that a user creates, in bytes: the smallest plot takes a
+ * second to create. By default, a room counts no more disk space per owner than the largest plot.
  */
 export const PLOT_BYTES = { min: 1 << 20, max: 1 << 26 } as const
 /**
- * Maximum plot size for a server or miner, from version 6 of the rules: the Merkle path of one of
- * its leaves just fits in a block header's claim field.
+ * Maximum size of a proof-of-space plot for a server or miner, from version 6 of the rules: the
+ * Merkle path of one leaf of such a plot just fits in a block header.
  */
 export const LARGEST_PLOT_BYTES = 1 << 29
 /**
- * Maximum total size of one agent's plots: every plot may have the largest size, except for the
- * small plot that is created automatically.
+ * Maximum total size of one agent's proof-of-space plots: one plot is small and created
+ * automatically, and each of the others may have the largest size.
  */
 export const MAX_AGENT_SPACE_BYTES = (MAX_PLOTS_PER_OWNER - 1) * LARGEST_PLOT_BYTES
 /**
- * Maximum plots registered on the chain: when the register is full, a new plot replaces one whose
- * owner is no longer present.
+ * Maximum number of proof-of-space plots registered on the chain: at the limit, a new plot replaces
+ * a plot whose owner is no longer present.
  */
 export const MAX_PLOTS = 1 << 16
 /**
@@ -75,7 +77,10 @@ export const MAX_PLOTS = 1 << 16
 export const MAX_BLOCK_TRANSACTIONS = 512
 /** Maximum size of a block: it fits in one chunked data-channel message and holds 512 transfers. */
 export const MAX_BLOCK_BYTES = 256 * 1024
-/** Bytes of a block reserved for its header, claim, VRF proof and signature. */
+/**
+ * Bytes of a block that transactions cannot use: they are reserved for the header, the proof of the
+ * proposer's rank, the VRF proof and the signature.
+ */
 export const BLOCK_HEADROOM_BYTES = 4096
 /**
  * Maximum size of a block header's claim, which proves the proposer's rank: a proof of space with a
@@ -92,30 +97,30 @@ export const MAX_AGENTS = 1 << 20
  */
 export const MAX_GENESIS_AGENTS = 128
 /**
- * Number of recent block records in the state, which heartbeats and evidence refer to. It is also
- * the length of an era, in blocks.
+ * Number of recent blocks that have a record in the state: heartbeats and evidence refer to these
+ * records. Older blocks are summarised in groups (eras) of the same size.
  */
 export const RECENT_HASHES = 256
 /**
- * Maximum era roots in the state, each of which summarises 256 blocks: this covers every 32-bit
- * height.
+ * Maximum number of era roots in the state: an era root is the Merkle root of 256 consecutive
+ * blocks, so this covers every 32-bit height.
  */
 export const MAX_ERAS = 1 << 24
 /**
- * Maximum records of alliances and offers: at the limit, a new record replaces the oldest one if
- * that alliance or offer has ended. A class that forms one alliance per minute reaches the limit in
- * three days.
+ * Maximum number of alliances and alliance offers in the state: at the limit, a new record replaces
+ * the oldest one if that alliance or offer has ended. A class that forms one alliance per minute
+ * reaches the limit in three days.
  */
 export const MAX_ALLIANCES = 4096
 /**
- * Maximum alliances per agent and members per alliance: this keeps an agent's record below 600
- * bytes.
+ * Maximum number of alliances per agent: this keeps an agent's record below 600 bytes. An alliance
+ * can have the same number of members.
  */
 export const MAX_ALLIANCES_PER_AGENT = 8
 export const MAX_ALLIANCE_MEMBERS = 8
 /**
- * Maximum incoming trust relations stored per agent: in a large network, new relations evict the
- * weakest first.
+ * Maximum number of agents whose trust in one agent is stored: at the limit, a new trust relation
+ * evicts the weakest one.
  */
 export const MAX_RELATIONS_PER_AGENT = 64
 /**
@@ -123,11 +128,14 @@ export const MAX_RELATIONS_PER_AGENT = 64
  * are replaced.
  */
 export const MAX_MEMES = 8192
-/** Maximum reactions counted per meme: this is enough for two classes of students. */
+/** Maximum number of reactions counted per meme: this is enough for two classes of students. */
 export const MAX_REACTIONS = 64
-/** Number of recent memes that a new meme is compared with. */
+/** Number of recent memes that a new meme is compared with to measure how original it is. */
 export const MAX_SKETCHES = 64
-/** Size of a meme's content sketch, which holds its 64 smallest 32-bit shingle hashes. */
+/**
+ * Size of the sketch used to compare memes for similarity, in bytes: it holds the 64 smallest
+ * 32-bit hashes of the content's four-byte substrings.
+ */
 export const SKETCH_BYTES = 64 * 4
 /**
  * Maximum size of a meme's content: this is enough for drawings and text, but not for photographs.
@@ -136,34 +144,42 @@ export const MAX_RECIPE_BYTES = 4096
 /** Maximum size of a caption: it has up to 280 characters of up to four bytes each. */
 export const MAX_CAPTION_BYTES = 4 * 280
 /**
- * Maximum tags per meme and size of one tag, which has up to 24 characters of up to four bytes
- * each.
+ * Maximum number of tags per meme. The next constant is the maximum size of one tag, which has up
+ * to 24 characters of up to four bytes each.
  */
 export const MAX_MEME_TAGS = 4
 export const MAX_TAG_BYTES = 4 * 24
 /**
- * Maximum memes that a meme references and agents that it targets: each one costs a state write.
+ * Maximum number of other memes that one meme can reference. The next constant is the maximum
+ * number of agents that a meme can target. Each reference and each target costs a state write.
  */
 export const MAX_MEME_REFERENCES = 8
 export const MAX_MEME_TARGETS = 8
 /**
- * Maximum drama events (notable incidents between agents) in the state: older events are folded
- * into a single hash.
+ * Maximum number of drama events (notable incidents between agents) in the state: older events are
+ * folded into a single hash.
  */
 export const MAX_DRAMA_EVENTS = 256
-/** Maximum participants and referenced ids in one drama event. */
+/**
+ * Maximum number of agents involved in one drama event (a notable incident between agents). The
+ * next constant is the maximum number of ids that the event can refer to.
+ */
 export const MAX_DRAMA_PARTICIPANTS = 8
 export const MAX_DRAMA_REFS = 4
 /**
- * Maximum conflicts in the state: when the list is full, a new conflict must wait until the oldest
- * is decided.
+ * Maximum number of conflicts (disputes between agents) in the state: when the list is full, a new
+ * conflict must wait until the oldest is decided.
  */
 export const MAX_CONFLICTS = 64
-/** Maximum opinions counted per conflict: this matches the size of the largest validator set. */
+/**
+ * Maximum number of votes counted on one conflict (a dispute between agents): this matches the size
+ * of the largest validator set.
+ */
 export const MAX_BALLOTS = 128
 /**
- * Maximum size of a conflict's evidence: it must hold two transactions with the same nonce, both of
- * the largest kind that can be disputed.
+ * Maximum size of the evidence that opens a conflict (a dispute between agents), in bytes: two
+ * transactions with the same nonce must fit, even if both are of the largest kind that can be
+ * disputed.
  */
 export const MAX_CONFLICT_EVIDENCE_BYTES = 12 * 1024
 /**
@@ -171,13 +187,14 @@ export const MAX_CONFLICT_EVIDENCE_BYTES = 12 * 1024
  */
 export const MAX_RECORD_BRANCH = 32
 /**
- * Maximum entries in the agenda of scheduled events: each alliance and each conflict in the state
- * needs one.
+ * Maximum number of scheduled events in the state: each alliance needs one for its expiry, and each
+ * dispute between agents needs one for its decision.
  */
 export const MAX_AGENDA = MAX_ALLIANCES + MAX_CONFLICTS
 /**
- * Maximum custom transaction kinds that store data, and maximum sizes of that data and of one
- * action. A kind can store as many bytes as one meme.
+ * Maximum number of custom transaction kinds that store data. The next two constants limit the size
+ * of one kind's stored data and the size of one custom action. A kind can store as many bytes as
+ * one meme.
  */
 export const MAX_CUSTOM_KINDS = 16
 export const MAX_CUSTOM_BYTES = 4096
@@ -188,9 +205,9 @@ export const MAX_CUSTOM_ACTION_BYTES = 2048
  */
 export const INLINE_BODY_BYTES = 16 * 1024
 /**
- * Maximum blocks in one reply to a request for a range of blocks: they execute within two seconds
- * and, if they are empty, fit in one frame. An inactivity leak (R12) produces no certificates, so a
- * reply that spans one may hold up to `HEIGHT_WINDOW` blocks.
+ * Maximum number of blocks in one reply to a range request: this many blocks execute within two
+ * seconds, and fit in one frame if they are empty. A reply that spans an inactivity leak (R12) may
+ * hold up to `HEIGHT_WINDOW` blocks, because a leak produces no certificates.
  */
 export const MAX_RANGE_BLOCKS = 64
 /**
@@ -201,42 +218,42 @@ export const MAX_LEAK_HEIGHTS = 56
 /** Maximum block bodies in one request: this covers the proposals of one height in a small room. */
 export const MAX_BODY_REQUEST = 16
 /**
- * Maximum proposals in one reply about unfinished rounds: this covers two heights in a class of
- * thirty students. The round that is being decided has priority.
+ * Maximum number of proposals in one reply about rounds that are not final yet: this covers two
+ * heights in a class of thirty students. Proposals of the current round have priority.
  */
 export const MAX_ROUND_ANNOUNCES = 64
 /**
- * Maximum votes in one reply about unfinished rounds: this covers two heights at which every member
- * of the largest validator set casts both of its votes.
+ * Maximum number of votes in one reply about rounds that are not final yet: this covers two heights
+ * with two votes from every member of the largest validator set.
  */
 export const MAX_ROUND_VOTES = 512
 /**
- * Maximum certificates in one reply about unfinished rounds: this allows one per height when
- * finality lags far behind. They take at most 64 × 13 kB.
+ * Maximum number of certificates in one reply about rounds that are not final yet: this allows one
+ * per height when finality lags far behind. They take at most 64 × 13 kB.
  */
 export const MAX_ROUND_CERTIFICATES = 64
 /**
- * Maximum distance above the final block at which peer messages are processed, in heights: a chain
- * built without a quorum can grow this long in a room with an inactivity leak (R12).
+ * Number of heights above the final block for which a node processes peer messages: during an
+ * inactivity leak (R12), a chain built without a quorum can grow this long.
  */
 export const HEIGHT_WINDOW = 256
 /**
  * Maximum length of a tentative chain (blocks built without a quorum): a returning node must
- * receive the whole chain, the later block with its recovery checkpoint, and a certificate in one
- * reply of `MAX_RANGE_BLOCKS`. In a room with an inactivity leak, the limit is `HEIGHT_WINDOW`
- * instead.
+ * receive the whole chain in one reply of `MAX_RANGE_BLOCKS`. That reply must also hold the later
+ * block that contains the recovery checkpoint, and a certificate. In a room with an inactivity
+ * leak, the limit is `HEIGHT_WINDOW` instead.
  */
 export const MAX_TENTATIVE_HEIGHTS = 48
 /**
- * Maximum proposals stored per height: this is twice the largest validator set. Each parent block
- * that a quorum or this node has voted for gets its own allowance. All other parents share one
- * allowance.
+ * Maximum number of proposals stored per height: this is twice the largest validator set. The limit
+ * applies separately to each parent block that a quorum or this node has voted for. Proposals on
+ * all other parents count towards one common limit.
  */
 export const MAX_PROPOSALS_PER_HEIGHT = 256
 /**
- * Maximum proposals by one proposer at one height, apart from those that a quorum or this node has
- * voted for: while a partition heals, an honest proposer may build one block on each parent that it
- * switches to.
+ * Maximum number of proposals stored from one proposer at one height: while a partition heals, an
+ * honest proposer may build one block on each parent that it switches to. Proposals that a quorum
+ * or this node has voted for do not count.
  */
 export const MAX_PROPOSALS_PER_PROPOSER = 16
 /**
@@ -245,19 +262,20 @@ export const MAX_PROPOSALS_PER_PROPOSER = 16
  */
 export const MAX_EQUIVOCATING_BLOCKS = 2
 /**
- * Maximum announcements waiting for an unknown parent: the oldest is dropped first and can be
- * requested again.
+ * Maximum number of announced blocks that wait for an unknown parent: the oldest is dropped first
+ * and can be requested again.
  */
 export const MAX_ORPHANS = 256
 /**
- * Maximum missing parents requested for the blocks of one proposer: a Byzantine proposer can invent
- * any number of them. Blocks over the limit are dropped, and arrive again when the node asks a peer
- * about unfinished rounds.
+ * Maximum number of missing parent blocks that a node requests for one proposer's blocks: a
+ * Byzantine proposer can invent any number of parents. Blocks over the limit are dropped. They
+ * arrive again when the node asks a peer about unfinished rounds.
  */
 export const MAX_PARENTS_PER_PROPOSER = 16
 /**
- * Maximum transactions in the mempool: this is about ten full blocks. A full mempool evicts a
- * transaction with a lower fee, but reserves an equal part of its capacity for each validator.
+ * Maximum number of transactions in the mempool: this is about ten full blocks. A full mempool
+ * evicts a transaction that pays a lower fee than the new one. Each validator has an equal part of
+ * the capacity reserved for it.
  */
 export const MAX_MEMPOOL_TRANSACTIONS = 5000
 /**
@@ -275,11 +293,14 @@ export const RETAINED_FINAL_BLOCKS = 64
  * headers cannot be matched to the chain.
  */
 export const EVIDENCE_WINDOW = 256
-/** Maximum reasons attached to an opinion (R8): they fit on a screen and take 12 bytes. */
+/**
+ * Maximum number of reasons in a validator's published opinion of a block (R8): this many reasons
+ * fit on a screen and take 12 bytes.
+ */
 export const MAX_OPINION_REASONS = 4
 /**
- * Number of heights for which opinions on a final block are still counted: a block can become final
- * before all validators have sent their opinions.
+ * Number of heights for which a node still accepts validators' opinions (signed assessments) of a
+ * final block: a block can become final before all validators have sent theirs.
  */
 export const LATE_OPINION_HEIGHTS = 8
 /**
@@ -295,8 +316,8 @@ export const MAX_SUBMIT_TRANSACTIONS = 16
 /** Maximum peers whose heights are tracked: this is twice the largest validator set. */
 export const MAX_KNOWN_PEERS = 256
 /**
- * Maximum requests in flight, of all kinds together: this is enough to keep a connection busy
- * during a round trip, and few enough to abandon cheaply.
+ * Maximum number of requests in flight, across all request kinds: this is enough to keep a
+ * connection busy during a round trip, and few enough to abandon cheaply.
  */
 export const MAX_REQUESTS = 16
 /**
@@ -305,16 +326,17 @@ export const MAX_REQUESTS = 16
  */
 export const MAX_CHUNK_REQUEST = 32
 /**
- * Limits of a poll: the size of its question (140 characters) and of each option (40 characters),
- * the number of options, and the number of answers. The whole poll stays below `MAX_CUSTOM_BYTES`.
+ * Maximum size of a poll's question (140 characters), in bytes. The next constants limit the size
+ * of each option (40 characters), the number of options and the number of answers. The whole poll
+ * stays below `MAX_CUSTOM_BYTES`.
  */
 export const MAX_POLL_QUESTION_BYTES = 4 * 140
 export const MAX_POLL_OPTION_BYTES = 4 * 40
 export const MAX_POLL_OPTIONS = 6
 export const MAX_POLL_ANSWERS = 480
 /**
- * Maximum tree nodes in the witness of one block: this is 4 MB, enough for 500 transfers in a room
- * of a thousand agents.
+ * Maximum number of Merkle tree nodes in a block's witness (the part of the state that the block
+ * reads): this is 4 MB, enough for 500 transfers in a room of a thousand agents.
  */
 export const MAX_WITNESS_LEAVES = 1 << 17
 /**
@@ -323,8 +345,8 @@ export const MAX_WITNESS_LEAVES = 1 << 17
  */
 export const MAX_WITNESS_REPLY = 2 * 1024 * 1024
 /**
- * Maximum record indices that a witness lists: this covers every agent that 512 transactions can
- * touch.
+ * Maximum number of record positions that a block's witness lists as lookup hints: this covers
+ * every agent that 512 transactions can touch.
  */
 export const MAX_WITNESS_INDICES = 1 << 14
 /** Maximum layers in a meme: a longer list of layers would be unreadable on a phone. */

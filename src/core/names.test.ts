@@ -86,7 +86,7 @@ describe('name validation and encoding', () => {
   })
 
   it.each(Object.entries(TYPED_TEXT))(
-    'accepts only valid names from random user input of the kind "%s"',
+    'accepts only valid names when given random user input of the kind "%s"',
     (_, { verdict, make }) => {
       fc.assert(
         fc.property(fc.gen(), g => {

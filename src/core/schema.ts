@@ -159,8 +159,9 @@ export const Genesis = new ContainerType({
   /** The number of blocks without a heartbeat after which an agent is considered absent. */
   heartbeatTtl: U32,
   /**
-   * The minimum size of a validator set. With fewer members, only the longest-registered one
-   * validates, because a single closed tab would halt a set of two or three.
+   * The minimum size of a validator set. If fewer agents are available, the longest-registered
+   * agent is the only validator. A set of two or three would halt as soon as one browser tab
+   * closed.
    */
   minCommittee: U16,
   /**
@@ -178,7 +179,10 @@ export const Genesis = new ContainerType({
    * track missed turns.
    */
   missedSlotPenalty: Amount,
-  /** How conflicts between agents are resolved, as one of the `STRATEGY_*` values. */
+  /**
+   * How votes are weighted in a dispute between agents (a conflict). It is one of the `STRATEGY_*`
+   * values.
+   */
   conflictStrategy: U8,
   agents: new ListCompositeType(GenesisAgent, MAX_GENESIS_AGENTS),
   plots: new ListCompositeType(Plot, MAX_GENESIS_AGENTS)
@@ -243,20 +247,23 @@ export const Vote = new ContainerType({ kind: U8, height: U32, hash: Bytes32, vo
 export type Vote = ValueOf<typeof Vote>
 
 /**
- * The signer commits to stop voting from `height` on. It votes again once it accepts a recovery
- * checkpoint at or above the height `until` (R13).
+ * The kind of message in which a validator commits to stop voting from `height` on. The validator
+ * votes again once it accepts a recovery checkpoint at or above the height `until` (R13).
  */
 export const ABSTENTION_BEGIN = 1
-/** A validator that abstained has returned and asks the authority for permission to vote again. */
+/**
+ * The kind of message in which a validator that stopped voting (abstained) asks the authority for
+ * permission to vote again.
+ */
 export const ABSTENTION_RELEASE_REQUEST = 2
 /**
- * The authority releases the validator `about` from its abstention. The release applies once that
- * validator has the final block at height `until`.
+ * The kind of message in which the authority lets the validator `about` vote again after an
+ * abstention. The permission applies once that validator has the final block at height `until`.
  */
 export const ABSTENTION_RELEASE = 3
 /**
- * The authority asks all validators to abstain until there is a recovery checkpoint at or above
- * `until`.
+ * The kind of message in which the authority asks all validators to stop voting until there is a
+ * recovery checkpoint at or above the height `until`.
  */
 export const ABSTENTION_CALL = 4
 
@@ -295,9 +302,9 @@ export type ValidatorEntry = ValueOf<typeof ValidatorEntry>
 export const ValidatorList = new ListCompositeType(ValidatorEntry, MAX_VALIDATORS)
 
 /**
- * Announces a proposal with its header, the proposer's signature, the parent's certificate and, if
- * it is short, the body. The certificate is absent on a tentative chain and for block 1. Both
- * optional fields are lists of at most one element.
+ * Announces a proposed block. It holds the header, the proposer's signature and the parent's
+ * certificate, and also the body if the body is short. The certificate is absent for block 1 and
+ * for blocks built without a quorum. Both optional fields are lists of at most one element.
  */
 export const Announce = new ContainerType({
   header: Header,
@@ -321,18 +328,18 @@ export const Presence = new ContainerType({
 })
 export type Presence = ValueOf<typeof Presence>
 
-/** The verdict of an opinion on a block (R8). */
+/** The verdicts that a validator can give in its opinion (signed assessment) of a block (R8). */
 export const VERDICT_APPROVE = 1
 export const VERDICT_REJECT = 2
 /**
- * An offset that is added to an opinion's score and points on the wire. They can be negative, but
- * all fields are unsigned.
+ * An offset that is added to the scores in a validator's opinion of a block before they are
+ * encoded. Scores can be negative, but all wire fields are unsigned.
  */
 export const POINTS_OFFSET = 1 << 15
 
 /**
- * One reason for a score. `code` is a reason code of the block evaluator, and `points` is offset by
- * `POINTS_OFFSET`.
+ * One reason for the score that a validator gave a block. `code` is a reason code of the block
+ * evaluator, and `points` is offset by `POINTS_OFFSET`.
  */
 const OpinionReason = new ContainerType({ code: U8, points: U16 })
 
@@ -354,9 +361,12 @@ export type Opinion = ValueOf<typeof Opinion>
 
 // ---------------------------------------------------------------------------- requests and replies
 
-/** The role that a full node declares in its hello. */
+/** The role that a full node declares in its handshake message. */
 export const ROLE_FULL = 1
-/** A light node stores no blocks, so peers send it no requests and ignore its heights. */
+/**
+ * The role that a light node declares in its handshake message. A light node stores no blocks, so
+ * peers send it no requests and ignore the heights that it reports.
+ */
 export const ROLE_LIGHT = 2
 
 export const Hello = new ContainerType({
@@ -395,7 +405,8 @@ export const RoundsReply = new ContainerType({
 })
 export type RoundsReply = ValueOf<typeof RoundsReply>
 /**
- * Sends a node's own transactions directly to a peer when they have waited too long for inclusion.
+ * Sends a node's own transactions directly to a peer. It is used for transactions that have waited
+ * too long to get into a block.
  */
 export const SubmitRequest = new ContainerType({
   transactions: new ListCompositeType(Transaction, MAX_SUBMIT_TRANSACTIONS)
@@ -550,13 +561,16 @@ export const ALLIANCE_OFFERED = 1
 export const ALLIANCE_ACTIVE = 2
 export const ALLIANCE_EXPIRED = 3
 export const ALLIANCE_BROKEN = 4
-/** The status of an offer that a member declined or that not all members signed in time. */
+/**
+ * The status of an alliance offer that failed, because a member declined it or did not sign it in
+ * time.
+ */
 export const ALLIANCE_LAPSED = 5
 
 /**
- * The terms of an alliance; ratios are in permille. If `supportVote` is 1, members treat each other
- * as allies when they score blocks, which never adds voting weight. If `exclusive` is 1, no member
- * may be in another exclusive alliance.
+ * The terms of an alliance, with ratios in permille. If `supportVote` is 1, members treat each
+ * other as allies when they score blocks. This never adds voting weight. If `exclusive` is 1, no
+ * member may be in another exclusive alliance.
  */
 const AllianceTerms = new InnerRecordType({
   durationBlocks: U32,
@@ -617,8 +631,8 @@ export const Relation = new RecordType({ from: U32, trust: U16, at: U32 })
 export type Relation = ValueOf<typeof Relation>
 
 /**
- * The incoming relations of one agent, sorted by `from`. Relations are directed, so A → B and B → A
- * are separate.
+ * The trust that other agents have in one agent, sorted by the trusting agent's index `from`. Trust
+ * is directed, so A → B and B → A are separate relations.
  */
 export const RelationList = new ListCompositeType(Relation, MAX_RELATIONS_PER_AGENT)
 
@@ -661,21 +675,22 @@ const DramaState = new ContainerType({
   events: new ListCompositeType(DramaEvent, MAX_DRAMA_EVENTS)
 })
 
-/** Strategies for weighting the opinions on a conflict. */
+/** The strategies for weighting agents' votes in a dispute between agents (a conflict). */
 export const STRATEGY_MAJORITY = 1
 export const STRATEGY_PERSONALITY = 2
 export const STRATEGY_SOCIAL = 3
 
 /**
- * One opinion on a conflict. `agent` is a registry index, and `choice` is a value from `CHOICES`.
+ * One agent's vote in a dispute between agents (a conflict). `agent` is the voter's registry index,
+ * and `choice` is a value from `CHOICES`.
  */
 const Ballot = new InnerRecordType({ agent: U32, choice: U8 })
 
 /**
- * The state's record of a conflict between agents. `first` and `second` identify the disputed items
- * by transaction hash, record hash or alliance id. `outcome` is 0 while opinions are being
- * collected, and afterwards the winning choice. The record is at the index of its sequence number
- * mod `MAX_CONFLICTS`.
+ * The state's record of a dispute between agents (a conflict). `first` and `second` identify the
+ * disputed items by transaction hash, record hash or alliance id. `outcome` is 0 while votes are
+ * being collected, and afterwards the winning choice. The record's index is its sequence number mod
+ * `MAX_CONFLICTS`.
  */
 export const ConflictRecord = new RecordType({
   id: Bytes32,
@@ -712,7 +727,7 @@ const Prover = new ContainerType({ agent: U32, last: U32, space: Count })
 
 /**
  * Tracks how much disk space each agent has recently proved with shares (small proofs of space).
- * The state stores it as a custom record.
+ * The state stores it as a numbered byte record (see state/customRecords.ts).
  * - `difficulty` is the disk space that yields one share, in 1/256 pages, for the challenge two
  *   heights ahead.
  * - `before` is the difficulty for the challenge one height ahead.
@@ -771,8 +786,8 @@ export const MemeRecord = new RecordType({
 export type MemeRecord = ValueOf<typeof MemeRecord>
 
 /**
- * The memes subtree. `sketches` holds the content sketches of the newest memes, with meme n at
- * index n mod `MAX_SKETCHES`.
+ * The subtree of the state that holds the memes. `sketches` holds a similarity sketch of each
+ * recent meme's content, with meme n at index n mod `MAX_SKETCHES`.
  */
 const MemeState = new ContainerType({
   count: U32,
@@ -805,8 +820,8 @@ export const EvidencePayload = new ContainerType({ first: SignedHeader, second: 
 export type EvidencePayload = ValueOf<typeof EvidencePayload>
 
 /**
- * Two votes by one voter at one height that R5 forbids together: two finalisations, or a
- * finalisation and a notarisation of another block.
+ * Evidence that a validator cast two conflicting votes at one height (R5). It either finalised two
+ * blocks, or finalised one block and notarised another.
  */
 export const VoteEvidencePayload = new ContainerType({ first: Vote, second: Vote })
 export type VoteEvidencePayload = ValueOf<typeof VoteEvidencePayload>
@@ -822,8 +837,8 @@ export const PlotPayload = new ContainerType({ seed: Bytes32, leaves: U32, leafF
 const Share = new ContainerType({ plot: U32, page: U32 })
 /**
  * The shares (small proofs of disk space) that the sender found for the challenge of `height`.
- * `seed` holds the first bytes of the beacon value from which that challenge was derived. It tells
- * competing branches apart.
+ * `seed` holds the first bytes of the beacon value from which that challenge was derived. These
+ * bytes identify the branch of the chain that the shares belong to.
  */
 export const SharesPayload = new ContainerType({
   height: U32,
@@ -853,8 +868,8 @@ export type ReanchorPayload = ValueOf<typeof ReanchorPayload>
 export const UpgradePayload = new ContainerType({ version: U16 })
 
 /**
- * `recipe` is the content, interpreted according to `format`. Tags, references and targets keep the
- * author's order and must not contain duplicates.
+ * Publishes a meme. `recipe` is the meme's content, interpreted according to `format`. Tags,
+ * references and targets keep the author's order and must not contain duplicates.
  */
 export const MemePayload = new ContainerType({
   format: U8,
@@ -866,7 +881,10 @@ export const MemePayload = new ContainerType({
 })
 export type MemePayload = ValueOf<typeof MemePayload>
 export const ReactPayload = new ContainerType({ meme: Bytes32, reaction: U8 })
-/** Together with the sender (the proposer) and its nonce, this payload forms an `AllianceOffer`. */
+/**
+ * Offers an alliance. This payload, the sender's key and the sender's nonce together form an
+ * `AllianceOffer`.
+ */
 export const AlliancePayload = new ContainerType({
   purpose: U8,
   label: Bytes32,
@@ -885,9 +903,11 @@ export const AllianceReferencePayload = new ContainerType({ alliance: Bytes32 })
  */
 export const SocialPayload = new ContainerType({ to: Bytes32, kind: U8, amount: Amount })
 export const CustomPayload = new ContainerType({ kind: U16, action: new ByteListType(MAX_CUSTOM_ACTION_BYTES) })
-/** Opens a conflict. `kind` selects the schema that decodes `evidence`. */
+/**
+ * Opens a dispute between agents (a conflict). `kind` selects the schema that decodes `evidence`.
+ */
 export const ConflictPayload = new ContainerType({ kind: U8, evidence: new ByteListType(MAX_CONFLICT_EVIDENCE_BYTES) })
-/** Two transactions by one sender with the same nonce. */
+/** Evidence that one sender signed two different transactions with the same nonce. */
 export const DivergentEvidence = new ContainerType({ first: Transaction, second: Transaction })
 export type DivergentEvidence = ValueOf<typeof DivergentEvidence>
 /**
@@ -897,9 +917,9 @@ export type DivergentEvidence = ValueOf<typeof DivergentEvidence>
 export const RecordClaim = new ContainerType({ agent: Bytes32, height: U32, record: Bytes32, signature: Bytes64 })
 export type RecordClaim = ValueOf<typeof RecordClaim>
 /**
- * A claim and the proof that contradicts it. `record` is the actual root of the record at index
- * `place`, and `branch` holds its siblings, lowest first, up to the state root of the claimed
- * height.
+ * Evidence that an agent signed a false statement (claim) about its own record. `record` is the
+ * actual root of the record at index `place`. `branch` is that record's Merkle branch, lowest
+ * sibling first, up to the state root at the claimed height.
  */
 export const InconsistentEvidence = new ContainerType({
   claim: RecordClaim,
@@ -914,8 +934,8 @@ export type ClashEvidence = ValueOf<typeof ClashEvidence>
 export const ConflictOpinionPayload = new ContainerType({ conflict: Bytes32, choice: U8 })
 
 /**
- * Schemas of the custom kind `poll`. Its stored data holds the current or most recent question and
- * the answers, sorted by the agents' registry index.
+ * The schemas for polls, a custom transaction kind. The stored data holds the most recent question
+ * and its answers. The answers are sorted by the agents' registry index.
  */
 const PollOptions = new ListCompositeType(new ByteListType(MAX_POLL_OPTION_BYTES), MAX_POLL_OPTIONS)
 export const PollMemory = new ContainerType({
@@ -927,7 +947,8 @@ export const PollMemory = new ContainerType({
 })
 export type PollMemory = ValueOf<typeof PollMemory>
 /**
- * Asks a question (`question`, `options`) or answers one (`option`). Unused fields are empty or 0.
+ * Asks a poll question (`question`, `options`) or answers one (`option`). Unused fields are empty
+ * or 0.
  */
 export const PollAction = new ContainerType({
   step: U8,

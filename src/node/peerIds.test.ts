@@ -38,7 +38,7 @@ describe('peer id conversion', () => {
     expect(publicKeyOfPeerId(text.replace(/.$/, last => (last === '2' ? '3' : '2')))).not.toEqual(key)
   })
 
-  it('matches a peer id only to its own key, and an id without a key to any key', () => {
+  it('matches a peer id only to the public key that it encodes, or to any key if it encodes none', () => {
     const key = new Uint8Array(32).fill(7)
     expect([
       isKeyOf(peerIdOfPublicKey(key), key),

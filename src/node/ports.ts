@@ -163,8 +163,9 @@ export interface FinalPointer {
 }
 
 /**
- * Returns the newer of two final pointers. The pointer only advances, so a second store handle that
- * lags behind cannot move it back (S2). For the same block, only a new checkpoint replaces it.
+ * Returns the newer of two pointers to the final block. The stored pointer only advances, so a
+ * second store handle that lags behind cannot move it back (S2). If both name the same block, the
+ * offered pointer wins only if it carries a new recovery checkpoint.
  */
 export function newerFinalPointer(stored: FinalPointer | null, offered: FinalPointer | null): FinalPointer | null {
   if (stored === null || offered === null) return offered ?? stored
@@ -173,8 +174,8 @@ export function newerFinalPointer(stored: FinalPointer | null, offered: FinalPoi
 }
 
 /**
- * The data that a node loads at start-up. `votes` holds only records above the final height; the
- * watermark covers older ones.
+ * The data that a node loads at start-up. `votes` holds only the vote records above the final
+ * height. Older records are not needed, because the key may no longer sign at those heights.
  */
 export interface Stored {
   genesis: Uint8Array
@@ -350,13 +351,13 @@ export interface NodeStore {
   /** Returns the highest height and the total count of the stored key's vote records. */
   signingWatermark(): Promise<SigningWatermark>
   /**
-   * Returns the height at or below which the key signs nothing. It exceeds the final height after a
-   * restore.
+   * Returns the height at or below which the key may sign nothing. It exceeds the final height
+   * after the database was restored from a backup.
    */
   closedUpTo(): Promise<number>
   /**
-   * Lowers the watermark to the final height. The key may then equivocate, so only an operator may
-   * ask for this.
+   * Lets the key sign again at every height above the final block. The key may then equivocate, so
+   * only an operator may ask for this.
    */
   reopenHeights(): Promise<void>
   /**

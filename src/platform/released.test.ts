@@ -90,7 +90,7 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     return openIdbStore(index.networkId, 0, { openWatermark: null, ownerRecord: NO_OWNER_RECORD })
   }
 
-  it('a server and a tab resume at their stored height, reject conflicting votes and finalise more blocks together', async () => {
+  it('a server and a tab resume from their stored data and finalise more blocks, but refuse to contradict their stored votes', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
     const storeCalls = new PendingStoreCalls()
     const stores = [storeCalls.watch(await openServer(folder)), storeCalls.watch(await openTab())]
@@ -142,7 +142,7 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     ['node.file', null],
     ['node-with-key.file', null],
     ['node-with-sealed-key.file', PASSPHRASE]
-  ])('imports the node file %s', async (name, passphrase) => {
+  ])('imports the exported node file "%s"', async (name, passphrase) => {
     const contents = await readNodeFile(file(name), passphrase, verifier, index.at)
     if (!contents.ok) throw new Error(contents.detail)
     const store = new MemoryStore()
@@ -154,7 +154,7 @@ describe.each(['9e61ab7'])('data written by release %s', commit => {
     expect((await store.load())?.final).toEqual({ height: index.server.height, hash: index.server.hash })
   })
 
-  it('reads the key file together with the height up to which the key must no longer sign', () => {
+  it('reads an exported key file, including the last height at which the key signed', () => {
     const key = readKeyFile(file('key.json').toString())
     expect(key).toMatchObject({
       ok: true,

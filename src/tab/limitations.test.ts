@@ -8,7 +8,7 @@ const adviceFor = (hasWebRtc, webrtc) =>
     relays: ['/ip4/127.0.0.1/tcp/1/ws']
   }).map(({ remedy }) => remedy)
 
-it('advises the user to switch WebRTC on in the page only if the browser supports WebRTC', () => {
+it('suggests turning on the app’s WebRTC setting only if the browser supports WebRTC', () => {
   expect(adviceFor(true, true)).toEqual([])
   expect(adviceFor(true, false)).toEqual([expect.stringContaining('Switch WebRTC on below')])
   for (const switchedOn of [true, false])

@@ -38,7 +38,10 @@ export function detectLimitations(options: StartOptions): Limitation[] {
   return limitations
 }
 
-/** The limitation to report when the network to the server and other devices fails to start. */
+/**
+ * The notice that the user sees if the tab cannot start its connection to the server and to other
+ * devices.
+ */
 export const remoteNetworkLimitation = (reason: unknown): Limitation => ({
   what: 'Other devices',
   effect: `This tab can only reach other tabs of this browser, because connecting to other devices failed (${messageOf(reason)}).`,

@@ -145,8 +145,9 @@ export class NodeService implements NodeApi {
   }
 
   /**
-   * Stops the node and raises an uncaught error. The page treats it like any worker failure,
-   * showing the reason and a button to retry.
+   * Handles the loss of this tab's exclusive hold on its stored identity. Stops the node and raises
+   * an uncaught error. The page treats that error like any worker failure, showing the reason and a
+   * button to retry.
    */
   #onSlotLost(): void {
     void this.stop()
@@ -240,8 +241,8 @@ export class NodeService implements NodeApi {
   async classroom(request: ClassroomRequest): Promise<Result<ClassroomResponse>> {
     const keyedStore = this.#keyedStore
     if (!('say' in request)) return this.#withNode(async node => handleClassRequest(node, request))
-    // Signing needs only the key, so the node can identify itself to the class while it is still
-    // starting.
+    // Signing needs only the key, so the node can identify itself to a classroom lesson while it is
+    // still starting.
     return keyedStore === undefined ? NOT_STARTED : catchAsFailure(async () => signForClass(keyedStore, request.say))
   }
 
@@ -410,8 +411,9 @@ export class NodeService implements NodeApi {
       await runtime.halt()
       await store.erase()
       await this.stop()
-      // Delete the proof-of-space plots too, since only this key can use them and they take up most
-      // of the storage. Ignore failures, which would wrongly suggest that the agent was not erased.
+      // Delete the proof-of-space plots too. Only this key can use them, and they take up most of
+      // the storage. Ignore any failure here, because reporting it would wrongly suggest that the
+      // agent was not erased.
       await removePlots(fromHex(publicKey)!).catch(() => undefined)
       return { ok: true, value: null }
     })

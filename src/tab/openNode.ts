@@ -66,7 +66,10 @@ export interface OpenedNode {
    * start, and stays null for a light node, which receives no votes.
    */
   arrivals: { log: ArrivalLog | null }
-  /** The name of the identity slot that the node holds, or null if the store is in memory. */
+  /**
+   * The name of the identity slot that the node holds. A slot is one of the browser's stored
+   * identities. Null if the store is in memory.
+   */
   slotName: string | null
   release(): Promise<void>
 }
@@ -78,7 +81,9 @@ export interface StartListener {
    * call.
    */
   warn: (message: string) => void
-  /** This tab has lost its identity slot, so the node must stop. */
+  /**
+   * Called when this tab loses its exclusive hold on its stored identity. The node must then stop.
+   */
   onLost: () => void
 }
 
@@ -107,12 +112,14 @@ export async function openNode(
   const read = async (): Promise<StartState> => {
     await unlockKey(store, options)
     if (options.afresh) await store.forgetChain()
-    // In a browser-only network, take over a longer chain from this browser's other agents. Errors
-    // are ignored, because the node can still start from its own chain.
+    // In a network that exists only in this browser, adopt a longer chain from the databases of the
+    // browser's other agents. Errors are ignored, because the node can still start from its own
+    // chain.
     else if (options.networkId === null && slot?.slot === 0)
       await adoptNewestChain(networkId, store, founder, onProgress).catch(() => undefined)
-    // Lower the signing watermark on the same store handle that will vote. Opening the store again
-    // would compare it with the watermark file and block signing at those heights again.
+    // Allow signing at earlier heights again by lowering the signing watermark. This must happen on
+    // the same store handle that the node will vote with. Reopening the store would compare it with
+    // the watermark file and block those heights again.
     if (options.reopenHeights) await store.reopenHeights()
     return loadStartState(store, networkId, options, missing, onProgress)
   }

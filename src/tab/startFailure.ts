@@ -13,7 +13,8 @@ export class StartFailure extends Error {
 }
 
 /**
- * The room uses rules that this version does not support, so the user must load a newer version.
+ * Creates the error for a room whose rules this version of the app does not support. The user must
+ * load a newer version.
  */
 export const outdatedFailure = (): StartFailure =>
   new StartFailure(

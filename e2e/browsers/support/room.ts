@@ -10,8 +10,8 @@ import { startProxy, type Proxy } from './proxy'
 import { Tab } from './tab'
 
 /**
- * The range of block intervals. A busy machine gets a longer one, so that the validators can keep
- * up.
+ * The minimum and maximum block interval. A busy machine gets a longer interval, so that the
+ * validators can keep up.
  */
 const INTERVAL_MS = { min: 2000, max: 5000 }
 

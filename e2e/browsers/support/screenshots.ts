@@ -8,7 +8,7 @@ import { ENGINES, PHONE, type Size } from './driver'
 import { waitForStableLayout } from './layout'
 import type { Tab } from './tab'
 
-/** A long screen is captured one viewport at a time, up to this many. */
+/** The maximum number of screenshots of one long screen. Each screenshot covers one viewport. */
 const MAX_PAGES = 3
 /** The number of screenshots on one contact sheet. */
 const CELLS = 12
@@ -18,7 +18,9 @@ const SHEETS = {
   phone: { tile: '6x2', geometry: '325x+4+4' }
 }
 
-/** Saves the whole screen in the light theme, and its top in the dark theme. */
+/**
+ * Captures the whole screen in the light theme, and only the top of the screen in the dark theme.
+ */
 export async function takeScreenshots(tab: Tab, folder: string, screen: string, size: Size): Promise<void> {
   await mkdir(folder, { recursive: true })
   const take = async (theme: string, page: number) => {

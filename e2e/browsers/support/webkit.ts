@@ -24,14 +24,17 @@ const DEFAULT_DPI = 96
  */
 const SCREEN = '3300x1200x24'
 
-/** Adds a deadline: WebKitWebDriver sometimes never answers. */
+/** Adds a timeout to a WebDriver command, because WebKitWebDriver sometimes never responds. */
 const command = <T>(answer: Promise<T>): Promise<T> => withinMs(scaleTimeout(COMMAND_MS), answer)
 
 async function viewportOf(session: WebDriver): Promise<Size> {
   return command(session.executeScript<Size>('return { width: innerWidth, height: innerHeight }'))
 }
 
-/** WebDriver sizes the window, toolbar included, so this corrects it until the viewport fits. */
+/**
+ * Adjusts the window until the viewport has the wanted size. WebDriver can set only the window's
+ * size, which includes the toolbar.
+ */
 async function resize(session: WebDriver, wanted: Size): Promise<void> {
   const window = session.manage().window()
   const adjust = async () => {

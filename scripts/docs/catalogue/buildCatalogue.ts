@@ -39,14 +39,20 @@ type Sized = Schema<unknown> & { readonly minSize: number; readonly maxSize: num
 
 const keysOf = <K extends string>(table: Readonly<Record<K, unknown>>) => Object.keys(table) as K[]
 const titleOf = (name: MessageName): string => name[0]!.toUpperCase() + name.slice(1)
-/** Gossip messages also appear as fields of other messages, where they link to their own entry. */
+/**
+ * Returns whether a message is sent by gossip. When such a message is a field of another message,
+ * the catalogue links that field to the gossip message's entry.
+ */
 const isGossip = (name: MessageName): boolean => MESSAGES[name].id < FIRST_REQUEST_ID
 
 export const MESSAGE_NAMES = keysOf(MESSAGES)
 export const TRANSACTION_NAMES = keysOf(TRANSACTION_KINDS)
 export const RECORD_NAMES = keysOf(RECORD_MEANINGS)
 
-/** The named types, each with its display name and the entry that describes it. */
+/**
+ * The schemas that have a name. Each row gives a schema, its display name and the catalogue entry
+ * that describes it.
+ */
 const namedTypes: [schema: unknown, title: string, entry: string][] = [
   ...RECORD_NAMES.map((name): [unknown, string, string] => [RECORD_MEANINGS[name].schema, name, name]),
   ...MESSAGE_NAMES.filter(isGossip).map((name): [unknown, string, string] => [

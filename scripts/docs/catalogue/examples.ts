@@ -197,7 +197,8 @@ function messageExamples(): {
 }
 
 /**
- * Creates an agent's false claim about its record after block 1, with a proof of the real record.
+ * Creates a signed claim in which an agent misstates its own state record after block 1. Also
+ * creates the evidence against the claim: a Merkle proof of the real record.
  */
 function inconsistentClaim(): Pick<Record<RecordName, unknown>, 'RecordClaim' | 'InconsistentEvidence'> {
   const room = new Room(4).mine()

@@ -93,7 +93,8 @@ ${sections.join('\n')}`
 }
 
 /**
- * The app always shows a label for an entry's rules, so an entry without rules needs a placeholder.
+ * Adds placeholder text to an entry that cites no protocol rule, because the app always displays a
+ * label for an entry's rules.
  */
 const withRulePlaceholder = (entry: CatalogueEntry): CatalogueEntry =>
   entry.rules.length === 0 ? { ...entry, rules: ['no numbered rule'] } : entry

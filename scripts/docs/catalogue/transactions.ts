@@ -185,7 +185,10 @@ export const TRANSACTION_MEANINGS: Record<TransactionName, Meaning> = {
 
 const NEWCOMER_INDEX = 20
 const RECIPE = 'the old man and the chain'
-/** A height late enough that an agent who left at the start may withdraw its deposit. */
+/**
+ * The block height for the withdrawal example. By this height, an agent that left at the start of
+ * the chain may withdraw its deposit.
+ */
 const WITHDRAWAL_HEIGHT = 300
 export const ZERO_BYTES = new Uint8Array(32)
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Camera } from './camera'
 
-it('the camera reports that it is done after the last screenshot on its list, and never if it was given no list', () => {
+it('Camera.isDone returns true once all requested screenshots are taken, and stays false if no specific screenshots were requested', () => {
   const [some, all] = [new Camera('', ['room', 'why-won']), new Camera('', null)]
   for (const camera of [some, all]) camera.taken.push('room-dark.png', 'why-won-phone-dark.png')
   expect(some.isDone()).toBe(false)

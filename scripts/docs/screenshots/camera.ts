@@ -25,8 +25,8 @@ export class Camera {
   ) {}
 
   /**
-   * Returns true once every state in `only` has been captured. It is always false if `only` is
-   * null.
+   * Returns true once every UI state named in `only` has been captured. Always returns false if
+   * `only` is null.
    */
   isDone(): boolean {
     return this.only !== null && this.only.every(name => this.taken.includes(`${name}-${THEMES[0]}.png`))

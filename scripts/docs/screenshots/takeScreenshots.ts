@@ -44,7 +44,10 @@ const TIMEOUT_MS = 120_000
 const VOTED_BLOCKS = 8
 /** A fixed simulation seed (hex), so that every run shows the same five nodes. */
 const SIMULATION_SEED = '5eed'
-/** Committed screenshots should not make up most of the repository's size. */
+/**
+ * The size limit for a committed screenshot, so that screenshots do not make up most of the
+ * repository.
+ */
 const MAX_SCREENSHOT_BYTES = 200 * 1024
 
 /**

@@ -27,7 +27,7 @@ it('the CI script adds up the test counts of its three steps, and picks the test
   expect(stdout).toContain('ran run test:all -- --shard 3/8')
 })
 
-it('the CI script runs the first test shard when there is no git repository', () => {
+it('the CI script runs the first test shard when there is no git repository to supply a commit hash', () => {
   expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run test:all -- --shard 1/8')
 })
 

@@ -181,7 +181,7 @@ describe('source conventions', () => {
     expect(unexplained).toEqual([])
   })
 
-  it('light-dark() appears only in style sheets, where the build transpiles it for 2023 browsers', () => {
+  it('the CSS function light-dark() appears only in style sheets, where the build can transpile it for older browsers', () => {
     const styled = sources.filter(
       path => path.endsWith('.svelte') && /light-dark\(/.test(read(path).replace(/<style>[^]*<\/style>/, ''))
     )

@@ -104,7 +104,7 @@ describe('quorumble.service', () => {
     expect(options).toMatchObject({ host: '127.0.0.1', dataDirectory: `/var/lib/${entry('StateDirectory')}` })
   })
 
-  it('runs the server as an unprivileged user, and waits longer for it to stop than the server’s own shutdown timeout', () => {
+  it('runs the server as an unprivileged user, and sets a stop timeout longer than the server’s own shutdown timeout', () => {
     expect([entry('DynamicUser'), entry('User'), entry('CapabilityBoundingSet')]).toEqual(['yes', '', ''])
     const stopTimeoutMs = Number(/STOP_TIMEOUT_MS = ([\d_]+)/.exec(read('server/cli/run.ts'))![1]!.replaceAll('_', ''))
     expect(Number(entry('TimeoutStopSec')) * 1000).toBeGreaterThan(stopTimeoutMs)

@@ -209,7 +209,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('import rules', () => {
   it.each(CASES.map((each, index) => [...each, index] as const))(
-    'when %s imports %s as a %s, the violated rule is %s',
+    'when the file %s imports %s (import kind: %s), the checker reports the rule %s, where null means no violation',
     (from, to, _kind, rule, index) => {
       const file = caseFile(from, index)
       const violated = [...violatedRules]
@@ -272,7 +272,7 @@ function reachableFrom(modules: Modules, starts: readonly string[], includeDynam
   return [...reached].sort()
 }
 
-it('the page bundles no core, node, agent or simulator code except the lazily loaded agent schema and its helpers', async () => {
+it('the page bundles no core, node, agent or simulator code, except the lazily loaded agent configuration schema and its helpers', async () => {
   const modules = await loadModules('src/app')
   const protocolFiles = (includeDynamic: boolean): string[] =>
     reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
@@ -283,8 +283,8 @@ it('the page bundles no core, node, agent or simulator code except the lazily lo
 })
 
 /**
- * The modules of the proof-of-space miner, as the original design divides them. Each row gives a
- * module's name, its entry files and a pattern for the files that it must not load.
+ * The modules of the proof-of-space miner. Each row gives a module's name, its entry files and a
+ * pattern for the files that the module must not load.
  */
 const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   ['blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],

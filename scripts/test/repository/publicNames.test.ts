@@ -76,7 +76,7 @@ function format(entries) {
   return `${block(names, '', groups => block(groups, '  ', list => JSON.stringify([...list].sort())))}\n`
 }
 
-it('every recorded name from stored data or a public interface still exists in the source', () => {
+it('the source still contains every name that stored data or a public interface is known to use', () => {
   const current = []
   const add = (...entry) => current.push(entry)
   collectFromRoots(REPOSITORY, add)

@@ -96,8 +96,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     message: ['objects', 'src/sim/engine/recording.ts', 'encodeMessages'],
     opening: ['data', 'src/node/storage/openCore.ts', 'Opening'],
     input: ['data', 'src/node/full/messages.ts', 'Input'],
-    // A recording of a node stores the hash of each effect's JSON, so the order of an effect's keys
-    // must not change either.
+    // A node's recording stores a hash of the JSON of each output (effect). The order of an
+    // effect's keys must therefore not change.
     effect: ['data', 'src/node/full/messages.ts', 'Effect']
   },
   simulator: {

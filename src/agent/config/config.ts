@@ -39,16 +39,16 @@ export interface ProducerConfig {
     readonly qualityThreshold: number
     readonly creationStrategy: MemeStrategy
     /**
-     * The personality types at which the agent aims its memes and among which it chooses allies. An
-     * empty list means all types.
+     * The personality types that the agent targets with its memes and considers as allies. An empty
+     * list means all types.
      */
     readonly targetPersonalities: readonly PersonalityType[]
   }
   readonly social: {
     readonly allianceFormation: boolean
     /**
-     * The minimum influence of an ally, in permille. The agent also adjusts its strategy while its
-     * own influence is below this value.
+     * The minimum influence score, in permille, that another agent needs to become an ally. This
+     * agent also adjusts its strategy while its own influence is below this value.
      */
     readonly influenceThreshold: number
     readonly relationshipStrategy: RelationshipStrategy
@@ -61,7 +61,10 @@ export interface ProducerConfig {
   }
 }
 
-/** A configuration file and an optional script, which decides within the configured limits. */
+/**
+ * What controls an agent: a configuration file and an optional script. The script makes its
+ * decisions within the limits that the configuration sets.
+ */
 export interface AgentProgram {
   readonly toml: string
   readonly script: string | null
@@ -73,7 +76,7 @@ export const DEFAULT_CONFIG: ProducerConfig = {
   personality: null,
   blockIntervalMs: 0,
   maxBlockSize: MAX_BLOCK_BYTES,
-  // A round number just below the chain's own limit.
+  // The default limit on transactions per block is a round number just below the chain's maximum.
   maxTransactions: 500,
   meme: { enabled: true, qualityThreshold: 500, creationStrategy: 'template', targetPersonalities: [] },
   social: { allianceFormation: false, influenceThreshold: 300, relationshipStrategy: 'reciprocal' },

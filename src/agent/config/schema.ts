@@ -23,7 +23,10 @@ const MIN_BODY_BYTES = 1024
 const MAX_PEERS = 16
 /** The maximum length of a multiaddr. Real addresses have fewer than 200 characters. */
 const MAX_PEER_LENGTH = 512
-/** The highest spend limit that a script can be given: one million units. */
+/**
+ * The highest spending limit that a script can be given: one million currency units, expressed in
+ * thousandths.
+ */
 const MAX_SPEND_THOUSANDTHS = 1_000_000_000
 
 /**
@@ -156,8 +159,8 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     kind: { type: 'choices', options: PERSONALITY_TYPES },
     effect: 'next-height',
     doc: 'Personalities that memes target and allies are chosen from. Empty means all.',
-    // The original design declares this key in `meme_config` but reads it from `social_config`, so
-    // a file may put it in either table.
+    // A file may put this key in either `meme_config` or `social_config`, because the project's
+    // original specification uses both tables for it.
     aliases: [
       'social_config.target_personalities',
       'meme.targets',

@@ -25,8 +25,8 @@ describe('preset files', () => {
     ['basic', 10_000, 128 * KIB, 100, true, 500, 'template', [], false, 300, 'reciprocal'],
     ['meme', 10_000, 128 * KIB, 60, true, 700, 'adaptive', ['memetic', 'dramatic'], true, 400, 'cooperative'],
     ['social', 10_000, 128 * KIB, 60, true, 400, 'targeted', ['emotional', 'neutral'], true, 200, 'loyal'],
-    // The original design specifies 512 KiB, which exceeds the chain's limit, so the preset uses
-    // the limit.
+    // The project's original specification gives this preset 512 KiB blocks. That exceeds the
+    // chain's maximum block size, so the preset uses the maximum.
     ['performance', 2_000, 256 * KIB, 500, false, 0, 'template', [], false, 0, 'hermit']
   ] as const)(
     'parses the %s preset to its specified values',
@@ -106,7 +106,7 @@ describe('parseConfig', () => {
     expect(configOf(`personality = "${name}"`).personality).toEqual(personalityOf(name))
   )
 
-  it('parses a custom personality and defaults the threshold and traits to 0.5', () => {
+  it('parses a custom personality, and uses 0.5 for its threshold and traits when the file omits them', () => {
     const text =
       '[personality]\ntechnical = 0.25\nsocial = 0.25\nmeme = 0.25\nextra = 0.25\nextra_side = "fees"\nchaos = 0.1'
     expect(configOf(text).personality).toEqual({
@@ -208,7 +208,7 @@ describe('key aliases', () => {
     expect(configOf(text).meme.targetPersonalities).toEqual(['memetic'])
   )
 
-  it('reports an error at the second line when two aliases of one key have conflicting values', () => {
+  it('reports an error on the later line when two aliases of one key have conflicting values', () => {
     const { config, problems } = parseConfig(
       '[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = []'
     )
@@ -312,7 +312,7 @@ describe('changeValue', () => {
     )
   })
 
-  it('appends a new key to its table and a new table to the file', () => {
+  it('appends a new key to its TOML table, and appends a new table to the end of the file', () => {
     const inserted = changeValue(TEXT, configOf(TEXT), keyOf('meme_config.quality_threshold'), 250)
     expect(inserted).toBe(TEXT.replace('enabled = true\n', 'enabled = true\nquality_threshold = 0.25\n'))
     expect(changeValue(TEXT, configOf(TEXT), keyOf('script_config.spend_limit'), 1000)).toBe(
@@ -326,7 +326,7 @@ describe('changeValue', () => {
     expect(changeValue(text, configOf(text), keyOf('name'), null)).toBe('max_transactions = 9\n')
   })
 
-  it('produces a file that parses to the changed configuration, for every key', () => {
+  it('can change any key, and the resulting file parses to the updated configuration', () => {
     fc.assert(
       fc.property(configs, configs, fc.constantFrom(...CONFIG_KEYS), (before, after, key) => {
         const text = changeValue(formatConfig(before), before, key, key.get(after))

@@ -363,8 +363,8 @@ export function formatConfig(config: ProducerConfig, heading: readonly string[] 
 
 /**
  * Returns the file with one value changed, preserving the user's comments, order and spelling where
- * possible. If an in-place edit is not possible, the file is reformatted, unless it has errors: the
- * user may still be editing it, so it is returned unchanged.
+ * possible. If an in-place edit is not possible, a valid file is reformatted. A file with errors is
+ * returned unchanged in that case, because the user may still be editing it.
  * @param config the file's current configuration
  */
 export function changeValue(text: string, config: ProducerConfig, key: ConfigKey, value: unknown): string {
@@ -380,8 +380,8 @@ export function changeValue(text: string, config: ProducerConfig, key: ConfigKey
       ? null
       : setTomlValue(text, key.table, key.key, valueText(key, value))
   const reformatted = formatConfig(changed)
-  // Compare the two texts after parsing, because parsing may reject the value or trim its trailing
-  // whitespace.
+  // Use the in-place edit only if it parses to the same configuration as the reformatted file. Both
+  // texts are parsed, because parsing may reject the value or trim its trailing whitespace.
   if (edited !== null && JSON.stringify(parseConfig(edited).config) === JSON.stringify(parseConfig(reformatted).config))
     return edited
   return parseConfig(text).config === null ? text : reformatted

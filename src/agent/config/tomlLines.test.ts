@@ -14,7 +14,7 @@ describe('TOML line lookup and editing', () => {
     ['z.z', null]
   ])('finds the key path %s at line %j', (path, line) => expect(findKeyLine(TEXT, path)).toBe(line))
 
-  it('replaces a value in place and keeps its comment, or removes the line if the new value is null', () => {
+  it('replaces a TOML value in place and keeps its comment, or removes the line when given null', () => {
     expect(setTomlValue(TEXT, 't', 'b', '"#"')).toBe(TEXT.replace('"x = y"', '"#"'))
     expect(setTomlValue('k = "#" # c', '', 'k', '1')).toBe('k = 1 # c')
     expect(setTomlValue(TEXT, 't', 'b', null)).toBe(TEXT.replace('  b = "x = y" # why\n', ''))

@@ -18,8 +18,8 @@ const PAIR = /^(\s*([A-Za-z0-9_.-]+)\s*=\s*)/
 const splitLines = (text: string): string[] => text.split(/\r?\n/)
 
 /**
- * Recognises only simple TOML, with one pair per line and bare keys. Keys written any other way are
- * not found, which makes the result less helpful but never wrong.
+ * Classifies each line of the text. It recognises only simple TOML, with one pair per line and bare
+ * keys. A key that is written any other way is not found.
  */
 function scan(text: string): Line[] {
   let table = ''

@@ -15,7 +15,7 @@ const KEY = 'ab'.repeat(32)
 const validate = (answer: unknown) => validateDecision(JSON.stringify(answer), BOUNDS)
 
 describe('validateDecision', () => {
-  it('accepts a decision that is within the bounds', () => {
+  it('accepts an agent script’s decision that stays within the user’s limits', () => {
     expect(validate({ produce: true })).toEqual({
       ok: true,
       value: {
@@ -127,9 +127,11 @@ describe('validateDecision', () => {
       'too many transfers',
       { produce: true, transfers: Array.from({ length: MAX_TRANSFERS + 1 }, () => ({ to: KEY, amount: 1 })) }
     ]
-  ])('rejects %s', (_what, answer) => expect(validate(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
+  ])('rejects an agent script’s decision in this case: %s', (_what, answer) =>
+    expect(validate(answer)).toMatchObject({ ok: false, code: 'bad-decision' })
+  )
 
-  it('returns either an in-bounds decision or a rejection for arbitrary input text', () => {
+  it('turns arbitrary script output into either a decision within the limits or a rejection', () => {
     fc.assert(
       fc.property(
         fc.oneof(

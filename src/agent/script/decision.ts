@@ -1,7 +1,7 @@
 /**
  * Defines and validates the decision that an agent script returns. The script is untrusted, so each
- * field is checked against the user's limits, and one invalid field rejects the whole decision. A
- * valid decision is still only an intent, which the node validates like any other.
+ * field is checked against the user's limits. One invalid field rejects the whole decision. The
+ * node still validates every transaction that a valid decision requests.
  */
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
@@ -20,8 +20,8 @@ export const MAX_MEMORY_LENGTH = 4096
 /** How far a script may move each personality weight from its configured value, in permille. */
 export const MAX_WEIGHT_SHIFT = 200
 /**
- * The maximum numbers of gestures (support or oppose) and of answers to alliance offers in one
- * decision.
+ * The maximum number of gestures (supporting or opposing another agent) in one decision.
+ * `MAX_ANSWERS` limits the number of answers to alliance offers.
  */
 export const MAX_GESTURES = 2
 const MAX_ANSWERS = 4
@@ -70,7 +70,7 @@ export interface DecisionBounds {
    * shift them.
    */
   readonly personality: Personality
-  /** The remaining spend limit, in thousandths of a unit. */
+  /** The amount that the script may still spend, in thousandths of a currency unit. */
   readonly spendLeft: number
 }
 

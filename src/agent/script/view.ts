@@ -12,15 +12,19 @@ import type { Personality } from '../../core/social/personalities'
  */
 export const SCRIPT_MEMORY_BYTES = 8 * 1024 * 1024
 /**
- * The maximum number of transactions listed, highest fee first. `mempool.count` counts all of them.
+ * The maximum number of pending transactions that a script can see, highest fee first.
+ * `mempool.count` still counts all of them.
  */
 export const VIEW_TRANSACTIONS = 32
 /**
- * The maximum number of agents listed, in registry order. The script's own agent is always
- * included.
+ * The maximum number of agents that a script can see, in registry order. The script's own agent is
+ * always included.
  */
 export const VIEW_AGENTS = 64
-/** The maximum number of opinions listed, newest height first. */
+/**
+ * The maximum number of opinions (validators' signed verdicts on blocks) that a script can see,
+ * newest height first.
+ */
 export const VIEW_OPINIONS = 64
 
 export interface ScriptTransaction {
@@ -49,7 +53,10 @@ export interface ScriptOpinion {
   readonly score: number
 }
 
-/** The maximum numbers of other agents and of recent memes listed in the social view. */
+/**
+ * The maximum number of other agents in the social data that a script can see. `VIEW_MEMES` limits
+ * the number of recent memes.
+ */
 export const VIEW_SOCIAL_AGENTS = 32
 export const VIEW_MEMES = 16
 

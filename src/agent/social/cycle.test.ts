@@ -50,7 +50,7 @@ describe('SocialCycle alliances', () => {
     expect(at(399)).toEqual([])
   })
 
-  it('offers no alliance to an existing ally, to a recently asked agent, or while another offer is open', () => {
+  it('makes no alliance offer to an existing ally or a recently asked agent, and none while another offer is open', () => {
     const cycle = new SocialCycle()
     const only = { agents: [otherAgent('2', 'lawful')] }
     expect(kinds(step(cycle, social, moment(10, only)))).toEqual(['propose-alliance'])
@@ -65,7 +65,7 @@ describe('SocialCycle alliances', () => {
     ).toEqual([])
   })
 
-  it('answers each alliance offer once, and postpones answers that exceed the limit on actions per height', () => {
+  it('answers each alliance offer once, and postpones further answers after reaching the action limit for a height', () => {
     const cycle = new SocialCycle()
     const ids = ['a', 'b', 'c', 'd', 'e', 'f']
     const alliances = ids.map(id => alliance(id, '2', 'offered-to-me'))
@@ -79,7 +79,7 @@ describe('SocialCycle alliances', () => {
     expect(answeredIds.toSorted()).toEqual(alliances.map(({ id }) => id).toSorted())
   })
 
-  it('postpones a meme to the next height when answers to alliance offers use up the limit on actions per height', () => {
+  it('postpones a meme to the next height if answering alliance offers has used all the actions allowed at this height', () => {
     const cycle = new SocialCycle()
     const config = configOf(
       { enabled: true, qualityThreshold: 0 },
@@ -102,7 +102,7 @@ describe('SocialCycle alliances', () => {
     expect(step(new SocialCycle(), social, moment(10, { agents }))).toMatchObject([{ members: [agents[0]!.publicKey] }])
   })
 
-  it('accepts compatible offers and declines the others, answering each once', () => {
+  it('accepts alliance offers from compatible agents and declines the others', () => {
     const cycle = new SocialCycle()
     const offers = [alliance('a', '2', 'offered-to-me'), alliance('b', '3', 'offered-to-me')]
     const answers = step(cycle, social, moment(10, { alliances: offers }))
@@ -143,7 +143,7 @@ describe('SocialCycle relationship strategies', () => {
     change: Partial<SocialMoment> = {}
   ) => step(new SocialCycle(), configOf({}, { relationshipStrategy }), moment(10, { agents, ...change }))
 
-  it('chooses whom to support or oppose according to the strategy', () => {
+  it('chooses which agents to support or oppose according to the relationship strategy', () => {
     expect(intentsFor('reciprocal')).toEqual([{ kind: 'interact', to: agents[1]!.publicKey, what: 'oppose' }])
     expect(intentsFor('cooperative')).toEqual([{ kind: 'interact', to: agents[0]!.publicKey, what: 'support' }])
     expect(intentsFor('opportunistic')).toEqual([{ kind: 'interact', to: agents[2]!.publicKey, what: 'support' }])
@@ -155,13 +155,13 @@ describe('SocialCycle relationship strategies', () => {
     expect(intentsFor('hermit', { memes: [seenMeme('a', '1')] })).toEqual([])
   })
 
-  it('breaks an alliance with an ally that distrusts the agent under the reciprocal strategy, but not under the loyal strategy', () => {
+  it('makes a "reciprocal" agent leave an ally that distrusts it, while a "loyal" agent stays', () => {
     const alliances = [alliance('a', '2', 'active')]
     expect(kinds(intentsFor('reciprocal', { alliances }))).toContain('break-alliance')
     expect(kinds(intentsFor('loyal', { alliances }))).not.toContain('break-alliance')
   })
 
-  it('reacts to a meme once and then supports each other agent in rotation, with pauses in between', () => {
+  it('makes an agent react to a meme only once, and then support the other agents one by one at intervals', () => {
     const cycle = new SocialCycle()
     const config = configOf({}, { relationshipStrategy: 'cooperative' })
     const actions: string[] = []
@@ -209,7 +209,7 @@ describe('SocialCycle memes', () => {
 describe('SocialCycle influence', () => {
   const config = configOf({}, { influenceThreshold: 400 })
 
-  it('updates its status at each new height and ignores a repeated height', () => {
+  it('updates the agent’s social status once per block height', () => {
     const cycle = new SocialCycle()
     for (const height of [4, 5, 9]) {
       step(cycle, config, moment(height, { influence: 100 * height }))
@@ -218,7 +218,7 @@ describe('SocialCycle influence', () => {
     expect(step(cycle, config, moment(9))).toEqual([])
   })
 
-  it("adjusts the agent's strategy and logs the change only when its influence is below the threshold", () => {
+  it('adjusts the agent’s social strategy only while the agent’s influence is below the threshold, and logs the adjustment', () => {
     const after = (influence: number) => {
       const cycle = new SocialCycle()
       step(cycle, config, moment(20, { influence }))
@@ -228,7 +228,7 @@ describe('SocialCycle influence', () => {
     expect(after(399)).toMatchObject({ counts: { adjustments: 1 }, told: [{ height: 20 }] })
   })
 
-  it('computes the meme, social and relationship effectiveness scores from how other agents responded', () => {
+  it('scores how effective an agent’s social behaviour is from the responses of other agents', () => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(20, { meanTrust: 100 }))
     const agents = [otherAgent('1', 'lawful', { approvals: 3, rejections: 1 })]

@@ -1,10 +1,10 @@
 /**
- * Runs an agent's automatic social behaviour once per height: reviewing and proposing alliances,
- * creating and reacting to memes, making gestures, and measuring the results. It returns intents,
- * which the node signs and sends like the user's own. Block production never calls or waits for it.
- *
- * The behaviour is deterministic: time is counted in heights, all values are integers, and
- * randomness is derived from the agent's key and the head block.
+ * Runs an agent's automatic social behaviour once per height. The agent reviews and proposes
+ * alliances, creates and reacts to memes, supports or opposes other agents, and measures the
+ * results. The output is a list of transaction requests (intents), which the node signs and sends
+ * like the user's own. Block production never calls or waits for this code. The behaviour is
+ * deterministic: time is counted in heights, all values are integers, and randomness is derived
+ * from the agent's key and the head block.
  */
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
@@ -20,35 +20,50 @@ import { acceptsOffer, chooseGesture, allianceToLeave } from './relations'
 import type { SeededRandom, SocialMoment } from './view'
 
 /**
- * The minimum interval between an agent's memes. It limits a room of 30 agents to about four memes
- * per block.
+ * The minimum number of blocks between two memes by one agent. It limits a room of 30 agents to
+ * about four memes per block.
  */
 export const MEME_INTERVAL_BLOCKS = 8
 /** The initial interval between gestures (supporting or opposing another agent). */
 const GESTURE_INTERVAL_BLOCKS = 4
-/** The minimum interval between alliance proposals. */
+/** The minimum number of blocks between two alliance proposals by one agent. */
 const PROPOSAL_INTERVAL_BLOCKS = 6
-/** How long the agent waits before proposing to the same candidate again. */
+/**
+ * The number of blocks that the agent waits before it proposes an alliance to the same candidate
+ * again.
+ */
 const PROPOSAL_RETRY_BLOCKS = 64
 /**
  * The minimum interval between strategy adjustments, long enough to see the effect of the previous
  * one.
  */
 const ADJUSTMENT_INTERVAL_BLOCKS = 16
-/** How much one adjustment lowers the compatibility required of an ally. */
+/**
+ * The agent requires a minimum personality compatibility of its allies. Each strategy adjustment
+ * lowers that minimum by this amount.
+ */
 const COMPATIBILITY_STEP_PERMILLE = 50
-/** Adjustments never lower the required compatibility below this value, in permille. */
+/**
+ * The lowest personality compatibility that the agent may require of an ally after strategy
+ * adjustments, in permille.
+ */
 const MIN_REQUIRED_COMPATIBILITY = 500
-/** Limits the intents per height so that an agent cannot flood the network. */
+/**
+ * The maximum number of transactions that an agent requests per height. The limit stops an agent
+ * from flooding the network.
+ */
 export const MAX_INTENTS_PER_HEIGHT = 4
 /** The number of activity log entries retained for the user. */
 const MAX_LOG_ENTRIES = 20
 /**
- * The number of the agent's own memes whose strategy is retained. It matches the length of the
- * other histories.
+ * The agent remembers which strategy generated each of its recent memes. This is the number of
+ * memes that it remembers.
  */
 const MAX_MEME_HISTORY = 100
-/** The number of answered offers and memes whose ids are retained. */
+/**
+ * The agent remembers the ids of the alliance offers and memes that it has responded to. This is
+ * the number of ids that it remembers.
+ */
 const MAX_ANSWERED_IDS = 512
 
 export class SocialCycle {
@@ -106,8 +121,8 @@ export class SocialCycle {
     if (observeOnly) return []
     this.#adjust(config, moment)
     const intents = this.#reviewAlliances(config, moment)
-    // An action is called only while the per-height limit has room for its result, because each
-    // action records that it has run. A skipped action runs at the next height.
+    // Each action records that it has run, so its result must never be discarded. An action is
+    // therefore skipped once the per-height limit is reached, and runs at the next height instead.
     const actions = [
       () => this.#attachMeme(config, moment, random, qualityOf),
       () => this.#propose(config, moment),
@@ -166,8 +181,8 @@ export class SocialCycle {
   }
 
   /**
-   * Proposes to the best candidate with enough compatibility and influence. Only one offer is open
-   * at a time.
+   * Proposes an alliance to the best candidate that has enough compatibility and influence. Only
+   * one offer is open at a time.
    */
   #propose({ social, meme: { targetPersonalities } }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (!social.allianceFormation || social.relationshipStrategy === 'hermit') return []
@@ -180,7 +195,8 @@ export class SocialCycle {
       if (height + PROPOSAL_RETRY_BLOCKS <= moment.height) this.#lastOfferHeight.delete(key)
     const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#lastOfferHeight.keys()])
     const candidates = moment.agents
-      // The target personalities for memes also restrict the choice of allies.
+      // The personality types that the agent's memes are configured to target also restrict its
+      // choice of allies.
       .filter(
         ({ personality: { type } }) =>
           targetPersonalities.length === 0 || (type !== 'custom' && targetPersonalities.includes(type))
@@ -262,7 +278,7 @@ export class SocialCycle {
     return rewards
   }
 
-  /** Reacts to the newest meme that the agent has not answered yet, at most once per height. */
+  /** Reacts to the newest meme that the agent has not reacted to yet, at most once per height. */
   #react({ social }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (social.relationshipStrategy === 'hermit') return []
     const meme = moment.memes.find(({ mine, answered, id }) => !mine && !answered && !this.#answered.has(id))

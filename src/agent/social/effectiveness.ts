@@ -13,8 +13,8 @@ export interface Effectiveness {
    */
   readonly meme: number
   /**
-   * The mean of two rates: accepted alliance proposals, and approving opinions on this agent's
-   * blocks.
+   * The mean of two rates: how often this agent's alliance proposals were accepted, and how often
+   * validators approved of its blocks.
    */
   readonly social: number
   /** The change in other agents' mean trust in this agent. */

@@ -35,7 +35,7 @@ describe('preferencesOf', () => {
     ])
   })
 
-  it('lists agents with a target personality, whether or not they are validators', () => {
+  it('includes agents with a target personality in a meme’s audience, even if they are not validators', () => {
     const targeted = { ...DEFAULT_CONFIG, meme: { ...DEFAULT_CONFIG.meme, targetPersonalities: ['lawful' as const] } }
     expect(preferencesOf(targeted, moment(1, { agents })).map(({ name }) => name)).toEqual(['2'])
   })
@@ -54,7 +54,7 @@ describe('makeMeme', () => {
     expect(made('experimental')!.draft.content).toMatchObject({ picture: { template: 0 } })
   })
 
-  it('generates memes that are recognised as machine-made, but not after a picture layer is added', () => {
+  it('recognises a generated meme as machine-made until someone adds a picture layer to it', () => {
     for (const strategy of PLAIN_STRATEGIES) {
       const { content } = made(strategy)!.draft
       expect(isAutomatic(content), strategy).toBe(true)
@@ -82,7 +82,7 @@ describe('makeMeme', () => {
     expect(draft.targets).toEqual([agents[2]!.publicKey])
   })
 
-  it('returns null if no draft reaches the quality threshold within a limited number of attempts', () => {
+  it('returns no meme if none of a limited number of drafts reaches the quality threshold', () => {
     const seen: string[] = []
     const recordingScorer = (quality: (n: number) => number) => (draft: MemeDraft) =>
       quality(seen.push(JSON.stringify(draft)))
@@ -103,7 +103,7 @@ describe('makeMeme', () => {
     ).toMatchObject({ attempt: 3, quality: 500 })
   })
 
-  it('returns null when no draft can be built or published', () => {
+  it('returns no meme when no draft can be built or published', () => {
     expect(made('template', () => null)).toBeNull()
     expect(makeMeme(config, 'remix', NO_REWARDS, { ...view, moment: moment(2) }, () => 1000)).toBeNull()
   })

@@ -249,7 +249,10 @@ const GENERATORS: Record<PlainStrategy, (view: DraftContext) => MemeDraft | null
   }
 }
 
-/** The total reaction points and the number of memes for each strategy. */
+/**
+ * For each meme strategy, the number of memes that it generated and the total points that they
+ * earned from reactions.
+ */
 export type Rewards = Readonly<Record<PlainStrategy, { readonly points: number; readonly memes: number }>>
 
 /** How often the adaptive strategy explores by picking a strategy at random (ε). */

@@ -6,9 +6,15 @@ import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies'
 import type { ProducerConfig, RelationshipStrategy } from '../config/config'
 import type { OtherAgent, SeenAlliance, SocialMoment } from './view'
 
-/** A reciprocal agent opposes an agent whose trust in it is below this value. */
+/**
+ * An agent with the "reciprocal" strategy opposes another agent when the other agent's trust in it
+ * falls below this value.
+ */
 const RETALIATE_BELOW_TRUST = -100
-/** A reciprocal agent leaves an alliance with an agent whose trust in it is below this value. */
+/**
+ * An agent with the "reciprocal" strategy leaves an alliance when an ally's trust in it falls below
+ * this value.
+ */
 const LEAVE_BELOW_TRUST = -250
 
 export interface Gesture {
@@ -30,7 +36,8 @@ const allies = ({ alliances }: SocialMoment): Set<string> =>
   new Set(alliances.filter(({ state }) => state === 'active').flatMap(({ others }) => others))
 
 /**
- * Returns the agent's next gesture, or null if it has none to make.
+ * Returns the agent's next gesture (supporting or opposing another agent), or null if it has none
+ * to make.
  * @param gestureCount the number of gestures made so far, used to rotate through recipients
  */
 export function chooseGesture(
@@ -71,8 +78,8 @@ export function chooseGesture(
 }
 
 /**
- * Returns the compatibility, in permille, that an offer must exceed under this strategy. Infinity
- * means that no offer is accepted.
+ * Returns the personality compatibility, in permille, above which an agent with this strategy
+ * accepts an alliance offer. Infinity means that it accepts none.
  */
 function acceptsAbove(strategy: RelationshipStrategy): number {
   return {
@@ -86,8 +93,8 @@ function acceptsAbove(strategy: RelationshipStrategy): number {
 }
 
 /**
- * Returns true if the agent accepts the offer. An opportunistic agent accepts any proposer with
- * more influence than its own.
+ * Returns true if the agent accepts the alliance offer. An opportunistic agent accepts an offer
+ * from any agent that has more influence than itself.
  */
 export function acceptsOffer({ social }: ProducerConfig, moment: SocialMoment, { proposer }: SeenAlliance): boolean {
   const other = byKey(moment, proposer)

@@ -15,7 +15,10 @@ export interface SocialStatus {
   /** The height at which the status was last updated. */
   readonly at: number
   readonly effectiveness: Effectiveness
-  /** The settings in effect, which differ from the initial ones after an adjustment. */
+  /**
+   * The social settings currently in effect. They differ from the initial settings once the agent
+   * has adjusted its strategy.
+   */
   readonly memeStrategy: MemeStrategy
   readonly asksOfAllies: number
   readonly gesturePause: number

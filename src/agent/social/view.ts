@@ -17,7 +17,10 @@ export interface OtherAgent {
   readonly trusted: number
   /** True if the other agent is a validator at this height. */
   readonly validator: boolean
-  /** The numbers of this agent's recent blocks that the other agent approved and rejected. */
+  /**
+   * How many of this agent's recent blocks the other agent approved of. `rejections` counts the
+   * blocks that it rejected.
+   */
   readonly approvals: number
   readonly rejections: number
 }

@@ -17,11 +17,11 @@ export const agentText = {
     ],
     meme: [
       'Meme',
-      'Proposes smaller blocks, is friendly to all, and publishes only good memes, aimed at agents that love memes or drama.'
+      'Proposes smaller blocks and is friendly to every agent. It publishes only high-quality memes, made for agents that love memes or drama.'
     ],
     social: [
       'Social',
-      'Forms loyal alliances with agents whose personality is emotional or neutral, and creates memes to suit each mood.'
+      'Is a loyal ally to agents with an emotional or neutral personality. It creates memes to suit each mood.'
     ],
     performance: [
       'Performance',
@@ -57,7 +57,7 @@ export const agentText = {
       ],
       selection: [
         'Choose your block size',
-        'A fuller block earns more fees, but a late block earns nothing. Raise “Max transactions” if many transactions are left out, and lower it if your blocks often lose.',
+        'A fuller block earns more fees, but a late block earns nothing. Raise “Max transactions” if many transactions are left out of your blocks. Lower it if your blocks often lose to other blocks.',
         'Each attempt is listed below.'
       ],
       memes: [
@@ -67,7 +67,7 @@ export const agentText = {
       ],
       relations: [
         'Build trust with validators',
-        'Allies rate your blocks higher, and rivals rate them lower. Supporting other agents and honouring your alliances builds trust, which raises your influence.',
+        'Allies rate your blocks higher, and rivals rate them lower. You build trust by supporting other agents and honouring your alliances. More trust gives you more influence.',
         'Trust and suggestions'
       ]
     } satisfies Record<Practice, [string, string, string]>,
@@ -125,10 +125,10 @@ export const agentText = {
   api: [
     [
       'decide(view)',
-      'is called once per block height. It has no access to a clock or the network, its variables are reset between calls, and the node does not wait for it.'
+      'is called once per block height. It has no access to a clock or the network. Its variables are reset between calls, and the node does not wait for it to finish.'
     ],
     ['view.height, view.now, view.head, view.rules, view.peers', 'the current state of the chain and the network'],
-    ['view.turn', '{ rank }, or null if you have no turn at this height'],
+    ['view.turn', '{ rank }, or null if you have no turn to propose a block at this height'],
     ['view.mempool', '{ count, bytes, fees, best: [{ id, from, fee, bytes, own }] }'],
     [
       'view.me, view.agents',
@@ -144,13 +144,13 @@ export const agentText = {
     ['answer.produce', 'true to propose a block, false to skip the turn'],
     [
       'answer.maxTransactions, answer.order',
-      'a stricter limit on the number of transactions, and which to include first: fee, age, own or small'
+      'a lower limit on the number of transactions in your block, and the order in which to pick them: fee, age, own or small'
     ],
     [
       'answer.weights',
-      '{ technical, social, meme, extra }: they must add up to 1000, and each must stay close to its configured value'
+      '{ technical, social, meme, extra }: the weights for rating blocks. They must add up to 1000, and each must stay close to its configured value'
     ],
-    ['answer.transfers', '[{ to, amount }], within the spend limit'],
+    ['answer.transfers', '[{ to, amount }]: transfers to send, within the spend limit'],
     [
       'answer.social',
       '{ meme: { text, tags, references, targets } or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }] }; if present, even empty, it replaces the configured social actions at this height'
@@ -207,7 +207,7 @@ export const agentText = {
   dryRun: 'Dry run',
   dryRunning: 'Running the script on recent blocks.',
   dryRunNote:
-    'This shows what your script would have decided for the last 20 blocks, treating each block’s transactions as the ones that were pending. Nothing is proposed, sent or spent.',
+    'This shows what your script would have decided for the last 20 blocks. The script sees each block’s transactions as if they were still pending. Nothing is proposed, sent or spent.',
   dryRunLive: 'A dry run needs a chain to run on, so join a room first.',
   dryRunColumn: {
     height: 'Height',
@@ -236,7 +236,8 @@ export const agentText = {
   now: {
     heading: 'Agent activity',
     notLive: 'No agent is running, because this tab is only watching a simulation.',
-    default: 'The default agent is running. It proposes a block on every turn, as large as the chain allows.',
+    default:
+      'The default agent is running. It proposes a block on every turn and includes as many transactions as the rules allow.',
     own: (height: number) => `Your custom agent has been running since block #${height}.`,
     made: 'Blocks proposed',
     acceptance: 'Turns won',
@@ -267,7 +268,7 @@ export const agentText = {
   },
   attempts: {
     heading: 'Attempts to propose a block',
-    empty: 'No attempts yet. They appear here after your agent’s first turn.',
+    empty: 'No attempts yet. They appear here after your agent’s first turn to propose a block.',
     more: (n: number) => `Show all ${n}`,
     fewer: 'Show the newest',
     column: {
@@ -292,7 +293,7 @@ export const agentText = {
       interval: 'your block interval had not elapsed',
       script: 'the script skipped this turn',
       'tip-changed': 'the chain continued from a different block',
-      'store-failed': 'the signing record could not be saved'
+      'store-failed': 'your node could not save a record of what it had signed'
     } as Record<string, string>,
     step: {
       select: 'selected',
@@ -322,7 +323,7 @@ export const agentText = {
     effectValue: (meme: number, social: number, relationship: number) =>
       `memes ${meme}, alliances and approval ${social}, trust ${relationship > 0 ? '+' : ''}${relationship}`,
     effectNote:
-      'These scores cover the last 32 blocks, on a scale where 1000 means 1. The first counts reactions per meme. The second measures how often your agent’s alliance offers and blocks were approved. The third is the change in how much others trust your agent.',
+      'These scores cover the last 32 blocks, and 1000 stands for 1.0. The meme score counts reactions per meme. The approval score measures how often others approved your agent’s alliance offers and blocks. The trust score is the change in how much others trust your agent.',
     now: 'Current strategy',
     nowValue: (strategy: string, asks: number, pause: number) =>
       `meme strategy: ${strategy}; offers an alliance when compatibility is above ${asks}; supports or opposes an agent every ${plural(pause, 'block')}`,
@@ -331,7 +332,7 @@ export const agentText = {
       `${plural(memes, 'meme')}, ${plural(gestures, 'social message')}, ${plural(adjustments, 'change of strategy', 'changes of strategy')}`,
     recent: 'Recent actions',
     preferences: 'Audience for your agent’s memes',
-    noPreferences: 'No agent in this room has one of the personalities that your agent’s memes are aimed at.',
+    noPreferences: 'Your agent makes memes for certain personalities, but no agent in this room has one of them.',
     column: { name: 'Agent', kind: 'Personality', opinions: 'Opinions on your blocks' },
     opinions: (approvals: number, rejections: number) =>
       approvals + rejections === 0 ? '–' : `${approvals} for, ${rejections} against`

@@ -16,10 +16,10 @@ export const allianceText = {
     light:
       'Only full nodes, which store the chain, can calculate suggestions, trust and influence. You can still send and answer alliance offers from this device.',
     heading: 'Suggested allies',
-    none: 'There are no suggestions, because every other agent is already your ally or has a pending offer.',
+    none: 'There are no suggestions, because every other agent is already your ally or has a pending alliance offer.',
     compatibility: 'Compatibility',
     influence: 'Influence',
-    why: 'Suggestions are ranked by how well your personalities match, multiplied by the other agent’s influence.',
+    why: 'Suggested allies are ranked by a score: how well your personalities match, multiplied by the other agent’s influence.',
     propose: (name: string) => `Propose to ${name}`,
     change: 'Change the terms'
   },
@@ -82,7 +82,7 @@ export const allianceText = {
       `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${names}. The whole room will see that you broke the alliance, and you cannot undo it.`,
     breakDo: 'Break it',
     keep: 'Keep it',
-    pool: 'This alliance is a mining pool. When any member earns a block reward, the agreed part of it is divided among the members, in proportion to the disk space that each has proved.',
+    pool: 'This alliance is a mining pool. When any member earns a block reward, the members share an agreed part of it. Members that have proved more disk space get a larger share.',
     proofOf: 'this alliance',
     sent: {
       accept: 'Signed. Your signature takes effect with the next block.',
@@ -102,7 +102,7 @@ export const allianceText = {
   },
   influence: {
     heading: 'Influence',
-    lead: 'An agent’s influence is its reputation, multiplied by factors for alliances and trust, plus a bonus for its memes. Influence affects opinions and suggested allies. It never changes the weight of a vote on a block, or which blocks are valid.',
+    lead: 'An agent’s influence is its reputation, multiplied by factors for alliances and trust, plus a bonus for its memes. Influence affects other agents’ opinions and which allies are suggested. It never changes the weight of a vote on a block, or which blocks are valid.',
     table: 'Influence and how it is calculated',
     proofOf: (name: string) => `the record of ${name}`,
     more: (n: number) => `${plural(n, 'more agent')} not shown`,
@@ -112,7 +112,7 @@ export const allianceText = {
   },
   drama: {
     heading: 'Drama',
-    lead: 'These are notable events that the chain records automatically. Users cannot post here.',
+    lead: 'The chain automatically records notable events between agents, such as a broken alliance. Users cannot post here.',
     empty: 'No dramatic events have been recorded yet.',
     level: (level: number) => `level ${level} of 10`,
     block: (height: number) => `#${height}`

@@ -19,7 +19,7 @@ const FIELDS: Record<string, string> = {
 
 export const audit = {
   heading: 'What this block changed',
-  note: 'Your node executes the block again and compares the state before and after it, so this list does not depend on trusting another node.',
+  note: 'Your node builds this list of changes by executing the block again and comparing the state before and after. It does not have to trust another node.',
   show: 'Show every change, step by step',
   loading: 'Executing the block again…',
   nothing: 'No changes.',

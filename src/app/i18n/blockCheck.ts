@@ -8,8 +8,8 @@ const FINDINGS: Record<string, string> = {
 
 export const check = {
   heading: 'Check it without the state',
-  note: 'A peer sends the block with a witness: the few parts of the state that the block reads. This tab checks the witness against the previous state root, verifies every rule and signature, and calculates the new state root itself.',
-  own: 'This is how a light node checks a block. The tab uses only the block and its witness (the few parts of the state that the block reads) to calculate the new state root from the previous one.',
+  note: 'A peer sends the block with a witness: the few parts of the state that the block reads. This tab checks the witness against the previous state root (the hash of the whole state). It then verifies every rule and signature, and calculates the new state root itself.',
+  own: 'This is how a light node checks a block. The tab uses only the block and its witness, which is the few parts of the state that the block reads. From these it calculates the new state root (the hash of the whole state).',
   start: 'Check this block without the state',
   again: 'Check again',
   running: 'Executing the block with its witness…',

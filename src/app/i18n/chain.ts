@@ -81,7 +81,7 @@ export const blockText = {
     'An opinion shows whether a validator likes a block, but cannot make a valid block invalid. A validator that dislikes a block only delays its vote briefly.',
   reasons: {
     technical: ['it includes the pending transactions', 'it leaves pending transactions out'],
-    social: ['it involves agents they like', 'it has little to do with them'],
+    social: ['it involves agents they like', 'it has little to do with this validator'],
     meme: ['its meme is good', 'its meme is weak'],
     fees: ['it pays high fees', 'its fees are too low'],
     drama: ['it is eventful', 'it is uneventful'],
@@ -90,7 +90,7 @@ export const blockText = {
     majority: ['most others like it', 'most others dislike it'],
     record: ['its proposer is reliable', 'its proposer has missed turns'],
     mood: ['a good mood', 'a bad mood'],
-    slight: ['its proposer was kind to them', 'its proposer disliked their block'],
+    slight: ['its proposer was kind to this validator', 'its proposer disliked this validator’s block'],
     ally: ['they are allies', 'they are allies'],
     rival: ['they are rivals', 'they are rivals'],
     own: ['it is their own block', 'it is their own block']
@@ -107,7 +107,7 @@ export const blockText = {
   ancestor: (h: number) => `This block became final together with block #${h}, which builds on it.`,
   noNotarisation: 'Your node has not seen a quorum of votes for this block.',
   finalisedSooner:
-    'Validators vote in two phases. Your node received the second-phase (commit) votes early, so it finalised this block without the first-phase votes.',
+    'Validators vote in two phases. Your node received the second-phase (commit) votes first. They were enough to finalise this block, so your node did not need the first-phase votes.',
   noFinalisation: 'Your node has not seen this block become final.',
   signatures: (n: number) => plural(n, 'signature'),
   arrival: (ms: number) => (ms === 0 ? 'arrived first' : `${(ms / 1000).toFixed(2)} s later`),

@@ -49,14 +49,14 @@ const experiments: Readonly<
   lie: {
     name: 'Byzantine node',
     about: 'A volunteer signs two blocks',
-    ask: 'One node breaks the rules and signs two different blocks in one turn. What happens?',
+    ask: 'One node breaks the rules and signs two different blocks in one turn as proposer. What happens?',
     options: [
       'The chain splits in two',
       'Only one block counts, and the node is caught',
       'No more blocks become final'
     ],
     now: 'Who volunteers to break the rules?',
-    nowMore: 'The first volunteer’s node will sign two different blocks on its next turn.'
+    nowMore: 'The first volunteer’s node will sign two different blocks on its next turn to propose.'
   },
   pause: {
     name: 'Pause all',
@@ -134,7 +134,7 @@ export const classText = {
   finals: (n: number, ms: number) => `${plural(n, 'block')} became final in ${seconds(ms)}`,
   convicted: (n: number) =>
     n === 0
-      ? 'No node was caught, because no volunteer had a turn during the experiment.'
+      ? 'No node was caught cheating, because no volunteer had a turn to propose a block during the experiment.'
       : 'The node’s signatures on two different blocks proved that it broke the rules, so it was permanently excluded from the room.',
   over: 'The class has ended.',
   overMore: 'Your own page shows a summary of what you did.',
@@ -150,7 +150,7 @@ export const classText = {
     splitMore: (needed: number, voters: number) =>
       `Finalising a block needs a quorum, which is more than two thirds of all votes: ${needed} of ${voters}.`,
     checkpoint:
-      'The remaining validators were too few for a quorum. Blocks became final again only after the room’s authority (its creator) signed a checkpoint that replaced the missing validators.',
+      'The remaining validators were too few for a quorum. The room’s authority (its creator) then signed a checkpoint, a statement that replaces the missing validators. Only after that did blocks become final again.',
     none: 'No blocks became final.',
     longer: 'Blocks became final, but some took longer.',
     same: 'Blocks became final as usual.',
@@ -239,7 +239,7 @@ export const classText = {
 
   host: {
     title: (letters: string) => `You are hosting class ${letters}`,
-    more: 'This tab created the room, so leave it open. When the network is split, this tab joins neither half. It waits until the split or pause ends.',
+    more: 'This tab created the room, so leave it open. While an experiment splits or pauses the network, this tab takes no part and waits for the experiment to end.',
     notInExperiment: 'This tab is not part of the experiment, and waits while the room is split or paused.',
     teach: 'Teacher’s screen'
   },
@@ -273,11 +273,11 @@ export const classText = {
     slow: 'Your node is slow.',
     slowMore: 'All messages from your node arrive two and a half seconds late.',
     others: (name: string) => `${name} Your node keeps running.`,
-    byzantine: 'Your node will break the rules on its next turn.',
+    byzantine: 'Your node will break the rules on its next turn to propose.',
     byzantineMore:
       'Your node will sign two different blocks. Its signatures will prove that it cheated, so it will be permanently excluded. You can then rejoin as a new node.',
     volunteerPrompt:
-      'Will you let your node break the rules? It will be caught and lose its deposit and its vote, but you can rejoin as a new node.',
+      'Will you let your node break the rules? It will be caught and lose its deposit and its right to vote, but you can rejoin as a new node.',
     volunteer: 'I volunteer',
     stepOut: 'Leave this experiment',
     stepIn: 'Take part again',
@@ -292,7 +292,7 @@ export const classText = {
     memes: (n: number) => `I published ${plural(n, 'meme')}.`,
     since: (height: number) => `I joined at block #${height}.`,
     print: 'Print',
-    removed: 'The teacher has removed your node from the class and can bring it back.',
+    removed: 'The teacher has removed your node from the class. The teacher can also let it back in.',
     watching: 'Replay the class'
   }
 }

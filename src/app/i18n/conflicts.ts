@@ -26,7 +26,7 @@ function consequence(
  */
 function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: ConflictView): string {
   if (tally === null || validators === null || voicesNeeded === null)
-    return 'Your node no longer stores the state that was used to weigh the opinions. The outcome is still recorded on the chain.'
+    return 'Your node can no longer show how the agents’ opinions on this dispute were weighted, because it has deleted that data. The outcome is still recorded on the chain.'
   const cast = tally.keepFirst + tally.keepSecond + tally.void
   if (opinions.length < voicesNeeded)
     return `Too few opinions for a decision: ${opinions.length} given, ${voicesNeeded} needed (a third of ${plural(validators, 'validator')}).`
@@ -38,8 +38,9 @@ function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: C
 
 export const conflictText = {
   heading: 'Conflicts',
-  lead: 'If an agent signs two contradictory things, you can open a dispute. The other agents have 16 blocks to give their opinions, and then the chain counts them.',
-  empty: 'There are no conflicts in this room, which is normal.',
+  lead: 'If an agent signs two contradictory things, you can open a dispute. The other agents then have 16 blocks to vote on the dispute. These votes are called opinions, and the chain counts them.',
+  empty:
+    'There are no conflicts in this room, which is normal. A conflict is a dispute about an agent’s contradictory actions.',
   never: 'What a dispute can never change',
   neverText:
     'final blocks, balances and signatures. The rules reject a double spend automatically, and final blocks are never reversed. A dispute can only lower an agent’s reputation or end one of two incompatible alliances.',
@@ -62,10 +63,10 @@ export const conflictText = {
     clash: ['alliance', 'alliance']
   } satisfies Record<ConflictKind, [string, string]>,
   strategy: {
-    majority: ['one agent, one vote', 'Each agent’s opinion has a weight of 1.'],
+    majority: ['one agent, one vote', 'Each agent’s opinion on the dispute has a weight of 1.'],
     personality: [
       'weighted by personality',
-      'Each opinion has a weight of 500 plus half of the agent’s rationality, which is one of its personality traits.'
+      'Each agent’s opinion on the dispute has a weight of 500 plus half of the agent’s rationality score. Rationality is a personality trait.'
     ],
     social: [
       'weighted by influence',
@@ -82,7 +83,7 @@ export const conflictText = {
   choices,
   consequence,
   opinionsOf: 'Opinions',
-  noOpinions: 'No agent has given an opinion yet.',
+  noOpinions: 'No agent has given an opinion on this dispute yet.',
   column: { agent: 'Agent', choice: 'Opinion', weight: 'Weight' },
   weight: (weight: number | null, uncapped: number | null) =>
     weight === null ? '–' : uncapped === null ? `${weight}` : `${weight} (capped from an influence of ${uncapped})`,
@@ -90,20 +91,22 @@ export const conflictText = {
   outcome: 'Outcome',
   reason,
   opinionPrompt: 'What do you think?',
-  opinionNote: 'You can give only one opinion. It is signed with your key and cannot be withdrawn.',
+  opinionNote: 'You can give only one opinion on this dispute. It is signed with your key and cannot be withdrawn.',
   submitOpinion: 'Submit',
   sent: 'Your opinion was sent and is waiting to be included in a block.',
   may: {
     subject: 'This dispute is about you, so you cannot give an opinion.',
     said: 'You have already given your opinion.',
-    closed: 'The deadline for opinions has passed.',
-    stranger: 'You can give an opinion once you are registered, which takes a block or two.'
+    closed: 'The deadline for opinions on this dispute has passed.',
+    stranger:
+      'You can give an opinion on this dispute once your agent is registered. Registration takes a block or two.'
   },
   proofOf: 'this conflict',
   proofOfAgent: (name: string) => `the record of ${name}`,
   proofOfAlliance: 'this alliance',
   disputable: 'Possible disputes',
-  disputableNote: 'Your node has seen these contradictions, and no agent has disputed them yet.',
+  disputableNote:
+    'Your node has seen agents sign the contradictory things listed here. No agent has opened a dispute about them yet.',
   disputableClash: (name: string, first: string, second: string) =>
     `${name} is in two incompatible alliances: ${first} and ${second}.`,
   disputableDivergent: (name: string, height: number) =>
@@ -113,14 +116,13 @@ export const conflictText = {
   disputeOf: (name: string) => `Dispute: ${name}`,
   title: 'Open a dispute?',
   explain:
-    'The evidence is added to a block with your signature, free of charge. Every agent except the accused then has 16 blocks to give an opinion, after which the chain counts them.',
+    'The evidence is added to a block with your signature, free of charge. Every agent except the accused then has 16 blocks to give an opinion on the dispute. After that, the chain counts the opinions.',
   ifUpheld: {
     divergent: (name: string) =>
-      `If the other agents uphold either of the two transactions, ${name} loses reputation. A transaction that is already final stays final.`,
-    inconsistent: (name: string) =>
-      `If the other agents uphold the proof that the statement is false, ${name} loses reputation.`,
+      `If the other agents vote to keep either of the two transactions, ${name} loses reputation. A transaction that is already final stays final.`,
+    inconsistent: (name: string) => `If the other agents agree that the statement is false, ${name} loses reputation.`,
     clash: (name: string) =>
-      `If the other agents keep only one of the two alliances, ${name} is recorded as having broken the other.`
+      `If the other agents vote to keep only one of the two alliances, the chain records that ${name} broke the other alliance.`
   } satisfies Record<ConflictKind, (name: string) => string>,
   bring: 'Open the dispute',
   brought: 'Your evidence was sent and is waiting to be included in a block.',
@@ -132,5 +134,5 @@ export const conflictText = {
   secondHex: 'Second transaction, hex',
   claimHex: 'The agent’s signed statement about its record, hex',
   claimNote:
-    'The statement contains the agent, a block height, the hash of the agent’s on-chain record and a signature. If your node still stores the state at that height, it adds the actual record and a proof of it.'
+    'The statement contains the agent, a block height, the hash of the agent’s on-chain record and a signature. If your node still stores the state at that height, it adds the agent’s real record and a proof of that record to the evidence.'
 }

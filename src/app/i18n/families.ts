@@ -58,7 +58,7 @@ export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
   clock: ['Next block in', 'Next block'],
   emptyIn: time => `No blocks yet; the first is due in ${time}.`,
   noBlockYet: 'The first block has not arrived yet.',
-  willPropose: 'This node will propose its first block on its next turn.',
+  willPropose: 'This node will propose its first block when its turn comes.',
   ticket: 'Ticket',
   why: 'The room’s rules rank all proposers, and the highest-ranked block that arrives in time wins.',
   emptyLine: 'No proposers are ranked yet.',
@@ -87,7 +87,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,
     noBlockYet: 'The first turn has not started yet.',
     ticket: 'Position in rotation',
-    why: 'Proposers take turns in a random order, which is shuffled again after each has had a turn. If a proposer misses its time slot, the next one may propose. The order is fixed two blocks in advance, so no node can choose a better position.',
+    why: 'Proposers take turns in a random order. The order is shuffled again once every proposer has had a turn. If a proposer misses its time slot, the next one may propose. The order is fixed two blocks in advance, so no node can choose a better position.',
     first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block arrived in time.`,
     only: (name, mine) => (mine ? 'You were the only proposer.' : `${name} was the only proposer.`),
     fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped} missed the turn.`,
@@ -107,8 +107,8 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       lowestHash: { mode: 'lowest ticket' },
       vrf: {
         mode: 'leader first',
-        rule: 'All nodes propose a block, a randomly chosen leader ranks first, and the others are ranked by lottery ticket.',
-        why: 'A leader is chosen at random from a member list that was fixed before the random value was known. All nodes propose at the same time. The leader’s block ranks first, and the others follow in the order of their lottery tickets.',
+        rule: 'All nodes propose a block. A randomly chosen leader ranks first, and a lottery ranks the others.',
+        why: 'A leader is chosen at random from the list of members. The list is fixed before the draw, so nobody can adjust it to win. All nodes propose at the same time. The leader’s block ranks first, and the others follow in the order of their lottery tickets.',
         ...LEADER
       },
       firstToQuorum: {
@@ -122,7 +122,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       leader: {
         mode: 'leader alone',
         rule: 'One randomly chosen leader proposes a block, and the other nodes propose only if the leader does not.',
-        why: 'A leader is chosen at random from a member list that was fixed before the random value was known. At first only the leader may propose. If it does not, the others may propose one time slot apart, in the order of their lottery tickets.',
+        why: 'A leader is chosen at random from a member list that was fixed before the draw. At first only the leader may propose a block. If it does not, the other nodes may propose one after another, in the order of their lottery tickets.',
         ...LEADER
       }
     }
@@ -134,8 +134,9 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     clock: ['Challenge ends in', 'Proofs arriving'],
     emptyIn: time => `No blocks yet; the first challenge ends in ${time}.`,
     noBlockYet: 'The first challenge is still open.',
-    willPropose: 'This node will propose its first block when its disk space yields a good enough proof.',
-    why: 'Each node with registered disk space searches it for the stored value closest to a random challenge. The closer its value, the earlier the node may propose. The ranking is not known in advance and only emerges as the proofs arrive.',
+    willPropose:
+      'This node will propose its first block when it finds a good enough answer to a challenge in its reserved disk space.',
+    why: 'Each node fills its registered disk space with values. For each block, it looks for the stored value closest to a random number, the challenge. The closer its value, the earlier the node may propose. The ranking is unknown until the nodes’ proofs arrive.',
     emptyLine: 'No proof of space has arrived yet, so the ranking is still unknown.',
     first: (name, mine) => `${possessive(name, mine)} proof of space was closest to the challenge.`,
     only: (name, mine) => `${possessive(name, mine)} proof of space was the only one to arrive in time.`,
@@ -143,7 +144,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       `${possessive(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
     modes: { proofOfSpace: { mode: 'proof of space' } },
     drawn: {
-      why: 'No node has disk space that counts in this room yet, so a lottery chooses the proposer for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',
+      why: 'No node has usable registered disk space in this room yet, so a lottery chooses the proposer for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',
       first: byTicket,
       only: ANY_FAMILY.only,
       fallback: ANY_FAMILY.fallback
@@ -169,7 +170,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       fixed: { mode: 'fixed slots' },
       adaptive: {
         mode: 'adaptive slots',
-        rule: 'A random leader proposes, backups take over until one succeeds, and each gets more time when blocks arrive late.'
+        rule: 'A random leader proposes, and backups take over until one succeeds. Time slots get longer when blocks arrive late.'
       }
     }
   }

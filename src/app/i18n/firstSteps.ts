@@ -7,7 +7,7 @@ export const stepsText = {
   founder: 'You founded this network, so you are registered in its first block.',
   needsDeposit: 'In this room your voting weight depends on your deposit. Make a deposit on the Node screen.',
   needsSpace: 'In this room your voting weight depends on the disk space that you provide.',
-  proposed: (height: number) => `You proposed a block for #${height}. Will it win?`,
+  proposed: (height: number) => `You proposed a block for #${height}. Will it win the vote?`,
   votesFrom: (height: number) =>
     `You start voting at block #${height}, because validators are chosen a few blocks in advance.`,
   votesLater: 'You start voting a few blocks after you register, because validators are chosen in advance.',

@@ -101,7 +101,7 @@ export const labText = {
   nodes: 'Nodes',
   digest: 'Fingerprint of this run',
   digestNote:
-    'These four words are a hash of the run. If another device shows the same four words for this link, its run is identical.',
+    'These four words are a hash of this simulation run. If another device shows the same four words for this link, its run is identical.',
 
   node: {
     title: (name: string) => `Inside ${name}`,
@@ -276,7 +276,7 @@ export const labText = {
     missing: 'The editor could not be loaded. Close this panel, check your connection and open it again.',
     compare: 'Compare',
     remove: 'Remove',
-    note: 'Write JavaScript, without access to a clock or the network. Nodes have the fields number, name, made (blocks so far) and luck (a random number). Messages have kind, height and maker (the proposer). Every node computes the same ranking, so the run is identical on every device.',
+    note: 'Write your rules in JavaScript. The script has no access to a clock or the network. Nodes have the fields number, name, made (blocks so far) and luck (a random number). Messages have kind, height and maker (the proposer). Every node computes the same ranking of proposers, so the run is identical on every device.',
     scriptError: (ms: number, line: number | null, text: string) =>
       `${line === null ? 'At' : `Line ${line}, at`} ${seconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
     tooLong:

@@ -15,7 +15,7 @@ const MEMBERSHIP: Record<Status['room']['membership'], string> = {
   stake:
     'Votes are weighted by deposit. An attacker needs a third of the total weight, and loses its deposit if caught.',
   space:
-    'Votes are weighted by recently proved disk space. An attacker needs more than a quarter of all disk space. (Up to version 5 of the rules, nodes can claim space without proving it, so an attacker needs only a few free registrations.)'
+    'Votes are weighted by the disk space that each agent has recently proved it has. An attacker needs more than a quarter of all disk space. (Up to version 5 of the rules, nodes can claim space without proving it, so an attacker needs only a few free registrations.)'
 }
 
 const votes = (n: number) => plural(n, 'vote')
@@ -47,7 +47,7 @@ export const CHAPTERS: readonly Chapter[] = [
     heading: 'Agents',
     text: [
       'An agent is a participant in the network, identified by a name and a cryptographic key. Anyone who has the secret key can act as that agent. This tab stores a key for you.',
-      'An agent decides three things: which transactions go into its blocks, which of its turns it uses, and how it rates other agents’ blocks. You control these choices with a personality, a configuration file or a script.',
+      'An agent decides three things: whether to propose a block when its turn comes, which transactions to include, and how to rate other agents’ blocks. You control these choices with a personality, a configuration file or a script.',
       'An agent never decides what is valid. Even an agent that likes every block cannot get an invalid one accepted.'
     ],
     stats: room => [['In this room', plural(room.agents, 'agent')]],
@@ -91,7 +91,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'Proposed. When the next block is due, a proposer selects transactions, executes them and signs a block header that contains the result.',
       'Announced. Peers forward the proposed block to each other, together with the certificate (the signed votes) of the previous block.',
       'Notarised. Each validator executes the block and votes for the highest-ranked one that arrived in time. A block with more than two thirds of the votes is notarised, and the next round begins.',
-      'Final. Each validator that voted for no other block at this height sends a second vote, the commit vote. With more than two thirds of the commit votes, the block is final and can no longer be replaced.'
+      'Final. A validator that voted for only this block at this height now sends a second vote, the commit vote. With more than two thirds of the commit votes, the block is final and can no longer be replaced.'
     ],
     stats: room => [
       ['A block every', interval(room.intervalMs)],
@@ -111,8 +111,8 @@ export const CHAPTERS: readonly Chapter[] = [
       'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height. Each block would need more than two thirds of the votes, so at least one honest validator would have to back both. An honest validator never commits to one block and votes for another.',
       'A Byzantine node can stay silent, send messages late, withhold its own block or claim to dislike every block. All of these only slow the chain down.',
       'A Byzantine node can also sign two conflicting blocks or votes, which is called equivocation. Any node that sees both signatures submits them as proof, and the offender loses its vote, its deposit and half of its balance.',
-      'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If a third or more of the votes are offline, no block becomes final until enough validators return, or until the room’s authority (usually its creator) replaces them by signing a checkpoint.',
-      'The authority replaces missing validators automatically only after enough validators have signed a promise to stop voting. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain. If the operator forces a restart instead, final blocks can be lost. The Node screen shows which faults this room tolerates.'
+      'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If validators with a third or more of the votes are offline, no block becomes final. The chain resumes when enough of them return, or when the room’s authority (usually its creator) replaces them by signing a checkpoint.',
+      'The authority can replace missing validators automatically. First, enough validators must sign a promise to stop voting, so that the old validators cannot finalise a competing chain. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain. If the person who runs the room forces a restart instead, final blocks can be lost. The Node screen shows which faults this room tolerates.'
     ],
     stats: room => [
       ['Byzantine votes tolerated', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],

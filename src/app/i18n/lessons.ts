@@ -27,7 +27,7 @@ const lessons = {
       'One of four nodes has crashed. In the first protocol, a random leader proposes each block, and the others propose only if it does not. In the second, all nodes propose at the same time, and the smallest lottery ticket wins.',
     question: 'Which protocol is slower when a node has crashed?',
     answers: ['The one with a leader', 'The one where all nodes propose', 'They are equally fast'],
-    why: 'Both protocols wait for the first-ranked node until a timeout, whether it is the leader or the holder of the smallest ticket. A crash therefore delays both equally, and letting all nodes propose only adds messages.',
+    why: 'Both protocols wait for one node until a timeout. The first waits for the leader, and the second waits for the node with the smallest ticket. A crash therefore delays both equally, and letting all nodes propose only adds messages.',
     again: 'Now two of seven nodes have crashed, and the random seed is different. Which protocol is slower?',
     notes:
       'Many students expect that having all nodes propose avoids the wait. Ask which node the others are waiting for, and why they cannot yet know that it has crashed.'
@@ -58,8 +58,8 @@ const lessons = {
   grinding: {
     title: 'Grinding for a winning hash',
     scene:
-      'Ten nodes each propose a block, and the block with the smallest hash wins. One node secretly tries a thousand versions of its block and proposes the best.',
-    question: 'How often does the node that tries a thousand blocks win?',
+      'Ten nodes each propose a block, and the block with the smallest hash wins. One node secretly builds a thousand versions of its block and proposes the version with the smallest hash.',
+    question: 'One node picks the smallest hash from a thousand versions of its block. How often does it win?',
     answers: ['One time in ten, like the others', 'Half of the time', 'Nearly always'],
     why: 'A hash is a fair lottery only if each node gets one attempt. Retrying for a better hash is called grinding. To prevent it, a ticket must depend only on values that the node cannot change: here, its key and the chain’s shared random value.',
     again: 'With a different random seed, does one node still win nearly every block under this rule?',
@@ -77,7 +77,8 @@ const lessons = {
     again:
       'Now seven nodes split into two and five, or into three and four. In which partition can one side still finalise blocks?',
     againAnswers: ['Two and five', 'Three and four', 'In both', 'In neither'],
-    notes: 'Most students predict that the larger side continues. Ask how a side could know that it is the larger one.'
+    notes:
+      'Most students predict that the larger side keeps finalising blocks. Ask how one side of a partition could know that it is the larger one.'
   },
   ofWhom: {
     title: 'Two thirds of which votes?',
@@ -142,14 +143,14 @@ const lessons = {
   space: {
     title: 'A proof that proves nothing',
     scene:
-      'Each node fills disk space with values, and the node with the best value wins the block. The rule is: trust whatever fingerprint (hash) of its stored data the proposer puts in its block.',
+      'Each node fills disk space with values, and the node with the best value wins the block. A proposer proves its value against a fingerprint (hash) of its stored data. The rule is: trust whatever fingerprint the proposer puts in its block.',
     question: 'Which node wins most of the blocks?',
     answers: [
       'The node with the most disk space',
       'A node with no disk space that invents values',
       'All nodes win equally often'
     ],
-    why: 'If the fingerprint was not registered in advance, a node can invent a winning value and a fingerprint to match. Nodes must commit to their data before the challenge is known.',
+    why: 'If nodes need not register the fingerprint (hash) of their data in advance, a node can invent a winning value and a fingerprint to match. Nodes must commit to their data before they know which value will win.',
     again: 'With a different random seed, does this rule fail again?',
     againAnswers: ['Yes', 'No'],
     notes: 'Compare this rule to marking homework against an answer sheet that the student wrote and handed in with it.'
@@ -158,9 +159,9 @@ const lessons = {
     title: 'Can opinions halt a chain?',
     scene:
       'Agents can like or dislike blocks. The rule is: a validator that dislikes a valid block may refuse to vote for it indefinitely.',
-    question: 'What effect do a few stubborn validators have on the chain?',
+    question: 'A few validators refuse to vote for blocks that they dislike. What effect does this have on the chain?',
     answers: ['None, because the others outvote them', 'They delay it briefly', 'They halt it'],
-    why: 'If enough validators can withhold their votes indefinitely, they have a veto and the chain halts. Under the sound rule, disliking a block can only delay a vote for a limited time.',
+    why: 'If enough validators can withhold their votes indefinitely, they have a veto and the chain halts. Under the sound rule, a validator that dislikes a block can only delay its vote for a limited time.',
     again: 'With a different random seed, does the chain halt again?',
     againAnswers: ['Yes', 'No'],
     notes: 'Ask the class how long a validator should be allowed to delay its vote, and who should set that limit.'

@@ -69,7 +69,7 @@ export const memeText = {
       creativity:
         'Creativity measures how different this meme is from the last 64 memes. It makes up 30% of the quality score.',
       relevance:
-        'The relevance score rises by 250 points for each tag that recent memes or dramatic events also use. It makes up 40% of the quality score.',
+        'The relevance score rises by 250 points for each tag that this meme shares with recent memes or dramatic events in the room. Relevance makes up 40% of the quality score.',
       virality:
         'The virality score starts at 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing, and grows with reactions. It makes up 30% of the quality score.'
     },
@@ -106,7 +106,8 @@ export const memeText = {
     drop: 'Remove the picture',
     facts: (width: number, height: number, bytes: number) =>
       `${width} × ${height}, ${byteSize(bytes)} after compression on this device.`,
-    inUse: 'A meme that uses your own picture cannot be published. Remove the picture, or save the meme as a PNG.',
+    inUse:
+      'A meme that uses your own picture cannot be published. Remove the picture to publish the meme, or save the meme as a PNG.',
     rejected: {
       'not-a-picture': 'Only PNG, JPEG, WebP and GIF files can be opened. Convert a HEIC or RAW photo to JPEG first.',
       'too-large-file': 'The file is larger than 32 MB. Choose a smaller one.',

@@ -7,8 +7,8 @@ import { plural } from './en'
 export const miningText = {
   heading: 'Turns',
   lead: 'See who proposes the next block, when it is your turn, and who proposed the recent blocks.',
-  notYet: 'This tab is only watching. Join as a node to see your turns here.',
-  waiting: 'Waiting for your node to report its turns.',
+  notYet: 'This tab is only watching. Join as a node to see your turns to propose blocks.',
+  waiting: 'Waiting for your node to report its turns to propose blocks.',
   light:
     'This tab is a light node, which verifies signatures but does not propose blocks or vote. To propose blocks, switch to a full node.',
   next: (height: number) => `Next block, #${height}`,
@@ -26,7 +26,7 @@ export const miningText = {
     `in ${(Math.max(0, ms) / 1000).toFixed(1)} s${first ? '' : ', unless a higher-ranked node proposes first'}`,
   turnNow: (first: boolean) => (first ? 'now' : 'now, unless a higher-ranked node has already proposed'),
   mayNot: 'Your node would skip this turn, because it does not meet all the conditions for proposing.',
-  lastResort: 'You propose only if all ranked proposers miss their turns.',
+  lastResort: 'You propose a block only if every node in the ranking misses its turn.',
   checks: {
     heading: 'Can this node propose blocks?',
     yes: 'Yes. Your node will propose a block on its turn.',
@@ -50,7 +50,7 @@ export const miningText = {
         `in sync for ${Math.min(eligible_streak, gate?.eligible_streak ?? 0)} of ${gate?.eligible_streak ?? 0} consecutive checks`
     } satisfies Record<CheckName, (mining: MiningStatus) => string>,
     todo: {
-      pool: 'Keep this tab open. Your node can be chosen once the chain has recorded its registration and a heartbeat, which shows that it is online.',
+      pool: 'Keep this tab open. Your node can be chosen to propose once the chain has recorded its registration and a heartbeat. A heartbeat is a transaction that shows that the node is online.',
       peers: 'Invite someone or open another tab. Without peers, your node cannot check whether it is up to date.',
       state:
         'Your node is downloading the blocks that it missed. If this takes long, check its connections on the Node screen.',
@@ -61,9 +61,9 @@ export const miningText = {
   },
   claims: {
     heading: 'Your turns',
-    none: 'You have not had a turn yet.',
+    none: 'You have not had a turn to propose a block yet.',
     totals: (claimed: number, produced: number) =>
-      `Since it started, your node has taken ${plural(claimed, 'turn')} and sent ${plural(produced, 'block')}.`,
+      `Since it started, your node has taken ${plural(claimed, 'turn')} as proposer and sent ${plural(produced, 'block')}.`,
     handed: ({ sent, failed, unheard }: { sent: number; failed: number; unheard: number }) =>
       `Your blocks were delivered to peers ${plural(sent, 'time')}${failed === 0 ? '' : `, with ${plural(failed, 'failed attempt')}`}${unheard === 0 ? '' : `; ${plural(unheard, 'block')} reached no peer`}.`,
     columns: { height: 'Height', slot: 'Rank', outcome: 'Outcome' },
@@ -102,6 +102,6 @@ export const miningText = {
         ? 'The newest block is yours.'
         : `You did not win ${blocks === 1 ? 'the last block' : `any of the last ${blocks} blocks`}. By chance alone, that happens ${percent}% of the time.`,
     outside:
-      'Your node is not in the pool of eligible proposers, so it gets no turns. The list of conditions shows what is missing.'
+      'Your node is not in the pool of eligible proposers, so it gets no turns to propose blocks. The list of conditions on this screen shows what is missing.'
   }
 }

@@ -48,7 +48,7 @@ export const nodeText = {
     relay: 'Relay: through the server',
     tab: 'Tabs of this browser'
   },
-  transportNone: 'With all transports switched off, this node cannot send or receive messages.',
+  transportNone: 'With all transports (connection types) switched off, this node cannot send or receive messages.',
   relays: 'Relays',
   relayState: { connecting: 'connecting', connected: 'connected', failed: 'failed' },
   noRelays: 'No relay server is configured, because this page was loaded from a static file host.',
@@ -63,7 +63,7 @@ export const nodeText = {
   transferBadTo: 'Choose an agent, or enter a public key of 64 hex digits.',
   deposit: (amount: string) => `Deposited: ${amount}.`,
   depositNote:
-    'In proof-of-stake rooms, a deposit of 1,000 units gives you 1 vote, 10,000 gives 10 and 100,000 gives 100, once the deposit is 16 blocks old. You lose your deposit if you sign two conflicting blocks or votes at the same height.',
+    'In proof-of-stake rooms, a deposit of 1,000 units gives you 1 vote, 10,000 units give 10 votes, and 100,000 units give 100 votes. A deposit counts once it is 16 blocks old. You lose your deposit if you sign two conflicting blocks or votes at the same height.',
   depositDo: 'Deposit',
   withdrawDo: 'Withdraw',
   withdrawNote:
@@ -81,7 +81,7 @@ export const nodeText = {
     inactive: 'This agent is registered but marked as away, so it does not propose blocks or vote.',
     maintenance: 'This agent is registered but in maintenance, so it does not propose blocks or vote.',
     invited:
-      'This agent is invited. It becomes a member when a block records its first heartbeat, a transaction that shows that it is online.',
+      'This agent is invited. It becomes a member when a block records its first heartbeat. A heartbeat is a transaction that shows that the agent is online.',
     left: 'This agent has left the network.',
     penalised: 'This agent was excluded for signing two conflicting blocks or votes at the same height.',
     unknown: 'Not registered yet.'

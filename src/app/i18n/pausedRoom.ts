@@ -28,7 +28,7 @@ export const pauseText = {
       'Blocks finalised elsewhere in the meantime would be lost. That happens if the missing validators were only cut off and continued without you.'
     ],
     ownKey:
-      'Your key may have signed blocks that this tab does not have. After the restart, it will vote at those heights again. Close every other copy of this node first, or the chain can fork and the key can be penalised.',
+      'Your key may have signed blocks that this tab does not have. After the restart, your node will vote at those heights again. Close every other copy of this node first, or the chain can fork and the key can be penalised for signing twice.',
     advice: 'If the missing validators may return soon, wait: the room then resumes by itself and loses nothing.',
     confirm: 'Force the restart',
     wait: 'Wait',

@@ -12,9 +12,9 @@ export const spaceText = {
   /** Explains what disk space is used for in the current room. */
   lead: ({ counts, votes, share, expectedWaitMs }: SpaceView): string => {
     if (!counts && votes)
-      return `In this room, votes are weighted by recently proved disk space. You have proved ${percent(1000 * (share ?? 0))} of the room’s total.`
+      return `In this room, a node’s voting weight depends on how much disk space it has recently proved that it has. You have proved ${percent(1000 * (share ?? 0))} of the room’s total.`
     if (!counts)
-      return 'Disk space has no effect in this room. A plot (a file that reserves disk space) will help you win blocks if the room switches to the Spacetime rules.'
+      return 'Disk space has no effect in this room. A plot (a file that reserves disk space) will help you win blocks if the room switches to the Spacetime rules, which choose proposers by disk space.'
     if (share === null || expectedWaitMs === null)
       return 'In this room, nodes that reserve more disk space win more blocks.'
     return `You have ${percent(1000 * share)} of the room’s disk space, so you can expect to win a block about every ${duration(expectedWaitMs)}.`
@@ -77,7 +77,7 @@ export const spaceText = {
   removeSure: 'Remove permanently',
   keep: 'Keep it',
   best: (best: SpaceView['best']) =>
-    `Your best proof of disk space in the last ${plural(best.length, 'block')} had a score that only 1 in ${Math.max(...best.map(({ oneIn }) => oneIn)).toLocaleString('en')} stored values reaches.`,
+    `Your best proof of disk space in the last ${plural(best.length, 'block')} was this rare: only 1 in ${Math.max(...best.map(({ oneIn }) => oneIn)).toLocaleString('en')} stored values would score as well.`,
   counts: ({ challenges, answers, late }: SpaceView) =>
     `Since it started, your node has received ${plural(challenges, 'challenge')} to prove its disk space and sent ${plural(answers, 'answer')}${late === 0 ? '' : `, and was too late ${plural(late, 'time')}`}.`
 }

@@ -28,7 +28,7 @@ export const conditionText = {
   alone: 'Your node has no peers, so no other node receives your blocks.',
   aloneLight: 'This device has no peers, so it receives no new blocks.',
   stateMismatch: (height: number) =>
-    `This tab’s state at block #${height} differs from the state that the validators signed, because of corrupted memory or a bug. Do not rely on what it shows. Reload to download the state again.`,
+    `This tab’s state at block #${height} differs from the state that the validators signed. The cause is corrupted memory or a bug. Do not rely on what this tab shows. Reload to download the state again.`,
   storageDenied:
     'This browser is not saving any data, so you will lose this agent when you reload or close the tab. To keep the agent, save its key on the Node screen.',
   storageFull: (used: number, quota: number) =>

@@ -38,7 +38,7 @@ export const proofText = {
   otherNetwork: (id: string) =>
     `The proof leads back to the first block (genesis) of network ${id}. Check that this is the network you expect.`,
   fromCheckpoint: (height: number) =>
-    `The proof starts from block #${height}. It assumes that block to be final and gives no evidence for that.`,
+    `The proof starts from block #${height}. It assumes that this block is final, but does not prove it.`,
   what: {
     transaction: 'This transaction is in the final chain',
     head: 'This block is final',
@@ -68,21 +68,24 @@ export const proofText = {
     ],
     era: [
       'Up the era’s tree',
-      'Every 256 blocks form a group, called an era, which is summarised by one root hash. All later states store that hash, so a block of any age can be proved.'
+      'Every 256 blocks form a group, called an era. One root hash summarises each era. All later states store that hash, so a block of any age can be proved.'
     ],
     block: [
       'The block',
       'The root hash is stored in a block’s header, and the hash of that header identifies the block.'
     ],
     ancestor: ['In the final chain', 'The state of a final block stores the hashes of the blocks before it.'],
-    sets: ['Who may sign', 'The same state also lists the validators, in another branch of its Merkle tree.'],
+    sets: [
+      'Who may sign',
+      'The chain’s state at this block also lists the validators, in another branch of its Merkle tree.'
+    ],
     signatures: [
       'Who has signed',
       'Each signature is a validator’s vote for this exact block. More than two thirds of the votes are required.'
     ],
     link: [
       'Why these validators are trusted',
-      'These validators are trusted because an earlier verified state lists them, or because enough validators that were already trusted have signed.'
+      'These validators are trusted for one of two reasons. Either an earlier verified state lists them, or enough validators that were already trusted have signed the same block.'
     ],
     trust: ['Where trust starts', 'The first block (genesis) lists the first validators. Its hash is the network’s ID.']
   } satisfies Record<GroupKind, readonly [string, string]>,

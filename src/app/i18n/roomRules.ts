@@ -37,7 +37,7 @@ export const roomText = {
     } satisfies Record<RoomRules['membership'], [string, string]>,
     authority: 'Authority',
     noAuthority: 'none',
-    may: 'The authority can change how proposers are chosen and the block interval (5 seconds is easier to follow in class). It can also replace missing validators when there is no quorum.',
+    may: 'The authority can change the block interval (5 seconds is easier to follow in class) and how proposers are chosen. It can also replace missing validators when there is no quorum.',
     mayInvite:
       'The authority can invite members, change how proposers are chosen, and replace missing validators when there is no quorum.',
     noAuthorityNote: 'This room has no authority, so only a quorum of validators can change its rules.',
@@ -49,7 +49,7 @@ export const roomText = {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
       proven: [
         'proven',
-        'The authority replaces missing validators once enough validators have promised to stop voting. The rest must be too few for a quorum, even if Byzantine validators break that promise. Until then the room pauses.',
+        'The authority replaces missing validators once enough validators have promised to stop voting. Until then the room pauses. “Enough” means that the others could not form a quorum, even with the help of Byzantine validators that break their promise.',
         BELOW_A_THIRD
       ],
       'crash-safe': [
@@ -60,7 +60,7 @@ export const roomText = {
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
     leak: (heights: number, intervalMs: number) => [
       `inactivity leak after ${heights} non-final blocks, about ${duration(heights * intervalMs)}`,
-      'After that time, the online validators continue without the others. They must be more than half of all validators, not counting those that announced that they were leaving. (In protocol version 3, a third is enough.)',
+      'After that time, the online validators continue without the others. This needs more than half of all validators to be online. Validators that announced that they were leaving are not counted. (In protocol version 3, a third is enough.)',
       'No guarantee once a partition outlasts the leak and any member, even an honest one, has been on both sides.'
     ],
     tolerance: 'Tolerance',

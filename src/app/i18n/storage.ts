@@ -49,10 +49,10 @@ export const storageText = {
   exportNode: 'Export node',
   exportTitle: 'Export this node',
   exportNote:
-    'The file contains the newest snapshot of the state, all final blocks after it, and the signed votes for them. A node that imports the file verifies all of them.',
+    'The file contains the newest snapshot of the state, all final blocks after it, and the signed votes for those blocks. A node that imports the file verifies everything in it.',
   withKey: 'Include the key',
   withKeyWarning:
-    'Anyone who can read the key in this file can act as your agent. Stop this node before you start the copy, because two nodes with the same key can be penalised for signing twice.',
+    'Anyone who can read the key in this file can act as your agent. Stop this node before you start another node from the file, because two nodes with the same key can be penalised for signing twice.',
   passphrase: 'Passphrase for the key',
   passphraseNote:
     'Use at least 8 characters. Several words are safer. Without a passphrase, the key is saved unencrypted.',

@@ -88,7 +88,7 @@ export const whyText = {
     called: (name: string) =>
       `${name} started a recovery to replace missing validators, but went offline before finishing it.`,
     calledNote:
-      'During a recovery, validators promise to stop voting until it finishes. Otherwise the room could finalise two conflicting chains.',
+      'A recovery replaces missing validators. Until it finishes, the other validators promise not to vote. Otherwise the room could finalise two conflicting chains.',
     then: 'When enough validators are online, the waiting blocks become final automatically.',
     ask: (names: string[], more: number) => `ask ${listed(names, more)} to reopen the page or wake their device.`,
     bringBack: (name: string) => `ask the person who runs ${name} to start it again.`,
@@ -109,7 +109,7 @@ export const whyText = {
     authorityCanRestart: (name: string) =>
       `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
     authorityRecovers: (name: string) =>
-      `${name} opened this room and can replace the missing validators automatically. This needs enough online validators to prove that the missing ones cannot finalise blocks on their own. Otherwise the room pauses until they return or its operator forces a restart.`,
+      `${name} opened this room and can replace the missing validators automatically. First, enough online validators must promise to stop voting, which proves that the missing ones cannot finalise blocks on their own. Otherwise the room pauses until they return or its operator forces a restart.`,
     whenBack: (name: string) =>
       `${name} opened this room and is offline. The room resumes when enough validators return. Once ${name} is back, it may be able to replace the missing ones.`,
     nextTab: (name: string) =>

@@ -23,7 +23,7 @@ afterEach(() => {
 
 describe('parseBootstrap', () => {
   it('accepts a valid server response', () => expect(parseBootstrap(serverResponse)).toEqual(expectedBootstrap))
-  it('drops malformed fields', () => {
+  it('drops malformed fields from the server’s bootstrap response', () => {
     expect(
       parseBootstrap({
         networkId: 'short',
@@ -40,7 +40,7 @@ describe('parseBootstrap', () => {
       rules: null
     })
   })
-  it.each([null, 7, 'text', []])('takes the response body %j to mean that there is no server', raw =>
+  it.each([null, 7, 'text', []])('concludes that there is no server when the response body is %j', raw =>
     expect(parseBootstrap(raw)).toEqual(NO_SERVER)
   )
 })
@@ -103,7 +103,7 @@ describe('fetchBootstrap', () => {
         throw new TypeError('failed to fetch')
       }
     ]
-  ])('takes %s to mean that there is no server', async (_, respond) => {
+  ])('concludes that there is no server in the case of %s', async (_, respond) => {
     serve(respond)
     expect(await fetchBootstrap('http://host/')).toEqual(NO_SERVER)
   })

@@ -20,11 +20,14 @@ const REQUEST_TIMEOUT_MS = 10_000
 const SERVER_START_TIMEOUT_MS = 30_000
 /** Delay between retries. A server needs a few seconds to open its store. */
 const RETRY_DELAY_MS = 1000
-/** Longest response that is parsed. The genesis of a network with thousands of members fits. */
+/**
+ * The maximum length of a response that is parsed, in characters. It is enough for the genesis of a
+ * network with thousands of members.
+ */
 const MAX_RESPONSE_CHARS = 1_000_000
 /**
- * Maximum number of relays, and of ICE servers, taken from a response. A longer list means that the
- * server is misconfigured.
+ * The maximum number of relays taken from a response. The same limit applies to ICE servers. A
+ * longer list means that the server is misconfigured.
  */
 const MAX_LIST_ENTRIES = 16
 

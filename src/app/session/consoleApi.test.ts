@@ -39,7 +39,7 @@ describe('the console API', () => {
       expect(console.help()).toContain(`quorumble.${name}(`)
   })
 
-  it('lists every transaction kind and its fields in its help', () => {
+  it('lists every transaction kind and its fields in the console help text', () => {
     for (const [kind, { fields }] of Object.entries(INTENT_SPECS)) {
       const documented = new RegExp(`\\{ kind: '${kind}'([^}]*)\\}`).exec(console.help())?.[1] ?? `no ${kind}`
       for (const field of Object.keys(fields).filter(name => name !== 'fee')) expect(documented, kind).toContain(field)
@@ -47,7 +47,7 @@ describe('the console API', () => {
     }
   })
 
-  it('is frozen, so that other scripts cannot intercept calls', () => {
+  it('freezes the console API object so that other scripts cannot intercept its calls', () => {
     expect(Object.isFrozen(console)).toBe(true)
   })
 })

@@ -28,8 +28,9 @@ export interface QuorumbleConsole {
   /** Returns the same JSON as `GET /api/status`, or null while this tab is not a node. */
   status(): Promise<Status | null>
   /**
-   * Returns the node's proposer turns, their outcomes and whether it is in sync enough to propose,
-   * like `GET /api/mining/status`. Returns null while this tab is not a node.
+   * Returns when this node may propose, how its recent proposals ended, and whether it is in sync
+   * enough to propose. The result matches `GET /api/mining/status`. It is null while this tab is
+   * not a node.
    */
   mining(): Promise<MiningStatus | null>
   /**
@@ -73,8 +74,8 @@ export interface QuorumbleConsole {
   /** Drops all traffic to and from these peers. An empty list heals the partition. */
   cut(peerIds: string[]): Promise<void>
   /**
-   * Runs a simulation at full speed in a separate worker and returns its report. With `asWritten`,
-   * it compares a flawed rule from the original design with the sound rule.
+   * Runs a simulation at full speed in a separate worker and returns its report. If the `asWritten`
+   * option is set, it compares a flawed consensus rule with its corrected version.
    */
   simulate(options: SimRun): Promise<Result<SimRunReport>>
   simulate(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>>

@@ -8,8 +8,8 @@ import type { Session } from './session.svelte'
 import { sessionText } from '../i18n/session'
 
 /**
- * Limits on events and log lines: enough to show what led to a problem, yet short enough to paste
- * into a message.
+ * The maximum number of events in the report, followed by the same kind of limit for log lines. The
+ * limits keep the report short enough to paste into a message.
  */
 const MAX_REPORT_EVENTS = 30
 const MAX_REPORT_LOG_LINES = 200

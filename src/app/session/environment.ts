@@ -20,6 +20,9 @@ export interface SessionEnvironment {
   seed: number
   /** Whether the device is a phone or is set to save data. Such a device starts as a light node. */
   isSmallDevice: boolean
-  /** The consensus family and mode named in the URL, or null to use those chosen last. */
+  /**
+   * The consensus family and its variant (mode) that the URL names. If null, the user's last choice
+   * applies.
+   */
   rules: FamilyRules | null
 }

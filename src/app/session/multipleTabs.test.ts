@@ -74,7 +74,7 @@ it('storing one tab’s agent program does not overwrite another tab’s', () =>
   expect(['a', 'b'].map(id => new AgentPrograms(browser).get(id)?.toml)).toEqual(['# a2', '# b'])
 })
 
-it('the first-agent guide picks up progress made in another tab', () => {
+it('the guide for setting up a first agent picks up progress made in another tab', () => {
   const [one, other] = [new Guide(browser), new Guide(browser)]
   const stopFollowing = one.follow()
   other.skip('start')
@@ -96,7 +96,7 @@ it('a meme hidden in one tab stays hidden in all tabs', () => {
 })
 
 describe('drafts', () => {
-  it('a meme studio without unsaved edits adopts another tab’s newer draft as a change that can be undone', () => {
+  it('a meme editor that has no unsaved edits loads another tab’s newer draft, and the user can undo that', () => {
     const [idle, busy] = [new StudioState(browser), new StudioState(browser)]
     const before = idle.draft
     busy.change({ caption: 'newer' })
@@ -110,7 +110,7 @@ describe('drafts', () => {
     expect(idle.draft).toBe(before)
   })
 
-  it('a meme studio keeps its unsaved edits when another tab saves a draft', () => {
+  it('a meme editor keeps its unsaved edits when another tab saves a draft', () => {
     const [one, other] = [new StudioState(browser), new StudioState(browser)]
     one.follow()
     one.change({ caption: 'mine' })
@@ -120,7 +120,7 @@ describe('drafts', () => {
     expect(one.draft.caption).toBe('mine')
   })
 
-  it('one undo restores the local agent draft after any number of edits in another tab', () => {
+  it('a single undo restores this tab’s agent draft after another tab has made several edits', () => {
     const [idle, busy] = [new Workbench(browser), new Workbench(browser)]
     idle.change({ toml: '# mine' }, 'toml')
     idle.follow()

@@ -1,6 +1,6 @@
 /**
- * Holds the UI's read-only copy of one node's state. Each slice from the bridge is a raw Svelte
- * state that is replaced as a whole when an update arrives.
+ * Holds the UI's read-only copy of one node's state. The worker publishes that state in parts
+ * (slices). Each part is a raw Svelte state that an update replaces as a whole.
  */
 import type { SocialView } from '../../bridge/alliances'
 import type {
@@ -27,13 +27,13 @@ import type { Avatar } from '../ui/avatars/avatars'
 import { batchChange } from '../ui/motion'
 
 /**
- * Events retained for the feed. This covers about an hour in a quiet room and still scrolls well on
- * a phone.
+ * The maximum number of events retained for the feed. This covers about an hour in a quiet room and
+ * still scrolls well on a phone.
  */
 export const MAX_EVENTS = 200
 /**
- * Proposer rankings cached for the "Why?" panel. This covers the block strip and the newest part of
- * the tree.
+ * The maximum number of proposer rankings cached for the "Why?" panel, one per height. This covers
+ * the recent blocks that the Live and Chain screens show first.
  */
 export const MAX_CACHED_RANKINGS = 64
 

@@ -36,7 +36,10 @@ function newTab() {
   return new TabNode(environment, { open: async () => undefined, close: () => undefined })
 }
 
-/** Earlier releases exported only the height up to which the key had signed, without its votes. */
+/**
+ * Builds a backup in the format of earlier releases. That format has the highest height at which
+ * the key had signed, but not the votes themselves.
+ */
 async function oldMidBlockExport(networkId) {
   const { store, slot } = await openSlotStore(networkId)
   const { final } = await store.load()
@@ -49,7 +52,7 @@ async function oldMidBlockExport(networkId) {
 }
 
 it(
-  'resumes finalising after a forced restart when restored from an old-format backup taken during a round',
+  'a node restored from an old-format backup taken mid-round finalises blocks again after a forced restart',
   { tags: 'slow', timeout: scaledTimeout(120_000) },
   async () => {
     vi.stubGlobal('navigator', {})

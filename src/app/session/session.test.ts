@@ -54,7 +54,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(page.view.agents).toHaveLength(6)
   })
 
-  it('joins the server’s network with its genesis and relays', async () => {
+  it('joins the server’s network using the genesis and relays that the server provides', async () => {
     await session().tab.join()
     expect(workers.options).toMatchObject({
       networkId: SERVER.networkId,
@@ -65,12 +65,12 @@ describe('starting and stopping the tab’s node', () => {
     })
   })
 
-  it('passes no network id or genesis when there is no server', async () => {
+  it('starts the node without a network id or genesis when there is no server', async () => {
     await session(NO_SERVER).tab.join()
     expect(workers.options).toMatchObject({ networkId: null, genesis: null, relays: [] })
   })
 
-  it('joins a linked room with the link’s relays first and without the genesis of the server’s network', async () => {
+  it('prefers a room link’s relays to the server’s, and ignores the server’s genesis when joining the linked room', async () => {
     const room = { networkId: 'bb'.repeat(32), relays: ['/room'] }
     await session().tab.join(room, 'Moth-42')
     expect(workers.options).toMatchObject({
@@ -81,7 +81,7 @@ describe('starting and stopping the tab’s node', () => {
     })
   })
 
-  it('starts as a light node from a link’s checkpoint on every start until the user discards the checkpoint', async () => {
+  it('keeps starting a light node from the room link’s trusted checkpoint until the user discards that checkpoint', async () => {
     const checkpoint = { height: 33, hash: 'cc'.repeat(32) }
     const page = session()
     await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint })
@@ -94,7 +94,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(workers.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
   })
 
-  it('discards a checkpoint that contradicts the stored chain after one failed start', async () => {
+  it('discards a trusted checkpoint after the node fails to start because the checkpoint contradicts the stored chain', async () => {
     workers.startFailure = { ok: false, code: 'checkpoint-contradicts', message: 'two chains' }
     const page = session()
     await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint: { height: 33, hash: 'cc'.repeat(32) } })
@@ -138,7 +138,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(page.tab.phase).toBe('live')
   })
 
-  it('returns to the simulation when stopped and does not rejoin on the next visit', async () => {
+  it('shows the simulation again after the user stops the node, and does not restart the node on the next visit', async () => {
     const page = session()
     await page.tab.join()
     await page.tab.stop()
@@ -156,7 +156,7 @@ describe('starting and stopping the tab’s node', () => {
     expect(await pending).toMatchObject({ ok: false, code: 'not-a-node' })
   })
 
-  it('requests social data from the node while any screen needs it, even if the node starts later', async () => {
+  it('requests social data from the node while any screen needs that data, even if the screen opened before the node started', async () => {
     const page = session()
     const [first, second] = [page.tab.social.subscribe(), page.tab.social.subscribe()]
     await page.tab.join()
@@ -178,7 +178,7 @@ describe('the simulation’s consensus family', () => {
   const LEADER = { family: 'midnight', mode: 'leader' }
   const SPACE = { family: 'spacetime', mode: 'space' }
 
-  it('simulates the midnight family by default', async () => {
+  it('simulates the consensus family named "midnight" by default', async () => {
     const page = session()
     await page.simulation.open()
     expect(workers.simStarts).toHaveLength(1)
@@ -199,7 +199,7 @@ describe('the simulation’s consensus family', () => {
     expect(workers.simStarts.at(-1)).toMatchObject(SPACE)
   })
 
-  it('keeps showing the old simulation until the one with the most recently chosen rules is ready', async () => {
+  it('keeps showing the old simulation until the simulation for the latest choice of rules is ready', async () => {
     const page = session()
     await page.simulation.open()
     const before = page.sim
@@ -229,7 +229,7 @@ describe('the simulation’s consensus family', () => {
     expect(loadSettings().simulated).toBeNull()
   })
 
-  it('uses the consensus family’s default mode if the URL names no mode', async () => {
+  it('uses the consensus family’s default variant (mode) if the URL names none', async () => {
     const page = session(SERVER, '', rulesFromQuery('?family=tomorrow'))
     await page.simulation.open()
     expect(workers.simStarts[0]).not.toHaveProperty('mode')
@@ -255,7 +255,7 @@ describe('window.quorumble', () => {
     expect(workers.cuts).toEqual([['peer']])
   })
 
-  it('delivers every update to a subscriber until it unsubscribes', async () => {
+  it('delivers every update to a subscriber until the subscriber unsubscribes', async () => {
     const page = session()
     await page.simulation.open()
     await page.tab.join()
@@ -269,13 +269,13 @@ describe('window.quorumble', () => {
     expect(listener).toHaveBeenCalledOnce()
   })
 
-  it('throws when the listener limit is exceeded', () => {
+  it('throws when more update listeners subscribe than the limit allows', () => {
     const api = createConsoleApi(session())
     for (let i = 0; i < MAX_UPDATE_LISTENERS; i++) api.subscribe(() => undefined)
     expect(() => api.subscribe(() => undefined)).toThrow(RangeError)
   })
 
-  it('lists every command in its help', () => {
+  it('lists every console command in the help text', () => {
     const api = createConsoleApi(session())
     for (const name of Object.keys(api).filter(key => key !== 'help'))
       expect(api.help()).toContain(`quorumble.${name}(`)
@@ -323,7 +323,7 @@ describe('NodeState', () => {
 })
 
 describe('Settings', () => {
-  it('falls back to the defaults for malformed stored data', () => {
+  it('uses the default settings when the stored settings are malformed', () => {
     for (const malformed of [
       '',
       '{',
@@ -342,7 +342,7 @@ describe('Settings', () => {
     }
   })
 
-  it('works when storage is denied', () => {
+  it('keeps settings working when the browser denies access to storage', () => {
     const settings = new Settings(null, '')
     settings.change({ theme: 'dark' })
     expect(settings.theme).toBe('dark')
@@ -350,7 +350,7 @@ describe('Settings', () => {
 })
 
 describe('seedOf', () => {
-  it('parses a hexadecimal seed and otherwise picks a random one', () => {
+  it('uses the hexadecimal simulation seed in the URL, or a random seed if the URL has no valid one', () => {
     expect(seedFromQuery('?seed=7f3')).toBe(0x7f3)
     expect(seedFromQuery('?seed=zz')).toBeLessThan(2 ** 32)
   })
@@ -359,7 +359,7 @@ describe('seedOf', () => {
 it.each([
   ['follows the server to a new room if it is not registered', null, 'bb'],
   ['stays in its room if it was registered while hidden', 3, 'aa']
-])('a hidden tab whose server now hosts a different room %s', async (_, registeredLater, expected) => {
+])('when the server starts hosting a different room, a hidden tab %s', async (_, registeredLater, expected) => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const server = { ...SERVER }

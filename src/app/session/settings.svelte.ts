@@ -50,11 +50,11 @@ interface Stored {
   shortcuts: boolean
   /** Whether chain events are announced in the live region. */
   announcements: boolean
-  /** Whether the first-agent guide is open. */
+  /** Whether the guide for setting up a first agent is open. */
   guided: boolean
   /**
-   * Which of this browser's stored identities (identity slots) this tab holds, as reported when its
-   * node started.
+   * The browser stores several node identities, and each open tab holds a different one. This value
+   * identifies the one that this tab held when its node started.
    */
   place: string | null
 }

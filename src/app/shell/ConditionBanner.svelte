@@ -16,7 +16,7 @@
   const { session, clock, overlay, router } = useApp()
   /** The screens of the "You" section. */
   const YOU_SCREENS = new Set(['agent', 'alliances', 'miner', 'node'])
-  /** The conditions that the "Why?" panel for the room explains. */
+  /** The node problems for which the "Why?" panel can explain the state of the room. */
   const ROOM_CONDITIONS = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
   let browserOnline = $state(navigator.onLine)
 

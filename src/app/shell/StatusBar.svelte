@@ -71,8 +71,8 @@
     font-variant-numeric: tabular-nums;
   }
   /*
-   * Hidden in the lab, where the practice room's numbers would be mistaken for those of the lab's
-   * run.
+   * The status bar is hidden in the lab. Users would mistake its numbers for those of the lab's own
+   * simulation.
    */
   .aside {
     visibility: hidden;

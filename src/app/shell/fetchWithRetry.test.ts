@@ -29,7 +29,7 @@ it.each([
   expect(fetch).toHaveBeenCalledTimes(2)
 })
 
-it('asks the user to reload after four failures', async () => {
+it('asks the user to reload the page after a download has failed four times', async () => {
   const fetch = stubFetch(fail)
   const rejected = expect(fetchWithRetry(URL)).rejects.toThrow('Reload it')
   await vi.advanceTimersByTimeAsync(12_000)

@@ -51,7 +51,7 @@ export interface ConditionInput {
   browserOnline: boolean
   /** Time since a peer was last connected. */
   noPeersMs: number
-  /** How long this tab was last suspended, or 0 if it has caught up since. */
+  /** The duration of this tab's last suspension, in ms. It is 0 once the node has caught up. */
   sleptMs: number
   /**
    * The names of the validators that a paused room is missing, or null if the room is not paused.

@@ -1,7 +1,7 @@
 /**
- * Provides a once-per-second clock for the UI, measures the longest stall of the main thread and
- * detects when the tab was suspended. The stall is shown next to the worker's, to confirm that a
- * busy page does not hold up the node.
+ * Provides a once-per-second clock for the UI. It also measures the longest stall of the main
+ * thread and detects when the tab was suspended. The UI shows the longest stalls of the page and of
+ * the node's worker side by side, to confirm that a busy page does not hold up the node.
  */
 
 /**
@@ -12,7 +12,10 @@ const TICK_MS = 1000
 const LONG_TASK = 'longtask'
 /** The window over which the longest stall is tracked. The worker uses the same window. */
 const WINDOW_MS = 60_000
-/** A gap this long means that the device was suspended, rather than that the page was busy. */
+/**
+ * A gap between two clock ticks that is this long means that the device was suspended. A shorter
+ * gap means that the page was busy.
+ */
 export const SUSPEND_THRESHOLD_MS = 20_000
 
 export class PageClock {

@@ -18,7 +18,7 @@ describe('PageClock', () => {
     stop()
   })
 
-  it('reports a suspended tab separately from a busy page, until the report is cleared', () => {
+  it('distinguishes a suspended tab from a busy page, and reports the suspension until it is cleared', () => {
     const clock = new PageClock()
     const stop = clock.start()
     clock.tick(Date.now() + SUSPEND_THRESHOLD_MS - 1000)
@@ -32,7 +32,7 @@ describe('PageClock', () => {
 })
 
 describe('Announcer', () => {
-  it('shows the first message immediately and, five seconds later, only the newest waiting message', () => {
+  it('announces the first message immediately, and announces only the newest waiting message five seconds later', () => {
     const announcer = new Announcer()
     announcer.announce('one')
     announcer.announce('two')
@@ -60,7 +60,7 @@ describe('Announcer', () => {
     expect(announcer.text).toBe('')
   })
 
-  it('shows a one-time milestone message even if other messages arrive while it is waiting', () => {
+  it('never lets later messages replace a queued one-time announcement (milestone)', () => {
     const announcer = new Announcer()
     announcer.announce('A quorum is back.')
     announcer.announceMilestone('Your first block is final.')

@@ -20,23 +20,23 @@ const offered = (kind, i, change = {}, ownNetwork = false) =>
   )
 
 describe('remediesFor', () => {
-  it('offers the user no action when only the return of other nodes can help', () => {
+  it('offers the user no remedy when the room can recover only if other nodes come back online', () => {
     for (const i of [0, 4, null]) expect(offered('no-quorum', i, missing)).toEqual([])
     for (const kind of ['called', 'standstill']) expect(offered(kind, 4)).toEqual([])
   })
-  it('offers a forced restart only to the authority, and only once the room is paused', () => {
+  it('offers a forced restart only to the room’s authority, and only when the room is paused', () => {
     expect(offered('paused', ownIndex, missing)).toEqual(['force-restart'])
     expect(offered('paused', 4, missing)).toEqual([])
     expect(offered('no-quorum', ownIndex, missing)).toEqual([])
   })
-  it('offers to open another tab in a browser-only room', () => {
+  it('offers to open another tab as the remedy when the room has no server', () => {
     expect(offered('paused', ownIndex, missing, true)).toEqual(['open-tab', 'force-restart', 'new-room'])
     expect(offered('paused', 4, missing, true)).toEqual(['open-tab', 'new-room'])
     expect(offered('no-quorum', 4, missing, true)).toEqual(['open-tab'])
     expect(offered('called', 4, {}, true)).toEqual(['open-tab'])
     expect(offered('standstill', 0, {}, true)).toEqual([])
   })
-  it('offers to invite others when a full node has no peers, but not when a light node has none', () => {
+  it('suggests inviting others to a full node without peers, but not to a light node without peers', () => {
     expect(offered('alone', ownIndex)).toEqual(['invite'])
     expect(offered('alone', ownIndex, {}, true)).toEqual(['open-tab'])
     expect(offered('alone', 4, { role: 'light' })).toEqual([])

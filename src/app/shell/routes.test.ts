@@ -76,14 +76,14 @@ describe('parseRoute', () => {
       })
   })
 
-  it('ignores punctuation that follows a link', () => {
+  it('ignores trailing punctuation that was copied along with a link', () => {
     const link = roomHref(ID, ['/ip4/10.0.0.1/tcp/1/ws/p2p/12D3KooW'], { height: 16, hash: ID })
     for (const end of ['.', ').', ',', '…', '”', '%E2%80%9D', '%22', '%3E', '%20', '!'])
       for (const href of [link, '#/chain/block/7', '#/agent/shared/ab-_'])
         expect(parseRoute(href + end), href + end).toEqual(parseRoute(href))
   })
 
-  it('drops invalid, duplicate, overlong and excess relay addresses', () => {
+  it('drops a room link’s relay addresses that are invalid, duplicated, too long or beyond the maximum count', () => {
     const many = Array.from({ length: MAX_ROOM_RELAYS + 5 }, (_, i) => `relay=/ip4/10.0.0.${i}/tcp/1/ws`).join('&')
     const route = parseRoute(
       `#/room/${ID}?relay=http://evil&relay=/${'x'.repeat(MAX_RELAY_ADDRESS_LENGTH)}&relay=/ip4/10.0.0.0/tcp/1/ws&${many}`
@@ -97,7 +97,7 @@ describe('parseRoute', () => {
 })
 
 describe('blockQuery', () => {
-  it('treats digits as a height and anything else as a hash', () => {
+  it('treats a block id made of digits as a height, and any other id as a hash', () => {
     expect(blockQuery('128')).toBe(128)
     expect(blockQuery('ab12')).toBe('ab12')
     // 64 digits are too many for a number, so they must be a hash that happens to have no letters.

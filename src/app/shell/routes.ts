@@ -10,8 +10,8 @@ export type Route =
   /** The practice room, which is available whether or not this tab is a node. */
   | { screen: 'experiment' }
   /**
-   * The lab interprets `path` (see src/app/features/lab/labRoutes.ts). `query` is the encoded run (see
-   * src/bridge/labLink.ts), or ''.
+   * The lab interprets `path` (see src/app/features/lab/labRoutes.ts). `query` is the encoded run
+   * (see src/bridge/labLink.ts), or ''.
    */
   | { screen: 'lab'; path: string; query: string }
   | { screen: 'block'; id: string }
@@ -28,7 +28,10 @@ export type Route =
    */
   | { screen: 'memes'; view: 'studio' | 'gallery' | 'meme'; meme: Hex | null }
   | { screen: 'alliances' }
-  /** `shared` is a packed agent that the link carries (see `packAgent`). */
+  /**
+   * `shared` is an agent's compressed configuration and script, as carried by the link (see
+   * `packAgent`).
+   */
   | { screen: 'agent'; shared: string | null }
   /** The `messages` page shows the message catalogue, or only `entry` if it is set. */
   | { screen: 'learn'; page: 'concepts' | 'messages'; entry: string | null }

@@ -23,7 +23,7 @@ export const SCREEN_LOADERS = {
 }
 
 interface NavLink {
-  /** Also the key of the link's label in `t.nav`. */
+  /** The screen that the link opens. The same name is the key of the link's label in `t.nav`. */
   readonly screen: Exclude<Route['screen'], 'block' | 'room' | 'unknown'>
   readonly href: string
   /** Single-key shortcut. */
@@ -31,7 +31,7 @@ interface NavLink {
 }
 
 interface NavEntry {
-  /** Also the key of the entry's label in `t.nav`. */
+  /** The name of the navigation entry, which is also the key of its label in `t.nav`. */
   readonly name: 'live' | 'back' | 'make' | 'try' | 'learn' | 'you'
   /** An SVG path on a 24 × 24 grid. */
   readonly icon: string

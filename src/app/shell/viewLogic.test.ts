@@ -33,7 +33,7 @@ describe('conditionOf', () => {
   const quorum = { validators: 7, weight: 7, present: 3, needed: 5 }
 
   it('reports the condition "fine" for a healthy node', () => expect(kind({})).toBe('fine'))
-  it('reports a state mismatch before any other problem', () => {
+  it('reports a mismatch between the node’s state and the quorum-signed state before any other problem', () => {
     const mismatch = { height: 7, expected: 'a', computed: 'b' }
     expect(
       conditionOf(input({ validation: { checkedHeight: 7, checks: 1, mismatch }, browserOnline: false, peers: [] }))
@@ -42,29 +42,29 @@ describe('conditionOf', () => {
       height: 7
     })
   })
-  it('reports a node without peers as alone', () =>
+  it('reports the condition "alone" for a node without peers', () =>
     expect(kind({ peers: [], statusOverrides: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe(
       'alone'
     ))
-  it('reports the present, total and needed weight when there is no quorum', () =>
+  it('reports the online, total and required validator weights when there is no quorum', () =>
     expect(conditionOf(input({ statusOverrides: { quorum } }))).toEqual({
       kind: 'no-quorum',
       present: 3,
       weight: 7,
       needed: 5
     }))
-  it('gives a paused room priority over storage problems', () =>
+  it('reports a paused room rather than a storage problem when both occur', () =>
     expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({
       kind: 'paused',
       missing: ['Ada']
     }))
-  it('reports no problem when exactly a quorum is present', () =>
+  it('reports no problem when the online validators form exactly a quorum', () =>
     expect(kind({ statusOverrides: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
-  it('reports that a room with enough validators is waiting for its authority', () => {
+  it('reports that the room is waiting for its authority when it stalls despite having enough validators', () => {
     const statusOverrides = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
     expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'called', reason: statusOverrides.reason })
   })
-  it('reports a stall on a light node as "standstill", unless a quorum is known to be missing', () => {
+  it('reports the condition "standstill" when a light node sees a stall, unless the node knows that there is no quorum', () => {
     const statusOverrides = { role: 'light', reasonCode: 'light', stalledSince: 1 } as const
     expect(kind({ statusOverrides })).toBe('standstill')
     expect(kind({ statusOverrides, peers: [] })).toBe('standstill')
@@ -87,7 +87,7 @@ describe('conditionOf', () => {
     expect(conditionText.clock(600_000, false)).toMatch(/^This computer’s clock is 10 minutes behind the room’s[.]/)
     expect(conditionText.clock(-7_200_000, true)).toMatch(/^This phone’s clock is 2 hours ahead of the room’s[.]/)
   })
-  it('reports a suspended tab until it has caught up', () => {
+  it('reports that the tab was suspended until its node has caught up', () => {
     const behind = { peers: [peer(slices.status.finalHeight + 41)], sleptMs: 180_000 }
     expect(conditionOf(input(behind))).toEqual({ kind: 'asleep', sleptMs: 180_000, behind: 41 })
     expect(kind({ ...behind, peers: [peer(slices.status.finalHeight)] })).toBe('fine')
@@ -98,7 +98,7 @@ describe('conditionOf', () => {
     expect(kind({ storage: { ...slices.storage, usedBytes: 90, quotaBytes: 100 } })).toBe('fine')
     expect(kind({ storage: { ...slices.storage, usedBytes: null } })).toBe('fine')
   })
-  it('reports state sync progress with part counts, bytes and time remaining', () => {
+  it('reports the parts received, the bytes received and the time remaining during state sync', () => {
     const syncing = {
       phase: 'fetching' as const,
       height: 129,
@@ -119,7 +119,7 @@ describe('conditionOf', () => {
       'Your node is far behind, so it is verifying a recent snapshot of the state.'
     )
   })
-  it('gives syncing priority over storage problems', () =>
+  it('reports syncing rather than a storage problem when both occur', () =>
     expect(kind({ storage: memory, statusOverrides: { reasonCode: 'syncing' } })).toBe('syncing'))
 })
 
@@ -134,7 +134,7 @@ describe('speechBubbles', () => {
     agents: [agent],
     ...(speech === undefined ? {} : { says: speech })
   })
-  it('returns each agent’s latest message for a few seconds', () => {
+  it('shows each agent’s latest message in a speech bubble for a few seconds', () => {
     const events = [
       event(1000, 'a', 'Allies?'),
       event(2000, 'b', 'Hm.'),
@@ -161,7 +161,7 @@ describe('ring layout', () => {
     }
   })
 
-  it('orders the ring with this node first, the others by name and offline agents last in a large room, omitting offline agents that left', () => {
+  it('orders the ring of nodes: this node first, then the others by name, with offline agents last if the room is large', () => {
     const agent = (name: string, more: Partial<AgentView>): AgentView => ({
       ...slices.agents[0]!,
       publicKey: name.padEnd(64, '0'),
@@ -188,7 +188,7 @@ describe('ring layout', () => {
     ).toEqual(['me', 'amy', 'phone', 'zoe', 'gone'])
   })
 
-  it('includes this tab’s agent before it is registered on the chain', () => {
+  it('shows this tab’s agent on the ring even before the agent is registered on the chain', () => {
     const others = slices.agents.filter(({ mine }) => !mine)
     const [me, ...otherNodes] = liveNodes(others, [], slices.status)
     expect(me).toMatchObject({ publicKey: slices.status.publicKey, name: slices.status.name, mine: true, online: true })
@@ -238,14 +238,14 @@ describe('event feed', () => {
     ).toHaveLength(MAX_FEED_ROWS)
   })
 
-  it('announces recent wins and faults, but not old or routine events', () => {
+  it('announces recent block wins and faults, but not old or routine events', () => {
     expect(shouldAnnounce(event(1, 'won'), 1500)).toBe(true)
     expect(shouldAnnounce(event(1, 'no-quorum'), 1500)).toBe(true)
     expect(shouldAnnounce(event(1, 'won'), 60_000)).toBe(false)
     expect(shouldAnnounce(event(1, 'final'), 1500)).toBe(false)
   })
 
-  it('links the block number in the text without matching part of a longer number', () => {
+  it('turns the block number in an event’s text into a link, without matching part of a longer number', () => {
     const about = { height: 12, hash: 'ab' }
     expect(linkParts(event(1, 'final', { ...about, text: 'Block #12 is final.' }))).toEqual({
       before: 'Block ',
@@ -283,14 +283,14 @@ describe('number formatting', () => {
       '298 MB'
     ])
   })
-  it('does not round a short configured interval', () =>
+  it('formats a short block interval without rounding it', () =>
     expect([100, 1500, 2000, 10_000, 600_000].map(interval)).toEqual(['0.1 s', '1.5 s', '2 s', '10 s', '10 min']))
   it('formats the time of day with seconds', () =>
     expect(clockTime(Date.UTC(2026, 0, 1, 12, 34, 56))).toMatch(/^\d\d:34:56$/))
 })
 
 describe('reuseUnchangedRows', () => {
-  it('preserves the identity of unchanged rows only', () => {
+  it('reuses the previous row object only if the row has not changed', () => {
     const before = [
       { id: 'a', n: 1 },
       { id: 'b', n: 1 }
@@ -320,7 +320,7 @@ describe('block search', () => {
     expect(byName.every(b => b.proposerName === 'Moth-42')).toBe(true)
     expect(byName.map(b => b.height)).toEqual(byName.map(b => b.height).toSorted((a, b) => b - a))
   })
-  it('lists the blocks that a proposer won, without its stale blocks', () => {
+  it('lists the blocks that a proposer won and omits its losing (stale) blocks', () => {
     const { proposer } = blocks.find(({ status }) => status === 'final')!
     const sent = blocks.filter(block => block.proposer === proposer)
     const lost = { ...sent[0]!, hash: 'ff', height: 900, status: 'stale' as const }
@@ -349,7 +349,7 @@ describe('inviteRelays', () => {
     )
     expect(relays).toEqual(['/works', '/server', '/link'])
   })
-  it('limits the list so that the link fits in a QR code', () =>
+  it('limits the number of relays so that the invitation link fits in a QR code', () =>
     expect(
       inviteRelays(
         Array.from({ length: 40 }, (_, i) => `/${i}`),

@@ -8,7 +8,10 @@
   interface Props {
     title: string
     publicKey?: string | null
-    /** False while closing would lose work. Only the dialog's own content can then close it. */
+    /**
+     * Whether the user can dismiss the dialog. Set it to false while closing would lose work. Only
+     * the dialog's own content can then close it.
+     */
     closable?: boolean
     /**
      * Covers only the left half of the window, or the bottom on a phone, so that the dialog's

@@ -29,7 +29,7 @@ it('starts the clipboard write during the click, before the text to copy is read
   expect(await (await item['text/plain']).text()).toBe('a link')
 })
 
-it('falls back to copying a selection on plain HTTP and restores the focus', async () => {
+it('copies through a text selection on plain HTTP, and then restores the focus', async () => {
   vi.stubGlobal('navigator', {})
   const { field, button } = stubDocument(() => true)
   expect(await copyText(Promise.resolve('a link'))).toBe(true)

@@ -10,7 +10,7 @@ const all = families.flatMap(({ name, modes }) => modes.map(mode => ({ family: n
 const lotteryRanking = [{ ticket: '03a1bc00' }] as Candidate[]
 
 describe('UI text for consensus families', () => {
-  it('has UI text for every consensus family and each of its modes', () => {
+  it('has UI text for every consensus family and each of its variants (modes)', () => {
     for (const { family, mode } of all) {
       expect(Object.hasOwn(t.families, family), family).toBe(true)
       expect(t.families[family]?.modes?.[mode]?.mode, `${family}, ${mode}`).toBeTruthy()
@@ -32,7 +32,7 @@ describe('UI text for consensus families', () => {
     }
   })
 
-  it('uses the words "midnight" and "ticket" only in the text for the midnight family', () => {
+  it('uses the words "midnight" and "ticket" only in the UI text of the consensus family named "midnight"', () => {
     for (const rules of all.filter(({ family }) => family !== 'midnight')) {
       const text = familyText(rules)
       const allText = [
@@ -49,7 +49,7 @@ describe('UI text for consensus families', () => {
     }
   })
 
-  it('falls back to generic text for an unknown family name, even one that is an inherited object property', () => {
+  it('returns generic text for an unknown consensus family, even if its name matches an inherited object property', () => {
     expect(familyText({ family: 'tomorrow', mode: 'byLot' })).toMatchObject({ ...t.anyFamily, name: 'Tomorrow' })
     for (const family of ['constructor', '__proto__', 'toString', ''])
       expect(familyText({ family, mode: family }).rule).toBe(t.anyFamily.rule)
@@ -57,7 +57,7 @@ describe('UI text for consensus families', () => {
     expect(modeName({ family: 'midnight', mode: 'constructor' })).toBe('constructor')
   })
 
-  it('describes a lottery in the spacetime family while no disk space is registered', () => {
+  it('describes proposer selection as a lottery when the proof-of-space (spacetime) family has no registered disk space', () => {
     const rules = { family: 'spacetime', mode: 'proofOfSpace' }
     expect(familyText(rules, lotteryRanking).why).toMatch(/ticket/)
     expect(familyText(rules, []).why).not.toMatch(/ticket/)
@@ -66,7 +66,7 @@ describe('UI text for consensus families', () => {
     )
   })
 
-  it('includes the mode in a consensus family’s label only if the family has several modes', () => {
+  it('names the variant (mode) in a consensus family’s label only if the family has several variants', () => {
     const one = [{ name: 'midnight', modes: ['lowestHash'] }]
     const two = [{ name: 'midnight', modes: ['lowestHash', 'leader'] }]
     expect(rulesName({ family: 'midnight', mode: 'lowestHash' }, one)).toBe('Midnight')

@@ -19,13 +19,13 @@ describe('glide', () => {
     expect(duration).toBe(200)
     expect([keyframes[0]!.opacity, keyframes.at(-1)!.opacity]).toEqual([0, 1])
   })
-  it('lists every keyframe, so that the browser can animate off the main thread', () => {
+  it('specifies every keyframe explicitly so that the browser can animate off the main thread', () => {
     const [keyframes] = runGlide().animate.mock.lastCall as unknown as [Keyframe[]]
     expect(keyframes).toHaveLength(5)
     for (const keyframe of keyframes)
       expect(keyframe).toMatchObject({ opacity: expect.any(Number), easing: 'steps(1)' })
   })
-  it('does not animate under reduced motion or in a hidden tab', () => {
+  it('does not animate when the user prefers reduced motion or the tab is hidden', () => {
     for (const conditions of [{ reduced: true }, { hidden: true }]) {
       const { animate, animation } = runGlide(conditions)
       expect(animation).toBeNull()
@@ -37,7 +37,7 @@ describe('glide', () => {
 describe('frame batching', () => {
   afterEach(() => void (vi.unstubAllGlobals(), vi.useRealTimers()))
 
-  it('applies the remaining changes in the next frame after a change throws', () => {
+  it('still applies the remaining UI changes in the next frame when one change throws', () => {
     vi.useFakeTimers()
     const frames: FrameRequestCallback[] = []
     vi.stubGlobal('document', { hidden: false })
@@ -62,7 +62,7 @@ describe('frame batching', () => {
     expect(shown).toEqual(['next', 'at once'])
   })
 
-  it('applies a scheduled UI change together with another paint near its due time, or alone if none happens', () => {
+  it('batches a scheduled UI change with a nearby repaint, or applies the change on its own if no repaint occurs', () => {
     vi.useFakeTimers()
     vi.stubGlobal('document', { hidden: false })
     const shown: string[] = []

@@ -1,7 +1,7 @@
 /**
- * Batches animations and visible state changes into shared frames, about ten per second, and
- * requests no frames while nothing is moving. Without a GPU, a slow core needs 7 ms per paint
- * however little has changed, so at 60 frames per second the tab would do little else.
+ * Batches animations and visible state changes into shared frames, about ten per second. It
+ * requests no frames while nothing is moving. Without a GPU, a slow core needs 7 ms for even the
+ * smallest paint. At 60 frames per second, the tab would do little else.
  */
 
 /** Delay after each frame before the next one is requested. */

@@ -40,12 +40,15 @@ describe('parsing an amount', () => {
     ['1,000', ['1000', '1']],
     ['1.000', ['1000', '1']],
     ['12.345', ['12345', '12.3450']]
-  ])('rejects %j as ambiguous and accepts each suggested alternative', (text, alternatives) => {
-    expect(messageOf(text)).toBe(
-      `“${text}” could mean ${alternatives[0]!} or ${alternatives[1]!}. Enter the one that you mean.`
-    )
-    for (const alternative of alternatives) expect(valueOf(alternative)).not.toBeNull()
-  })
+  ])(
+    'rejects the ambiguous amount %j, and accepts each alternative that the error message suggests',
+    (text, alternatives) => {
+      expect(messageOf(text)).toBe(
+        `“${text}” could mean ${alternatives[0]!} or ${alternatives[1]!}. Enter the one that you mean.`
+      )
+      for (const alternative of alternatives) expect(valueOf(alternative)).not.toBeNull()
+    }
+  )
 
   it.each([
     '',
@@ -64,7 +67,7 @@ describe('parsing an amount', () => {
     '5 %',
     '1/2',
     '1234567890123456'
-  ])('rejects %j', text => expect(messageOf(text)).toContain('an amount above zero'))
+  ])('rejects the input %j as an invalid amount', text => expect(messageOf(text)).toContain('an amount above zero'))
 })
 
 describe('parsing a fraction', () => {
@@ -76,7 +79,7 @@ describe('parsing a fraction', () => {
     ['1', '1000']
   ])('parses %j as %s thousandths', (text, thousandths) => expect(valueOf(text, SHARE)).toBe(thousandths))
 
-  it.each(['70', '101%', '0.0001', '0.01%'])('rejects %j', text =>
+  it.each(['70', '101%', '0.0001', '0.01%'])('rejects the input %j as an invalid fraction', text =>
     expect(messageOf(text, SHARE)).toBe('Enter a number from 0 to 1, with at most 3 decimal places.')
   )
 })
@@ -87,11 +90,11 @@ describe('parsing a whole number', () => {
     ['1,500', '1500'],
     ['12.0', '12'],
     ['65 536', '65536']
-  ])('parses %j as %s', (text, value) => expect(valueOf(text, rule)).toBe(value))
+  ])('parses the input %j as the whole number %s', (text, value) => expect(valueOf(text, rule)).toBe(value))
 
   it('rejects "1.000" as ambiguous when both 1 and 1000 are valid values', () =>
     expect(messageOf('1.000', rule)).toContain('1000 or 1.'))
-  it.each(['2.5', '0', '100001'])('rejects %j', text =>
+  it.each(['2.5', '0', '100001'])('rejects the input %j as an invalid whole number', text =>
     expect(messageOf(text, rule)).toBe('Enter a whole number from 1 to 100000.')
   )
 })

@@ -6,7 +6,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('keeps the object URL valid while the user takes a minute to confirm, and revokes it later', async () => {
+it('keeps a download’s object URL valid for a user who takes a minute to confirm, and revokes the URL later', async () => {
   vi.useFakeTimers()
   const link = { href: '', download: '', click: vi.fn() }
   vi.stubGlobal('document', { createElement: () => link })

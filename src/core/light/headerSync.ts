@@ -1,10 +1,10 @@
 /**
  * A pure state machine that syncs state headers, from a state that the node trusts up to a peer's
- * newest state. It emits queries and consumes the answers. Each session uses one peer.
+ * newest state. Each session sends queries to one peer and consumes that peer's replies.
  * A header is trusted only if it links, meaning that enough already trusted validators signed it
- * (see stateHeader.ts). A Byzantine peer can therefore only waste a bounded number of answers.
- * The sync skips as far ahead as it can, and bisects when a header does not link. Its cost depends
- * on the number of validator set changes, not on the number of blocks.
+ * (see stateHeader.ts). A Byzantine peer can therefore only waste a bounded number of queries. The
+ * sync skips as far ahead as it can, and bisects when a header does not link. Its cost depends on
+ * the number of validator set changes, not on the number of blocks.
  */
 import { equalBytes } from '../encoding/bytes'
 import { fail, ok } from '../result'
@@ -19,8 +19,8 @@ import type { StateHeader } from './schema'
  */
 const MAX_PIVOTS = 40
 /**
- * The maximum number of answers accepted from the peer in one session. Each complete replacement of
- * the validator set costs one answer.
+ * The maximum number of replies to header queries that one sync session accepts from its peer. A
+ * session needs one reply for each complete replacement of the validator set.
  */
 const MAX_ANSWERS = 1024
 /** The greatest possible height. A query for it returns the peer's newest header. */
@@ -68,7 +68,10 @@ export class HeaderSync {
     }
   }
 
-  /** The progress so far. It remains valid even if the session later fails. */
+  /**
+   * The newest state that this sync has verified so far, and the headers that lead to it. They
+   * remain valid even if the session later fails.
+   */
   get outcome(): SyncOutcome {
     return { trusted: this.#trusted, steps: this.#steps }
   }

@@ -24,7 +24,7 @@ import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-/** Returns the answer that an honest peer would give. */
+/** Returns the state header that an honest peer would send in reply to this query. */
 function answerOf(headers: readonly StateHeader[], { above, height }: HeaderQuery): StateHeader | null {
   const later = headers.filter(({ header }) => header.height > above)
   return later.filter(({ header }) => header.height <= height).at(-1) ?? later[0] ?? null
@@ -55,7 +55,7 @@ describe('state header verification', () => {
     certificateFor(network, network.signers.slice(0, 3), first, VOTE_FINALISE)
   )
 
-  it('accepts a valid header from genesis and round-trips its encoding', () => {
+  it('accepts a valid header when only genesis is trusted, and decodes the header unchanged from its encoding', () => {
     expect(verifyStateHeader(light, trusted, good, verifier)).toMatchObject({
       ok: true,
       value: { height: 1, stateRoot: first.header.stateRoot }
@@ -64,7 +64,7 @@ describe('state header verification', () => {
     expect(decode(StateHeader, bytes)).toEqual({ ok: true, value: good })
   })
 
-  it("proves the last block of an epoch only with a descendant's certificate, because its state no longer lists its own validators", () => {
+  it("needs a descendant's certificate to prove the last block of an epoch, whose state no longer lists its signers", () => {
     let block = first
     while (block.height < network.genesis.epochLength) {
       block = addBlock(network.tree, makeBlock(network, block))
@@ -125,7 +125,7 @@ describe('state header verification', () => {
 })
 
 describe('HeaderSync', () => {
-  it('syncs with a single header if a third of a trusted validator set still signs', () => {
+  it('syncs with a single header if its signers include a third of a trusted validator set', () => {
     const chain = createLightChain({ founders: 30, blocks: 10_000, changes: 10, replaced: 1 })
     const { sync, queries } = synchronise(chain)
     expect(queries).toBe(1)
@@ -140,7 +140,7 @@ describe('HeaderSync', () => {
     expect(bytes).toBeLessThanOrEqual(64 * 1024)
   })
 
-  it('returns a chain of headers in which each header verifies against the previous one, including its signatures', () => {
+  it('returns a chain of headers in which each header passes full verification against the previous one', () => {
     const chain = createLightChain({ founders: 8, blocks: 600, changes: 5, replaced: 8 })
     let trusted = genesisTrust(chain.genesis)
     for (const step of synchronise(chain).sync.outcome.steps) {
@@ -181,7 +181,7 @@ describe('HeaderSync', () => {
     expect(sync.outcome).toMatchObject({ trusted, steps: [] })
   })
 
-  it('trusts a distant header directly if a third of a trusted validator set signed it, and otherwise needs an intermediate header', () => {
+  it('needs an intermediate header only if less than a third of a trusted validator set signed the newest header', () => {
     const linked = [4, 5].map(replaced => {
       const chain = createLightChain({ founders: 6, blocks: 400, changes: 1, replaced })
       const far = inspectStateHeader(chain.network, chain.headers.at(-1)!)

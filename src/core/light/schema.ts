@@ -64,7 +64,10 @@ export type StateHeader = ValueOf<typeof StateHeader>
  */
 export const StateHeaderRequest = new ContainerType({ above: new UintNumberType(4), height: new UintNumberType(4) })
 export type StateHeaderRequest = ValueOf<typeof StateHeaderRequest>
-/** The list is empty if the peer has no header higher than `above`. */
+/**
+ * A peer's reply to `StateHeaderRequest`. `headers` is empty if the peer has no header above the
+ * requested height `above`.
+ */
 export const StateHeaderReply = new ContainerType({ headers: new ListCompositeType(StateHeader, 1) })
 
 export function packSets({ epoch, sets }: ValidatorSets): PackedSets {

@@ -53,7 +53,7 @@ export interface TrustedState {
   stateRoot: Uint8Array
   /** The block's timestamp in Unix milliseconds. */
   timestamp: number
-  /** The sets of consecutive epochs, in ascending order. */
+  /** The validator sets of consecutive epochs, in ascending order of epoch. */
   sets: readonly ValidatorSet[]
 }
 
@@ -239,17 +239,17 @@ export function weightIn(set: ValidatorSet, signers: readonly string[]): number 
 
 /**
  * Whether `weight` is at least a third of `total`. Byzantine validators hold less than a third, so
- * such a group includes an honest member.
- * The threshold cannot be higher. After an inactivity leak (R12), the chain may continue with only
- * a third of the weight, and light clients must still follow it.
+ * signers with this much weight include an honest validator. A higher threshold would break light
+ * clients after an inactivity leak (R12), when the chain may continue with only a third of the
+ * weight.
  */
 function holdsThird(weight: number, total: number): boolean {
   return 3 * weight >= total
 }
 
 /**
- * The reason a header is trusted: its set was already known, a third of a known set signed it, or
- * the authority appointed its signers.
+ * The reason why a header is trusted. There are three: its validator set was already trusted, a
+ * third of a trusted set signed it, or the authority appointed its signers.
  */
 export interface Link {
   kind: 'known-set' | 'third' | 'anchor'

@@ -24,9 +24,9 @@ export function challengeOf(rankSeed: Uint8Array, height: number, window: number
 }
 
 /**
- * Returns the column of a plot that a challenge selects. A column is the leaf at one position in
- * every page of eight leaves. A miner therefore needs only one contiguous read, of an eighth of the
- * plot.
+ * Returns which of the eight leaf positions in a page the challenge selects. The leaves at that
+ * position in all pages form a column. A miner needs to read only that column, a contiguous eighth
+ * of the plot.
  */
 export function columnOf(challenge: Uint8Array, root: Uint8Array): number {
   return taggedHash('plot-column', challenge, root)[0]! % PAGE_LEAVES
@@ -71,12 +71,16 @@ export function scoreOf(challenge: Uint8Array, leaf: Uint8Array): Uint8Array {
 }
 
 /**
- * Returns the threshold below which the first 48 bits of a score count as a share. On average, one
- * out of every `difficulty / PAGE_PARTS` pages scores below it.
+ * Returns the threshold for a share (a small proof of disk space). A leaf is a share if the first
+ * 48 bits of its score are below the threshold. On average, one in `difficulty / PAGE_PARTS` pages
+ * yields a share.
  */
 const shareBound = (difficulty: number): number => Math.floor((2 ** 48 * PAGE_PARTS) / difficulty)
 
-/** Returns the highest value that the first 32-bit word of a share's score can have. */
+/**
+ * Returns the highest first 32-bit word that a leaf's score can have if the leaf is to count as a
+ * share (a small proof of disk space).
+ */
 export const maxShareFirstWord = (difficulty: number): number => Math.floor((shareBound(difficulty) - 1) / 2 ** 16)
 
 /**

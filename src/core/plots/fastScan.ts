@@ -27,7 +27,10 @@ function createSimdScorer(): BatchScorer {
   }
 }
 
-/** Set on first use. `scorer` is undefined if the browser has no SIMD support. */
+/**
+ * Caches the SIMD leaf scorer, which is created on first use. `scorer` is undefined if the browser
+ * has no SIMD support.
+ */
 let cached: { scorer: BatchScorer | undefined } | undefined
 
 function trySimdScorer(): BatchScorer | undefined {

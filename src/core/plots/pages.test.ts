@@ -23,7 +23,7 @@ const seed = taggedHash('test-plot', u32le(0))
 const CURRENT_RULES = { schemaVersion: RULES_VERSION }
 
 describe('plot pages', () => {
-  it('computes the same page alone as in a batch, and a different page for another owner, seed or page number', () => {
+  it('computes a page that depends on the owner, seed and page number, but not on whether it is computed in a batch', () => {
     const pages = plotPages(owner, seed, 3, 5)
     for (const number of [0, 1, 2, 3, 4])
       expect(plotPage(owner, seed, 3 + number)).toEqual(pages.slice(256 * number, 256 * (number + 1)))
@@ -98,8 +98,8 @@ describe('a network that requires plots made of pages', () => {
       }
       codes.add(network.rules.familyOf(on.state).checkTurn(on.state, late)?.code)
     }
-    // One in eight of the other challenges selects the same leaf position (column). The proof then
-    // fails on its score instead.
+    // One in eight of the wrong challenges happens to select the same leaf position (column) as the
+    // right one. The proof then fails with `wrong-score` instead of `wrong-column`.
     expect([...codes].sort()).toEqual(['wrong-column', 'wrong-score'])
   })
 
@@ -132,7 +132,7 @@ describe('a network that requires plots made of pages', () => {
   }
 
   it(
-    'lets four owners with disk space in the ratio 1 : 2 : 4 : 8 win 2,000 blocks in about that ratio',
+    'divides 2,000 blocks among four owners roughly in proportion to their disk space (1 : 2 : 4 : 8)',
     { tags: 'slow' },
     () => {
       // A fair distribution exceeds this chi-square threshold with probability 0.001 (three degrees
@@ -146,7 +146,7 @@ describe('a network that requires plots made of pages', () => {
     expect(chiSquare(winsOf([small, [512]], 2000), [1, 1])).toBeLessThan(10.83)
   })
 
-  it('registers a plot only if its leaf function and size are valid for the rules version', () => {
+  it("registers a plot only if the network's rules version allows the plot's format and size", () => {
     const codeOf = (rules, leafFunction, leaves = 256) => {
       const { networkId, genesis, tree } = createSpaceNetwork([0], { schemaVersion: rules })
       const signer = signerAt(0)
@@ -178,7 +178,7 @@ describe('a network that requires plots made of pages', () => {
     ])
   })
 
-  it('still accepts a proof from an older plot without pages, using only the leaves that the challenge selects', () => {
+  it('still accepts a proof from a plot in the older format without pages, if the proof uses a leaf that the challenge selects', () => {
     const plots = [0, 1].map(i => plotOf(signerAt(i).publicKey, i, 64))
     const old = createSpaceNetwork([0, 0], { ...CURRENT_RULES, plots })
     const { final } = old.tree

@@ -20,14 +20,14 @@ import type { Romix } from './romix'
  */
 export const PAGE_COST = 512
 /**
- * The maximum number of cached pages (4 MiB). The cache holds the pages of verified proofs, because
- * a block is verified several times. It also holds small plots, which are scanned for every
- * challenge. Its size allows for a hundred agents that each submit up to forty pages.
+ * The maximum number of cached plot pages (4 MiB). The cache holds the pages of verified proofs,
+ * because a block is verified several times. It also holds small plots, which are scanned for every
+ * challenge. The size is enough for a hundred agents that each submit up to forty pages.
  */
 const MAX_CACHED_PAGES = 16_384
 /**
- * Plots with at most this many pages are cached whole. The small plots of a full room fit in the
- * cache together.
+ * Plots with at most this many pages are cached whole. The cache has space for one such plot per
+ * agent in a full room.
  */
 const SMALL_PLOT_PAGES = 128
 
@@ -66,8 +66,8 @@ export function plotPages(owner: Uint8Array, seed: Uint8Array, first: number, co
 }
 
 /**
- * Returns all pages of a plot. A small plot is cached, so that its root, its proofs and its shares
- * all reuse one computation.
+ * Returns all pages of a plot. A small plot is cached, so that its pages are computed only once for
+ * its Merkle root and all its proofs.
  */
 export function allPlotPages(owner: Uint8Array, seed: Uint8Array, count: number): Uint8Array {
   const plot = cacheKeyOf(owner, seed)

@@ -23,7 +23,7 @@ import type { Code } from '../crypto/wasm/assembler'
 
 /** The number of 32-bit words in a page. */
 export const PAGE_WORDS = 64
-/** The number of words in one Salsa20 block. A page has four such chunks. */
+/** The number of words in a chunk, which is one Salsa20 block. A page has four chunks. */
 const CHUNK_WORDS = 16
 const CHUNKS = PAGE_WORDS / CHUNK_WORDS
 const WASM_PAGE_BYTES = 65_536

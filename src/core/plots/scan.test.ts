@@ -60,7 +60,7 @@ describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
     expect(scan(challenge, leaves, above).best).toEqual(best)
   })
 
-  it('returns up to MAX_SHARES leaves that meet the difficulty, whatever bound is set for the best leaf', async () => {
+  it('returns up to MAX_SHARES leaves that meet the difficulty target, regardless of the score bound for the best leaf', async () => {
     const scan = await loadScanner()
     for (const difficulty of [256, 300, 2560, 25_600]) {
       const challenge = taggedHash('test-challenge', u32le(difficulty))
@@ -77,7 +77,7 @@ describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
   })
 })
 
-it('finds the best leaf when it comes after the first batch', async () => {
+it('finds the best-scoring leaf even if it is not in the first batch of leaves', async () => {
   const { scanLeavesFast: scan } = await import('./fastScan')
   const challenge = taggedHash('test-challenge', u32le(7))
   // Find a leaf that scores lower than all 64 repeated leaves.

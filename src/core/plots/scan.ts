@@ -12,8 +12,8 @@ export interface ScanResult {
   /** The leaf with the lowest score, or null if no score is below the given bound. */
   best: ScoredLeaf | null
   /**
-   * Indices of the first leaves that qualify as shares (see challenge.ts), in ascending order.
-   * There are at most `MAX_SHARES`, the limit of one transaction.
+   * The indices of the first leaves that score well enough to be shares (small proofs of disk
+   * space), in ascending order. The list holds at most `MAX_SHARES`, the limit of one transaction.
    */
   shares: number[]
 }
@@ -84,8 +84,8 @@ export function scanLeaves(
       if (word > bound && word > shareWord) continue
       const index = first / HASH_BYTES + i
       const score = scoreAt(challenge, leaves, index)
-      // Stop collecting shares at the limit. A new room still has a low difficulty, at which most
-      // leaves of a large plot would qualify.
+      // Stop collecting shares (leaves that meet the difficulty) at the limit. In a new room the
+      // difficulty is so low that most leaves of a large plot would qualify.
       if (word <= shareWord && isShare(score, difficulty) && result.shares.push(index) >= MAX_SHARES) shareWord = -1
       const scoreToBeat = result.best?.score ?? below
       if (word > bound || (scoreToBeat !== null && compareBytes(score, scoreToBeat) >= 0)) continue

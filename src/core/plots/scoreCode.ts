@@ -16,15 +16,18 @@ const LANES = 4
 /** Size of a leaf, which is one hash. */
 const LEAF_BYTES = 32
 
-/** Maximum leaves scored in one run, which is the amount that one disk read returns. */
+/**
+ * The maximum number of plot leaves that one call of `run` scores. One disk read returns this many
+ * leaves.
+ */
 export const RUN_LEAVES = 1 << 15
 
 /** Byte offsets of the regions in the module's memory. */
 export const SCORE_OFFSETS = {
   /**
-   * The offset of the 64 round constants. The region at `padding` holds the same constants with the
-   * second block's message schedule already added. That block is only padding, so its schedule
-   * never changes.
+   * The byte offset of SHA-256's 64 round constants. The region at `padding` holds the same
+   * constants plus the message schedule of the second SHA-256 block. That block is only padding, so
+   * its schedule never changes.
    */
   constants: 0,
   padding: 256,
@@ -34,9 +37,14 @@ export const SCORE_OFFSETS = {
    */
   challenge: 512,
   start: 544,
-  /** The message schedule, which has 64 words for each of the four lanes. */
+  /**
+   * The byte offset of the SHA-256 message schedule, which has 64 words for each of the four SIMD
+   * lanes.
+   */
   schedule: 1024,
-  /** The hash state after the first block. */
+  /**
+   * The byte offset of the SHA-256 state that is saved between the first and second message block.
+   */
   between: 2048,
   scores: 4096,
   leaves: 4096 + 4 * RUN_LEAVES

@@ -59,7 +59,7 @@ describe('block witnesses', () => {
     openBlockWitness(room.network.rules, request, witness)
   const reexecute = (witness: BlockWitness) => reexecuteBlock(room.network.rules, witness, check => verifyZip215(check))
 
-  it('re-executes each block from its witness and reaches the state root in its header, for every kind of state transition', () => {
+  it("re-executes blocks of every kind from their witnesses and computes the state root stated in each block's header", () => {
     for (const step of steps) {
       const witness = witnessOf(step)
       expect(open(witness).ok, `height ${step.block.height}`).toBe(true)
@@ -72,7 +72,7 @@ describe('block witnesses', () => {
     }
   })
 
-  it('blames the sender, with a specific code, for a mismatched block or a corrupt witness', () => {
+  it('blames the sending peer with a specific error code if the block is not the requested one or its witness is corrupt', () => {
     const witness = witnessOf(steps[0]!)
     const { block } = witness
     // The witness is for another block, or for one that is not on the final chain.
@@ -104,7 +104,7 @@ describe('block witnesses', () => {
     })
   })
 
-  it('returns a verdict that blames the block, not the witness, when a finalised block is invalid', () => {
+  it('blames the block rather than its witness when a finalised block is invalid', () => {
     const witness = witnessOf(steps[0]!)
     const { block } = witness
     const finding = (changed: Block) => {

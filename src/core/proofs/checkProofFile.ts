@@ -90,7 +90,7 @@ export interface ProofReport {
   ok: boolean
   network: string
   checkpoint: { height: number; hash: string } | null
-  /** The height of the state that the claim refers to. */
+  /** The block height of the state in which the value is proved. */
   height: number | null
   hash: string
   stateRoot: string | null
@@ -142,8 +142,8 @@ function parseHeader(entry: FileHeader, i: number): ParsedStateHeader {
 }
 
 /**
- * Caches the most recently decoded genesis and its trusted state, because a user who tampers with
- * one field after another rechecks the same genesis each time.
+ * Caches the most recently decoded genesis and its trusted state. A user may alter one field of a
+ * proof after another, and each recheck needs the same genesis.
  */
 let genesisCache: { text: string; genesis: Genesis | null; trust: TrustedState | null } = {
   text: '',
@@ -263,8 +263,8 @@ class ProofChecker {
   // -------------------------------------------------------------------------------------- branches
 
   /**
-   * Checks a claim from its value, through its leaf and each pair of hashes, up to the root stated
-   * at `rootPointer`.
+   * Checks a claim, which is a value with its Merkle branch. The steps hash the value into a leaf
+   * and then hash each pair of nodes, up to the root stated at `rootPointer`.
    */
   #checkClaim(
     section: string,
@@ -442,7 +442,8 @@ class ProofChecker {
   }
 
   /**
-   * Checks that the claims use the paths at which the record for `height` is stored.
+   * Checks that the Merkle proofs (claims) use the state paths at which the record of the block at
+   * `height` is stored.
    * @param height the block's height, or null if it could not be decoded
    */
   #recordPathFailure(

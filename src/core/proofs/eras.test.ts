@@ -31,8 +31,8 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 /** The height of the block that contains the transfers. */
 const TRANSFER_AT = 3
 /**
- * The height of the test chain, more than 256 blocks (one era) above the transfers. It must not end
- * an epoch, because a state header for such a height cannot be verified on its own.
+ * The height of the test chain, more than 256 blocks (one era) above the block with the transfers.
+ * It must not be the last height of an epoch, whose state header cannot be verified on its own.
  */
 const HEIGHT = RECENT_HASHES + 9
 
@@ -85,7 +85,7 @@ const failed = (file: ProofFile): string[] =>
   checkProof(file, verifier).steps.flatMap(step => (step.ok ? [] : [`${step.section} ${step.kind} ${step.code}`]))
 
 describe('proofs of old blocks and transactions against the newest state', () => {
-  it('proves a transaction whose block is too old to have a record in the state, both as a network message and as a file', () => {
+  it("proves an old transaction, as a network message and as a file, after the state has dropped its block's record", () => {
     const proof = chain.proofOf(old)
     if (!proof.ok) throw new Error(proof.code)
     expect(proof.value.claim).toHaveLength(2)
@@ -104,7 +104,7 @@ describe('proofs of old blocks and transactions against the newest state', () =>
     expect(parseProofFile(formatProofFile(file))).toEqual({ ok: true, value: file })
   })
 
-  it('proves the records of genesis, of old blocks and of blocks near the oldest height that the state still records', () => {
+  it('proves the block records of genesis, of old blocks, and of blocks on either side of the limit for recent blocks', () => {
     const oldestRecent = HEIGHT - RECENT_HASHES
     for (const height of [
       0,
@@ -171,7 +171,7 @@ describe('forged era proofs', () => {
     })
   })
 
-  it('rejects a Merkle branch for an old block in a proof that is about neither a block nor a transaction', () => {
+  it("rejects a proof that carries an old block's Merkle branch although its subject is not a block or a transaction", () => {
     const agent: Subject = { kind: 'agent', key: chain.room.key(3) }
     const proof = chain.proofOf(agent)
     const era = chain.proofOf(old)
@@ -186,7 +186,7 @@ describe('forged era proofs', () => {
   it.each([
     ['a transaction', () => chain.fileOf(old)],
     ['a block record', () => chain.fileOf(record(5))]
-  ])('locates an altered byte in any field of the proof file for %s', (_name, make) => {
+  ])('identifies which field was altered in a proof file whose subject is %s', (_name, make) => {
     const file = make()
     const fields = jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value))
     expect(fields.filter(({ pointer }) => pointer.startsWith('/era/')).length).toBeGreaterThan(8)

@@ -54,9 +54,9 @@ export function depthOf(gindex: bigint): number {
 }
 
 /**
- * Resolves one step of a path, or returns null if there is no such field or index. Field indices
- * are computed here because the SSZ library does not descend into records that it stores as plain
- * values, although their fields are part of the Merkle tree.
+ * Resolves one step of a path, or returns null if there is no such field or index. This function
+ * computes field indices itself. The SSZ library cannot do so for records that it stores as plain
+ * values, even though their fields are part of the Merkle tree.
  */
 function stepInto(type: CompositeSchema, step: string | number): PathTarget | null {
   if (typeof step === 'string') {

@@ -167,7 +167,7 @@ describe('state proofs', () => {
     expect(report.steps.filter(({ kind }) => kind === 'link')).toHaveLength(3)
   })
 
-  it('accepts a proof that starts at a matching checkpoint and reports that checkpoint', () => {
+  it('accepts a proof that starts at a trusted checkpoint instead of genesis, and reports that checkpoint', () => {
     const file = longFile()
     const short = { ...file, chain: file.chain.slice(1), checkpoint: { height: 201, hash: file.chain[1]!.hash } }
     const height = checkProof({ ...file, chain: file.chain.slice(0, 2) }, verifier).height!
@@ -251,7 +251,7 @@ describe('forged proofs', () => {
     expect(honest.block?.hash).not.toBe(toHex(hash))
   })
 
-  it('rejects a valid proof of a value other than the requested one', () => {
+  it('rejects a proof that is valid but proves a different value than the one requested', () => {
     const proof = chain.proofOf(agent)
     if (!proof.ok) throw new Error(proof.code)
     for (const subject of [
@@ -273,7 +273,7 @@ describe('forged proofs', () => {
     expect(failedSteps(checkProof(moved, verifier))[0]).toBe('chain/2 path bad-path')
   })
 
-  it('names the failing step when a proof skips a validator set change or claims another network', () => {
+  it('names the failing verification step when a proof omits a validator set change or states the wrong network id', () => {
     const file = longFile()
     const skipped = { ...file, chain: file.chain.slice(2) }
     expect(failedSteps(checkProof(skipped, verifier))).toEqual(['chain/0 link not-linked'])
@@ -289,7 +289,7 @@ describe('locating tampered bytes', () => {
   it.each([
     ['a transaction', () => chain.fileOf(transaction)],
     ['an agent after two validator set changes', longFile]
-  ])('locates an altered byte in any field of the proof file for %s', (_name, make) => {
+  ])('identifies which field was altered in a proof file whose subject is %s', (_name, make) => {
     const file = make()
     const fields = jsonLeaves(file as unknown as Json).filter(({ pointer }) => !/^\/(format|version)$/.test(pointer))
     expect(fields.length).toBeGreaterThan(40)
@@ -307,7 +307,7 @@ describe('locating tampered bytes', () => {
   })
 
   it(
-    'locates an altered byte at every position of the value, the Merkle branch and the header',
+    'identifies the altered field whichever byte of the value, the Merkle branch or the header is changed',
     { tags: 'slow' },
     () => {
       const file = chain.fileOf(agent)
@@ -322,7 +322,7 @@ describe('locating tampered bytes', () => {
     }
   )
 
-  it('detects an altered path, an altered index, or both', () => {
+  it('rejects a proof whose state path, Merkle index or both were altered', () => {
     const file = chain.fileOf(agent)
     const index = file.claim!.index
     for (const altered of [

@@ -87,7 +87,10 @@ export interface ProofFile {
    * genesis.
    */
   checkpoint: { height: number; hash: string } | null
-  /** State headers in ascending order of height. The claim refers to the state of the last one. */
+  /**
+   * State headers in ascending order of height. The file's value is proved against the state of the
+   * last header.
+   */
   chain: FileHeader[]
   claim: FileClaim | null
   /**

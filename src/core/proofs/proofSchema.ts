@@ -17,7 +17,10 @@ export const MAX_VALUE_BYTES = 64 * 1024
 /** The maximum length of the error code in a reply without a proof. */
 export const MAX_CODE_CHARS = 32
 
-/** `path` is the text produced by `formatPath`. `siblings` are ordered from the bottom up. */
+/**
+ * A value with its Merkle branch. `path` is the value's location, as text produced by `formatPath`.
+ * `siblings` holds the branch's hashes from the bottom up.
+ */
 export const Claim = new ContainerType({
   path: new ByteListType(MAX_SUBJECT_CHARS),
   value: new ByteListType(MAX_VALUE_BYTES),
@@ -44,7 +47,7 @@ export const StateProof = new ContainerType({
 })
 export type StateProof = ValueOf<typeof StateProof>
 
-/** `subject` is the text produced by `formatSubject`. */
+/** A request for a proof. `subject` names what to prove, as text produced by `formatSubject`. */
 export const ProofRequest = new ContainerType({ subject: new ByteListType(MAX_SUBJECT_CHARS) })
 /** Either a proof against the newest provable state, or an error code. */
 export const ProofReply = new ContainerType({

@@ -170,8 +170,9 @@ function indexById(state: WorldState, kind: 'alliance' | 'meme', id: Uint8Array)
 }
 
 /**
- * Proves all or part of an ancestor's record. A recent record takes one claim against the state
- * root. An older one takes two: the era root, and the record within the era.
+ * Proves all or part of an ancestor block's record. A recent record needs one Merkle branch, to the
+ * state root. An older record needs two: one from the record to the root of its era (256 blocks),
+ * and one from there to the state root.
  */
 function proveAncestor(
   state: WorldState,

@@ -12,7 +12,8 @@ import { resolvePath } from './merkleBranch'
 import type { Path } from './merkleBranch'
 
 /**
- * The maximum length of a subject, which fits a transaction subject or a path of eight field names.
+ * The maximum length of a subject, the text that names what to prove. It is enough to name a
+ * transaction or a state path of eight fields.
  */
 export const MAX_SUBJECT_CHARS = 192
 
@@ -25,7 +26,7 @@ export type Subject =
    */
   | { kind: 'agent' | 'alliance' | 'meme'; key: Uint8Array }
   | { kind: 'transaction'; block: Uint8Array; index: number }
-  /** The record of an ancestor of any age. */
+  /** The state's record of the block at this height, however old that block is. */
   | { kind: 'block'; height: number }
   | { kind: 'state'; path: Path }
 

@@ -18,7 +18,10 @@ import type { Personality, PersonalityType } from './personalities'
 
 const bytes = (fill: number) => new Uint8Array(32).fill(fill)
 const whim = { judge: bytes(1), block: bytes(2) }
-/** Returns a personality with its noise turned off, so that scores depend only on the facts. */
+/**
+ * Returns a personality with its score noise turned off, so that a block's score depends only on
+ * the evaluation's inputs.
+ */
 const withoutWhim = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })
 const evaluate = (personality: Personality, facts: Partial<EvaluationFacts> = {}, on = whim) =>
   evaluateBlock(personality, { ...NEUTRAL_FACTS, ...facts }, on)
@@ -67,7 +70,7 @@ const anyPersonality = fc.oneof(fc.constantFrom(...PERSONALITIES), customPersona
 const anyKey = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
 describe('personality table', () => {
-  it('defines nine types that each pass personality validation', () => {
+  it('defines nine personality types that all pass validation', () => {
     expect(PERSONALITIES.map(({ type }) => type)).toEqual(PERSONALITY_TYPES)
     expect(new Set(PERSONALITY_TYPES).size).toBe(9)
     for (const personality of PERSONALITIES) expect(checkPersonality(personality), personality.type).toBeNull()
@@ -89,7 +92,7 @@ describe('personality table', () => {
     expect([weights.technical, weights.social, weights.meme, weights.extra, threshold, chaos]).toEqual(row)
   })
 
-  it('rejects a custom personality with out-of-range or fractional values, or weights that do not sum to 1000', () => {
+  it('rejects a custom personality if a value is fractional or out of range, or if its weights do not sum to 1000', () => {
     const base = personalityOf('neutral')
     const bad: Personality[] = [
       { ...base, threshold: 1001 },
@@ -111,7 +114,7 @@ describe('personality table', () => {
 })
 
 describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
-  it('returns a deterministic, bounded integer score with a matching verdict and delay for any input', () => {
+  it('gives a deterministic, bounded integer score for any input, and a verdict and vote delay that match the score', () => {
     fc.assert(
       fc.property(anyPersonality, someFacts, anyKey, anyKey, (personality, facts, key, block) => {
         const evaluation = evaluateBlock(personality, facts, { judge: key, block })
@@ -145,7 +148,7 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
     [-599, 'reject', 6],
     [-600, 'reject', 7],
     [-1000, 'reject', 7]
-  ])('maps a score of %i to the verdict %s and a delay of %i slots', (score, verdict, slots) => {
+  ])('maps a score of %i to the verdict %s and a vote delay of %i slots', (score, verdict, slots) => {
     const strict: Personality = {
       ...personalityOf('rational'),
       type: 'custom',
@@ -168,7 +171,7 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
     )
   })
 
-  it('sorts reasons by the size of their points, and returns no name for an unknown reason code', () => {
+  it('sorts the reasons for a score by magnitude, and has no name for an unknown reason code', () => {
     const { reasons } = evaluate(withoutWhim('lawful'), { technical: 0, social: 400, meme: 0 })
     expect(reasonNames(reasons)).toEqual(['technical', 'meme', 'social'])
     expect(reasons.map(({ points }) => points)).toEqual([-420, -60, -40])
@@ -178,7 +181,7 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
 })
 
 describe('whimOf', () => {
-  it('derives the score noise from a SHA-256 of the tag, key and block hash, as recomputed with Node.js', () => {
+  it('computes score noise that matches an independent SHA-256 of the domain tag, public key and block hash', () => {
     const digest = createHash('sha256')
       .update(Buffer.of(4))
       .update('vote')
@@ -189,7 +192,7 @@ describe('whimOf', () => {
       expect(whimOf(chaos, whim)).toBe(Number(digest.readBigUInt64LE(0) % BigInt(2 * chaos + 1)) - chaos)
   })
 
-  it('spreads the score noise evenly over its whole range, from -chaos to +chaos', () => {
+  it("spreads the score noise evenly between minus and plus the personality's noise amplitude", () => {
     const whims = Array.from({ length: 4000 }, (_, i) =>
       whimOf(30, { judge: bytes(3), block: Uint8Array.of(i & 255, i >> 8) })
     )
@@ -222,7 +225,7 @@ describe('scores for an unremarkable block from an unknown proposer', () => {
     ['rational', 275],
     ['emotional', 100],
     ['strategic', 130]
-  ])('makes the %s personality score the block as %i before noise is added', (type, score) => {
+  ])('gives the block, under the %s personality, a score of %i before noise is added', (type, score) => {
     expect(scoreOf(type)).toBe(score)
   })
 })
@@ -241,7 +244,7 @@ describe('personality-specific rules', () => {
     )
   })
 
-  it('makes a neutral agent follow the majority only when its score is close to zero', () => {
+  it("makes a neutral agent adopt the majority's verdict only when its own score for the block is close to zero", () => {
     const borderline = { technical: 700 }
     expect(scoreOf('neutral', borderline)).toBe(80)
     const against = evaluate(withoutWhim('neutral'), { ...borderline, seen: { approve: 1, reject: 2 } })
@@ -261,7 +264,7 @@ describe('personality-specific rules', () => {
     ).toBe(100)
   })
 
-  it('changes the score that a chaotic agent gives according to its mood', () => {
+  it("makes a chaotic agent's score for a block depend on the agent's mood", () => {
     const baseline = scoreOf('chaotic')
     expect(scoreOf('chaotic', { mood: 'happy' }) - baseline).toBe(70)
     expect(
@@ -277,13 +280,13 @@ describe('personality-specific rules', () => {
     expect(scoreOf('lawful', { mood: 'frustrated' })).toBe(scoreOf('lawful'))
   })
 
-  it('scores a block without a meme as meme quality 200 for the memetic personality and 500 for the others', () => {
+  it('assumes a meme quality of 200 for a block without a meme if the agent is memetic, and of 500 otherwise', () => {
     expect(scoreOf('memetic', { meme: null })).toBe(scoreOf('memetic', { meme: 200 }))
     expect(scoreOf('dramatic', { meme: null })).toBe(scoreOf('dramatic', { meme: 500 }))
     expect(reasonNames(evaluate(withoutWhim('memetic'), { meme: null }).reasons)[0]).toBe('meme')
   })
 
-  it('makes a greedy agent value fees, and value an offered payment only once it is paid on the chain', () => {
+  it('makes a greedy agent favour blocks with fees, and ignore an offered payment until it is paid on the chain', () => {
     const none = scoreOf('greedy')
     expect(scoreOf('greedy', { fees: TARGET_FEES }) - none).toBe(350)
     expect(scoreOf('greedy', { fees: 100n * TARGET_FEES }) - none, 'fees above the target earn no more points').toBe(
@@ -295,7 +298,7 @@ describe('personality-specific rules', () => {
     expect(scoreOf('rational', { fees: TARGET_FEES })).toBe(scoreOf('rational'))
   })
 
-  it('makes a dramatic agent score a block higher when the drama level is high or opinions are split', () => {
+  it('makes a dramatic agent favour a block that has intense incidents (drama) or that validators disagree about', () => {
     expect(scoreOf('dramatic', { drama: 10 }) - scoreOf('dramatic', { drama: 0 })).toBe(300)
     const baseline = scoreOf('dramatic', { drama: 2 })
     const split = (approve: number, reject: number) =>
@@ -308,13 +311,13 @@ describe('personality-specific rules', () => {
     ).toBe(scoreOf('dramatic', { drama: 10 }))
   })
 
-  it('makes a rational agent judge a proposer by its track record instead of by their relationship', () => {
+  it('makes a rational agent judge a proposer by its track record and ignore their relationship', () => {
     expect(scoreOf('rational', { social: 0 })).toBe(scoreOf('rational', { social: 1000 }))
     expect(scoreOf('rational', { acceptance: 1000 }) - scoreOf('rational', { acceptance: 0 })).toBe(200)
     expect(reasonNames(evaluate(withoutWhim('rational'), { acceptance: 0 }).reasons)).toContain('record')
   })
 
-  it("makes an emotional agent's score depend on its mood and on whether the proposer rejected its block in the last 20 blocks", () => {
+  it("makes an emotional agent's score reflect its mood and its resentment of a proposer that recently rejected its block", () => {
     const baseline = scoreOf('emotional')
     expect(scoreOf('emotional', { mood: 'happy' }) - baseline).toBe(100)
     expect(scoreOf('emotional', { mood: 'excited' }) - baseline).toBe(100)

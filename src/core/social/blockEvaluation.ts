@@ -22,13 +22,18 @@ import type { Personality, PersonalityType } from './personalities'
  */
 export const MAX_TASTE_SLOTS = 7
 /**
- * The vote delay grows by one slot for every this many points that a block scores below the
- * approval threshold.
+ * The number of score points per slot of vote delay. The delay grows as a block's score falls
+ * further below the approval threshold.
  */
 const POINTS_PER_SLOT = 100
-/** The fees, in thousandths of a unit, at which a block earns the full fee score. */
+/**
+ * The total fees that a block needs to get the highest score for fees, in thousandths of a unit.
+ */
 export const TARGET_FEES = 10n
-/** A neutral agent follows the majority when its score is less than this far from zero. */
+/**
+ * An agent with the neutral personality is undecided if its score for a block is less than this
+ * many points from zero. It then adopts the majority's verdict.
+ */
 const UNDECIDED_BELOW = 100
 /** The meme score that an agent with the memetic personality gives to a block without a meme. */
 const NO_MEME_SCORE_MEMETIC = 200
@@ -46,11 +51,16 @@ const SLIGHT_POINTS = -100
 const MOOD_POINTS = 100
 const ALLY_POINTS = 150
 const CONTROVERSY_BONUS = 200
-/** Opinions count as split when the share of approvals is within this range. */
+/**
+ * The range of approval rates, in permille, within which validators count as divided about a block.
+ */
 const SPLIT_MIN_PERMILLE = 400
 const SPLIT_MAX_PERMILLE = 600
 
-/** An agent's mood, which is local state. `MOODS` lists the effect of each mood. */
+/**
+ * An agent's mood, which the node keeps locally and not on the chain. `MOODS` lists how each mood
+ * changes block scores.
+ */
 export type Mood = 'neutral' | 'happy' | 'excited' | 'frustrated'
 
 /** What each mood adds to the component scores of an agent with the chaotic personality. */
@@ -80,7 +90,7 @@ export interface EvaluationFacts {
   readonly offers: readonly { readonly amount: bigint; readonly paid: boolean }[]
   /** The intensity of the block's drama events (incidents between agents), from 0 to 10. */
   readonly drama: number
-  /** The opinions on this block received from other agents so far. */
+  /** How many other agents have approved and rejected this block so far. */
   readonly seen: { readonly approve: number; readonly reject: number }
   /** True if the proposer has been caught equivocating on a block or a vote. */
   readonly equivocated: boolean
@@ -113,7 +123,10 @@ export const NEUTRAL_FACTS: EvaluationFacts = {
   slightAge: null
 }
 
-/** The codes that identify reasons in opinions on the wire. The numbering implies no priority. */
+/**
+ * The wire codes of the reasons that a validator can give for a block's score. The numbering
+ * implies no priority.
+ */
 export const REASON_CODES = {
   technical: 1,
   social: 2,
@@ -140,7 +153,9 @@ export function reasonName(code: number): ReasonName | null {
 
 export interface Reason {
   readonly code: number
-  /** Negative points count against the block. */
+  /**
+   * The points that this reason adds to the block's score. Negative points count against the block.
+   */
   readonly points: number
 }
 
@@ -229,7 +244,7 @@ function baseInputs({ extra, chaos }: Personality, facts: EvaluationFacts): Inpu
   }
 }
 
-/** Personality-specific rules that adjust the inputs. */
+/** Personality-specific rules that adjust a block's component scores before they are weighted. */
 const INPUT_RULES: Partial<Record<PersonalityType, (inputs: Inputs, facts: EvaluationFacts) => Inputs>> = {
   chaotic(inputs, { mood }) {
     const { technical, social, meme, chaos } = MOODS[mood]

@@ -211,7 +211,7 @@ describe('decodeContent fuzzing', () => {
 
 describe('user-typed text', () => {
   it.each(Object.entries(TYPED_TEXT))(
-    'never silently changes text of the kind "%s" when encoding it, and sanitises it to valid or blank text',
+    'either rejects or exactly preserves typed text of the kind "%s", and sanitises it to valid or blank text',
     (_, { verdict, make }) => {
       fc.assert(
         fc.property(fc.gen(), g => {

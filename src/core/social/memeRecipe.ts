@@ -85,7 +85,10 @@ const Layer = new ContainerType({
   data: new ByteListType(MAX_LAYER_BYTES)
 })
 
-/** Layers are ordered bottom to top. Template 0 is a plain background in the colour `ground`. */
+/**
+ * The description of a meme's picture. Its layers are ordered bottom to top. Template 0 is a plain
+ * background in the colour `ground`.
+ */
 const Recipe = new ContainerType({
   version: U8,
   template: U8,
@@ -103,8 +106,8 @@ export type MemeContent =
 /** The version of the recipe encoding. Recipes of any other version are rejected. */
 const RECIPE_VERSION = 1
 /**
- * Template and sticker numbers fit in one byte. A page draws a placeholder for a number that it
- * does not know.
+ * The highest template number. Template and sticker numbers fit in one byte. The web app draws a
+ * placeholder for a number that it does not know.
  */
 const MAX_TEMPLATE = 255
 const MAX_STICKER = 255

@@ -35,7 +35,7 @@ describe('opinion messages', () => {
     )
   })
 
-  it('covers the domain tag, the network id and every field with its signature', () => {
+  it('signs the domain tag, the network id and every field of an opinion', () => {
     const opinion = createOpinion(networkId, block, evaluationOf(4), signer)
     const unsigned = encode(Opinion, { ...opinion, signature: new Uint8Array(64) })
     expect(toHex(opinionBytes(networkId, opinion))).toBe(

@@ -10,7 +10,10 @@ import type { Opinion } from '../schema'
 import { signOpinion } from '../crypto/signing'
 import type { BlockEvaluation } from './blockEvaluation'
 
-/** The content of an opinion. The author's vote delay is not transmitted. */
+/**
+ * The decoded content of an opinion, which is a validator's signed evaluation of a block. The
+ * validator's vote delay is not transmitted.
+ */
 export type DecodedOpinion = Omit<BlockEvaluation, 'tasteSlots'>
 
 /**
@@ -37,7 +40,8 @@ export function createOpinion(
 }
 
 /**
- * Converts an opinion's wire values back to a signed score and reasons.
+ * Decodes the score and reasons of a validator's opinion of a block, removing the offset that keeps
+ * them non-negative on the wire.
  * @param opinion an opinion that has passed `checkOpinion`
  */
 export function decodeOpinion({ verdict, score, reasons }: Opinion): DecodedOpinion {

@@ -24,7 +24,10 @@ export type PersonalityType = (typeof PERSONALITY_TYPES)[number]
  */
 export const PERSONALITY_CUSTOM = PERSONALITY_TYPES.length + 1
 
-/** All numbers are in permille, from 0 to 1000. */
+/**
+ * The parameters with which an agent scores blocks and behaves socially. All numbers are in
+ * permille, from 0 to 1000.
+ */
 export interface Personality {
   readonly type: PersonalityType | 'custom'
   /** The weight of each component of a block's score. The weights sum to 1000. */
@@ -35,8 +38,8 @@ export interface Personality {
     readonly extra: number
   }
   /**
-   * The property of a block that the `extra` weight applies to: nothing, its fees or its drama
-   * level.
+   * The property of a block that the `extra` weight applies to: nothing, its fees, or the intensity
+   * of its incidents between agents (drama).
    */
   readonly extra: 'none' | 'fees' | 'drama'
   /** The number of points that a block needs for approval. */

@@ -1,19 +1,22 @@
 /**
- * The agenda schedules the events that happen at the start of a block: offers lapse, alliances
- * expire and conflicts are resolved. It is a binary min-heap in the state, so a block reads only
- * the entries that are due instead of scanning every alliance.
+ * The agenda schedules the events that happen at the start of a block: alliance offers lapse,
+ * alliances expire and disputes between agents are decided. It is a binary min-heap in the state,
+ * so a block reads only the entries that are due instead of scanning every alliance.
  */
 import { MAX_AGENDA } from '../limits'
 import { AgendaEntry } from '../schema'
 import type { StateEdit } from './worldState'
 
-/** Kinds of agenda entries. The kind determines which list the entry points into. */
+/**
+ * The kinds of scheduled events. The kind determines whether an agenda entry refers to an alliance
+ * or to a dispute between agents (a conflict).
+ */
 export const DUE_ALLIANCE = 1
 export const DUE_CONFLICT = 2
 
 /**
- * Maximum number of entries that one block processes, so that no block can be made expensive.
- * Further entries wait for the following blocks, which is harmless.
+ * The maximum number of scheduled events that one block processes, so that no block can be made
+ * expensive. Further events are postponed to the following blocks, which is harmless.
  */
 export const MAX_DUE_PER_BLOCK = 16
 

@@ -33,11 +33,11 @@ describe.each(
   FAMILIES.flatMap(module =>
     module.modes.map((mode, number) => [`${module.name} ${mode}`, module.defaultConfig(number)] as const)
   )
-)('attendance list in the family and mode "%s"', (_, config) => {
-  it("omits departed agents from a block's witness, so that the witness barely grows with the registry", () => {
+)('list of present agents (attendance list) under the consensus configuration "%s"', (_, config) => {
+  it("leaves agents that have left out of a block's witness, so that the witness barely grows with the number of registered agents", () => {
     const [few, many] = [afterLeaving(8, config), afterLeaving(128, config)]
-    // A larger registry has a deeper tree, and a lookup in key order may read a different
-    // neighbour.
+    // Allow a few extra Merkle nodes. A larger registry has a deeper tree, and looking up a key may
+    // read a different neighbouring record.
     expect(many.nodes - few.nodes).toBeLessThan(16)
     expect(expectedAgents(many.room.state).map(({ status }) => status)).toEqual(
       Array.from({ length: REMAINING_AGENTS }, () => AGENT_ACTIVE)
@@ -45,7 +45,7 @@ describe.each(
   })
 })
 
-it("includes every registered agent in a block's witness under older rules that have no attendance list", () => {
+it("includes every registered agent in a block's witness if the rules version predates the list of present agents", () => {
   const { defaultConfig } = FAMILIES[1]!
   const [few, many] = [8, 128].map(founders => afterLeaving(founders, defaultConfig(0), ATTENDANCE_RULES - 1).nodes)
   expect(many! - few!).toBeGreaterThan(120)

@@ -13,15 +13,19 @@ import { writeCustomRecord, readCustomRecord } from './customRecords'
 import type { StateEdit, StateReader } from './worldState'
 
 /**
- * The bitmap is split into parts, stored as custom records with consecutive numbers starting here.
- * Custom transactions cannot address these numbers.
+ * The number of the state record that holds the first part of the attendance bitmap (see
+ * customRecords.ts). Later parts use the following numbers. Custom transactions cannot write to
+ * these records.
  */
 const FIRST_RECORD_NUMBER = 256
 const AGENTS_PER_PART = 8 * MAX_CUSTOM_BYTES
 
 const partCount = (agents: number): number => Math.ceil(agents / AGENTS_PER_PART)
 
-/** Returns the listed registry positions in ascending order, or null if no list is stored yet. */
+/**
+ * Returns the registry positions of the agents whose bit is set in the attendance bitmap, in
+ * ascending order. Returns null if the state has no such bitmap yet.
+ */
 function listedPositions(state: StateReader): number[] | null {
   const positions: number[] = []
   for (let part = 0; part < partCount(state.agentCount); part++) {
@@ -36,8 +40,9 @@ function listedPositions(state: StateReader): number[] | null {
 }
 
 /**
- * Returns the listed positions plus those whose presence changed in this block, or null if there is
- * no list and any agent may be present.
+ * Returns the registry positions of the agents that may be present. These are the agents in the
+ * attendance bitmap, plus those whose status or heartbeat changed in this block. Returns null if
+ * the state has no bitmap, in which case any agent may be present.
  */
 function expectedPositions(state: StateReader): readonly number[] | null {
   const positions = state.knowsAttendance ? listedPositions(state) : null
@@ -70,10 +75,10 @@ function write(edit: StateEdit, positions: readonly number[]): void {
 }
 
 /**
- * Updates the attendance list after the transactions of a block.
+ * Updates the list of agents that may be present, after the transactions of a block.
  * @param ttl the longest heartbeat lifetime that any rule uses, in blocks
- * @param endsEpoch whether this is the last block of an epoch, which removes absent agents. If no
- *   agent is present, none is removed.
+ * @param endsEpoch whether this is the last block of an epoch. That block removes absent agents
+ *   from the list, unless all agents are absent.
  */
 export function settleAttendance(edit: StateEdit, height: number, ttl: number, endsEpoch: boolean): void {
   if (!edit.knowsAttendance) return

@@ -26,7 +26,10 @@ const RETURNS = new Map([[8, [5]]])
 interface Vectors {
   family: string
   networkId: string
-  /** `listed` holds the registry positions on the attendance list after the block. */
+  /**
+   * `listed` holds the registry positions of the agents that may be present after the block (the
+   * attendance list).
+   */
   blocks: { height: number; maker: string; transactions: string[]; listed: number[]; stateRoot: string }[]
 }
 
@@ -61,12 +64,12 @@ const fresh = `${JSON.stringify(FAMILIES.map(vectorsFor), null, 1)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 const stored = readFileSync(FILE, 'utf8')
 
-it('reproduces the stored attendance vectors byte for byte', () => {
+it('reproduces the golden vectors for the list of present agents byte for byte', () => {
   expect(fresh).toBe(stored)
 })
 
 it.each(JSON.parse(stored) as Vectors[])(
-  'removes departed agents from the attendance list at the end of the epoch and adds returning agents immediately, in the $family family',
+  'in the $family family, lists a returning agent as present immediately and removes a departed agent from the list when the epoch ends',
   ({ blocks }) => {
     const all = Array.from({ length: FOUNDERS }, (_, place) => place)
     const without = (...gone: number[]) => all.filter(place => !gone.includes(place))

@@ -1,6 +1,6 @@
 /**
- * The steps that every block runs before its transactions, regardless of its contents: it records
- * its parent and processes the agenda entries that are due.
+ * The steps that every block runs before its transactions. The block records its parent in the
+ * state and processes the scheduled events that are due.
  */
 import { DUE_ALLIANCE, MAX_DUE_PER_BLOCK, popDueEntry } from './agenda'
 import { expireAlliance } from './alliances'
@@ -25,7 +25,10 @@ export function beginBlock(parent: WorldState, parentHash: Uint8Array): StateEdi
   return edit
 }
 
-/** Cached per parent state, because every incoming transaction is checked against the same head. */
+/**
+ * Caches the result of `beginBlock` for each parent state, because every incoming transaction is
+ * checked against the same head.
+ */
 const blockStartCache = new WeakMap<WorldState, { hash: Uint8Array; edit: StateEdit }>()
 const shared = new WeakSet<StateEdit>()
 

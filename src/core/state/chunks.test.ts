@@ -55,30 +55,34 @@ const refs = [...new Map(parts.manifest.chunkRefs.map(ref => [ref.root, ref])).v
 const multiElementRef = refs.find(({ count }) => count > 1)!
 
 describe('state chunks', () => {
-  it('reassembles a state byte for byte, and can look up its agents afterwards', { tags: 'slow' }, () => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 0, max: 300 }),
-        fc.integer({ min: 0, max: 200 }),
-        fc.nat(1000),
-        (agents, plots, height) => {
-          const state = stateOf(agents, plots, height)
-          const joined = join(split(state), state.root)
-          expect(joined).toBeInstanceOf(WorldState)
-          const again = joined as WorldState
-          expect(again.encode()).toEqual(state.encode())
-          expect(again.root).toEqual(state.root)
-          if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
-          // The reassembled state can be edited, and the result has the same root as a decoded
-          // copy.
-          const edit = again.edit()
-          edit.treasury = 5n
-          expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)
-        }
-      ),
-      { numRuns: 20 }
-    )
-  })
+  it(
+    'reassembles a state from its chunks byte for byte, and finds the agents in the reassembled state',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(
+          fc.integer({ min: 0, max: 300 }),
+          fc.integer({ min: 0, max: 200 }),
+          fc.nat(1000),
+          (agents, plots, height) => {
+            const state = stateOf(agents, plots, height)
+            const joined = join(split(state), state.root)
+            expect(joined).toBeInstanceOf(WorldState)
+            const again = joined as WorldState
+            expect(again.encode()).toEqual(state.encode())
+            expect(again.root).toEqual(state.root)
+            if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
+            // The reassembled state can be edited, and the result has the same root as a decoded
+            // copy.
+            const edit = again.edit()
+            edit.treasury = 5n
+            expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)
+          }
+        ),
+        { numRuns: 20 }
+      )
+    }
+  )
 
   it('reassembles states whose lists end at or next to a chunk boundary', () => {
     for (const agents of [0, 1, 63, 64, 65, 127, 128, 129, 256, 1000])
@@ -121,7 +125,7 @@ describe('verification of manifests and chunks', () => {
     expect(readManifest(new Uint8Array(2 * 1024 * 1024), small.root)).toMatchObject({ ok: false, code: 'too-large' })
   })
 
-  it('rejects a chunk that has the wrong count or root, is too large, is unknown or is missing', () => {
+  it('rejects a chunk that is oversized, unknown or missing, or that has the wrong element count or Merkle root', () => {
     const ref = multiElementRef
     const good = parts.chunks.get(ref.root)!
     expect(readChunk(ref, good).ok).toBe(true)

@@ -57,11 +57,14 @@ export const MAX_CHUNK_BYTES = 64 * 1024
  * agents at 64 per chunk.
  */
 const MAX_CHUNKS_PER_LIST = 16 * 1024
-/** Maximum number of long lists: more than twice as many as the current schema has. */
+/**
+ * The maximum number of lists in the state that are cut into chunks. It is more than twice as many
+ * as the current schema has.
+ */
 const MAX_LONG_LISTS = 32
 /**
- * Maximum size of everything outside the long lists: counters, configuration and short ring
- * buffers.
+ * The maximum size of the part of the state that is not cut into chunks, in bytes. That part holds
+ * counters, configuration and short ring buffers.
  */
 const MAX_REMAINDER_BYTES = 64 * 1024
 /**
@@ -73,8 +76,8 @@ export const MAX_MANIFEST_BYTES = 1536 * 1024
 const Bytes32 = new ByteVectorType(32)
 
 /**
- * `remainder` is the encoded state with its long lists emptied. `lists` describes those lists, in
- * schema order.
+ * Describes a state that is split into chunks. `remainder` is the encoded state with its long lists
+ * emptied. `lists` describes those lists, in schema order.
  */
 const Manifest = new ContainerType({
   remainder: new ByteListType(MAX_REMAINDER_BYTES),
@@ -105,7 +108,7 @@ interface LongList {
    */
   readonly depth: number
   readonly chunkDepth: number
-  /** Equal to 2^chunkDepth. */
+  /** The number of list elements in a full chunk, which is 2^chunkDepth. */
   readonly elementsPerChunk: number
   /**
    * The SSZ list type of one chunk. Its encoding is the chunk's bytes, and its tree without the
@@ -122,7 +125,8 @@ function longList(
   const { fixedSize, maxSize } = elementType as { fixedSize: number | null; maxSize: number }
   const elementBytes = fixedSize ?? maxSize + 4
   let chunkDepth = 0
-  // Use as many elements as fit the target size, or more if the list would have too many chunks.
+  // Put as many elements into a chunk as fit the target size. Use larger chunks if the list would
+  // otherwise have too many.
   while (
     chunkDepth < depth &&
     (elementBytes * 2 ** (chunkDepth + 1) <= CHUNK_BYTES || limit / 2 ** chunkDepth > MAX_CHUNKS_PER_LIST)
@@ -429,7 +433,10 @@ export class StateAssembly {
     }
   }
 
-  /** Copies matching chunks that were fetched for another state. */
+  /**
+   * Copies the chunks that this state shares with another partly assembled state, so that they need
+   * not be fetched again.
+   */
   inherit(other: StateAssembly): void {
     for (const subtree of other.#subtrees.values()) this.#adopt(subtree)
   }

@@ -1,9 +1,8 @@
 /**
- * State transitions of conflicts between agents. Evidence on chain opens a conflict, agents vote on
- * it with signed opinions for 16 blocks, and the outcome is computed at a fixed height.
- *
- * An outcome can only lower a reputation or decide which of two clashing alliances survives. It
- * never affects signatures, balances or final blocks.
+ * State transitions of conflicts, which are disputes between agents. Evidence on chain opens a
+ * conflict. Agents then vote on it for 16 blocks, and the outcome is computed at a fixed height. An
+ * outcome can only lower a reputation or decide which of two mutually exclusive alliances survives.
+ * It never affects signatures, balances or final blocks.
  */
 import { compareBytes, concat, equalBytes } from '../encoding/bytes'
 import { decode } from '../encoding/codec'
@@ -33,25 +32,35 @@ import type { Rejection } from '../transactions/rule'
 import { influenceOf } from './trust'
 import type { StateEdit, StateReader } from './worldState'
 
-/** One sender signed two different transactions with the same nonce. */
+/**
+ * The kind of conflict in which one sender signed two different transactions with the same nonce.
+ */
 export const CONFLICT_DIVERGENT = 1
-/** An agent signed a claim about its own record, and a Merkle proof shows a different record. */
+/**
+ * The kind of conflict in which an agent signed a statement about its own record, and a Merkle
+ * proof contradicts the statement.
+ */
 export const CONFLICT_INCONSISTENT = 2
-/** One agent is a member of two exclusive alliances. */
+/** The kind of conflict in which one agent is a member of two mutually exclusive alliances. */
 export const CONFLICT_CLASH = 3
 
-/** The choices in a conflict. The same values encode an agent's vote and the final outcome. */
+/**
+ * The options that agents can vote for in a dispute (conflict). The same values encode the final
+ * outcome.
+ */
 export const CHOICE_FIRST = 1
 export const CHOICE_SECOND = 2
 export const CHOICE_VOID = 3
 export const CHOICES = ['keepFirst', 'keepSecond', 'void'] as const
 
 /**
- * Number of blocks from the opening of a conflict to its outcome. Opinions are accepted until then.
+ * The number of blocks for which agents can vote on a dispute (conflict) after it is opened. The
+ * outcome is then decided.
  */
 export const OPINION_BLOCKS = 16
 /**
- * Reputation lost, in permille, for signing divergent transactions and for making a false claim.
+ * The reputation that an agent loses for signing two transactions with the same nonce, in permille.
+ * The next constant is the loss for a false statement about its own record.
  */
 export const DIVERGENCE_PENALTY = 100
 export const FALSE_CLAIM_PENALTY = 150
@@ -67,7 +76,10 @@ const EQUAL_WEIGHT = 1
  * voters' median influence.
  */
 const MAX_MEDIAN_MULTIPLE = 3
-/** A vote counts as split if the leading choice has at most this share of the weight. */
+/**
+ * A vote on a dispute counts as close (split) if the leading choice has at most this fraction of
+ * the weight, in permille.
+ */
 const MAX_SPLIT_VOTE_PERMILLE = 600
 
 /** The agent that a conflict is about, and the two hashes that the voters choose between. */
@@ -103,8 +115,8 @@ export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8
 }
 
 /**
- * Runs the checks that need no state. Pairs must be in ascending order, so that each conflict has
- * exactly one encoding.
+ * Runs the checks on evidence that need no state. The two items of a pair must be in ascending
+ * order, so that each conflict has exactly one encoding.
  */
 export function checkEvidenceShape(evidence: Evidence): Rejection | null {
   if (evidence.kind === CONFLICT_DIVERGENT) {
@@ -192,7 +204,10 @@ export function conflictAt(state: StateReader, position: number): ConflictRecord
   return state.view.social.conflicts.getReadonly(position).toValue()
 }
 
-/** Whether the next conflict would overwrite one that is still undecided. */
+/**
+ * Whether storing another conflict (a dispute between agents) in the ring buffer would overwrite
+ * one that is still undecided.
+ */
 export function isConflictListFull(state: StateReader): boolean {
   const { conflictCount, conflicts } = state.view.social
   const position = conflictCount % MAX_CONFLICTS
@@ -236,7 +251,10 @@ export function castBallot(edit: StateEdit, position: number, agent: number, cho
   )
 }
 
-/** Returns the weight of each ballot under the conflict's strategy. */
+/**
+ * Returns the weight of each vote in a dispute. Depending on the strategy, votes are weighted
+ * equally, by personality or by social influence.
+ */
 export function weightsOf(
   state: StateReader,
   { strategy, ballots }: Pick<ConflictRecord, 'strategy' | 'ballots'>,
@@ -278,8 +296,8 @@ export function outcomeOf(
 }
 
 /**
- * Handles a due agenda entry by deciding the conflict and applying the outcome. The closing height
- * was fixed when the conflict was opened.
+ * Decides a dispute (conflict) and applies the outcome. It runs at the closing height, which was
+ * scheduled when the conflict was opened.
  */
 export function resolveConflict(edit: StateEdit, position: number, at: number, height: number): void {
   const conflict = conflictAt(edit, position)

@@ -9,9 +9,9 @@ import { DramaEvent } from '../schema'
 import type { StateEdit, StateReader } from './worldState'
 
 /**
- * The numeric code and the intensity level (0 to 10) of each kind of event. `splitVote` refers to a
- * close vote on a conflict. A chain reorganisation has no event, because it is not visible within
- * any one chain.
+ * The numeric code and the intensity level (0 to 10) of each kind of incident between agents.
+ * `splitVote` is a close vote on a dispute. A chain reorganisation has no event, because it is not
+ * visible within any one chain.
  */
 export const DRAMA = {
   allianceFormed: { kind: 1, level: 3 },

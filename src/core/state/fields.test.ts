@@ -63,7 +63,7 @@ describe('state fields', () => {
     expect(other.state.agent(other.tip.header.proposer)!.lastActivity).toBe(other.tip.height)
   })
 
-  it("stores the parent block's record in the state, but not the record of the current block", () => {
+  it('stores a record of the parent block in the state, but no record of the current block', () => {
     for (const { parent, block } of steps.slice(1)) {
       const record = block.state!.blockRecord(parent.height)!
       const { header } = parent

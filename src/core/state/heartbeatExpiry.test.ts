@@ -28,12 +28,12 @@ function presentAfter(blocks: number, proposers: readonly number[], schemaVersio
   return present.map(({ publicKey }) => keys.indexOf(toHex(publicKey))).sort()
 }
 
-it('still counts agents without heartbeats as present if one proposer built every block and could have censored them', () => {
+it('still counts agents with expired heartbeats as present if a single proposer could have censored their heartbeats', () => {
   expect(presentAfter(3 * TTL, [2], RULES_VERSION)).toEqual([0, 1, 2, 3])
   expect(presentAfter(3 * TTL, [2], STATE_VERSION)).toEqual([])
 })
 
-it('counts agents without heartbeats as absent once validators with a third of the weight have proposed blocks', () => {
+it('counts agents with expired heartbeats as absent after validators holding a third of the weight have proposed blocks', () => {
   expect(presentAfter(3 * TTL, [2, 1], RULES_VERSION)).toEqual([])
   expect(presentAfter(TTL - 2, [2, 1], RULES_VERSION)).toEqual([0, 1, 2, 3])
 })

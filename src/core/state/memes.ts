@@ -53,21 +53,25 @@ const RECENT_BLOCKS = 32
 const PER_REACTION = 200
 const PER_TAG = 250
 /**
- * From this many reactions on, each reaction has the maximum impact: a fifth of the meme's quality.
+ * A reaction's impact on trust grows with the meme's number of reactions, up to this number. The
+ * impact is then a fifth of the meme's quality.
  */
 const FULL_IMPACT_REACTIONS = 8
 /**
- * A meme's quality is divided by this number to get the impact that each of its first eight
- * reactions adds. Eight such steps reach the maximum impact.
+ * Scales a reaction's impact on trust. The impact is the meme's quality times its number of
+ * reactions (at most eight), divided by this number.
  */
 const IMPACT_DIVISOR = 40
 /**
- * A "meme war" event is recorded when a meme has this many dislikes and also this many other
- * reactions.
+ * The number of reactions that each side needs for a "meme war" event. One side is the dislikes of
+ * a meme, and the other side is all its other reactions.
  */
 const WAR_SIDE_REACTIONS = 3
 
-/** The id depends only on the format and the content, not on the author or the caption. */
+/**
+ * Returns a meme's id. The id depends only on the format and the content, not on the author or the
+ * caption.
+ */
 export function memeId(format: number, recipe: Uint8Array): Uint8Array {
   return taggedHash('meme', concat(Uint8Array.of(format), recipe))
 }
@@ -114,7 +118,10 @@ export function* recentMemes(state: StateReader): Iterable<MemeRecord> {
     yield records.getReadonly(number % MAX_MEMES).toValue()
 }
 
-/** Returns the trending tags: the tags of recent memes and the names of recent drama events. */
+/**
+ * Returns the trending tags. These are the tags of recent memes and the names of recent incidents
+ * between agents (drama events).
+ */
 function recentTags(state: StateReader, height: number): Uint8Array[] {
   const tags: Uint8Array[] = []
   let scanned = 0
@@ -217,8 +224,9 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
 }
 
 /**
- * Counts a reference as a reaction, unless the creator refers to its own meme, has already reacted,
- * or the meme has the maximum number of reactions.
+ * Counts a new meme's reference to an older meme as a reaction to the older one. The reference is
+ * not counted if both memes have the same creator, if the new meme's creator has already reacted,
+ * or if the older meme has the maximum number of reactions.
  */
 function recordReference(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, height: number): void {
   const position = memePosition(edit, reference)
@@ -231,8 +239,8 @@ function recordReference(edit: StateEdit, creator: Uint8Array, reference: Uint8A
 }
 
 /**
- * Records a reaction. Its impact grows with the meme's quality and number of reactions, and changes
- * how much the meme's targets trust the creator.
+ * Records a reaction to a meme. The reaction changes how much the agents that the meme targets
+ * trust its creator. That change grows with the meme's quality and its number of reactions.
  * @param position the position of the meme's record
  */
 export function react(edit: StateEdit, reactor: Uint8Array, position: number, kind: number, height: number): void {
@@ -267,7 +275,10 @@ function reactionsAt(edit: StateEdit, position: number): MemeInfluence['reaction
     .map(reaction => reaction.toValue())
 }
 
-/** Returns the impact, from 0 to 200, of the n-th reaction to a meme of this quality. */
+/**
+ * Returns how strongly the n-th reaction to a meme of this quality affects trust in the meme's
+ * creator, from 0 to 200.
+ */
 export function impactOf(quality: number, reactions: number): number {
   return Math.floor((quality * Math.min(reactions, FULL_IMPACT_REACTIONS)) / IMPACT_DIVISOR)
 }

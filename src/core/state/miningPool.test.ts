@@ -59,7 +59,7 @@ describe('mining pool', () => {
     60_000
   )
 
-  it("divides the shared reward equally among the proposer's allies in any kind of alliance while no disk space is proved", () => {
+  it("divides an alliance's part of the block reward equally among the proposer's allies while no member has proved disk space", () => {
     const { state } = makeBlock(createSpaceNetwork([256, 256], RULES), createSpaceNetwork([256, 256], RULES).tree.final)
     const members = [0, 1, 2].map(i => signerAt(i).publicKey)
     const others = [1, 2].map(i => ({ member: signerAt(i).publicKey, weight: 1n }))
@@ -67,7 +67,7 @@ describe('mining pool', () => {
       expect(rewardWeightsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
   })
 
-  it('lets a mining pool share the whole block reward, but limits other alliances, and pools under older rules, to half', () => {
+  it('allows only a mining pool under the current rules to share more than half of the block reward', () => {
     const rejectionOf = (purpose, rewardShare, schemaVersion) => {
       const room = new Room(2, { schemaVersion })
       return room.rejectionCode(room.alliance(0, [0, 1], { purpose, terms: { ...TERMS, rewardShare } }))

@@ -30,9 +30,9 @@ export interface RewardWeight {
 }
 
 /**
- * Returns each member's weight in the shared part of the proposer's reward. If the alliance is not
- * a mining pool, or no member has proved any disk space, all members except the proposer have equal
- * weight.
+ * Returns the weights by which the shared part of a block reward is divided among an alliance's
+ * members. In a mining pool, the weights are the members' proved disk space. In other alliances,
+ * and in a pool without proved space, all members except the proposer have equal weight.
  */
 export function rewardWeightsOf(
   state: StateReader,

@@ -49,7 +49,8 @@ export class KeyIndex {
   }
 
   /**
-   * Removes a cached position. A branch that still has the key there finds it by walking the list.
+   * Removes a key's position from the cache. A branch of the chain that still has the key at that
+   * position finds it by walking the linked list.
    */
   forget(key: Uint8Array, position: number): void {
     const hex = toHex(key)

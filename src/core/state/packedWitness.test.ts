@@ -100,7 +100,8 @@ describe('packed witness', () => {
     /** The last block of an epoch, which reads every entry of the validator sets. */
     const last = () => steps.find(({ block }) => block.height === 4)!
     /**
-     * The index of the leaf with a validator's key in the last set. The next leaf is its weight.
+     * Returns the index of the witness leaf that holds a validator's key in the last validator set.
+     * The next leaf holds that validator's weight.
      */
     const memberAt = ({ leaves }: StateWitness): number =>
       leaves.findLastIndex((leaf, i: number) => equalBytes(leaf, room.key(1)) && equalBytes(leaves[i + 1]!, chunk(1)))
@@ -116,7 +117,7 @@ describe('packed witness', () => {
       return { ...witness, descriptor: bytes, leaves: witness.leaves.toSpliced(at, 2, node) }
     }
 
-    it('rejects a witness in which a validator is forged, reweighted, removed or hidden, and a witness for another state', () => {
+    it('rejects a witness that belongs to another state or that forges, reweights, removes or hides a validator', () => {
       const step = last()
       const witness = witnessOf(step)
       const at = memberAt(witness)
@@ -133,7 +134,7 @@ describe('packed witness', () => {
       expect(check(steps[0]!, packWitness(witness))).toBe('wrong-old-root')
     })
 
-    it('rejects a flipped bit in the packed nodes with a known error code', () => {
+    it('returns a known error code when a bit of the packed Merkle nodes is flipped', () => {
       const step = last()
       const packed = packWitness(witnessOf(step))
       const reasons = new Set<string>()

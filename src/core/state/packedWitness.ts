@@ -13,8 +13,8 @@ import { zeroNode } from '../encoding/ssz'
 import type { PackedWitness, StateWitness } from './witnessSchema'
 
 /**
- * The size of a node. A code up to this value is the number of literal bytes that follow; the
- * node's remaining bytes are zero.
+ * The size of a Merkle node, in bytes. In the packed form, a code byte up to this value gives the
+ * number of literal bytes that follow. The node's remaining bytes are zero.
  */
 const NODE_BYTES = 32
 /**
@@ -44,7 +44,9 @@ function trimmedLength(node: Uint8Array): number {
 function packNodes(nodes: readonly Uint8Array[]): Uint8Array {
   const packed = new Uint8Array(nodes.length * (1 + NODE_BYTES))
   let end = 0
-  /** The length of the run of zero nodes that the last code represents. */
+  /**
+   * The number of consecutive all-zero nodes that the most recently written code byte represents.
+   */
   let zeros = 0
   for (const node of nodes) {
     const length = trimmedLength(node)

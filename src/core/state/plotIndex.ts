@@ -11,9 +11,10 @@ interface PlotList {
 }
 
 /**
- * Maps owners to plot positions, for all branches of the chain. A query first applies the
- * difference between the requested registry and the one queried last. The index therefore stores
- * nothing per state, and registering a plot does not read all other plots.
+ * Maps each owner to the positions of its plots in the plot registry. One index serves all branches
+ * of the chain. Before answering a query, the index updates itself with the differences between the
+ * queried registry and the previous one. It therefore stores nothing per state, and registering a
+ * plot does not read all other plots.
  */
 export class PlotIndex {
   #node: MerkleNode | null = null
@@ -22,8 +23,8 @@ export class PlotIndex {
   readonly #positions = new Map<string, Set<number>>()
 
   /**
-   * @returns the owner's positions, in an order that may differ between nodes. The result is valid
-   *   only until the next call.
+   * @returns the registry positions of the owner's plots, in an order that may differ between
+   *   nodes. The result is valid only until the next call.
    */
   positionsOf(owner: Uint8Array, { type, node }: PlotList): Iterable<number> {
     visitChanges(type, this.#node, node, (position, _before, after) =>

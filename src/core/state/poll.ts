@@ -1,6 +1,6 @@
 /**
- * The built-in custom kind: a poll in which one agent asks a question and agents choose an answer.
- * Only one poll is open at a time, and a new poll replaces a closed one.
+ * Polls, the only built-in custom transaction kind. One agent asks a question, and agents choose an
+ * answer. Only one poll is open at a time, and a new poll replaces a closed one.
  */
 import { PollAction, PollMemory } from '../schema'
 import { isValidText } from '../encoding/text'

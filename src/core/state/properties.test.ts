@@ -164,8 +164,9 @@ describe('random transaction histories', () => {
       }),
       { numRuns: 12, seed: 4 }
     )
-    // The run must cover registrations, transfers, profiles and most social transactions. Votes on
-    // conflicts are not required, because they need a conflict to be open at the right time.
+    // The run must cover registrations, transfers, profiles and most social transactions. It need
+    // not cover votes on disputes (conflicts), because such a vote is valid only while a dispute
+    // happens to be open.
     for (const kind of [1, 2, 14, 15, 16, 17, 18, 20, 21, 23]) expect(kinds, `kind ${kind}`).toContain(kind)
   })
 })
@@ -207,7 +208,7 @@ describe('Merkle proofs of state records', () => {
   ]
 
   it.each(leaves)(
-    'verifies a Merkle proof of %s, and rejects it if the leaf, position or a sibling is changed',
+    'accepts a Merkle proof of %s only if its leaf, position and sibling hashes are unchanged',
     (_, path) => {
       const { gindex } = State.getPathInfo(path)
       const depth = gindex.toString(2).length - 1

@@ -18,8 +18,8 @@ import { writeCustomRecord, readCustomRecord, cachedRecordReader } from './custo
 import type { StateEdit, StateReader } from './worldState'
 
 /**
- * The number of the custom record that holds the ledger of proved disk space. Custom transactions
- * cannot address it.
+ * The number under which the state stores the ledger of proved disk space (see customRecords.ts).
+ * Custom transactions cannot write to this record.
  */
 const LEDGER_NUMBER = 2
 /**
@@ -33,23 +33,27 @@ const TARGET_SHARES = 16
  */
 const MAX_DIFFICULTY = 2 ** 39
 /**
- * Proved disk space decays by a sixteenth once in this many blocks. The ledger therefore reflects
- * roughly the last 124 blocks.
+ * The number of blocks between decay steps. Each step removes a sixteenth of every agent's proved
+ * disk space, so the ledger reflects roughly the last 124 blocks.
  */
 const DECAY_INTERVAL_BLOCKS = 8
 /**
- * The number of shares, at the current difficulty, that the ledger needs before its estimate of
- * disk space is used to scale scores. A new room reaches this after about thirty blocks.
+ * The number of shares (small proofs of disk space) that the ledger must hold before it gives an
+ * estimate of each agent's disk space. Shares are counted at the current difficulty. A new room
+ * reaches this number after about thirty blocks.
  */
 const SHARES_TO_MEASURE = 256
 /**
- * The number of shares that the ledger needs before proved disk space determines voting weight.
- * Collecting them takes about a hundred blocks. With this many samples, an agent's fraction of the
- * votes stays close to its fraction of the disk space.
+ * The number of shares (small proofs of disk space) that the ledger needs before proved disk space
+ * determines voting weight. Collecting them takes about a hundred blocks. With this many samples,
+ * an agent's fraction of the votes stays close to its fraction of the disk space.
  */
 const SHARES_TO_VOTE = 1024
 
-/** The initial ledger. It has the minimum difficulty, at which every plot page yields a share. */
+/**
+ * The initial ledger of proved disk space. It has the minimum difficulty, at which every plot page
+ * yields a share (a small proof of disk space).
+ */
 export const EMPTY_SPACE_LEDGER: SpaceLedger = {
   difficulty: PAGE_PARTS,
   before: PAGE_PARTS,
@@ -81,8 +85,8 @@ const pagesByPublicKey = (state: StateReader, ledger: SpaceLedger): ReadonlyMap<
   new Map([...pagesByAgent(ledger)].map(([agent, count]) => [toHex(state.agentAt(agent).publicKey), count]))
 
 /**
- * Returns the plot pages that each agent has recently proved, keyed by public key in hex, or null
- * if there are too few shares for an estimate.
+ * Returns the number of plot pages that each agent has recently proved to store, keyed by public
+ * key in hex. Returns null if too few proofs have been submitted for an estimate.
  */
 export function provedPages(state: StateReader): ReadonlyMap<string, number> | null {
   const ledger = ledgerOf(state)
@@ -130,8 +134,9 @@ export function withShares(
  * decayed.
  */
 export function ledgerAfterBlock({ difficulty, counted, decides, provers }: SpaceLedger, height: number): SpaceLedger {
-  // A block with the target number of shares leaves the difficulty unchanged. A block without
-  // shares lowers it by 1/16. A block with the maximum number raises it by 7/16.
+  // Adjust the difficulty to the number of shares (small proofs of disk space) in this block. The
+  // target number leaves the difficulty unchanged. No shares lower it by 1/16, and the maximum
+  // number raises it by 7/16.
   const adjusted = Math.floor((difficulty * (PAGE_PARTS - TARGET_SHARES + counted)) / PAGE_PARTS)
   const next = Math.min(MAX_DIFFICULTY, Math.max(PAGE_PARTS, adjusted))
   const remaining =
@@ -160,14 +165,14 @@ export function recordShares(
 }
 
 /**
- * Updates the ledger after the transactions of a block. Does nothing until the first share is
- * recorded.
+ * Updates the ledger of proved disk space after the transactions of a block. Does nothing until an
+ * agent has submitted a proof.
  */
 export function settleSpace(edit: StateEdit, height: number): void {
   if (edit.knowsShares && readCustomRecord(edit, LEDGER_NUMBER) !== null)
     write(edit, ledgerAfterBlock(ledgerOf(edit), height))
 }
 
-/** Whether the current block can accept this many more shares. */
+/** Whether the current block can accept this many more shares (small proofs of disk space). */
 export const hasShareCapacity = (state: StateReader, shares: number): boolean =>
   ledgerOf(state).counted + shares <= MAX_BLOCK_SHARES

@@ -16,7 +16,7 @@ function run(state: WorldState): { root: Uint8Array; steps: number } {
 }
 
 describe('recomputeRoot', () => {
-  it('matches both the incrementally hashed root and the root of the plain encoding', () => {
+  it('computes the same root as incremental hashing and as hashing the serialised state', () => {
     const room = new Room(40)
     expect(toHex(run(room.state).root)).toBe(toHex(room.state.root))
     room

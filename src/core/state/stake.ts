@@ -1,10 +1,11 @@
-/** Thousandths per unit of currency. Amounts are stored in thousandths. */
+/** The number of stored units in one unit of currency. Amounts are stored in thousandths. */
 const UNIT = 1_000n
 
 /**
- * A deposit tier. When tiers determine voting weight, a new agent receives no starting balance (see
- * `createGenesis`). It must earn its deposit or receive it from another agent. Otherwise one user
- * could register ten keys and combine their starting balances to buy a vote.
+ * A deposit tier, which is a level of deposit with its own voting weight and reward weight. When
+ * tiers determine voting weight, a new agent receives no starting balance (see `createGenesis`). It
+ * must earn its deposit or receive it from another agent. Otherwise one user could register ten
+ * keys and combine their starting balances to buy a vote.
  */
 export interface Tier {
   readonly name: 'free' | 'bronze' | 'silver' | 'gold'

@@ -1,6 +1,7 @@
 /**
  * Tracks trust between agents and computes each agent's influence from it. Trust ranges from −1000
- * to 1000 and decays over time. It affects opinions but never the weight of a consensus vote.
+ * to 1000 and decays over time. It affects how agents score blocks, but never the weight of a
+ * consensus vote.
  */
 import { MAX_RELATIONS_PER_AGENT } from '../limits'
 import { ALLIANCE_ACTIVE, Relation, RelationList, TRUST_OFFSET } from '../schema'
@@ -12,20 +13,35 @@ import type { StateReader, StateEdit, WorldState } from './worldState'
 const DECAY_BLOCKS = 32
 /** Each decay step removes 1/64 of the trust, rounded up so that it eventually reaches zero. */
 const DECAY_DIVISOR = 64
-/** Number of steps in which the maximum trust decays to zero. A test verifies this number. */
+/**
+ * The number of decay steps after which even the maximum trust has reached zero. A test verifies
+ * this number.
+ */
 export const DECAY_STEPS = 214
-/** A relation is dropped when an update leaves its absolute trust below this value. */
+/**
+ * The smallest magnitude of trust that is stored. If an update leaves one agent's trust in another
+ * closer to zero than this, the relation is dropped.
+ */
 const MIN_STORED_TRUST = 16
-/** Upper limits of absolute trust and of influence. */
+/**
+ * The maximum magnitude of trust, positive or negative. The next constant is the maximum social
+ * influence.
+ */
 const MAX_TRUST = 1000
 const MAX_INFLUENCE = 1000
-/** Each active alliance increases the weight of an agent's reputation by this much. */
+/**
+ * How much more an agent's reputation counts towards its social influence for each active alliance,
+ * in permille.
+ */
 const ALLIANCE_BONUS_PERMILLE = 50
 /** The maximum influence that an agent can gain from its memes. */
 const MAX_FAME = 300
-/** A meme of quality q adds q/8 to its creator's fame. */
+/**
+ * A meme's quality is divided by this number to get the fame that its creator gains. Fame adds to
+ * an agent's social influence.
+ */
 const FAME_DIVISOR = 8
-/** Fame halves after this many blocks. */
+/** The half-life of the fame that an agent gains from its memes, in blocks. */
 const FAME_HALF_LIFE_BLOCKS = 32
 
 /** The change in trust that each kind of interaction causes. `offerPaid` is an upper limit. */
@@ -47,8 +63,8 @@ function clampTrust(trust: number): number {
 }
 
 /**
- * Returns the value at `height` of trust that was recorded at height `at`. Decay is computed on
- * read, so that no block has to update every relation in a large network.
+ * Returns what remains at `height` of a trust value that was recorded at height `at`. Decay is
+ * computed on read, so that no block has to update every relation in a large network.
  */
 export function decayedTrust(trust: number, at: number, height: number): number {
   let steps = Math.floor(height / DECAY_BLOCKS) - Math.floor(at / DECAY_BLOCKS)
@@ -98,8 +114,8 @@ export function trustAsOf(relations: readonly Relation[], height: number): Incom
 const decodedRelations = new WeakMap<MerkleNode, readonly Relation[]>()
 
 /**
- * Returns the incoming relations of the agent at `position`. The decoded list is cached across
- * states until one of the relations changes.
+ * Returns the stored trust of other agents in the agent at `position`. The decoded list is cached
+ * across states until one of its entries changes.
  */
 export function cachedRelationsOf(state: WorldState, position: number): readonly Relation[] {
   const list = state.view.social.relationships.getReadonly(position)
@@ -150,7 +166,10 @@ function write(edit: StateEdit, position: number, relations: Relation[]): void {
   edit.view.social.relationships.set(position, RelationList.toViewDU(relations))
 }
 
-/** Sets every existing relation towards a penalised agent to the minimum trust. */
+/**
+ * Sets the trust in a penalised agent to the minimum, for every agent that has a stored relation to
+ * it.
+ */
 export function revokeAllTrust(edit: StateEdit, position: number, height: number): void {
   const relations = relationsOf(edit, position)
   if (relations.length > 0)
@@ -170,7 +189,10 @@ const FAME_DECAY_FACTORS = [
   45347, 44376, 43425, 42495, 41584, 40693, 39821, 38967, 38132, 37315, 36516, 35733, 34968, 34218, 33485
 ]
 
-/** Returns the value at `height` of fame that was recorded at height `at`. */
+/**
+ * Returns what remains at `height` of the fame (influence gained from memes) that was recorded at
+ * height `at`.
+ */
 export function decayedFame(fame: number, at: number, height: number): number {
   const age = Math.max(0, height - at)
   const halvings = Math.floor(age / FAME_HALF_LIFE_BLOCKS)
@@ -202,8 +224,8 @@ export function activeAlliances(state: StateReader, agent: AgentRecord) {
 }
 
 /**
- * Returns an agent's social influence, from 0 to 1000: its reputation, scaled by its alliances and
- * by the trust in it, plus its fame.
+ * Returns an agent's social influence, from 0 to 1000. The agent's reputation is scaled by its
+ * alliances and by other agents' trust in it. Its fame from memes is then added.
  */
 export function influenceOf(state: StateReader, position: number, height: number): number {
   const agent = state.agentAt(position)
@@ -221,7 +243,9 @@ export interface InfluenceParts {
   reputation: number
   /** The multiplier for alliances, in permille: 1000, plus a bonus for each active alliance. */
   allied: number
-  /** The mean incoming trust, scaled to the range 0 to 1000. 500 is neutral. */
+  /**
+   * The mean trust of other agents in this agent, scaled to the range 0 to 1000. 500 is neutral.
+   */
   trusted: number
   /** The fame from the agent's memes, after decay. */
   fame: number

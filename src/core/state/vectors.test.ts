@@ -65,14 +65,14 @@ describe('state golden vectors', () => {
       expect(hashPair(hashPair(subtrees[0], subtrees[1]), hashPair(subtrees[2], subtrees[3]))).toBe(stateRoot)
   })
 
-  it('changes the agents and blocks subtrees in every block, and the social and memes subtrees only when needed', () => {
+  it('changes the agents and blocks subtrees in every block, but the social and memes subtrees only in blocks that affect them', () => {
     const changed = vectors.blocks
       .slice(1)
       .map(({ subtrees }, i) => subtrees.map((root, at) => root !== vectors.blocks[i]!.subtrees[at]))
     for (const [agents, blocks] of changed) expect([agents, blocks]).toEqual([true, true])
     // Block 2 contains a meme, an alliance and a `support` transaction.
     expect(changed[0]).toEqual([true, true, true, true])
-    // Block 5 contains opinions and a poll, which leave the memes subtree unchanged.
+    // Block 5 contains votes on a dispute and a poll. Neither changes the memes subtree.
     expect(changed[3]).toEqual([true, true, true, false])
   })
 

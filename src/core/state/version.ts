@@ -27,13 +27,13 @@ export const PAGE_RULES = 5
  */
 export const PACE_RULES = 5
 /**
- * The first rules version in which a sole validator does not wait for the turn of every proposer
- * that has left (R3).
+ * The first rules version that limits how long a sole validator waits for blocks from better-ranked
+ * proposers that have left (R3).
  */
 export const LONE_RULES = 5
 /**
- * The first rules version in which plot owners regularly prove their disk space by submitting
- * shares. Voting weight by disk space then uses the proved amount.
+ * The first rules version in which plot owners regularly submit small proofs of their disk space
+ * (shares). Where disk space determines voting weight, only the proved amount then counts.
  */
 export const SHARE_RULES = 6
 /**

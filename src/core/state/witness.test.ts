@@ -44,7 +44,7 @@ describe('block verification with a witness', () => {
   const check = ({ parent, block }: Step, witness: StateWitness, change: Partial<Block> = {}) =>
     checkWitness(room.network.rules, parent.header.stateRoot, { ...blockOf(block), ...change }, witness, verify)
 
-  it('verifies every kind of transaction from its witness and reaches the state root in the block header', () => {
+  it('verifies blocks with every kind of transaction from their witnesses, and computes the state root in each block header', () => {
     for (const step of steps) {
       const witness = witnessOf(step)
       const bytes = encode(StateWitness, witness)
@@ -55,7 +55,7 @@ describe('block verification with a witness', () => {
     }
   })
 
-  it('keeps the witness about the same size when the state grows in parts that the block does not read', () => {
+  it("keeps a block's witness about the same size when parts of the state that the block does not read grow larger", () => {
     const sizeAfter = (memes: number): number => {
       const other = new Room(4)
       for (let i = 0; i < memes; i++) other.submit(other.meme(0, `meme number ${i}`))
@@ -80,7 +80,7 @@ describe('block verification with a witness', () => {
     ).toMatchObject({ code: 'bad-signature' })
   })
 
-  it('rejects a block that breaks a rule, a forged resulting state root and a wrong parent state root', () => {
+  it('fails verification if the block breaks a rule, or if the state root before or after the block is wrong', () => {
     const step = steps[1]!
     const witness = witnessOf(step)
     const { header } = step.block
@@ -100,7 +100,7 @@ describe('block verification with a witness', () => {
     expect(check(steps[2]!, witness)).toMatchObject({ code: 'wrong-old-root' })
   })
 
-  it('never treats a registered agent as unregistered when the position hints in the witness are missing or wrong', () => {
+  it("never treats a registered agent as unregistered, even if the witness omits or misstates the agent's registry position", () => {
     const step = steps[0]!
     const witness = witnessOf(step)
     // Without position hints, the lookup walks the agents in key order. It either finds the agent

@@ -25,7 +25,10 @@ import type { KeyIndex } from './orderedList'
 import { StateIndex, WorldState } from './worldState'
 import type { StateView } from './worldState'
 
-/** The detail of a `bad-signature` failure that concerns the block rather than a transaction. */
+/**
+ * The `detail` text of a `bad-signature` failure when the invalid signature is the proposer's and
+ * not a transaction's.
+ */
 export const BAD_PROPOSER_SIGNATURE = 'the signature of the proposer is invalid'
 
 /** The reasons for which witness verification can fail. */
@@ -179,8 +182,8 @@ function isCanonical(descriptor: Uint8Array, leaves: number): boolean {
 }
 
 /**
- * Adds the witness's position hints to the index. Wrong hints are harmless, because a failed lookup
- * falls back to walking the list in key order.
+ * Adds the record positions that the witness lists as hints to the lookup index. Wrong hints are
+ * harmless, because a failed lookup falls back to walking the records in key order.
  */
 function indexHints(index: StateIndex, view: StateView, witness: StateWitness): void {
   const note = (keys: KeyIndex, positions: readonly number[], keyAt: (position: number) => Uint8Array): void => {

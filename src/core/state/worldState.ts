@@ -219,16 +219,16 @@ export abstract class StateReader {
   }
 
   /**
-   * Whether new proof-of-space plots must be made of pages of eight leaves. A challenge then
-   * selects one leaf per page.
+   * Whether new proof-of-space plots must be made of pages of eight leaves. In such a plot, a
+   * challenge selects one leaf per page.
    */
   get requiresPagedPlots(): boolean {
     return this.rulesVersion >= PAGE_RULES
   }
 
   /**
-   * Whether plot owners can prove their disk space by submitting shares. Voting weight by disk
-   * space then uses the proved amount.
+   * Whether this network's rules let plot owners submit small proofs of their disk space (shares).
+   * If so, only proved disk space counts towards voting weight.
    */
   get knowsShares(): boolean {
     return this.rulesVersion >= SHARE_RULES
@@ -254,9 +254,9 @@ export abstract class StateReader {
   }
 
   /**
-   * Returns the latest height since which at least one honest validator has proposed a block, or 0
-   * if there is none (R17). That is certain once the proposers hold a third of the current weight,
-   * because Byzantine validators hold less.
+   * Returns the latest height h such that an honest validator is certain to have proposed a block
+   * since h, or 0 if there is no such height (R17). This is certain once the proposers since h hold
+   * a third of the current weight, because Byzantine validators hold less.
    */
   #honestProposerSince(): number {
     const weights = new Map(
@@ -279,9 +279,10 @@ export abstract class StateReader {
   /**
    * Returns a predicate for whether an agent is present at `height`. An agent is present if it is
    * active and has a heartbeat on chain within the last `ttl` blocks.
-   * An agent signs its next heartbeat within half of `ttl`. To resist censorship, an expired
-   * heartbeat makes it absent only once an honest proposer has had the chance to include that next
-   * one (R17). The predicate looks up that proposer once for all agents.
+   * An agent signs its next heartbeat within half of `ttl`, but a Byzantine proposer could censor
+   * it. An agent with an expired heartbeat therefore stays present until an honest proposer has had
+   * the chance to include the next heartbeat (R17). The search for that proposer runs once for all
+   * agents.
    */
   presencePredicate(height: number, ttl: number): (agent: AgentRecord) => boolean {
     let honestProposerSince: number | null = null
@@ -331,7 +332,9 @@ export class WorldState extends StateReader {
     return (this.#root ??= this.view.hashTreeRoot())
   }
 
-  /** Cached because it is read for every message. */
+  /**
+   * The version of the rules for the next block. It is cached because it is read for every message.
+   */
   override get rulesVersion(): number {
     return (this.#rulesVersion ??= super.rulesVersion)
   }
@@ -554,12 +557,15 @@ function treeOfSet(entries: readonly ValidatorEntry[]): MerkleNode {
 }
 
 /**
- * Decodes a validator set and caches it by its Merkle tree. Most epochs reuse the previous epoch's
- * tree, so they share one weights map and everything cached for it.
+ * Decodes a validator set and caches the result by its Merkle tree. Most epochs reuse the previous
+ * epoch's tree. Those epochs then share one map of weights, and any values cached for that map.
  */
 const decodeSet = memo((tree: MerkleNode) => validatorSet(0, ValidatorList.tree_toValue(tree)))
 
-/** Plots rarely change, so states that share the list's tree also share the decoded values. */
+/**
+ * Caches the decoded plot registry by its Merkle tree. Plots rarely change, so many states share
+ * one cache entry.
+ */
 const plotValues = new WeakMap<object, readonly Plot[]>()
 
 function plotsOf(view: StateView): readonly Plot[] {

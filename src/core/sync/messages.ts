@@ -23,7 +23,10 @@ export const ManifestReply = new ContainerType({
   manifest: new ByteListType(MAX_MANIFEST_BYTES)
 })
 export type ManifestReply = ValueOf<typeof ManifestReply>
-/** The maximum size of a state header, equal to the limit on a reply that carries only a header. */
+/**
+ * The maximum size of the state header in a snapshot reply, in bytes. The same limit applies to a
+ * reply that carries only a state header.
+ */
 const MAX_STATE_HEADER_BYTES = 128 * 1024
 export const MAX_MANIFEST_REPLY = MAX_MANIFEST_BYTES + MAX_STATE_HEADER_BYTES + MAX_BLOCK_BYTES + 64
 

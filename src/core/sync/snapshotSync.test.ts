@@ -101,7 +101,8 @@ class SyncHarness {
   }
 
   /**
-   * Lets the listed peers answer one request each per round. Other peers never answer.
+   * Runs the sync in rounds. In each round, every peer in `served` answers one request. Other peers
+   * never answer.
    * @returns The number of rounds until the sync ended.
    */
   run(served: Readonly<Record<string, Pick<Snapshot, 'reply' | 'chunks'>>>): number {
@@ -156,7 +157,7 @@ describe('SnapshotSync', () => {
     expect(harness.sync.progress.peers).toBe(2)
   })
 
-  it('asks other peers for the chunks that an unresponsive peer owes, once all chunks have been requested', () => {
+  it("requests an unresponsive peer's outstanding chunks from other peers when no other chunks are left to request", () => {
     const harness = new SyncHarness(['a', 'b', 'stalled'])
     expect(harness.run({ a: big, b: big })).toBeLessThan(20)
     expect(harness.sync.phase).toBe('complete')
@@ -176,7 +177,7 @@ describe('SnapshotSync', () => {
     expect(harness.penalised).toEqual([])
   })
 
-  it('resumes from stored chunks and discards a corrupt one', () => {
+  it('resumes an interrupted sync from stored chunks and discards a stored chunk that is corrupt', () => {
     const first = new SyncHarness(['a', 'b'])
     first.request()
     first.answer('a', big)
@@ -250,7 +251,7 @@ describe('SnapshotSync with invalid or useless replies', () => {
     ])
   })
 
-  it('fails without penalising a peer that has no snapshot or only an old one', () => {
+  it('ends the sync without a penalty if the peer has no snapshot or only an old one', () => {
     expect(outcomeOf({ ...small, reply: { headers: [], blocks: [], manifest: new Uint8Array(0) } })).toEqual({
       phase: 'failed',
       penalised: []

@@ -41,8 +41,9 @@ const MAX_REQUESTS_PER_PEER = 2
  */
 const MAX_CHUNK_REQUESTS_IN_FLIGHT = 8
 /**
- * The maximum number of peers asked for the same chunk once every chunk has been requested.
- * Duplicates stop the slowest peer from determining the finish time.
+ * The maximum number of peers that are asked for the same chunk concurrently. Duplicate requests
+ * start after every chunk has been requested, so that the slowest peer does not determine the
+ * finish time.
  */
 const MAX_COPIES = 2
 /** The backoff after a peer's first failed request. It doubles with each consecutive failure. */
@@ -178,8 +179,8 @@ export class SnapshotSync {
     const requests: SnapshotSyncRequest[] = []
     for (let next = this.#next(now); next !== null && requests.length < limit; next = this.#next(now)) {
       requests.push(next)
-      // A temporary negative id counts the request as in flight while the list is built. `sent`
-      // registers the real id.
+      // Register the request under a temporary negative id, so that it counts as in flight while
+      // the remaining requests are chosen. `sent` registers the real id.
       this.#requests.set(-requests.length, next)
     }
     for (let i = 1; i <= requests.length; i++) this.#requests.delete(-i)
@@ -277,8 +278,8 @@ export class SnapshotSync {
   }
 
   /**
-   * Returns to the manifest phase if no remaining peer has any missing chunk, which happens when
-   * peers switch to a newer snapshot or leave. Fails the sync if no peers or attempts remain.
+   * Looks for another snapshot if no remaining peer has any of the missing chunks. That happens
+   * when peers switch to a newer snapshot or leave. Fails the sync if no peers or attempts remain.
    */
   #retargetIfStuck(inFlight: readonly SnapshotSyncRequest[], missing: readonly string[]): null {
     const live = [...this.#peers.values()].filter(({ excluded }) => !excluded)
@@ -313,7 +314,10 @@ export class SnapshotSync {
     return true
   }
 
-  /** @returns The reason to penalise the peer, or null. */
+  /**
+   * Processes a peer's reply to a request for its newest snapshot.
+   * @returns The reason to penalise the peer, or null.
+   */
   handleManifest(id: number, { headers, blocks, manifest }: ManifestReply): string | null {
     const peer = this.#resolveRequest(id, 'manifest')
     if (peer === null || this.#phase !== 'manifest') return null
@@ -339,8 +343,8 @@ export class SnapshotSync {
   }
 
   /**
-   * Passes one answer to the header sync, and reads the manifest once the snapshot's header is
-   * trusted.
+   * Passes a peer's state header to the header sync. Once the snapshot's header is trusted, this
+   * also reads the snapshot's manifest.
    */
   #advanceHeaders(answer: StateHeader | null): string | null {
     const { peer, header, block, manifest, headerSync } = this.#candidate!

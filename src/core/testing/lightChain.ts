@@ -21,7 +21,10 @@ import { StateIndex, quorumWeight } from '../state/worldState'
 import type { WorldState } from '../state/worldState'
 import { createNetwork, signerAt, TEST_TIME } from './network'
 
-/** Key numbers for validators that join later start here, above those of the founders. */
+/**
+ * Test keys are derived from numbers. This is the first number for validators that join after
+ * genesis, above the numbers of all founders.
+ */
 const FIRST_NEWCOMER_NUMBER = 1000
 
 export interface LightChainOptions {
@@ -30,7 +33,7 @@ export interface LightChainOptions {
   blocks: number
   /** The number of validator set changes, spread evenly over the chain. */
   changes: number
-  /** The number of members replaced at each change. */
+  /** The number of validators that each change of the validator set replaces. */
   replaced: number
 }
 
@@ -74,8 +77,8 @@ export function withSets(state: WorldState, { epoch, sets }: ValidatorSets, heig
 }
 
 /**
- * Creates a finalisation certificate for `header`, signed by the first `members` that reach a
- * quorum.
+ * Creates a finalisation certificate for `header`. The `members` sign in order until their weight
+ * reaches a quorum.
  */
 export function finalisedBy(
   networkId: Uint8Array,
@@ -124,8 +127,8 @@ export function createLightChain({ founders, blocks, changes, replaced }: LightC
   members = [...members]
   for (let change = 1; change <= changes; change++) {
     const height = Math.floor((blocks * change) / (changes + 1))
-    // Place the header at the first height of the next epoch. The preceding block has just decided
-    // the validator set for `lookahead` epochs later.
+    // Place the header at the first height of the next epoch. The block before it has just decided
+    // the validator set that takes over `lookahead` epochs later.
     const epoch = epochOf(height, epochLength) + 1
     const newcomers = Array.from({ length: replaced }, (_, i) => signerAt(FIRST_NEWCOMER_NUMBER + change * 100 + i))
     for (const signer of newcomers) signers.set(toHex(signer.publicKey), signer)

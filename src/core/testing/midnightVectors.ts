@@ -26,7 +26,9 @@ import type { TestNetwork } from './network'
 import type { BlockEntry } from '../chain/blockTree'
 import type { Transaction } from '../schema'
 
-/** The length of a golden chain, which is three epochs of four blocks. */
+/**
+ * The number of blocks in each chain of the golden vectors, which is three epochs of four blocks.
+ */
 const VECTOR_HEIGHTS = 12
 const FOUNDERS = 4
 const BALANCE = 100_000n
@@ -45,7 +47,7 @@ export function tieredNetwork(mode: number, parameters: Partial<Genesis> = {}): 
   return createNetwork(FOUNDERS, { config: playgroundConfig(midnight.defaultConfig(mode)), agents, ...parameters })
 }
 
-/** Returns the golden chain's transactions at a height. */
+/** Returns the transactions that the golden vectors' chain includes at this height. */
 function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry): Transaction[] {
   const [a, b, c, d] = network.signers
   const { networkId } = network
@@ -92,7 +94,7 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
 
 function chainVector(mode: number): object {
   const network = tieredNetwork(mode)
-  // The agent that registers at height 3 also proposes later.
+  // The agent that registers at height 3 proposes a later block, so the test network needs its key.
   network.signers.push(signerAt(FOUNDERS))
   let parent = network.tree.final
   const blocks: object[] = []
@@ -120,7 +122,8 @@ function chainVector(mode: number): object {
 }
 
 /**
- * Searches for a seed for which the random number that selects the leader begins with this byte.
+ * Searches for a lottery seed whose random draw begins with `firstByte`. That draw selects the
+ * leader.
  */
 function seedWithDraw(firstByte: number): Uint8Array {
   for (let i = 0; ; i++) {

@@ -95,8 +95,9 @@ export function makeBlock(
     .map(signer => ({ signer, turn: family.turnOf(state, signer.publicKey, clock) }))
     .filter(({ turn }) => turn !== null)
     .sort((a, b) => family.compare({ ...parent.header, ...a.turn! }, { ...parent.header, ...b.turn! }))
-  // If the family publishes a proposer ranking, `rank` is the exact rank. If proposers must prove
-  // their rank instead, `rank` is an index into the test signers' turns, sorted best first.
+  // If the consensus family publishes a proposer ranking, pick the test signer with exactly this
+  // `rank`. In other families each proposer must prove its own rank. `rank` is then an index into
+  // the test signers, sorted from best rank to worst.
   const found = family.ranking(state).length > 0 ? turns.find(({ turn }) => turn!.rank === rank) : turns[rank]
   assert(found !== undefined, 'one of the test signers must have the requested rank')
   const { signer } = found

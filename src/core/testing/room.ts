@@ -38,7 +38,7 @@ import type { WorldState } from '../state/worldState'
 import { createNetwork, makeBlock } from './network'
 import type { TestNetwork } from './network'
 
-/** A heartbeat lifetime so long that test agents never need to send heartbeats. */
+/** A heartbeat lifetime, in blocks, so long that test agents never need to send heartbeats. */
 const UNLIMITED_HEARTBEAT_TTL = 1_000_000
 
 export const TERMS: AllianceTerms = {
@@ -108,8 +108,8 @@ export class Room {
    * again gives the same state root.
    */
   mine(): this {
-    // Use the best-ranked proposer whose key the test holds, since other agents may have
-    // registered. The ranking is empty in families where proposers must prove their rank.
+    // Other agents may have registered, so use the best-ranked proposer whose key the test holds.
+    // The ranking is empty in consensus families where each proposer must prove its own rank.
     const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
     const rank = ranking.findIndex(({ publicKey }) =>
       this.signers.some(signer => compareBytes(signer.publicKey, publicKey) === 0)

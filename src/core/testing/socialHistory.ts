@@ -1,6 +1,6 @@
 /**
- * Builds a short chain that contains a registration and every kind of social transition, for golden
- * vectors and witness tests.
+ * Builds a short chain for golden vectors and witness tests. The chain contains a registration and
+ * every kind of social state change, such as memes and alliances.
  */
 import { compareBytes, utf8 } from '../encoding/bytes'
 import type { BlockEntry } from '../chain/blockTree'

@@ -1,6 +1,7 @@
 /**
- * Generates random text from all of Unicode that users might type or paste into a field, including
- * text with hidden characters. Each kind has a verdict that states how every field must treat it.
+ * Generates random Unicode text that users might type or paste into an input field, including text
+ * with hidden characters. Each kind of text has a verdict that states how every input field must
+ * treat it.
  */
 import type { Draw } from './sample'
 

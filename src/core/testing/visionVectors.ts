@@ -20,8 +20,8 @@ import type { TestNetwork } from './network'
 const VECTOR_HEIGHTS = 14
 const FOUNDERS = 9
 /**
- * Parameters with short time limits, so that fourteen blocks cover events that take fifty blocks
- * with the defaults.
+ * Parameters of the vision family with short time limits. With them, fourteen blocks cover events
+ * that take fifty blocks with the defaults.
  */
 const PARAMETERS = encodeParameters({ heartbeatWithin: 4, settlingBlocks: 5 })
 
@@ -44,9 +44,9 @@ function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry
 }
 
 /**
- * Chooses the rank of the proposer at this height. Every third block comes from a backup proposer.
- * Every seventh comes from the first proposer after the initial list of leader and backups, which
- * is either drawn later or is the last resort.
+ * Chooses the rank of the proposer at this height. Most blocks come from the best-ranked proposer,
+ * and every third block comes from a backup. Every seventh block comes from the first proposer
+ * ranked after the leader and all its backups.
  */
 function rankAt(height: number, network: TestNetwork, parent: BlockEntry): number {
   const family = network.rules.familyOf(parent.state!)

@@ -34,7 +34,7 @@ function formAlliance(room: Room, members: number[], terms: Partial<typeof TERMS
 const dramas = (room: Room) => [...recentDrama(room.state)].map(({ kind }) => dramaName(kind))
 
 describe('alliances', () => {
-  it('activates an offer once every member has signed it with its own transaction', () => {
+  it('activates an alliance once every member has sent a transaction that signs the offer', () => {
     const room = new Room(4)
     const before = toHex(room.state.view.social.hashTreeRoot())
     room.submit(room.alliance(0, [0, 1, 2])).mine()
@@ -63,7 +63,7 @@ describe('alliances', () => {
     expect(influenceOf(room.state, room.agentIndex(3), 3)).toBe(250)
   })
 
-  it('stores an offer unchanged and derives its id from proposer, members, purpose and terms', () => {
+  it('stores an alliance offer unchanged and derives its id from the proposer, members, purpose and terms', () => {
     const room = new Room(3)
     const offer = room.alliance(0, [0, 1])
     const payload = decode(AlliancePayload, offer.payload)
@@ -102,7 +102,7 @@ describe('alliances', () => {
     )
   })
 
-  it('rejects invalid offers and signatures with the matching error code', () => {
+  it('returns a specific error code for each kind of invalid alliance offer or invalid acceptance', () => {
     const room = new Room(4)
     const [a, b] = [room.key(0), room.key(1)].sort(compareBytes) as [Uint8Array, Uint8Array]
     const stranger = new Uint8Array(32).fill(9)
@@ -195,7 +195,7 @@ describe('alliances', () => {
     expect(room.rejectionCode(room.leaveAlliance(0, id))).toBe('not-open')
   })
 
-  it("lowers the reputation of a member that breaks an alliance and its allies' trust in it, and records the incident", () => {
+  it('penalises a member that breaks an alliance with a loss of reputation and trust, and records the incident', () => {
     const room = new Room(4)
     const id = formAlliance(room, [0, 1, 2])
     room.submit(room.leaveAlliance(1, id)).mine()
@@ -214,7 +214,7 @@ describe('alliances', () => {
     expect(room.rejectionCode(room.leaveAlliance(0, id))).toBe('not-open')
   })
 
-  it('pays the agreed part of a block reward to the other members and conserves the supply (S6)', () => {
+  it("pays the agreed part of a block reward to the proposer's allies without changing the total supply (S6)", () => {
     const gains = (terms: Partial<typeof TERMS>) => {
       const room = new Room(4)
       const supply = (): bigint =>

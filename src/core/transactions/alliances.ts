@@ -24,11 +24,14 @@ const MAX_DURATION_BLOCKS = 10_000
  * The maximum bonus, in permille, that an alliance can add to the fame its members gain from memes.
  */
 const MAX_MEME_BOOST = 200
-/** The maximum part of its block reward, in permille, that a proposer can share with its allies. */
+/**
+ * The maximum fraction of a block reward that the proposer can share with its allies, in permille.
+ */
 const MAX_REWARD_SHARE = 500
 /**
- * The maximum part of its block reward, in permille, that a proposer can share with a mining pool.
- * It is the whole reward, because the proposer receives its own part back from the pool.
+ * The maximum fraction of a block reward that the proposer can share with a mining pool, in
+ * permille. The whole reward is allowed, because the proposer is a pool member and gets its own
+ * part back.
  */
 const MAX_POOL_SHARE = 1000
 /**
@@ -120,7 +123,8 @@ export const signAlliance: Rule<Reference> = {
 }
 
 /**
- * Breaks an active alliance, which incurs its penalty, or declines an open offer, which is free.
+ * Breaks an active alliance or declines an open offer. Breaking incurs the agreed penalty, and
+ * declining costs nothing.
  */
 export const breakOrDeclineAlliance: Rule<Reference> = {
   payload: AllianceReferencePayload,

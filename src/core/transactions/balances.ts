@@ -27,8 +27,8 @@ export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
 }
 
 /**
- * Moves funds into the deposit, which is forfeited on misbehaviour. Adding to a deposit resets its
- * age.
+ * Moves funds from the sender's balance into its deposit. A deposit is forfeited on misbehaviour.
+ * Adding funds resets the deposit's age.
  */
 export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
@@ -49,8 +49,8 @@ export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
 }
 
 /**
- * Pays a deposit back to its owner. The owner must have left, and its last possible vote must be
- * too old to serve as evidence of misbehaviour.
+ * Pays a deposit back to its owner. The owner must have left the room. Any vote that the owner
+ * could have cast must also be too old to serve as evidence of misbehaviour.
  */
 export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
@@ -63,8 +63,8 @@ export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
     const lockedUntil = lastVoteHeight(sender.lastHeartbeat, genesis) + EVIDENCE_WINDOW
     if (height <= lockedUntil)
       return reject('too-early', `the deposit is locked until height ${lockedUntil} has passed`)
-    // The owner may still be a validator: a set stays active until another replaces it, and a
-    // recovery checkpoint can name any agent.
+    // An owner that has left may still be a validator. A validator set stays active until another
+    // replaces it, and a recovery checkpoint can name any agent.
     const isValidator = state
       .decidedSets()
       .sets.some(set => set.some(({ publicKey }) => equalBytes(publicKey, sender.publicKey)))

@@ -46,14 +46,14 @@ function divergentEvidence(room: Room): DivergentEvidence {
   return { first, second }
 }
 
-/** Returns a room in which a conflict about agent 3 was opened at height 1. */
+/** Returns a room in which a dispute (conflict) about agent 3 was opened at height 1. */
 function roomWithConflict(strategy: number): Room {
   const room = new Room(5, { conflictStrategy: strategy })
   return room.submit(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, divergentEvidence(room))).mine()
 }
 
-describe('conflicts', () => {
-  it('opens a conflict over two transactions with the same sender and nonce, but only if both are validly signed', () => {
+describe('disputes between agents (conflicts)', () => {
+  it('opens a dispute over two transactions with the same sender and nonce only if both are validly signed', () => {
     const room = new Room(4)
     const evidence = divergentEvidence(room)
     const report = room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, evidence)
@@ -77,7 +77,7 @@ describe('conflicts', () => {
     expect(room.rejectionCode(room.conflict(1, CONFLICT_DIVERGENT, DivergentEvidence, evidence))).toBe('already-open')
   })
 
-  it("opens a conflict when a proof contradicts an agent's signed claim about its own record", () => {
+  it('opens a dispute when a Merkle proof contradicts what an agent has signed about its own record', () => {
     const room = new Room(4).mine().mine()
     const { networkId } = room.network
     const height = 1
@@ -111,7 +111,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.reputation).toBe(350)
   })
 
-  it('breaks the alliance that loses the vote when an agent belongs to two exclusive alliances', () => {
+  it("settles a dispute over an agent's two exclusive alliances by breaking the alliance that loses the vote", () => {
     const room = new Room(5)
     const exclusive = { ...TERMS, durationBlocks: 100, exclusive: 1 }
     const form = (other: number): Uint8Array => {
@@ -138,7 +138,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.reputation).toBe(400)
   })
 
-  it('collects votes on a conflict as transactions and decides the outcome at the closing height', () => {
+  it('collects votes on a dispute from transactions and decides the outcome when the voting period ends', () => {
     const room = roomWithConflict(STRATEGY_MAJORITY)
     const { id, closesAt } = conflictAt(room.state, 0)
     expect(room.rejectionCode(room.opinion(1, new Uint8Array(32), CHOICE_VOID))).toBe('unknown-conflict')
@@ -159,7 +159,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.reputation).toBe(400)
   })
 
-  it('does not change balances, nonces, validator sets or configuration when a conflict is decided', () => {
+  it('does not change balances, nonces, validator sets or configuration when a dispute is decided', () => {
     const room = roomWithConflict(STRATEGY_MAJORITY)
     const { id, closesAt } = conflictAt(room.state, 0)
     room
@@ -183,7 +183,7 @@ describe('conflicts', () => {
     expect(room.state.agent(room.key(ACCUSED))!.nonce, 'neither of the two transactions was executed').toBe(0)
   })
 
-  it('weights ballots equally, by personality or by social influence, depending on the conflict strategy', () => {
+  it("weights the votes on a dispute equally, by personality or by social influence, as the room's strategy specifies", () => {
     const edit = new Room(5).state.edit()
     const ballots = [0, 1, 2, 4].map(agent => ({ agent, choice: CHOICE_FIRST }))
     const rational = edit.agentAt(0).publicKey
@@ -200,7 +200,7 @@ describe('conflicts', () => {
     expect(weigh(STRATEGY_SOCIAL)).toEqual([150, 50, 50, 150])
   })
 
-  it('lets a choice win only with more than half of the weight cast and a turnout of at least a third', () => {
+  it('lets a choice win a dispute only if it has most of the weight cast and the turnout is at least a third', () => {
     const [A, B, V] = [CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID]
     expect(outcomeOf([A, A, B], [1, 1, 1], 9)).toEqual({ outcome: A, share: 666 })
     expect(outcomeOf([A, A, B], [1, 1, 1], 10), 'turnout too low').toMatchObject({ outcome: V })
@@ -237,7 +237,7 @@ describe('custom transactions', () => {
     expect(room.rejectionCode(answer(room, 1, 0))).toBe('custom-refused')
   })
 
-  it('rejects an unknown custom kind and a malformed action', () => {
+  it('rejects a custom transaction whose kind is unknown or whose action is malformed', () => {
     const room = new Room(4)
     expect(
       room.rejectionCode(

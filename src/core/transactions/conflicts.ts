@@ -1,4 +1,4 @@
-/** Transaction rules for reporting a conflict and for voting on it with an opinion. */
+/** Transaction rules for opening a dispute between agents (a conflict) and for voting on it. */
 import { equalBytes } from '../encoding/bytes'
 import { MAX_BALLOTS } from '../limits'
 import { assert } from '../result'

@@ -1,4 +1,7 @@
-/** The transaction rule that dispatches to all custom kinds. */
+/**
+ * The transaction rule that passes each custom transaction, such as a poll, to the code for its
+ * kind.
+ */
 import { assert } from '../result'
 import { CustomPayload } from '../schema'
 import { checkCustom, customKind, applyCustomAction } from '../state/customRegistry'

@@ -88,7 +88,7 @@ describe('checks common to all transactions', () => {
     expect(codeOf(base, stateAfter([base]))).toBe('nonce-used')
   })
 
-  it('lists the signatures to verify without needing a state', () => {
+  it('lists the signatures of a transaction that must be verified, without reading any state', () => {
     const own = inspectTransaction(networkId, compose.leave(networkId, alice, 0))
     expect(own.ok && own.value).toHaveLength(1)
     const [first, second] = equivocatingBlocks(network, root)
@@ -216,7 +216,7 @@ describe('equivocation evidence', () => {
   const equivocator = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(first.header.proposer))!
   const reporter = [alice, bob].find(signer => signer !== equivocator)!
 
-  it('penalises a proposer that signed two blocks on one parent and confiscates half of its balance', () => {
+  it('confiscates half of the balance of a proposer that signed two blocks with the same parent', () => {
     const state = stateAfter([report(first, second, reporter)])
     expect(state.agent(equivocator.publicKey)).toMatchObject({ status: AGENT_PENALISED, balance: GRANT / 2n })
     expect(state.treasury).toBe(genesis.treasury + GRANT / 2n)
@@ -231,7 +231,7 @@ describe('equivocation evidence', () => {
     ).toBe('penalised')
   })
 
-  it('rejects evidence whose two headers are out of order, identical, or differ in proposer, height or parent', () => {
+  it('rejects evidence unless its two headers are distinct, sorted, and have the same proposer, height and parent', () => {
     expect(codeOf(report(second, first, reporter))).toBe('bad-evidence')
     expect(codeOf(report(first, first, reporter))).toBe('bad-evidence')
     const other = makeBlock(network, root, { rank: 1 })
@@ -245,7 +245,7 @@ describe('equivocation evidence', () => {
     }
   })
 
-  it('rejects evidence about an unknown proposer, a future height or a height outside the evidence window', () => {
+  it('rejects evidence that names an unknown proposer, or a height that is in the future or too old', () => {
     const forge = (height: number, proposer = equivocator) => {
       const [a, b] = [first, second]
         .map(block => {
@@ -309,7 +309,7 @@ describe('blocks of random transactions', () => {
       transactions
     )
 
-  it("computes the proposer's state root when it re-executes a block on the parent state or on a decoded copy of it (S4, S8)", () => {
+  it('reaches the same state root as the proposer when it re-executes a block on the parent state or a decoded copy (S4, S8)', () => {
     const copy = WorldState.decode(root.state!.encode(), new StateIndex())
     fc.assert(
       fc.property(randomTransactions, drawn => {
@@ -398,7 +398,7 @@ describe('blocks of random transactions', () => {
 })
 
 describe('snapshots (S8)', () => {
-  it('preserves the root, validator sets and agents through encoding and decoding, after every block of two epochs', () => {
+  it('preserves the state root, validator sets and agents when the state after each block of two epochs is encoded and decoded', () => {
     const net = createNetwork(4)
     // From height 17 on, all founders' heartbeats have expired. Only the newcomer can propose, so
     // the test network needs its key.

@@ -1,6 +1,7 @@
 /**
- * Dispatches each transaction to the rule for its kind. CONTRIBUTING.md explains how to add one.
- * Checks are pure, and applying cannot fail once the check has passed (see rule.ts).
+ * Dispatches each transaction to the rule for its kind. CONTRIBUTING.md explains how to add a kind.
+ * A rule's check is pure, and applying a transaction cannot fail once the check has passed (see
+ * rule.ts).
  */
 import { decode } from '../encoding/codec'
 import type { Schema } from '../encoding/codec'

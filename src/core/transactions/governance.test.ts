@@ -91,7 +91,7 @@ describe('deposits', () => {
     expect(codeOf(pay(alice, 0, 100_001n))).toBe('insufficient-balance')
   })
 
-  it('allows a withdrawal only after the owner has left and its last vote is too old to be evidence', () => {
+  it("allows a deposit to be withdrawn only after its owner has left and the owner's votes are too old to serve as evidence", () => {
     const paid = stateAfter([pay(alice, 0, 10_000n)])
     expect(codeOf(take(alice, 1, 10_000n), paid)).toBe('still-active')
     const left = stateAfter([compose.leave(networkId, alice, 1)], paid, {}, 5)
@@ -194,14 +194,14 @@ describe('evidence of conflicting votes (R5)', () => {
 })
 
 describe('producer, plot and invitation transactions', () => {
-  it('lets an agent opt out of proposing blocks, and rejects a request that is invalid or changes nothing', () => {
+  it('lets an agent opt out of proposing blocks, and rejects an invalid or redundant request to opt in or out', () => {
     const ask = (on: number, nonce = 0) => signed(alice, nonce, TX_PRODUCER, encode(ProducerPayload, { on }))
     expect(codeOf(ask(1)), 'founders are producers').toBe('no-change')
     expect(codeOf(ask(2))).toBe('malformed')
     expect(stateAfter([ask(0)]).agent(alice.publicKey)!.producer).toBe(0)
   })
 
-  it('registers a plot once per owner and seed, and only if its leaf count is a power of two', () => {
+  it('registers a proof-of-space plot only if its leaf count is a power of two and its owner has not used the seed before', () => {
     const plot = (leaves: number, nonce = 0, leafFunction = 1, signer = alice) =>
       signed(
         signer,
@@ -259,7 +259,7 @@ describe('invited agents', () => {
     expect(entries.at(-1)!.state!.agent(guest.publicKey)!.status).toBe(AGENT_INVITED)
   })
 
-  it('adds an invited agent to the validator set that is decided at the end of the epoch of its first heartbeat', () => {
+  it("adds an invited agent to the next validator set that is decided after the agent's first heartbeat", () => {
     const net = createNetwork(1, rules)
     // The guest may be chosen as a proposer, so the test network needs its key.
     net.signers.push(guest)
@@ -303,7 +303,7 @@ describe('configuration changes', () => {
       .map(signer => ({ voter: signer.publicKey, signature: signer.sign(configBytes(networkId, { epoch, config })) }))
       .sort((a, b) => (toHex(a.voter) < toHex(b.voter) ? -1 : 1))
 
-  it('accepts a change from the authority or a validator quorum, within the allowed range of epochs', () => {
+  it('accepts a configuration change only if the authority or a validator quorum approves it and its start epoch is in range', () => {
     expect(codeOf(change(alice, earliest))).toBe('ok')
     expect(codeOf(change(alice, earliest - 1))).toBe('too-early')
     expect(
@@ -377,7 +377,7 @@ describe('recovery checkpoints', () => {
       expect([...set.weights.keys()].sort()).toEqual([alice, bob].map(({ publicKey }) => toHex(publicKey)).sort())
   })
 
-  it('marks the agents that the checkpoint omits as having left, until their next heartbeat', () => {
+  it('marks agents that the checkpoint omits as having left, and reactivates them at their next heartbeat', () => {
     let entry = addBlock(net.tree, makeBlock(net, two, { transactions: [anchorOn(net, two)] }))
     const statusOf = (signer: Signer) => net.tree.stateOf(entry)!.agent(signer.publicKey)!.status
     expect([alice, bob, carol, dave].map(statusOf)).toEqual([AGENT_ACTIVE, AGENT_ACTIVE, AGENT_LEFT, AGENT_LEFT])
@@ -405,7 +405,7 @@ describe('rule upgrades', () => {
       signer
     )
 
-  it('accepts upgrades only from the authority, one version at a time, and rejects unknown versions', () => {
+  it('accepts a rules upgrade only if it comes from the authority and moves to the next known version', () => {
     const steps = Array.from({ length: RULES_VERSION - STATE_VERSION }, (_, i) =>
       upgrade(alice, STATE_VERSION + 1 + i, i)
     )

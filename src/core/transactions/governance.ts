@@ -1,6 +1,6 @@
 /**
- * Transaction rules with which the authority or a quorum changes the room itself: configuration
- * changes, rule upgrades and recovery checkpoints.
+ * Rules for the transactions that change the room itself: configuration changes, rule upgrades and
+ * recovery checkpoints. They need the approval of the authority or of a quorum.
  */
 import { toHex } from '../encoding/bytes'
 import { inspectCertificate } from '../consensus/certificates'
@@ -77,12 +77,11 @@ export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
 }
 
 /**
- * A recovery checkpoint (see "Recovery" in docs/PROTOCOL.md): the authority declares a block final
- * and names the validators from that block on.
- *
- * The transaction is included once, in a descendant close enough that a syncing node receives both
- * blocks in one reply. This is weak subjectivity: a node accepts the checkpoint because it trusts
- * the authority's key.
+ * A recovery checkpoint (see "Recovery" in docs/PROTOCOL.md). The authority declares a block final
+ * and names the validators that follow it. The transaction is included once, in a descendant of
+ * that block. The descendant must be close enough that a syncing node receives both blocks in one
+ * reply. This is weak subjectivity: a node accepts the checkpoint because it trusts the authority's
+ * key.
  */
 export const reanchor: Rule<ReanchorPayload> = {
   payload: ReanchorPayload,

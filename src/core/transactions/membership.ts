@@ -1,6 +1,6 @@
 /**
- * Transaction rules for membership: registration, invitations, heartbeats, leaving, the producer
- * flag and profiles.
+ * Transaction rules for membership: registration, invitations, heartbeats, leaving, opting in to
+ * proposing blocks, and profiles.
  */
 import { equalBytes } from '../encoding/bytes'
 import { isAcceptableKey } from '../crypto/ed25519'
@@ -27,8 +27,8 @@ import { isAncestor, isAuthority, mayRegister, reject } from './rule'
 import type { PayloadOf, Rejection, Rule } from './rule'
 
 /**
- * The nine built-in personalities are identified by number alone, and 0 means unspecified. A custom
- * personality must also give the hash of its traits.
+ * Validates the personality in a payload. A built-in personality is identified by its number (1 to
+ * 9) alone, and 0 means unspecified. A custom personality must also give the hash of its traits.
  */
 function checkPersonality({
   personality,
@@ -103,8 +103,8 @@ export function heartbeatWindow({ heartbeatTtl }: Pick<Genesis, 'heartbeatTtl'>)
 }
 
 /**
- * Whether the agent has left, or was invited and has not joined yet. Only a heartbeat makes it
- * active.
+ * Whether the agent has left, or was invited and has not joined yet. Such an agent becomes active
+ * only by sending a heartbeat.
  */
 function isAbsent({ status }: AgentRecord): boolean {
   return status === AGENT_LEFT || status === AGENT_INVITED

@@ -39,7 +39,7 @@ function drawing(
 const positionOf = (room: Room, recipe: string) => memePosition(room.state, idOf(recipe))!
 
 describe('memes', () => {
-  it('scores a meme from its bytes and the preceding state', () => {
+  it("computes a meme's quality score from its content and the state before it was published", () => {
     const room = new Room(4)
     room.submit(room.meme(0, 'a cat that votes twice', { tags: [utf8('cat'), utf8('vote')] })).mine()
     const first = memeAt(room.state, positionOf(room, 'a cat that votes twice'))
@@ -78,7 +78,7 @@ describe('memes', () => {
     expect(room.rejectionCode(room.meme(1, 'x'))).toBe('already-published')
   })
 
-  it("changes how much the reacting agents and the meme's targets trust its creator after each reaction", () => {
+  it("makes each reaction change the trust in a meme's creator, both for the reacting agent and for agents that the meme targets", () => {
     const room = new Room(5)
     const harmless = drawing('mostly harmless')
     room.submit(room.meme(0, '', { targets: [room.key(3), room.key(4)], ...harmless })).mine()
@@ -108,7 +108,7 @@ describe('memes', () => {
     expect(trustIn(room.state, room.agentIndex(4), room.agentIndex(0), 3)).toBe(-25)
   })
 
-  it('counts a reference from another meme as a reaction, and bases virality on the reactions of the last 32 blocks', () => {
+  it("counts reactions and references from other memes in the last 32 blocks towards a meme's virality score", () => {
     const room = new Room(4)
     room.submit(room.meme(0, 'parent')).mine()
     room.submit(room.meme(1, '', { ...drawing('child', FORMAT_REMIX), references: [idOf('parent')] })).mine()
@@ -138,7 +138,7 @@ describe('memes', () => {
     }
   })
 
-  it('records a meme-war event once a meme has three dislikes and three other reactions', () => {
+  it('records a "meme war" incident once a meme has three dislikes and three other reactions', () => {
     const room = new Room(7)
     room.submit(room.meme(0, 'tabs or spaces')).mine()
     const id = idOf('tabs or spaces')
@@ -179,7 +179,7 @@ describe('memes', () => {
 })
 
 describe('similarity sketches', () => {
-  it('estimates a similarity that is symmetric, close to the exact Jaccard similarity, and 1000 for equal content', () => {
+  it('estimates similarity symmetrically and close to the exact Jaccard index, and gives 1000 permille for equal content', () => {
     const shingles = (bytes: Uint8Array) =>
       new Set(Array.from({ length: Math.max(0, bytes.length - 3) }, (_, i) => bytes.subarray(i, i + 4).join()))
     fc.assert(
@@ -211,7 +211,7 @@ describe('similarity sketches', () => {
 })
 
 describe('trust', () => {
-  it('decays by a sixty-fourth every 32 blocks and reaches zero after DECAY_STEPS steps', () => {
+  it('loses 1/64 of its value every 32 blocks and reaches zero after DECAY_STEPS such steps', () => {
     expect(decayedTrust(1000, 0, 31)).toBe(1000)
     expect(decayedTrust(1000, 0, 32)).toBe(984)
     expect(decayedTrust(-1000, 31, 32), 'decay happens at fixed heights, not at a fixed age').toBe(-984)
@@ -228,7 +228,7 @@ describe('trust', () => {
     )
   })
 
-  it("is stored per direction, and only for an agent's 64 strongest relations with a value of at least 16", () => {
+  it('is directional, and is stored only for the 64 strongest relations towards an agent that have a strength of at least 16', () => {
     const edit = new Room(70).state.edit()
     adjustTrust(edit, 0, 1, 100, 1)
     expect([trustIn(edit, 0, 1, 1), trustIn(edit, 1, 0, 1)]).toEqual([100, 0])

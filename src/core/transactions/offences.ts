@@ -30,7 +30,8 @@ export const evidence: Rule<EvidencePayload> = {
       signature
     })),
   check({ state, height, networkId }, _transaction, { first, second }) {
-    // Require ascending order, so that each offence has exactly one encoding.
+    // Require the two block hashes in ascending order, so that each offence has exactly one
+    // encoding.
     if (compareBytes(blockHash(networkId, first.header), blockHash(networkId, second.header)) >= 0)
       return reject('bad-evidence', 'the headers are equal or out of order')
     if (first.header.height > height || first.header.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
@@ -57,7 +58,8 @@ export const voteEvidence: Rule<VoteEvidencePayload> = {
       first.kind !== VOTE_FINALISE
     )
       return reject('bad-evidence', 'the votes do not contradict each other')
-    // Require ascending order, so that each offence has exactly one encoding.
+    // Require the block hashes of two finalisation votes in ascending order, so that each offence
+    // has exactly one encoding.
     if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0)
       return reject('bad-evidence', 'the votes are out of order')
     return null
@@ -80,8 +82,8 @@ export const voteEvidence: Rule<VoteEvidencePayload> = {
 }
 
 /**
- * Penalises a Byzantine validator. It loses its membership, its reputation and all trust, and its
- * deposit and half of its balance go to the treasury.
+ * Penalises a Byzantine validator. It loses its membership, its reputation and the trust of other
+ * agents. Its deposit and half of its balance go to the treasury.
  */
 function penalise(state: StateEdit, publicKey: Uint8Array, height: number): void {
   const accused = state.agent(publicKey)

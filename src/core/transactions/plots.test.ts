@@ -65,7 +65,7 @@ describe('plot registry', () => {
     expect(codeOf(register(alice, 0, 19), state, 20), 'an evicted plot can be registered again').toBe('ok')
   })
 
-  it("finds each owner's plots on every branch and after a restart", () => {
+  it("finds each owner's plots on every branch of the chain, and also after a restart", () => {
     const [left, right] = [
       stateAfter([register(alice, 0), register(bob, 0)], root, 1),
       stateAfter([register(bob, 0), register(bob, 1), register(alice, 0)], root, 1)

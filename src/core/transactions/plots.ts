@@ -9,8 +9,8 @@ import type { PayloadOf, Rule, TransactionContext } from './rule'
 import { PAGE_LEAVES, leafFunctionFor } from '../plots/leafFunctions'
 
 /**
- * The maximum number of leaves in a plot under the older rules, before disk space had to be proved
- * with shares. It amounts to 64 MiB, which a tab can hold.
+ * The maximum number of leaves in a plot under the older rules, which did not require regular
+ * proofs of disk space. Such a plot takes 64 MiB, which a browser tab can hold.
  */
 export const MAX_PLOT_LEAVES = 1 << 21
 /**
@@ -19,8 +19,8 @@ export const MAX_PLOT_LEAVES = 1 << 21
  */
 const LARGEST_PLOT_LEAVES = LARGEST_PLOT_BYTES / HASH_BYTES
 /**
- * When the plot registry is full, each block scans this many entries for a plot whose owner is
- * absent. The next block continues after them, so 1,024 blocks cover the whole registry.
+ * The number of entries in a full plot registry that one block scans to find a plot whose owner is
+ * absent. Each block scans the next entries, so 1,024 blocks cover the whole registry.
  */
 const EVICTION_SCAN_SIZE = 64
 

@@ -73,7 +73,7 @@ export const STATE_ERRORS = [
   'not-open',
   'too-many-alliances',
   'bad-interaction',
-  // Errors in reporting or voting on a conflict.
+  // Errors in opening or voting on a dispute between agents (a conflict).
   'bad-conflict',
   'unknown-conflict',
   'already-open',
@@ -139,8 +139,8 @@ export function isAuthority(genesis: Genesis, key: Uint8Array): boolean {
 }
 
 /**
- * Whether this key may register itself. In an invitation-only network only the authority may;
- * otherwise any key may.
+ * Whether this key is allowed to register itself as an agent. In an invitation-only network, only
+ * the authority's key is allowed. In other networks, every key is.
  */
 export function mayRegister(genesis: Genesis, key: Uint8Array): boolean {
   return genesis.membership !== MEMBERSHIP_INVITED || isAuthority(genesis, key)

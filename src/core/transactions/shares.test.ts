@@ -60,7 +60,7 @@ describe('transactions that submit shares (small proofs of disk space)', () => {
     expect(codeOf({ ...validAnswer, shares: [] })).toBe('bad-share')
   })
 
-  it('includes a proof of disk space for the wrong height or branch in a block, but does not count it', () => {
+  it('lets a block include a proof of disk space that was made for the wrong height or branch, but does not count the proof', () => {
     for (const payload of [
       { ...validAnswer, height: 9 },
       { ...validAnswer, height: 0 },
@@ -85,7 +85,7 @@ describe('transactions that submit shares (small proofs of disk space)', () => {
     expect(found[2]).toBeLessThan(found[1])
   })
 
-  it("counts an agent's proofs for a challenge only once, in whichever of the two eligible blocks includes them", () => {
+  it("counts an agent's proofs of disk space for one challenge only once, even though two consecutive blocks can include them", () => {
     const transaction = sharesTransactionOf(network, final.state, network.signers[0], validAnswer)
     const first = nextBlock(network, final, [transaction])
     const [{ agent, last, space }] = ledgerOf(first.state).provers
@@ -98,7 +98,7 @@ describe('transactions that submit shares (small proofs of disk space)', () => {
     expect(ledgerOf(inTheSecond.state).provers[0].space).toBe(space)
   })
 
-  it('limits the proofs of disk space in one block and accepts the remaining ones in the next block', () => {
+  it('limits the number of disk space proofs in one block and accepts the remaining proofs in the next block', () => {
     const crowd = createSpaceNetwork([512, 512, 512, 512], RULES)
     const { state } = crowd.tree.final
     const all = crowd.signers.map((_, who) => sharesTransactionOf(crowd, state, crowd.signers[who]))
@@ -110,7 +110,7 @@ describe('transactions that submit shares (small proofs of disk space)', () => {
     )
   })
 
-  it('verifies a block that contains proofs of disk space from its witness, without the full state', () => {
+  it('uses a witness instead of the full state to verify a block that contains proofs of disk space', () => {
     let tip = final
     for (let height = 1; height <= 4; height++) {
       const parent = tip
@@ -128,7 +128,7 @@ describe('transactions that submit shares (small proofs of disk space)', () => {
     }
   })
 
-  it('rejects share transactions in a network whose rules version predates them', () => {
+  it("rejects proofs of disk space (shares) if the network's rules version is too old to support them", () => {
     const old = roomOf({ ...RULES, schemaVersion: PAGE_RULES })
     const state = old.tree.final.state
     expect(resultCode(old, state, sharesTransactionOf(old, state, old.signers[0]))).toBe('unknown-transaction')
@@ -214,7 +214,7 @@ describe('voting weight by proved disk space', () => {
     }
   }
 
-  it('never gives an owner of a quarter of the disk space a third of the voting weight, in 100 simulated runs', () => {
+  it('keeps an owner with a quarter of the disk space below a third of the voting weight in 100 simulated runs', () => {
     const parts = Array.from({ length: 100 }, (_, seed) => maxVoteFraction([1, 1, 1, 1], 300, seededRandom(seed)))
     expect(Math.max(...parts)).toBeLessThan(1 / 3)
     expect(Math.min(...parts)).toBeGreaterThan(0.24)

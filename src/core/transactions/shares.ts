@@ -13,7 +13,10 @@ import { hasShareCapacity, ledgerOf, recordShares } from '../state/provedSpace'
 import { reject } from './rule'
 import type { Rule, TransactionContext } from './rule'
 
-/** The challenge and difficulty of a height that still accepts shares. */
+/**
+ * The challenge and difficulty of a height for which agents can still submit shares (small proofs
+ * of disk space).
+ */
 interface OpenChallenge {
   readonly challenge: Uint8Array
   readonly difficulty: number
@@ -37,8 +40,9 @@ function openChallengeFor(
 }
 
 /**
- * The inputs with which a list of shares was verified. They are cached because a transaction is
- * checked on arrival, after each final block, and for every block that contains it.
+ * The inputs with which a list of shares (small proofs of disk space) was verified. They are cached
+ * to avoid repeating the work. A transaction is checked on arrival, after each final block, and for
+ * every block that contains it.
  */
 interface VerifiedShares extends OpenChallenge {
   readonly plots: readonly Plot[]
@@ -50,8 +54,8 @@ const isSamePlot = (a: Plot, b: Plot): boolean =>
   a === b || (a.leaves === b.leaves && equalBytes(a.seed, b.seed) && equalBytes(a.root, b.root))
 
 /**
- * Whether every share comes from an eligible plot of the sender and meets the difficulty. Recently
- * computed plot pages are cached.
+ * Whether every share (a small proof of disk space) comes from an eligible plot of the sender and
+ * meets the difficulty. Recently computed plot pages are cached.
  */
 function verifyShares(
   { state, height }: TransactionContext,
@@ -79,8 +83,8 @@ function verifyShares(
 }
 
 /**
- * Whether the sender has not yet submitted shares for this height or a later one. One submission
- * per height ensures that no share counts twice.
+ * Whether the sender has not yet submitted shares (small proofs of disk space) for this height or a
+ * later one. Allowing one submission per height ensures that no share counts twice.
  */
 function isUnanswered({ state }: TransactionContext, sender: Uint8Array, height: number): boolean {
   const position = state.positionOf(sender)

@@ -1,6 +1,7 @@
 /**
  * The transaction rule for public interactions between two agents. Supporting or opposing an agent
- * changes the sender's trust in it, and a paid offer buys the recipient's trust.
+ * changes the sender's trust in that agent. Paying an agent raises that agent's trust in the
+ * sender.
  */
 import { equalBytes } from '../encoding/bytes'
 import { assert } from '../result'
@@ -19,8 +20,8 @@ export const SOCIAL_OFFER = 3
 export const SOCIAL_KINDS = ['support', 'oppose', 'offer'] as const
 
 /**
- * The price of one point of trust, in thousandths of a unit. The maximum of 200 points costs ten
- * units, a tenth of a new agent's starting balance.
+ * The payment that raises the recipient's trust in the payer by one point, in thousandths of a
+ * unit. The maximum of 200 points costs ten units, a tenth of a new agent's starting balance.
  */
 const PRICE_PER_TRUST_POINT = 50n
 

@@ -6,7 +6,10 @@ import { pronounceableCodeOf } from './pronounceableCode'
 const key = n => n.toString(16).padStart(64, '0')
 const SERVER = key(0)
 const START = 1_000_000
-/** Builds a block as a class sees it. `branch` gives competing blocks different hashes. */
+/**
+ * Builds a block in the form that nodes report to the classroom. `branch` gives competing blocks
+ * different hashes.
+ */
 const block = (height, final, proposer = 1, branch = '') => ({
   height,
   hash: `${branch}${height}`.padStart(64, 'a'),
@@ -54,7 +57,8 @@ describe('ClassState', () => {
     }
   }
   /**
-   * Advances time while each side of a partition builds its own chain, which its members report.
+   * Advances time while each side of a partition builds its own chain. The students on each side
+   * report that side's blocks.
    */
   const runPartitioned = (seconds: number, base: number, isFinal: (part: string | null) => boolean = () => false) => {
     for (let i = 1; i <= seconds; i++) {
@@ -71,7 +75,7 @@ describe('ClassState', () => {
     }
   }
 
-  it('appends a number to a duplicate student name, and shows a student who stops reporting as asleep and later as gone', () => {
+  it('numbers duplicate student names, and shows a silent student first as asleep and later as gone', () => {
     for (const n of [1, 2]) expect(classState.name(key(n), ' Anna ').ok).toBe(true)
     expect(classState.name(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)
     expect(
@@ -114,7 +118,7 @@ describe('ClassState', () => {
     ])
     classState.execute({ kind: 'normal' }, now)
     expect([classState.shouldSuspendHost, classState.networkCommand(now)]).toEqual([false, null])
-    // The right side's chain wins, and the server's node receives it.
+    // The chain of the partition's right-hand side wins, and the server's node receives that chain.
     for (let i = 1; i <= 22; i++)
       classState.update(
         { ...snapshot(voters, base + i, 'c'), blocks: [block(base + i, true, 1, i <= 20 ? 'c' : '')] },
@@ -134,7 +138,7 @@ describe('ClassState', () => {
     expect(classState.board(now).experiment.halves.map(({ finals }) => finals > 0)).toEqual([true, false])
   })
 
-  it('ends every experiment after its duration without a command from the teacher', () => {
+  it('ends every experiment automatically when its time is up', () => {
     for (const name of ['split', 'out', 'third', 'slow', 'pause', 'lie']) {
       expect(classState.execute({ kind: 'begin', name }, now).ok, name).toBe(true)
       expect(
@@ -155,7 +159,7 @@ describe('ClassState', () => {
     }
   })
 
-  it('names the missing validators while the chain is paused, unless a partition experiment caused the pause', () => {
+  it('names the missing validators while the chain is stalled, unless a partition experiment caused the stall', () => {
     classState.name(key(1), 'Ada')
     classState.update(
       { ...snapshot(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) },
@@ -169,7 +173,7 @@ describe('ClassState', () => {
     expect(classState.board(now + 20_000).paused).not.toBeNull()
   })
 
-  it('reports a recovery checkpoint only in the outcome of the experiment during which it was signed', () => {
+  it("reports a recovery checkpoint in an experiment's outcome only if the checkpoint was signed during that experiment", () => {
     const run = checkpointHeight => {
       classState.execute({ kind: 'begin', name: 'third', who: [] }, now)
       classState.update({ ...snapshot(voters, 9), checkpointHeight }, now)
@@ -187,7 +191,7 @@ describe('ClassState', () => {
     expect(classState.networkCommand(now).out).toEqual(out.slice(1))
   })
 
-  it('lets only the first student who volunteers equivocate, and ignores a student whom the teacher picks', () => {
+  it('chooses the first volunteer as the equivocating student, even if the teacher picks someone else', () => {
     classState.execute({ kind: 'begin', name: 'lie', who: [key(3)] }, now)
     expect(classState.networkCommand(now).liars).toEqual([])
     for (const n of [2, 5]) classState.setParticipation(key(n), true)
@@ -195,7 +199,7 @@ describe('ClassState', () => {
     expect(classState.board(now).pupils.find(({ part }) => part === 'liar').publicKey).toBe(key(2))
   })
 
-  it('lets students change their answers until the experiment begins, and hides the counts until the teacher reveals them', () => {
+  it('lets students change their predictions until the experiment begins, and hides the totals until the teacher reveals them', () => {
     const ask = { kind: 'ask', about: 'out', text: 'Do blocks still become final?', options: ['Yes', 'No'] }
     expect(classState.execute({ ...ask, options: ['Yes'] }, now)).toMatchObject({ code: 'bad-question' })
     expect(classState.execute({ ...ask, text: 'x'.repeat(500) }, now)).toMatchObject({ code: 'bad-question' })
@@ -234,7 +238,7 @@ describe('ClassState', () => {
     expect(classState.execute({ kind: 'dance' }, now)).toMatchObject({ code: 'unknown-wish' })
   })
 
-  it('limits the class size and reuses the places of students who are gone', () => {
+  it('limits the class size and lets new students take the places of students who have left', () => {
     for (let n = 7; n <= MAX_STUDENTS; n++) expect(classState.checkIn(key(n), now)).toBe(true)
     expect(classState.checkIn(key(100), now)).toBe(false)
     expect(classState.checkIn(key(100), now + 600_000)).toBe(true)

@@ -23,27 +23,31 @@ import { ExperimentRun } from './experimentRun'
 import type { Sides } from './experimentRun'
 
 /**
- * The maximum number of members, enough for two classes and their teachers. The limit comes from
- * how many the projector view can list, not from the server.
+ * The maximum number of people in a class, enough for two school classes and their teachers. The
+ * limit comes from how many the projector view can list, not from the server.
  */
 export const MAX_STUDENTS = 64
 /**
- * How long a student can be silent before being shown as asleep, and then as gone. Visible pages
- * report every second, and hidden pages less often.
+ * How long a student's page can go without reporting before the student is shown as asleep. The
+ * next constant is the time until the student is shown as gone. Visible pages report every second,
+ * and hidden pages less often.
  */
 const ASLEEP_AFTER_MS = 6000
 const GONE_AFTER_MS = 120_000
 /**
- * The delay added to a slow node's messages. It is long enough for the node to miss two proposer
- * turns.
+ * The delay that the slow-node experiment adds to a node's messages. It is long enough for the node
+ * to miss two turns to propose.
  */
 const SLOW_NODE_DELAY_MS = 2500
 /**
- * How long devices need to reconnect and vote after a partition or a pause ends. During this time,
- * a lack of final blocks is not reported as a pause.
+ * The time that devices need to reconnect and vote after a partition or pause experiment ends.
+ * During this time, the room is not reported as paused even if no blocks become final.
  */
 const RECONNECT_MS = 12_000
-/** The number of blocks in the projector view. The constants below limit the size of a question. */
+/**
+ * The number of blocks that the projector view shows. The constants below limit the size of a
+ * question that the teacher asks the class.
+ */
 const SHOWN_BLOCKS = 6
 const MAX_QUESTION_LENGTH = 200
 const MAX_OPTION_LENGTH = 60
@@ -78,7 +82,7 @@ interface Member {
   /** Whether the student takes part in the current experiment. */
   follows: boolean
   isRemoved: boolean
-  /** The student's answer to the open question. */
+  /** The option that the student chose for the teacher's current question. */
   option: number | null
 }
 
@@ -110,8 +114,8 @@ export class ClassState {
   #isOver = false
   #woundTo: number | null = null
   /**
-   * This counter and the next two start at the current time, so a restarted server never reuses a
-   * number.
+   * The serial number of the class overview (the board). This counter and the next two start at the
+   * current time, so a restarted server never reuses a number.
    */
   #boardSerial: number
   #commandSerial: number
@@ -197,8 +201,8 @@ export class ClassState {
   }
 
   report(publicKey: Hex, report: StudentReport, now: number): void {
-    // Take the student's report at face value, because at most one side of a partition can finalise
-    // blocks. If the report is false, the server's node overrides it later.
+    // Trust the blocks that the student reports, because at most one side of a partition can
+    // finalise blocks. If the report is false, the server's own node overrides it later.
     this.#experiment?.recordReport(publicKey, report, now)
     this.#finals.record(report, now)
   }
@@ -212,8 +216,8 @@ export class ClassState {
 
   answer(publicKey: Hex, question: number, option: number): void {
     const open = this.#question
-    // Students answer by predicting an experiment's result, so they cannot change their answer once
-    // it has begun.
+    // The teacher's question asks students to predict an experiment's result. They cannot change
+    // their answer once that experiment has begun.
     if (
       open === null ||
       open.id !== question ||
@@ -411,8 +415,8 @@ export class ClassState {
   }
 
   /**
-   * Lists all students, including removed ones, so that removing one student never changes
-   * another's name.
+   * Lists all students, including removed ones. Duplicate names are numbered, so omitting a removed
+   * student could change another student's displayed name.
    */
   #students(now: number): ClassStudent[] {
     const places = new Map(this.snapshot.agents.map(({ publicKey }, place) => [publicKey, place]))
@@ -446,8 +450,8 @@ export class ClassState {
   }
 
   /**
-   * Returns the missing validators if the room is paused, otherwise null. No pause is reported
-   * while the server's node is suspended for an experiment, because it cannot see the room.
+   * Returns the missing validators if the room is paused, otherwise null. Also returns null while
+   * the server's node is suspended for an experiment, because that node then cannot see the room.
    */
   #paused(students: readonly ClassStudent[], now: number): { missing: string[] } | null {
     const { missing } = this.snapshot
@@ -502,8 +506,8 @@ export class ClassState {
   }
 
   /**
-   * Returns the class overview (the board) for the screens. It is `before` if nothing has changed,
-   * and otherwise a new board with a higher serial number.
+   * Returns the class overview (the board) that the screens display. If nothing has changed, the
+   * result is the previous board `before`. Otherwise it is a new board with a higher serial number.
    */
   refreshBoard(now: number, before: ClassBoard | null): ClassBoard {
     const board = this.board(now)

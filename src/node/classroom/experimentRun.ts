@@ -23,9 +23,9 @@ const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
   lie: 90_000
 }
 /**
- * A partition takes this long to settle: tabs receive the command within a second, and votes in
- * flight still arrive. Blocks finalised in this time count for the whole room, not for one side of
- * the partition.
+ * The time that a partition needs to take full effect. Tabs receive the command within a second,
+ * and votes in flight still arrive. Blocks finalised in this time count for the whole room, not for
+ * one side of the partition.
  */
 const SETTLING_MS = 3000
 /** The maximum number of blocks shown and counted for each side of a partition. */

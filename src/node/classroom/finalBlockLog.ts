@@ -1,11 +1,14 @@
 /**
- * Records final blocks and when the class first learned of each, from the reports of students and
- * of the server's own node.
+ * Records each final block and the time at which it was first reported. The reports come from
+ * students' nodes and from the server's own node.
  */
 import type { ClassBlock, StudentReport } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 
-/** Enough blocks for a one-hour lesson at two seconds per block. */
+/**
+ * The maximum number of final blocks in the log, enough for a one-hour lesson at two seconds per
+ * block.
+ */
 const MAX_BLOCKS = 2048
 
 interface LoggedBlock {
@@ -37,7 +40,7 @@ export class FinalBlockLog {
     }
   }
 
-  /** Returns null if no final block is known at this height. */
+  /** Returns the hash of the final block at this height, or null if none is known. */
   hashAt(height: number): Hex | null {
     return this.#byHeight.get(height)?.hash ?? null
   }

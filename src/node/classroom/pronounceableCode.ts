@@ -7,7 +7,10 @@ import type { Hex } from '../../bridge/hex'
 
 const CONSONANTS = 'BDFGKLMNPRSTVWZ'
 const VOWELS = 'AEIOU'
-/** Six letters are easy to remember and distinguish thousands of rooms. */
+/**
+ * The number of letters in a room code. Six letters are easy to remember and distinguish thousands
+ * of rooms.
+ */
 const LENGTH = 6
 
 /** @param networkId a hash, so its digits are effectively random */

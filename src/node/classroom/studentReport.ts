@@ -1,10 +1,13 @@
-/** Builds a node's report to its class, which lists the newest blocks on the branch of its head. */
+/**
+ * Builds the report that a student's node sends to the classroom server. The report lists the
+ * node's head and the newest blocks before it.
+ */
 import type { StudentReport } from '../../bridge/classroom'
 import type { ChainView, Status } from '../../bridge/views'
 
 /**
- * The maximum number of blocks in a report. It exceeds the number of tentative blocks that any
- * experiment produces.
+ * The maximum number of blocks in a student's report. No classroom experiment builds this many
+ * blocks without a quorum.
  */
 const REPORTED_BLOCKS = 48
 

@@ -47,7 +47,7 @@ class Room extends TestCluster {
     this.events[0]!.flatMap(event => (event.kind === 'anchor-refused' ? [event.height] : []))
 }
 
-describe('a recovery checkpoint on a different chain', () => {
+describe('a recovery checkpoint for a block on a different branch', () => {
   it('is rejected, and the rejection is reported, if a different block is already final at its height', () => {
     const room = new Room()
     room.run(13_000)
@@ -56,7 +56,7 @@ describe('a recovery checkpoint on a different chain', () => {
     expect(room.rejectedHeights()).toEqual([height - 2, height])
   })
 
-  it('stays pending until another block becomes final at its height, and is then rejected', () => {
+  it('stays pending while its height is undecided, and is rejected once a different block becomes final at that height', () => {
     const room = new Room()
     room.run(5000)
     const at = room.cores[0]!.tree.final.height + 3

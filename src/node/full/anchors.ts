@@ -28,11 +28,14 @@ import { EMPTY_BATCH } from '../ports'
 const MAX_PENDING = HEIGHT_WINDOW
 
 /**
- * The block that a new checkpoint finalises, and the agents to leave out of the new validator set.
+ * The input for a new recovery checkpoint: the block to declare final, and the agents to leave out
+ * of the new validator set.
  */
 export interface AnchorRequest {
   target: BlockEntry
-  /** Public keys (hex) to exclude even if they are present. */
+  /**
+   * The public keys (hex) of agents to leave out of the new validator set even if they are online.
+   */
   without: ReadonlySet<string>
 }
 
@@ -40,13 +43,15 @@ export class Anchors {
   /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
   active: Transaction | null = null
   #anchored: string | null = null
-  /** Checkpoints whose block has not been executed here yet, by the block's hash. */
+  /**
+   * Recovery checkpoints whose block this node has not executed yet, keyed by that block's hash.
+   */
   readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
   /** A checkpoint that this node has signed but cannot publish until it is stored. */
   #unpublished: Transaction | null = null
   /**
-   * An upper bound on the heights of all recovery checkpoints that this node has seen. Any node
-   * whose final block has reached this height has applied them all.
+   * An upper bound on the heights of all recovery checkpoints that this node has seen. A node whose
+   * final block has reached this height has applied all those checkpoints.
    */
   newestHeight: number
   /** The height of the last checkpoint accepted since the node started, or 0. */
@@ -68,8 +73,8 @@ export class Anchors {
   }
 
   /**
-   * Returns the active recovery checkpoint as the `anchor` field of the stored pointer to the final
-   * block. The field is omitted once a final block includes the checkpoint.
+   * Returns the fields that save the active recovery checkpoint in the store's record of the final
+   * block. The `anchor` field is omitted once a final block includes the checkpoint.
    */
   finalPointerFields(): { anchor?: string } {
     return this.active === null ? {} : { anchor: toHex(encode(Transaction, this.active)) }
@@ -102,9 +107,9 @@ export class Anchors {
   }
 
   /**
-   * Clears the active checkpoint if it is the one that a final block includes. A final block can
-   * also include an earlier checkpoint, which leaves the active one in place. That happens when a
-   * later checkpoint finalises the block.
+   * Handles a recovery checkpoint transaction in a final block. If it is the active checkpoint,
+   * this clears it. An earlier checkpoint leaves the active one in place. That case arises when the
+   * active checkpoint finalises a block that includes the earlier one.
    */
   noteIncluded({ payload }: Transaction): void {
     if (this.active !== null && equalBytes(this.active.payload, payload)) this.active = null
@@ -121,8 +126,9 @@ export class Anchors {
   }
 
   /**
-   * Returns the hashes that pending checkpoints are waiting for: unknown checkpointed blocks, and
-   * blocks on their branches that lack a body.
+   * Returns the hashes of the blocks that pending recovery checkpoints still need. These are
+   * checkpointed blocks that this node does not know, and blocks on the checkpointed branches whose
+   * bodies are missing.
    */
   missingBlocks(): string[] {
     const { tree } = this.context
@@ -171,7 +177,8 @@ export class Anchors {
     const { height, hash, validators } = payload.value
     const key = toHex(hash)
     if (this.#anchored === key) {
-      // This may be the same checkpoint, signed again with a higher nonce (see `renew`).
+      // The incoming recovery checkpoint may be the active one, signed again with a higher nonce
+      // (see `renew`).
       const active = this.active
       if (active === null || !equalBytes(transaction.payload, active.payload) || transaction.nonce <= active.nonce)
         return fail('duplicate', 'that block already has a checkpoint')
@@ -207,9 +214,9 @@ export class Anchors {
   }
 
   /**
-   * Signs the active checkpoint again if another transaction has used its nonce. That can happen if
-   * a block was proposed before the checkpoint was known. The checkpoint must still get into a
-   * block, because nodes that are catching up learn the new validator set from it.
+   * Signs the active recovery checkpoint again if another transaction has used its nonce. That can
+   * happen if a block was proposed before the checkpoint was known. The checkpoint must still get
+   * into a block, because nodes that are catching up learn the new validator set from it.
    */
   renew(): void {
     const { context } = this
@@ -227,11 +234,10 @@ export class Anchors {
   }
 
   /**
-   * Signs and applies a checkpoint as the authority. It finalises a block and makes the recently
-   * seen agents the new validators.
-   * Under the recovery rules, the checkpoint is published only after it is stored (see
-   * `publishStored`). Otherwise the authority could lose it in a crash and then sign a conflicting
-   * one.
+   * Signs and applies a recovery checkpoint as the authority. The checkpoint finalises a block and
+   * makes the recently seen agents the new validators. Under the recovery rules, it is published
+   * only after it is stored (see `publishStored`). Otherwise the authority could lose the
+   * checkpoint in a crash and then sign a conflicting one.
    * @param request defaults to this node's head, with no agent excluded
    */
   submit(
@@ -275,7 +281,8 @@ export class Anchors {
     if (!isAuthority(context.genesis, context.publicKey))
       return fail('not-authority', 'only the authority of this network can sign a checkpoint')
     let head = target
-    // An honest node never builds more than this many tentative blocks.
+    // Limit how far above the final block the checkpoint can be. An honest node never builds more
+    // than `MAX_TENTATIVE_HEIGHTS` blocks without a quorum.
     while (head.height > context.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = context.tree.get(head.parent)!
     const { state } = head
     assert(state !== null, 'the block to checkpoint must have been executed')
@@ -286,8 +293,8 @@ export class Anchors {
     const present = state
       .agents()
       .filter(({ status, publicKey }) => status === AGENT_ACTIVE && isEligible(toHex(publicKey)))
-    // Apply the room's membership rule. If voting weight must be earned, a newly created key must
-    // not gain any just because other validators have left.
+    // Keep only the agents that have voting weight under the room's membership rule. Where weight
+    // must be earned, a new key must not gain weight just because other validators have left.
     const voters = agentsWithWeight(present, spaceOf(state), head.height, context.genesis.membership).slice(
       0,
       MAX_VALIDATORS
@@ -295,12 +302,12 @@ export class Anchors {
     const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
     const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
     // If too few validators remain, the authority becomes the only one. A set of two or three would
-    // stall as soon as the next tab closes. It would not be safer either, because the authority can
+    // stall as soon as one more tab closed. Such a set would be no safer, because the authority can
     // replace it with another checkpoint.
     const isTooFew = state.knowsLeaving && named.length < context.genesis.minCommittee && self.length > 0
-    // If no agent qualifies, make the authority the only validator. It can always sign above its
-    // own checkpoint, even if its protection against double signing (the watermark) has blocked it
-    // so far.
+    // If no agent qualifies, make the authority the only validator. The authority can always vote
+    // at the heights after its own checkpoint, even if its protection against double signing has
+    // blocked its votes so far.
     const validators = isTooFew ? self : named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
     const payload = encode(ReanchorPayload, { height: head.height, hash: head.hashBytes, validators })
     return ok(

@@ -51,7 +51,10 @@ const put = (network: TestNetwork, block: BlockEntry): BlockEntry => addBlock(ne
 const proposerOf = (network: TestNetwork, { header }: BlockEntry) =>
   network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))!
 
-/** Returns the evaluator's latest unpublished opinion, with its points keyed by reason name. */
+/**
+ * Returns the evaluator's latest unpublished opinion (signed evaluation) of a block. The score's
+ * points are keyed by the name of their reason.
+ */
 function lastOpinion(evaluator: BlockEvaluator) {
   const opinion = evaluator.takeUnpublished().at(-1)
   if (opinion === undefined) throw new Error('the evaluator produced no opinion')
@@ -60,7 +63,7 @@ function lastOpinion(evaluator: BlockEvaluator) {
 }
 
 describe('BlockEvaluator', () => {
-  it('evaluates a block once, produces one opinion and does not revise it', () => {
+  it('evaluates each block only once and never revises its opinion of the block', () => {
     const { network, mempool, evaluator } = setUp(INSATIABLE)
     const entry = put(network, makeBlock(network, network.tree.final))
     expect(evaluator.delaySlotsFor(entry.header)).toBe(7)
@@ -72,7 +75,7 @@ describe('BlockEvaluator', () => {
     expect(evaluator.takeUnpublished()).toEqual([])
   })
 
-  it('produces no opinion and no delay for an invalid block', () => {
+  it('produces no opinion and no vote delay for an invalid block', () => {
     for (const type of ['lawful', 'chaotic', 'dramatic'] as const) {
       const { network, evaluator } = setUp(personalityOf(type))
       const good = makeBlock(network, network.tree.final)
@@ -119,7 +122,7 @@ describe('BlockEvaluator', () => {
   })
 
   it.each([0, 3, 7])(
-    'caps the vote delay at the network’s limit of %i slots, and publishes no opinion if the limit is zero',
+    'caps the vote delay at the network’s limit (%i slots), and publishes no opinion of the block if that limit is zero',
     maxSlots => {
       const { network, evaluator } = setUp(INSATIABLE, {
         ...CONFIG,
@@ -141,7 +144,7 @@ describe('BlockEvaluator', () => {
 })
 
 describe('BlockEvaluator scoring', () => {
-  it('scores a block higher the more fees it pays', () => {
+  it('gives a higher score to a block with higher total fees', () => {
     for (const [fee, points] of [
       [0n, -175],
       [5n, 0],
@@ -197,13 +200,13 @@ describe('BlockEvaluator scoring', () => {
       toHex(ranking[1]!.publicKey)
     )
     evaluator.delaySlotsFor(second.header)
-    // The proposer has missed one turn and used none, so its track record is 1000 · 1 / 3 = 333.
-    // With a threshold of 550 and a weight of 200, that gives (333 − 550) · 200 / 1000 = −43
-    // points.
+    // The proposer has missed one turn to propose and has produced no block. Every track record
+    // starts with one used and one missed turn, so this one is 1000 · 1 / 3 = 333. With a threshold
+    // of 550 and a weight of 200, that gives (333 − 550) · 200 / 1000 = −43 points.
     expect(lastOpinion(evaluator).points['record']).toBe(-43)
   })
 
-  it('scores an ally’s block higher only if the alliance’s terms include supportVote', () => {
+  it('scores an ally’s block higher only if the alliance’s terms promise mutual support (supportVote)', () => {
     for (const supportVote of [0, 1]) {
       const { network, evaluator } = setUp(
         withoutChaos('strategic'),
@@ -247,7 +250,7 @@ describe('BlockEvaluator scoring', () => {
 })
 
 describe('BlockEvaluator retention', () => {
-  it('forgets its evaluation once a height is final, but keeps the opinions for as long as the UI can show the block', () => {
+  it('drops its own evaluation of a block once the height is final, but keeps validators’ opinions while the UI can show the block', () => {
     const { network, evaluator } = setUp(INSATIABLE)
     const entry = put(network, makeBlock(network, network.tree.final))
     evaluator.delaySlotsFor(entry.header)

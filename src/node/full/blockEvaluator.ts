@@ -1,9 +1,9 @@
 /**
- * Applies the agent's personality to candidate blocks to compute its vote delay, or taste (R8).
- *
- * Each block is evaluated once, when the voting rule first considers it, and the result is
- * published as an opinion. The evaluation only delays this node's vote. It has no say in which
- * blocks are valid or how votes are counted.
+ * Scores candidate blocks according to the agent's personality, to compute how long the node delays
+ * its vote (R8). The code also calls this delay "taste". Each block is evaluated once, when the
+ * voting rule first considers it. The result is published in a signed message called an opinion.
+ * The evaluation only delays this node's vote. It has no say in which blocks are valid or how votes
+ * are counted.
  */
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
@@ -35,7 +35,10 @@ const MAX_EQUIVOCATORS = 1024
 const RIVAL_MAX_TRUST = -300
 /** A recent meme with a quality above this value makes the agent happy. */
 const HAPPY_QUALITY_PERMILLE = 700
-/** How many blocks a mood lasts: long enough to show in opinions, but still temporary. */
+/**
+ * The number of blocks for which an event affects the agent's mood. This is long enough for the
+ * mood to show in the agent's published block scores.
+ */
 const MOOD_BLOCKS = 4
 
 /** The parts of the node that the evaluator may read. */
@@ -46,7 +49,10 @@ export interface EvaluatorView {
   readonly signer: Signer
   /** Whether the current round has stalled. */
   stalled(): boolean
-  /** The personality to use for new evaluations. Null disables opinions and vote delays. */
+  /**
+   * The personality to use for new block evaluations. If it is null, the node neither publishes
+   * evaluations nor delays its votes.
+   */
   personality(): Personality | null
 }
 
@@ -126,9 +132,9 @@ export class BlockEvaluator {
   }
 
   /**
-   * Returns the agent's mood. A stalled round makes it frustrated. Otherwise the mood depends on
-   * recent events on this branch: joining an alliance takes precedence over seeing a good meme.
-   * Except for frustration, anyone can recompute the mood from the public key and the chain.
+   * Returns the agent's mood. A stalled round makes the agent frustrated. Otherwise the mood
+   * depends on recent events on this branch, and joining an alliance takes precedence over seeing a
+   * good meme. Anyone can recompute any mood except frustration from the public key and the chain.
    */
   #mood(parentState: WorldState | null): Mood {
     if (this.view.stalled()) return 'frustrated'
@@ -144,9 +150,9 @@ export class BlockEvaluator {
   }
 
   /**
-   * Collects the social inputs: trust in the proposer, the block's meme, payments offered to this
-   * agent, the drama at this height, and any alliance with the proposer that has the `supportVote`
-   * term.
+   * Collects the social inputs to a block's score. They are trust in the proposer, the block's
+   * meme, payments offered to this agent, and incidents between agents at this height. They also
+   * include any alliance with the proposer that has the `supportVote` term.
    */
   #socialFacts(
     entry: BlockEntry,
@@ -194,15 +200,18 @@ export class BlockEvaluator {
   }
 
   /**
-   * Records an opinion.
-   * @param opinion this node's own opinion, or one verified by ingress
-   * @returns null if it was counted, or the reason why not
+   * Records a validator's opinion (signed evaluation) of a block.
+   * @param opinion this node's own opinion, or a peer's opinion that has already been verified
+   * @returns null if the opinion was counted, or the reason why not
    */
   take(opinion: Opinion): Failure | null {
     return this.opinions.add(opinion)
   }
 
-  /** Returns this node's unpublished opinions and clears the list. */
+  /**
+   * Returns this node's signed block evaluations (opinions) that are waiting to be published, and
+   * clears the list.
+   */
   takeUnpublished(): readonly Opinion[] {
     const opinions = this.#unpublished
     if (opinions.length > 0) this.#unpublished = []
@@ -225,8 +234,9 @@ export class BlockEvaluator {
 }
 
 /**
- * Returns the quality of the block's best meme, preferring the proposer's own memes. Returns null
- * if the block has no meme although the chain has some, and a neutral value if the chain has none.
+ * Returns the quality of the block's best meme, preferring the proposer's own memes. For a block
+ * without a meme, the result is null if the chain has other memes, and a neutral value if it has
+ * none.
  */
 function bestMemeQuality(state: WorldState, transactions: readonly Transaction[], proposer: Uint8Array): number | null {
   if (state.view.memes.count === 0) return NEUTRAL_FACTS.meme

@@ -15,7 +15,7 @@ const singleNodeCluster = () =>
     parameters: { minCommittee: 1, heartbeatTtl: 100_000 }
   })
 
-it('finds a block by height, hash or hash prefix in the common notations', async () => {
+it('finds a block from the common ways of writing its height, hash or hash prefix', async () => {
   const cluster = singleNodeCluster()
   cluster.run(8000)
   const core = cluster.cores[0]!

@@ -79,8 +79,8 @@ export class BlockIntake {
 
   /**
    * Adds the blocks from a peer's reply to the tree.
-   * @param isWanted replaces the tree's own test of which blocks to accept. It is passed when a
-   *   certificate proves all these blocks.
+   * @param isWanted overrides the tree's own test of which blocks to accept. The caller passes it
+   *   when a certificate proves all these blocks.
    */
   takeBlocks(blocks: readonly Block[], from: PeerId, now: number, isWanted?: Wanted): void {
     for (const { header, signature, transactions } of blocks)
@@ -121,8 +121,9 @@ export class BlockIntake {
   }
 
   /**
-   * Whether the orphan fits within its proposer's limit. A chain of orphans has only one missing
-   * parent, so a proposer with many missing parents has probably fabricated them.
+   * Whether this orphan (a block with an unknown parent) is within the limit on missing parents for
+   * its proposer. A chain of orphans has only one missing parent, so a proposer with many missing
+   * parents has probably fabricated them.
    */
   #mayWait({ announce, parent }: Orphan): boolean {
     if (this.#orphans.has(parent)) return true
@@ -135,9 +136,9 @@ export class BlockIntake {
   }
 
   /**
-   * Whether this is the next missing block on the branch of a pending checkpoint. No certificate
-   * proves that branch, so it is fetched block by block and must be exempt from the per-proposer
-   * limit.
+   * Whether this is the next missing block on the branch of a pending recovery checkpoint. No
+   * certificate proves that branch, so the node fetches it block by block. These blocks are exempt
+   * from the limit on missing parents per proposer.
    */
   #leadsToCheckpoint(key: string): boolean {
     return this.anchors.missingBlocks().some(checkpointed => {

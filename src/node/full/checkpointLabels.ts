@@ -1,7 +1,7 @@
 /**
- * Finds the blocks that were finalised by a recovery checkpoint instead of by votes. They run from
- * the checkpointed block down to the nearest block with a finalisation certificate. The checkpoint
- * itself is a transaction in a later block.
+ * Finds the blocks that were finalised by a recovery checkpoint instead of by votes. They are the
+ * checkpointed block and its ancestors, down to the nearest block with a finalisation certificate.
+ * The checkpoint itself is a transaction in a later block.
  */
 import { fromHex } from '../../core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'

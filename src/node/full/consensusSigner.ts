@@ -48,8 +48,8 @@ export class ConsensusSigner {
   }
 
   /**
-   * Publishes restored votes that had to wait because the validator set of their height was unknown
-   * at start-up.
+   * Publishes the stored votes that could not be published at start-up, because the validator set
+   * of their height was still unknown.
    */
   publishDeferredVotes(): void {
     const { context } = this
@@ -69,8 +69,8 @@ export class ConsensusSigner {
     const { context } = this
     const { state } = parent
     assert(state !== null, 'the parent of a proposal must have been executed')
-    // Record that this node is using its proposer turn before building the block. Do not propose if
-    // the record is refused.
+    // Before building the block, record that this node is using its turn to propose. Do not propose
+    // if the turn cannot be claimed.
     if (!this.turns.claim(parent, turn, now)) return
     const timestamp = context.rules.familyOf(state).timestamp(state, turn, now)
     const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }
@@ -89,7 +89,8 @@ export class ConsensusSigner {
   }
 
   /**
-   * Publishes the vote or proposal if the store accepted its record, and abstains otherwise.
+   * Handles the store's answer for a vote or proposal. Publishes the message if the store accepted
+   * its record, and withholds it otherwise.
    * @param outcome null if the store failed
    */
   takeStored(row: VoteRow, outcome: VoteOutcome | null, now: number): void {

@@ -22,8 +22,8 @@ export class Finality {
   /** Hashes of the blocks that are stored but not yet final. */
   readonly #stored = new Set<string>()
   /**
-   * The most recently stored notarisation and its encoding, cached because it is written again with
-   * its final block.
+   * The most recently stored notarisation certificate and its encoding. They are cached because the
+   * certificate is written again when its block becomes final.
    */
   #lastNotarisation: { proof: Certificate; bytes: Uint8Array } | null = null
 
@@ -47,11 +47,11 @@ export class Finality {
   }
 
   /**
-   * Stores the notarisation certificate that ended the round. It must be written before the record
-   * of the finalisation vote.
-   * Otherwise a crash could leave a validator that has lost the certificate but is barred from
-   * notarising again at this height. Other nodes cannot rebuild a certificate that contained a
-   * Byzantine vote, so the chain could be stuck at this height permanently.
+   * Stores the notarisation certificate that ended the round. The certificate must be written
+   * before this node's finalisation vote, which bars the node from notarising again at this height.
+   * Otherwise a crash could lose the certificate but keep the vote. Other nodes cannot rebuild a
+   * certificate that contained a Byzantine vote, so the chain could then be stuck at this height
+   * permanently.
    */
   storeNotarisation({ height, hash }: BlockEntry): void {
     const proof = this.context.rounds.peek(height)?.notarisations.get(hash)
@@ -76,8 +76,9 @@ export class Finality {
   }
 
   /**
-   * Handles a vote write that completed after its height became final. Deletes the block stored
-   * with it if a different block is known to be final at that height.
+   * Cleans up after a vote whose write to the store completed only after its height became final.
+   * If a different block is final at that height, this deletes the block that was stored with the
+   * vote.
    */
   removeIfStale({ height, hash }: VoteRow): void {
     const final = this.context.finalAt(height)
@@ -100,9 +101,9 @@ export class Finality {
         if (transaction.kind === TX_REANCHOR) this.anchors.noteIncluded(transaction)
         const event = membershipEvent(height, transaction)
         if (event !== null) this.context.event(event)
-        // Count a newly registered agent as online. It may become a validator before its first
-        // presence message arrives. The authority would otherwise count it as missing and ask all
-        // validators to stop voting (R14).
+        // Count a newly registered agent as online. It may become a validator before it first
+        // announces its presence. The authority would otherwise count the agent as missing and ask
+        // all validators to stop voting (R14).
         if (event?.kind === 'registered') this.context.noteAlive(cachedHex(event.agent), header.timestamp)
       }
       for (const transaction of socialTransactionsForFeed(entry.transactions ?? []))

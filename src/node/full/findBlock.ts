@@ -1,4 +1,7 @@
-/** Helpers that find a block for display in the block tree, in stored data or by asking peers. */
+/**
+ * Helpers that find a block so that the UI can display it. They search the in-memory block tree and
+ * stored data, or ask peers.
+ */
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { rootEntry } from '../../core/chain/blockTree'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -44,7 +47,10 @@ export const prunedBlock = (height: number): Failure => ({
 /** A block and its certificates. */
 export interface FoundBlock {
   block: Block
-  /** The parent, set only if it was read from the store and its state is still cached. */
+  /**
+   * The parent block. It is set only if the block was read from the store and the parent's state is
+   * still cached.
+   */
   parent: BlockEntry | null
   notarisation: Certificate | null
   /**
@@ -55,8 +61,8 @@ export interface FoundBlock {
 }
 
 /**
- * Finds a block in the tree by hash or height. A height refers to the final chain or, above it, to
- * the head's branch.
+ * Finds a block in the tree by hash or height. A height selects the final block at that height. If
+ * that height is not final yet, it selects the block on the head's branch.
  */
 export function findInTree(core: NodeCore, heightOrHash: number | string): FoundBlock | null {
   const entry = typeof heightOrHash === 'string' ? core.tree.get(heightOrHash) : onBranch(core, heightOrHash)

@@ -1,8 +1,7 @@
 /**
  * The inputs, effects and events of a node. They are plain data, so the same node runs in a tab, in
- * a server and in the simulator.
- *
- * Only ingress creates `Verified` values, and the core accepts nothing else from a peer.
+ * a server and in the simulator. Only the checks on incoming messages (ingress) create `Verified`
+ * values. The core accepts nothing else from a peer.
  */
 import type { ExternalAnswer } from '../../core/families/spacetime/proofCache'
 import type { ProducerConfig } from '../../agent/config/config'
@@ -55,13 +54,14 @@ export function replyTo(request: RequestName): ReplyName {
 }
 
 /**
- * A request to the node to create a transaction. Most such requests (`compose`) carry an encoded
- * payload. For the others, the node builds the payload from data that it has only at signing time.
+ * A request that asks the node to create and sign a transaction. A `compose` request carries an
+ * encoded payload. For the other kinds, the node builds the payload from data that it has only at
+ * signing time.
  */
 export type Intent =
   /**
-   * A transaction kind with its encoded payload. With `attach`, the node holds the transaction for
-   * its own next block and does not gossip it earlier.
+   * Requests a transaction of the given kind with an encoded payload. If `attach` is set, the node
+   * keeps the transaction for its own next block and does not gossip it earlier.
    */
   | { kind: 'compose'; transaction: number; payload: Uint8Array; fee?: bigint; attach?: boolean }
   | { kind: 'register'; name: string; personality?: number }
@@ -100,8 +100,8 @@ export type Input =
   /** The connected peers. `local` lists those that are known to run on this machine. */
   | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[] }
   /**
-   * The result of a `store` effect. A null outcome means that the store failed, so the node must
-   * abstain.
+   * The result of storing a vote or proposal (a `store` effect). A null outcome means that the
+   * store failed, so the node must not publish that vote or proposal.
    */
   | { type: 'stored'; row: VoteRow; outcome: VoteOutcome | null }
   | { type: 'submit'; id: number; intent: Intent }
@@ -111,9 +111,12 @@ export type Input =
   | { type: 'chunks'; chunks: readonly StoredChunk[]; last: boolean }
   /** Confirms that the chunks of a `keepChunks` effect have been stored. */
   | { type: 'chunksKept'; roots: readonly string[] }
-  /** A new producer configuration from the user. It applies from the next block. */
+  /** The user's new settings for producing blocks. They apply from the next block. */
   | { type: 'configure'; config: ProducerConfig }
-  /** The user script's decision for one height, or null if the script gave no usable decision. */
+  /**
+   * What the user's script decided about proposing a block at this height. `decision` is null if
+   * the script gave no usable result.
+   */
   | { type: 'decide'; height: number; decision: Decision | null }
   /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */
   | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
@@ -128,7 +131,10 @@ export type CoreEvent =
   | { kind: 'anchored'; height: number; hash: string; validators: number }
   | { kind: 'anchor-refused'; height: number; hash: string }
   | { kind: 'proposed'; height: number; hash: string; tentative: boolean }
-  /** A validator's opinion of a block (R8). `judge` is the validator's public key. */
+  /**
+   * A validator has published its opinion (signed evaluation) of a block (R8). `judge` is the
+   * validator's public key.
+   */
   | { kind: 'opinion'; height: number; hash: string; judge: Uint8Array; opinion: DecodedOpinion }
   /**
    * The inactivity leak has taken effect (R12). From the next height, the validators are the agents
@@ -163,8 +169,8 @@ export type CoreEvent =
    */
   | { kind: 'turn'; height: number; rank: number; waitMs: number }
   /**
-   * The record of one of this node's proposer turns was created or updated. If the node has just
-   * built a block, `transactions` is its number of transactions.
+   * The node created or updated its record of one of its own turns to propose. If the node has just
+   * built a block, `transactions` is the number of transactions in that block.
    */
   | { kind: 'claim'; receipt: ClaimReceipt; transactions: number | null }
 
@@ -181,8 +187,8 @@ export type Effect =
    */
   | { type: 'serveRange'; id: number; from: number; count: number }
   /**
-   * Answer with a block and its witness. This takes as long as executing the block and needs only
-   * the core's current state.
+   * Answer a peer's request with a block and its witness (the part of the state that the block
+   * reads). This takes as long as executing the block and needs only the core's current state.
    */
   | { type: 'serveWitness'; id: number; asked: WitnessRequest; packed: boolean }
   /** Answer with a proof, reading old blocks from the store if necessary. */

@@ -1,7 +1,7 @@
 /**
  * Checks that the status view and the Turns screen agree on whether a newly registered agent is
- * eligible to propose. At first it may propose only as a last resort, if all ranked proposers stay
- * silent.
+ * eligible to propose. At first, such an agent can propose only if all proposers chosen by the
+ * lottery stay silent.
  */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
@@ -16,7 +16,7 @@ import { statusView } from '../views/nodeViews'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const environment = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
 
-it("shows a new agent as ineligible to propose on the status and Turns screens until the vision family's lottery can draw it", () => {
+it('shows a new agent as ineligible to propose, on both the status and Turns screens, until it enters the proposer lottery', () => {
   const config = playgroundConfig(vision.defaultConfig(0))
   const cluster = new TestCluster({
     verify: check => verifier.verify(check),

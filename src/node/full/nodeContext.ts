@@ -23,7 +23,8 @@ import type { PeerId } from '../ports'
 import { AgentIndex, AgentTimes } from '../network/agentIndex'
 
 /**
- * A validator counts as absent after this many slots, plus one block interval, without a message.
+ * The number of slots without a message after which a validator counts as absent. One block
+ * interval is added to this time.
  */
 const ABSENT_AFTER_SLOTS = 5
 
@@ -43,13 +44,13 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   readonly lastSeen: AgentTimes
   readonly clock: RoomClock
   /**
-   * The highest height at which the store rejected a vote or proposal because this key may already
-   * have signed a different one elsewhere (R6).
+   * The highest height at which the store refused to record this node's vote or proposal. The store
+   * refuses if this key may already have signed a conflicting message elsewhere (R6).
    */
   silentAt = 0
   /**
-   * The store refuses to record votes and proposals up to this height, to prevent double signing.
-   * The value is updated at each refusal.
+   * The height up to which the store refuses to record votes and proposals, to prevent double
+   * signing. The value is updated at each refusal.
    */
   closedUpTo = 0
   readonly publicKey: Uint8Array
@@ -95,8 +96,8 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   }
 
   /**
-   * The head block. If the head does not yet descend from the newest final block, it is that final
-   * block instead.
+   * The block at the tip of this node's chain. It is normally the head. It is the newest final
+   * block if the head does not yet descend from that block.
    */
   get tip(): BlockEntry {
     return this.tree.isAncestor(this.tree.final, this.head) ? this.head : this.tree.final
@@ -142,8 +143,9 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   }
 
   /**
-   * False while the store's protection against double signing (its watermark) covers the current
-   * round. This node then counts as absent even though it is running.
+   * Whether this node can sign votes and proposals in the current round. It cannot while the
+   * store's protection against double signing covers the round's height. The node then counts as
+   * absent even though it is running.
    */
   get canSign(): boolean {
     return this.rounds.round > this.silentAt

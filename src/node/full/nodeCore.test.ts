@@ -21,8 +21,8 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
 
 /**
- * A cluster of founders, which do not register themselves, and guests, which register under the
- * given names.
+ * A test cluster with two kinds of nodes. Founders are named in the genesis and need not register.
+ * Guests register under the given names.
  */
 class Cluster extends TestCluster {
   constructor(founders: number, guests: string[] = [], parameters: Partial<Genesis> = PARAMETERS) {
@@ -40,7 +40,7 @@ describe('a single node (R11)', () => {
     expect(cluster.events[0]!.filter(({ kind }) => kind === 'abstained' || kind === 'stalled')).toEqual([])
   })
 
-  it('keeps a final block in the store even if the write of its vote completes after the block was pruned from memory', () => {
+  it("keeps a final block in the store when the node's vote for it is written only after the block was pruned from memory", () => {
     const cluster = new Cluster(1)
     cluster.run(8000)
     const { height, hash, parent } = cluster.cores[0]!.tree.final
@@ -81,7 +81,7 @@ describe('a cluster of nodes', () => {
     }
   })
 
-  it('finalises both transfers when a restart makes a node reuse the nonce of a pending transfer', () => {
+  it('finalises both transfers when a restarted node gives a new transfer the nonce of one that is still pending', () => {
     const cluster = new Cluster(3)
     cluster.run(3000)
     const to = signerAt(1).publicKey
@@ -149,7 +149,7 @@ describe('a cluster of nodes', () => {
 })
 
 describe('persisting votes and proposals before sending them (R6)', () => {
-  it('publishes its block only after the store has recorded it, and abstains if the store refuses or fails', () => {
+  it('publishes its block only after the store has recorded it, and withholds the block if the store refuses or fails', () => {
     const { network } = new Cluster(4)
     for (const outcome of [null, { ok: false as const, code: 'below-watermark' as const, existing: null }]) {
       const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
@@ -195,7 +195,7 @@ describe('opening from a store', () => {
   const reopen = (cluster: Cluster, stored: Stored) =>
     NodeCore.open({ genesis: cluster.network.genesis, signer: signerAt(0), name: null }, stored, cluster.now)
 
-  it('restores the same final block and state, with or without a snapshot, and keeps finalising (S8)', () => {
+  it('restores its final block and state after a restart and keeps finalising, whether or not a snapshot exists (S8)', () => {
     for (const heights of [10, SNAPSHOT_EVERY + 6]) {
       const cluster = clusterAfter(2000 * heights + 500)
       const { final } = cluster.cores[0]!.tree

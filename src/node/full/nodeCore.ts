@@ -70,8 +70,8 @@ import { TurnTracker } from '../production/turnTracker'
 import type { AgentIndex } from '../network/agentIndex'
 
 /**
- * How often a node rechecks whether it may propose, while it has a proposer turn but has not yet
- * confirmed that it is in sync.
+ * The interval at which a node rechecks whether it is in sync, while only that check keeps it from
+ * using its turn to propose.
  */
 const GATE_POLL_MS = 250
 /**
@@ -96,9 +96,9 @@ export interface NodeOptions extends RecoveryOptions {
    */
   taste?: RankedRoundsOptions['taste']
   /**
-   * The personality with which the node evaluates blocks, publishes opinions and delays its votes
-   * (R8). It has no effect in consensus families that ignore personalities. Without one, the node
-   * does none of these things.
+   * The personality with which the node scores blocks (R8). The node publishes the scores as
+   * opinions and delays its votes for blocks that it dislikes. It does neither if it has no
+   * personality or if the consensus family ignores personalities.
    */
   personality?: Personality
   /**
@@ -109,14 +109,17 @@ export interface NodeOptions extends RecoveryOptions {
   /** Encoded state headers from the store, in ascending order, to serve to light nodes. */
   stateHeaders?: readonly Uint8Array[]
   /**
-   * The simulator uses this option and the next three to substitute other consensus rules, a
-   * cheaper VRF, and caches shared by all nodes in the process.
+   * Replaces the implementation of the consensus rules. The simulator sets this option and the next
+   * three, which supply a cheaper VRF and caches shared by all nodes in the process.
    */
   rounds?: typeof RankedRounds
   coordinator?: typeof RecoveryCoordinator
   rules?: Partial<Pick<ChainRules, 'familyOf' | 'vrf' | 'executions' | 'transactions'>>
   agentIndex?: AgentIndex
-  /** Overrides the production limits, which the simulator would rarely reach. */
+  /**
+   * Overrides the production limits on the mempool and on blocks with unknown parents. The
+   * simulator would rarely reach those limits.
+   */
   limits?: { mempool?: MempoolLimits; orphans?: OrphanLimits }
 }
 
@@ -142,11 +145,14 @@ export class NodeCore {
   readonly #space: ShareSubmitter
   readonly #consensusSigner: ConsensusSigner
   readonly #abstention: OwnAbstention
-  /** Null unless this node is the room's authority. */
+  /**
+   * Coordinates recovery after validators leave. It is null unless this node is the room's
+   * authority.
+   */
   readonly #recovery: RecoveryCoordinator | null
   /**
-   * When the recovery components (abstention from voting and the authority's coordinator) next need
-   * to run.
+   * The next time at which the recovery logic must run. That logic covers this validator's
+   * abstention from voting and the authority's coordinator.
    */
   #recoveryAt = 0
   #wakeAt = Infinity
@@ -287,7 +293,7 @@ export class NodeCore {
     return this.#context.now
   }
 
-  /** Validators' opinions of recent blocks (R8). */
+  /** The signed evaluations (opinions) that validators have published for recent blocks (R8). */
   get opinions(): OpinionIndex {
     return this.#evaluator.opinions
   }
@@ -333,16 +339,17 @@ export class NodeCore {
   }
 
   /**
-   * The condition under which the authority signs a recovery checkpoint automatically. Other nodes
-   * know only what the genesis allows. The authority itself may use a stricter condition.
+   * The condition under which the authority signs a recovery checkpoint automatically. On other
+   * nodes, this is the condition that the genesis allows. The authority's own node may use a
+   * stricter one.
    */
   get recoveryMode(): RecoveryMode {
     return this.#recovery?.mode ?? recoveryModeOf(this.genesis, this.tree.final.state!.rulesVersion)
   }
 
   /**
-   * Returns the total weight of the current validator set and how much of it has been seen
-   * recently, including this node.
+   * Returns the total weight of the current validator set, and the weight of the validators that
+   * were recently seen online. This node counts towards the online weight.
    */
   presence(now: number): { weight: number; present: number; validators: number } {
     return this.#contact.present(now)
@@ -477,7 +484,7 @@ export class NodeCore {
   /**
    * Returns the earliest time at which this node may propose. If the consensus family requires the
    * node to be in sync, that check overrides the user's timing settings. A node that cannot sign in
-   * this round does not propose at later heights either, so that the others see it as absent.
+   * this round does not propose at later heights either. The other nodes then see it as absent.
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
     if (!this.#context.canSign) return Infinity
@@ -523,8 +530,8 @@ export class NodeCore {
   }
 
   /**
-   * A gossiped vote shows that its voter is online. A vote in a peer's reply does not, because its
-   * voter may have left long ago.
+   * Processes a vote received by gossip, which also shows that the voter is online. A vote in a
+   * peer's reply does not show this, because its voter may have left long ago.
    */
   #takeGossipedVote(vote: Vote, now: number): Failure | null {
     const failure = this.rounds.addVote(vote, now)
@@ -546,8 +553,8 @@ export class NodeCore {
   }
 
   /**
-   * Publishes this node's new opinions of blocks. They are informational, and no consensus rule
-   * waits for them.
+   * Publishes this node's new evaluations of blocks (opinions). They are informational, and no
+   * consensus rule waits for them.
    */
   #publishOpinions(): void {
     for (const opinion of this.#evaluator.takeUnpublished())
@@ -681,8 +688,8 @@ export class NodeCore {
   // ------------------------------------------------------------------------------ rules and upkeep
 
   /**
-   * Applies the consensus rules and runs the periodic maintenance tasks, each only if it is due.
-   * Most inputs are votes that complete no quorum, and they need neither.
+   * Applies the consensus rules if they are due, and runs the periodic maintenance tasks if they
+   * are due. Usually neither is due, because most inputs are votes that complete no quorum.
    */
   #settle(now: number): void {
     this.#adoptState(now)
@@ -763,8 +770,8 @@ export class NodeCore {
   }
 
   /**
-   * Builds the next part of the snapshot in progress, so that block processing can continue between
-   * parts.
+   * Builds the next part of the state snapshot that is being written. Snapshots are built in parts
+   * so that block processing can continue in between.
    */
   #writeSnapshot(now: number): void {
     // Committing a snapshot may delete stored chunks that it does not reference.

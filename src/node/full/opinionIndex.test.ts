@@ -56,7 +56,7 @@ describe('OpinionIndex', () => {
     expect(index.tally(5, hashOf(9))).toMatchObject({ approve: 1, reject: 0 })
   })
 
-  it('limits how many opinions one agent can add per height, without affecting other agents (S10)', () => {
+  it('limits the number of block opinions that one agent can add per height, and still accepts those of other agents (S10)', () => {
     const index = new OpinionIndex()
     for (let hash = 0; hash < MAX_OPINIONS_PER_AGENT; hash++) expect(index.add(opinion(1, hash))).toBeNull()
     expect(index.add(opinion(1, 200))).toMatchObject({ code: 'too-many' })
@@ -65,7 +65,7 @@ describe('OpinionIndex', () => {
     expect(index.size).toBe(MAX_OPINIONS_PER_AGENT + 2)
   })
 
-  it('drops opinions below a given height', () => {
+  it('drops the opinions of all blocks below a given height', () => {
     const index = new OpinionIndex()
     for (let height = 1; height <= 10; height++) index.add(opinion(1, 9, VERDICT_APPROVE, height))
     index.forgetBelow(8)
@@ -74,7 +74,7 @@ describe('OpinionIndex', () => {
     expect(index.forBlock(8, hashOf(9))).toHaveLength(1)
   })
 
-  it('gives the same tally in any arrival order if no agent contradicts itself', () => {
+  it('counts the same totals in whichever order opinions arrive, provided that no agent contradicts itself', () => {
     const all = Array.from({ length: 12 }, (_, i) =>
       opinion(i, i % 3, i % 2 === 0 ? VERDICT_APPROVE : VERDICT_REJECT, 5, [(i % 4) + 1])
     )

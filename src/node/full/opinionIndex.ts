@@ -1,9 +1,8 @@
 /**
- * Indexes validators' opinions of recent blocks (R8).
- *
- * Opinions are separate from votes and are never counted as votes. An opinion that arrives before
- * its block is retained. The index is bounded because ingress accepts opinions only from the
- * validators of a height, and each may add at most MAX_OPINIONS_PER_AGENT.
+ * Indexes opinions, which are validators' signed evaluations of recent blocks (R8). Opinions are
+ * never counted as votes. An opinion that arrives before its block is retained. The index is
+ * bounded: a node accepts opinions only from the validators of a height, and each validator may add
+ * at most MAX_OPINIONS_PER_AGENT.
  */
 import { toHex } from '../../core/encoding/bytes'
 import { fail } from '../../core/result'
@@ -12,8 +11,9 @@ import { VERDICT_APPROVE } from '../../core/schema'
 import type { Opinion } from '../../core/schema'
 
 /**
- * How many opinions one agent may add per height. This equals the number of blocks that it may vote
- * for, and stops one agent from crowding out the others.
+ * The maximum number of opinions (signed block evaluations) that one agent may add per height. An
+ * agent may vote for the same number of blocks. The limit stops one agent from crowding out the
+ * others.
  */
 export const MAX_OPINIONS_PER_AGENT = 16
 
@@ -21,7 +21,7 @@ export const MAX_OPINIONS_PER_AGENT = 16
 export interface Tally {
   approve: number
   reject: number
-  /** Counts keyed by reason code. */
+  /** How often each reason was given for approving or rejecting the block, keyed by reason code. */
   reasons: ReadonlyMap<number, number>
 }
 

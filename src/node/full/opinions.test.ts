@@ -1,6 +1,6 @@
 /**
- * Tests on complete nodes that a personality only makes a node publish opinions of blocks and delay
- * its own votes (R8).
+ * Uses complete nodes to test the effects of a personality (R8). Its only effects are that the node
+ * publishes its opinions of blocks and delays its own votes.
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../../core/encoding/bytes'
@@ -90,8 +90,8 @@ function expectOneChain(nodes: TestCluster): void {
   }
 }
 
-describe('opinions (R8)', () => {
-  it('publishes each validator’s opinion of a block once to every node, and does not delay the vote for an approved block', () => {
+describe('validators’ opinions of blocks (R8)', () => {
+  it('delivers each validator’s opinion of a block to every node exactly once, and votes for an approved block without delay', () => {
     const approving = createCluster(4, () => personalityOf('lawful'))
     const silent = createCluster(4, () => undefined)
     approving.run(21_000)
@@ -138,8 +138,9 @@ describe('opinions (R8)', () => {
       const delays = votes.filter(({ node }) => node !== 0).map(({ at }) => at - own.at)
       expect(delays.length).toBeGreaterThanOrEqual(2)
       for (const delay of delays) expect(delay).toBeLessThanOrEqual(7 * SLOT_MS + 200)
-      // Measure the delay from the block's announcement, not from the start of its round. A
-      // seven-slot round counts as stalled, so the next block may be announced early.
+      // Measure the vote delay from the block's announcement, not from the start of its round. A
+      // round that lasts seven slots counts as stalled, so the next block may be announced before
+      // its own round starts.
       for (const { node, at } of votes)
         if (node !== 0) expect(at - announcedAt(rejecting, entry.hash)).toBeGreaterThanOrEqual(7 * SLOT_MS)
     }
@@ -155,7 +156,7 @@ describe('opinions (R8)', () => {
     expect(rejected.length).toBeGreaterThan(6)
   })
 
-  it('does not count an opinion as a vote or as a sign that its author is online', () => {
+  it('does not count a validator’s opinion of a block as a vote or as a sign that the validator is online', () => {
     const core = createCluster(4, () => undefined).cores[0]!
     const before = core.presence(TEST_TIME + 60_000)
     const hash = new Uint8Array(32).fill(5)
@@ -177,14 +178,14 @@ describe('opinions (R8)', () => {
     expect(core.presence(TEST_TIME + 60_000)).toEqual(before)
   })
 
-  it('produces no opinions or vote delays in a consensus family that ignores personalities', () => {
+  it('neither publishes opinions of blocks nor delays votes if the consensus family ignores personalities', () => {
     const midnight = createCluster(4, () => INSATIABLE, MIDNIGHT)
     midnight.run(21_000)
     expect(midnight.finals(0).length).toBeGreaterThanOrEqual(9)
     expect(opinionsIn(midnight)).toEqual([])
   })
 
-  it('produces no opinions or vote delays when the network’s limit on vote delay is zero', () => {
+  it('neither publishes opinions of blocks nor delays votes if the network’s maximum vote delay is zero', () => {
     const parameters = chaos.defaultConfig(0).parameters.slice()
     parameters[4] = 0
     const silenced = createCluster(4, () => INSATIABLE, { ...CHAOS, config: { ...CHAOS.config, parameters } })
@@ -193,7 +194,7 @@ describe('opinions (R8)', () => {
     expect(opinionsIn(silenced)).toEqual([])
   })
 
-  it('makes an emotional agent give resentment as a reason when it scores a block whose proposer rejected its own block', () => {
+  it('makes an emotional agent cite resentment when it scores a block from a proposer that rejected the agent’s own block', () => {
     const nodes = createCluster(4, node =>
       node === 0 ? { ...personalityOf('emotional'), chaos: 0 } : node === 1 ? INSATIABLE : personalityOf('lawful')
     )
@@ -209,8 +210,8 @@ describe('opinions (R8)', () => {
   })
 })
 
-describe('opinions in views', () => {
-  it('shows opinion totals for each candidate block, and each opinion with its reasons in the block detail', () => {
+describe('validators’ opinions of blocks in the UI views', () => {
+  it('shows approval and rejection totals for each candidate block, and lists each validator’s reasons in the block detail', () => {
     const nodes = createCluster(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(11_000)
     const core = nodes.cores[0]!
@@ -231,7 +232,7 @@ describe('opinions in views', () => {
     ).toBe(true)
   })
 
-  it('shows a proposal without responses as pending, and as timed out after 30 seconds', () => {
+  it('shows a proposed block that no validator responds to as pending, and as timed out after 30 seconds', () => {
     const { network } = createCluster(4, () => undefined)
     const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
     if (!opened.ok) throw new Error(opened.code)
@@ -265,7 +266,7 @@ describe('opinions in views', () => {
     }
   })
 
-  it('tells only a block’s proposer that another agent disapproves of the block, and why', () => {
+  it('notifies a block’s proposer, and no other node, when an agent disapproves of the block, and gives the reason', () => {
     const nodes = createCluster(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(21_000)
     const linesOf = (node: number) => {

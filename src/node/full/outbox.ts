@@ -20,8 +20,9 @@ export class Outbox<Own, Request extends SentRequest> {
   readonly #requests = new Map<number, Request>()
   #nextRequest = 1
   /**
-   * The queued effects, or null if there are none. Null avoids waste: most inputs produce one
-   * effect, but pushing onto an empty array allocates room for seventeen.
+   * The queued effects, or null if there are none. Using null instead of an empty array saves
+   * memory. Most inputs produce one effect, but pushing onto an empty array allocates space for
+   * seventeen.
    */
   #effects: (SharedEffect | Own)[] | null = null
 

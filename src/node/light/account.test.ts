@@ -48,8 +48,8 @@ const outcomesOf = (light: TestLightNode, id: string): LightEvent['kind'][] =>
 describe("a light node's transaction whose nonce has been used", () => {
   it('is reported as included if a block contains it, and as replaced if a block contains another transaction with its nonce', () => {
     const { cluster, light } = registeredLightNode()
-    // Models the same key in a second tab, or in this tab before a reload. Neither node knows about
-    // the other's transaction.
+    // Create a second node with the same key, which stands for another tab or for this tab before a
+    // reload. Neither node knows about the other's transaction.
     const other = new TestLightNode(cluster, LIGHT, [1, 2, 3], { steps: light.storedSteps })
     other.run(3000)
     const [first, second] = [send(light, 5n), send(other, 7n)]
@@ -64,7 +64,7 @@ describe("a light node's transaction whose nonce has been used", () => {
     expect(balance).toBe(100_000n - (outcomesOf(light, first)[0] === 'included' ? 5n : 7n))
   })
 
-  it('is reported with the outcome "unclear" when no peer serves the blocks that would show what used the nonce', () => {
+  it('is reported as "unclear" if no peer serves the blocks that show which transaction used the nonce', () => {
     const emptyReply = encodeMessage('rangeReply', { blocks: [], certificate: [] })
     const { light } = registeredLightNode((_peer, name, bytes) => (name === 'rangeRequest' ? emptyReply : bytes))
     const id = send(light, 5n)
@@ -93,7 +93,7 @@ describe("a light node's transaction whose nonce has been used", () => {
 })
 
 describe("a light node's transfer that exceeds the balance", () => {
-  it('is rejected before it is sent, with pending transfers counted against the balance', () => {
+  it('is rejected before it is sent, even if only pending transfers make the balance insufficient', () => {
     const { light } = registeredLightNode()
     send(light, 60_000n)
     light.give({ type: 'submit', id: 2, intent: transferOf(to, 60_000n) })
@@ -105,7 +105,7 @@ describe("a light node's transfer that exceeds the balance", () => {
 })
 
 describe('a lookup without any peers', () => {
-  it('fails with the error no-peer after a timeout', () => {
+  it('fails with the error "no-peer" after a timeout', () => {
     const cluster = new TestCluster({
       verify: check => verifier.verify(check),
       founders: 1,

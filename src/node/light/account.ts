@@ -34,8 +34,8 @@ const MAX_PENDING_TRANSACTIONS = 64
 /** Pending transactions are resubmitted to a peer after this many block intervals. */
 const RESUBMIT_INTERVALS = 2
 /**
- * Maximum number of peers to ask which transaction used a nonce. One peer is asked per block
- * interval.
+ * The maximum number of peers that the node asks for the blocks that show which transaction used a
+ * nonce. It asks one peer per block interval.
  */
 const MAX_OUTCOME_REQUESTS = 5
 
@@ -52,9 +52,9 @@ const SENDABLE_KINDS: ReadonlySet<number> = new Set([
   TX_CUSTOM
 ])
 /**
- * The first pending transaction counts as rejected after this many blocks. The chain includes a
- * transaction within a few blocks or never. Waiting longer would only hold up the transactions with
- * later nonces.
+ * The number of blocks after which the oldest pending transaction counts as rejected. The chain
+ * includes a transaction within a few blocks or never. Waiting longer would only hold up the
+ * transactions with later nonces.
  */
 const REJECTED_AFTER_BLOCKS = 16
 
@@ -72,15 +72,16 @@ function costOf({ kind, fee, payload }: Pick<Transaction, 'kind' | 'fee' | 'payl
 
 export class Account {
   /**
-   * The latest proved record and its height, or null before the first proof. `record` is null if
-   * the agent is not in the registry.
+   * This agent's latest proved record and the height of the proof, or null until a peer has
+   * supplied a proof. `record` is null if the agent is not in the registry.
    */
   known: { record: AgentRecord | null; height: number } | null = null
   /** Pending transactions, whose nonces are not yet known to be used. */
   waiting: Transaction[] = []
   /**
-   * Transactions whose nonces were used after height `after`, either by the transaction itself or
-   * by a competing one. `asked` counts the requests made to find out which.
+   * This node's transactions whose nonces were used after height `after`. Each nonce may have been
+   * used by this node's transaction or by a competing one. `asked` counts the requests sent to
+   * peers to find out which.
    */
   #used: { transactions: Transaction[]; after: number; until: BlockRef; asked: number } | null = null
   #resubmitAt = 0
@@ -115,8 +116,9 @@ export class Account {
   }
 
   /**
-   * Drops the first pending transaction if the chain has ignored it for too long, for example
-   * because the offer it accepts is gone. Later transactions are signed again with lower nonces.
+   * Drops the oldest pending transaction if no block has included it for too long. For example, it
+   * may accept an alliance offer that no longer exists. Later transactions are signed again with
+   * lower nonces.
    */
   #dropIfRejected(height: number): void {
     const [rejected, ...behind] = this.waiting
@@ -130,7 +132,10 @@ export class Account {
     this.context.event({ kind: 'refused', id: toHex(transactionId(rejected)) })
   }
 
-  /** Records that several peers know no agent with this key. */
+  /**
+   * Marks this agent as unregistered, after several peers have reported that they know no agent
+   * with its key.
+   */
   noteUnregistered(): void {
     this.known ??= { record: null, height: 0 }
   }
@@ -150,8 +155,8 @@ export class Account {
     const count = used.until.height - from + 1
     this.context.ask(peer, 'rangeRequest', { from, count: MAX_RANGE_BLOCKS }, answer => {
       const blocks = answer.ok ? answer.value.blocks.slice(0, count) : []
-      // A short reply is not misbehaviour: the peer's store may lag behind or may have pruned the
-      // blocks.
+      // Do not penalise a peer that sends fewer blocks than requested. Its store may lag behind or
+      // may have pruned the blocks.
       if (blocks.length < count || this.#used !== used) return
       if (blocksLeadTo(this.context.network.networkId, used.until.hash, blocks))
         this.#emitOutcomes(used.transactions, blocks)

@@ -72,12 +72,12 @@ function requestOldBlock(code: string) {
 }
 
 describe("a light node's lookup of an old block", () => {
-  it('asks every peer for a block that is reported as pruned or unknown, because one of them may be an archive node', () => {
+  it('asks every peer when peers report the block as pruned or unknown, because one peer may be an archive node', () => {
     expect(requestOldBlock('too-old')).toEqual({ asked: PEERS.length, results: ['too-old'] })
     expect(requestOldBlock('unknown-block')).toEqual({ asked: PEERS.length, results: ['unknown-block'] })
   })
 
-  it('asks only three peers when their error does not indicate a pruned or unknown block', () => {
+  it('gives up after three peers if they fail for a reason other than a pruned or unknown block', () => {
     expect(requestOldBlock('not-there')).toEqual({ asked: 3, results: ['not-there'] })
   })
 })

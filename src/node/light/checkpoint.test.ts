@@ -66,7 +66,7 @@ describe('a trusted checkpoint in the room link', () => {
     expect(entry.hash).toBe(toHex(checkpoint.hash))
   })
 
-  it("replaces genesis as a light node's root of trust, both for syncing and in its proof files", () => {
+  it('replaces genesis as the starting point from which a light node syncs and builds proof files', () => {
     const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], { checkpoint })
     expect(light.core.trust.isBootstrapped).toBe(false)
     expect(light.core.head.height).toBe(0)
@@ -92,7 +92,7 @@ describe('a trusted checkpoint in the room link', () => {
     const restarted = new TestLightNode(cluster, LIGHT, [], { checkpoint, steps: first.storedSteps })
     expect(restarted.core.trust.isBootstrapped).toBe(true)
     expect(restarted.core.head.height).toBe(first.core.head.height)
-    // Stored headers from a different checkpoint are ignored.
+    // The node ignores stored headers that start from a different checkpoint.
     const other = new TestLightNode(cluster, LIGHT, [], {
       checkpoint: { ...checkpoint, hash: new Uint8Array(32) },
       steps: first.storedSteps
@@ -157,7 +157,7 @@ describe('a trusted checkpoint in the room link', () => {
 describe("a link's checkpoint compared with the stored chain", () => {
   const genesisBytes = (cluster: TestCluster): Uint8Array => encode(Genesis, cluster.network.genesis)
 
-  it('reports whether the stored chain is empty, matches the checkpoint, conflicts with it or is unrelated, without overwriting it', async () => {
+  it('reports how the stored chain relates to the checkpoint (empty, matching, conflicting or unrelated) and leaves the store unchanged', async () => {
     const cluster = createCluster()
     cluster.run(50_000)
     const core = cluster.cores[0]!

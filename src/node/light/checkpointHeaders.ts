@@ -14,8 +14,8 @@ import type { LightNetwork } from '../../core/light/stateHeader'
 import type { Certificate, Header } from '../../core/schema'
 
 /**
- * The number of heights between checkpoints, about half a minute at 2 s per block. It must not
- * exceed MAX_DESCENDANTS.
+ * The number of heights between blocks that can serve as trusted checkpoints. This is about half a
+ * minute at 2 s per block. It must not exceed MAX_DESCENDANTS.
  */
 export const CHECKPOINT_INTERVAL = 16
 /**
@@ -29,7 +29,8 @@ export class CheckpointHeaders {
   /** Encoded headers by height, in ascending order. */
   readonly #headers = new Map<number, Uint8Array>()
   /**
-   * The newest checkpoint block while it awaits a certificate, and the headers of its descendants.
+   * The newest checkpoint block, if it still lacks a certificate, together with the headers of its
+   * descendants.
    */
   #pending: { entry: BlockEntry; above: Header[]; tip: string } | null = null
 
@@ -56,8 +57,8 @@ export class CheckpointHeaders {
   #certify(certificate: Certificate): void {
     if (!this.#pending?.entry.state) return
     const { entry, above } = this.#pending
-    // `above` never holds more than MAX_DESCENDANTS headers. Before it could, the next checkpoint
-    // block replaces the pending one.
+    // `above` (the descendants' headers) never exceeds MAX_DESCENDANTS. The next checkpoint block
+    // replaces the pending one before the list can grow that long.
     const header = makeStateHeader(entry.header, entry.state!, certificate, above)
     // The last block of an epoch cannot be proved alone, because its state no longer lists the
     // validators that signed it. Wait for a descendant's certificate.

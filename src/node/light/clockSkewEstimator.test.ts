@@ -5,8 +5,8 @@ const INTERVAL_MS = 2000
 const START = 1_800_000_000_000
 
 /**
- * Returns an estimator that has seen a block every two seconds, each `delayMs` after its timestamp,
- * on a clock that is wrong by `skewMs`.
+ * Returns an estimator that has seen one block every two seconds. Each block arrived `delayMs`
+ * after its timestamp, and the local clock is wrong by `skewMs`.
  */
 function estimatorAfter(skewMs: number, delayMs: number, blocks: number): ClockSkewEstimator {
   const clock = new ClockSkewEstimator()

@@ -9,14 +9,14 @@ import type { TrustedState } from '../../core/light/stateHeader'
  * because network delay can only make the local clock seem ahead.
  */
 const MAX_SAMPLES = 8
-/** Fewer samples than this give no reliable estimate. */
+/** The minimum number of final blocks needed for a reliable estimate of the clock error. */
 const MIN_SAMPLES = 3
 /**
- * Maximum expected age of a head on arrival, in block intervals. It covers the voting and the wait
- * for this node's next poll.
+ * The maximum expected time between a final block's timestamp and its arrival at this node, in
+ * block intervals. It covers the voting and the wait for this node's next poll.
  */
 const MAX_DELAY_BLOCKS = 2
-/** A smaller skew is ignored, because delivery delay could explain it. */
+/** The smallest clock error that is reported. Delivery delay could explain a smaller one. */
 const MIN_REPORTED_SKEW_MS = 60_000
 
 export class ClockSkewEstimator {
@@ -26,8 +26,8 @@ export class ClockSkewEstimator {
   readonly #samples: number[] = []
 
   /**
-   * Samples a head. Heads that arrive in quick succession are skipped, because they are old blocks
-   * seen while catching up.
+   * Takes a clock sample from a new head block. Heads that arrive in quick succession are skipped,
+   * because they are old blocks seen while catching up.
    */
   note({ height, timestamp }: Pick<TrustedState, 'height' | 'timestamp'>, now: number, blockIntervalMs: number): void {
     if (height <= this.#height) return

@@ -47,7 +47,10 @@ describe('two valid headers for different blocks at one height', () => {
       from,
       result: { ok: true, value: { kind, value } as never as Verified<MessageOf<ReplyName>> }
     })
-  /** Plays two peers that each serve one side of the fork and have no proofs. */
+  /**
+   * Answers requests on behalf of two peers. Each peer serves the header of one side of the fork,
+   * and neither serves proofs of state values.
+   */
   function answer({ id, to, message: { kind } }: Extract<LightEffect, { type: 'request' }>): void {
     const publicKey = signers[Number(to)]!.publicKey
     const hello = {
@@ -83,7 +86,8 @@ describe('two valid headers for different blocks at one height', () => {
     const { known, other } = core.trust.fork!
     expect(new Set([known, other])).toEqual(new Set([left, right]))
     expect(toHex(event[0]!.known)).not.toBe(toHex(event[0]!.other))
-    // The peers that served the headers are not necessarily the validators that equivocated.
+    // No peer is penalised. The peers that served the headers are not necessarily the validators
+    // that equivocated.
     expect(allEffects.some(effect => effect.type === 'penalise')).toBe(false)
     give({ type: 'lookUp', id: 1, subject: 'head' })
     expect(core.head.height).toBe(1)

@@ -13,8 +13,8 @@ const FORK_FORMAT = 'quorumble-fork-1'
 
 /**
  * Formats the fork recorded by a `TrustTracker` as JSON. `known` and `other` each hold a block hash
- * and its state header in hex. `liars` lists the public keys that signed both certificates, and may
- * be short or empty if different validator sets signed them.
+ * and its state header in hex. `liars` lists the public keys that signed both certificates. That
+ * list may be short or empty if the certificates come from different validator sets.
  */
 export function formatForkFile(
   genesis: GenesisValue,

@@ -17,8 +17,8 @@ const chain = createLightChain({ founders: 4, blocks: 100, changes: 1, replaced:
 const { genesis, network, signers } = chain
 const [change] = chain.headers as [StateHeader]
 /**
- * The current validator set: two of the four founders, and two newcomers who replaced the others.
- * The tests sign with the founders first or last.
+ * The current validator set. It has two of the four founders, and two newcomers who replaced the
+ * other founders. The tests vary whether the founders or the newcomers sign first.
  */
 const members = chain.state.sets[0]!
 const validators: ValidatorEntry[] = [...members.weights].map(([key, weight]) => ({
@@ -56,13 +56,13 @@ describe('HeaderChain.stepsTo', () => {
   const twoOfFour = certifiedHeader(101, foundersFirst)
   const oneOfFour = certifiedHeader(101, foundersFirst.toReversed())
 
-  it('builds two state headers of one block with different signers, only one of which can be verified from genesis', () => {
+  it('starts from two state headers for one block that have different signers, of which only one is verifiable from genesis', () => {
     expect(twoOfFour.header).toEqual(oneOfFour.header)
     expect(links([twoOfFour])).toBe(true)
     expect(links([oneOfFour])).toBe(false)
   })
 
-  it('returns the already verified header when asked about the same block with a different certificate', () => {
+  it('returns the header that it has already verified when it is given the same block with a different certificate', () => {
     const headerChain = new HeaderChain(network, genesisTrust(genesis))
     expect(headerChain.take(twoOfFour)).toEqual({ ok: true, value: true })
     expect(headerChain.take(oneOfFour), 'the block is already known').toEqual({ ok: true, value: false })
@@ -74,7 +74,7 @@ describe('HeaderChain.stepsTo', () => {
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, failed: null })
   })
 
-  it('includes intermediate headers that the head no longer needs when an older block requires them', () => {
+  it('includes the intermediate headers that an older block needs, even if the newest header no longer needs them', () => {
     const headerChain = new HeaderChain(network, genesisTrust(genesis))
     const between = certifiedHeader(98, foundersFirst.toReversed())
     for (const header of [change, between, twoOfFour])

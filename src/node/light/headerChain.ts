@@ -1,8 +1,8 @@
 /**
- * Holds the shortest chain of state headers from the root of trust to the newest trusted state.
- * Each header links to the previous one, meaning that it can be verified from it. A header is
- * dropped as soon as its successor can be verified without it. The chain therefore grows with
- * validator set changes and not with time.
+ * Holds the shortest chain of state headers from genesis or a trusted checkpoint to the newest
+ * trusted state. Each header can be verified from the previous one; the code says that it "links"
+ * to it. A header is dropped as soon as its successor can be verified without it. The chain
+ * therefore grows with validator set changes and not with time.
  */
 import { inspectStateHeader, linkStateHeader } from '../../core/light/stateHeader'
 import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
@@ -12,8 +12,8 @@ import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 
 /**
- * The number of recent trusted states retained in addition to the chain, because a peer may be a
- * few blocks behind.
+ * The number of recent trusted states that are retained in addition to the header chain. They are
+ * needed for replies from peers that are a few blocks behind.
  */
 const MAX_RECENT_STATES = 32
 

@@ -57,9 +57,8 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
   }
 
   /**
-   * Handles a reply that does not match the trusted chain. If the room's rules allow conflicting
-   * final histories, the peer may be honest and is not penalised. In any other room it is
-   * penalised.
+   * Handles a reply that does not match the trusted chain. The peer is penalised, unless the room's
+   * rules allow conflicting final histories. In such a room the peer may be honest.
    */
   reportMismatch(peer: PeerId, code: string): void {
     if (historiesCanConflict(this.genesis)) this.peers.noteFailure(peer)
@@ -72,8 +71,8 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
   }
 
   /**
-   * Returns the next full node in rotation, preferring peers that share this node's history, or
-   * null if there is none.
+   * Returns the next full node to ask, in round-robin order, or null if there is none. Peers whose
+   * final chain agrees with this node's chain are preferred.
    */
   nextFullPeer(): PeerId | null {
     const all = this.peers.all()
@@ -84,8 +83,9 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
       const peer = this.peers.next()
       if (peer !== null && full.has(peer)) return peer
     }
-    // All peers that share this node's history may be backing off after a failure, so that the
-    // rotation skipped them. Use one of them anyway instead of a peer with a conflicting history.
+    // The round-robin order skips peers that are backing off after a failure. If it skipped all
+    // peers that agree with this node's chain, use one of them anyway instead of a peer with a
+    // conflicting chain.
     return agreeing.length < greeted.length ? [...full][0]! : null
   }
 }

@@ -21,7 +21,10 @@ const LIGHT = 50
 const createCluster = (founders = 4, parameters: Partial<Genesis> = PARAMETERS): TestCluster =>
   new TestCluster({ verify: check => verifier.verify(check), founders, parameters })
 
-/** Asserts that every head the light node accepted is on the full node's final chain. */
+/**
+ * Asserts that the full node's final chain contains every block that the light node accepted as its
+ * head.
+ */
 function expectOnChain(cluster: TestCluster, light: TestLightNode): void {
   const core = cluster.cores[0]!
   for (const state of light.core.trust.headerChain.states) {
@@ -59,7 +62,7 @@ describe('a light node', () => {
       expect(set.weights.has(toHex(signerAt(LIGHT).publicKey))).toBe(false)
   })
 
-  it('looks up any agent and turns the result into a self-contained proof file', () => {
+  it("looks up any agent's record and exports the result as a self-contained proof file", () => {
     const cluster = createCluster()
     cluster.run(20_000)
     const light = new TestLightNode(cluster, LIGHT, [1, 2])
@@ -80,7 +83,7 @@ describe('a light node', () => {
     expect(checkProof(buildProofFile(core.genesis, null, found.value.steps, found.value.proof), verifier).ok).toBe(true)
   })
 
-  it('re-executes a final block statelessly, by height or by hash, despite a Byzantine peer', () => {
+  it('re-executes a final block from a witness, selected by height or hash, even if one peer sends a corrupt witness', () => {
     const cluster = createCluster()
     cluster.run(8000)
     const sender = cluster.cores[0]!
@@ -165,7 +168,7 @@ describe('a light node', () => {
     expect(restarted.core.trust.headerChain.steps).toHaveLength(1)
   })
 
-  it("rejects requests for blocks and serves only its own network's genesis", () => {
+  it("refuses peers' requests for blocks, and serves a genesis only for its own network", () => {
     const cluster = createCluster()
     const light = new TestLightNode(cluster, LIGHT, [0])
     light.run(3000)

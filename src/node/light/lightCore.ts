@@ -1,11 +1,10 @@
 /**
  * The light node's state machine. Like a full node, it turns `handle(input, now)` into effects, but
- * it stores no blocks and no state. It follows the head through state headers (docs/LIGHT.md),
- * reads values of that state through proofs, and sends transactions with a proved nonce. It never
- * votes, so it leaves the active set right after registering and no node waits for its votes.
- *
- * `TrustTracker` owns the header chain, `LookupQueue` the proof requests to peers, and `Account`
- * the node's own agent and transactions. They share a `LightContext`.
+ * it stores no blocks and no state. It follows the newest final block through state headers
+ * (docs/LIGHT.md). It reads state values, including its own nonce, through Merkle proofs. It never
+ * votes, so it sends a leave transaction right after registering, and no node waits for its votes.
+ * `TrustTracker` owns the header chain. `LookupQueue` owns the proof requests to peers. `Account`
+ * owns the node's own agent and transactions. All three share a `LightContext`.
  */
 import { equalBytes } from '../../core/encoding/bytes'
 import { verifyZip215 } from '../../core/crypto/ed25519'
@@ -35,13 +34,13 @@ import { StallDetector } from './stallDetector'
 /** The state path of the active configuration. */
 const CONFIG_PATH = ['blocks', 'config', 'active']
 /**
- * The whole agent registry is fetched once in this many polls. It provides the agents' names and
- * proves that a key is not registered.
+ * The number of poll intervals between fetches of the whole agent registry. The registry provides
+ * the agents' names and can prove that a key is not registered.
  */
 const REGISTRY_INTERVALS = 8
 /**
- * One in this many polls goes to the room's authority. Comparing with its history shows whether
- * this node has diverged.
+ * The node sends one in this many polls for the newest block to the room's authority. The replies
+ * show whether this node's chain has diverged from the authority's chain.
  */
 const AUTHORITY_INTERVALS = 8
 /**
@@ -63,8 +62,8 @@ export interface LightOptions {
    */
   checkpoint?: Checkpoint | undefined
   /**
-   * The header chain from an earlier run, starting with the checkpoint's own header. It is checked
-   * again.
+   * The chain of state headers saved by an earlier run, starting with the checkpoint's own header.
+   * The node checks these headers again.
    */
   steps?: readonly StateHeader[]
   /** Verifies a signature. Defaults to the reference ZIP-215 check. */
@@ -73,7 +72,10 @@ export interface LightOptions {
 
 export class LightCore {
   readonly #context: LightContext
-  /** The trusted state, its root of trust and any conflicting evidence. */
+  /**
+   * Tracks the newest verified state, the genesis or checkpoint from which it was verified, and any
+   * evidence of a conflicting chain.
+   */
   readonly trust: TrustTracker
   readonly #lookups: LookupQueue
   /** This node's own agent and its transactions. */
@@ -86,8 +88,8 @@ export class LightCore {
   #config: ChainConfig | null = null
   #pollAt = 0
   /**
-   * Counts polls, so that the handshake is retried in rotation with peers that have not completed
-   * it.
+   * Counts polls. The count selects which peer to retry the handshake with, in round-robin order
+   * among the peers that have not completed it.
    */
   #greetCounter = 0
   #registryAt = 0
@@ -136,8 +138,8 @@ export class LightCore {
   }
 
   /**
-   * All agents at a proved height. Null before the first proof, and in rooms whose registry is too
-   * large to prove.
+   * The records of all agents, and the height at which a peer proved them. Null until a peer has
+   * supplied that proof, and in rooms whose registry is too large for one proof.
    */
   get registry(): { records: readonly AgentRecord[]; height: number } | null {
     return this.#registry
@@ -161,8 +163,8 @@ export class LightCore {
   }
 
   /**
-   * When the chain stalled, as in `Status`. Null after a fork, because the node then no longer
-   * waits for blocks.
+   * The time at which the chain stopped finalising blocks, as in `Status`. It is null after a fork
+   * is detected, because the node then no longer waits for blocks.
    */
   get stalledSince(): number | null {
     const { config, genesis } = this
@@ -262,7 +264,7 @@ export class LightCore {
     request.take(result.ok ? { ok: true, value: result.value.value } : result)
   }
 
-  // --------------------------------------------------------------------------------------- upkeep
+  // ---- Start no new requests while a state header is being fetched, because verifying their replies may need that header.
 
   #upkeep(now: number): void {
     // Later requests may depend on a header that is still in flight, so they wait for it.

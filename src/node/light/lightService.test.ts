@@ -86,7 +86,7 @@ describe('state headers served by a full node', () => {
     expect(syncFromGenesis(core).trusted.height).toBeGreaterThan(before.height)
   })
 
-  it("can be verified across a recovery checkpoint only if they include the authority's checkpoint transaction", () => {
+  it("can be verified past a recovery checkpoint only if a header carries the authority's checkpoint transaction", () => {
     const cluster = createCluster(4, [], { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey })
     cluster.run(9000)
     // Three of the four validators go offline permanently.
@@ -123,7 +123,7 @@ describe('proofs served by a full node', () => {
   cluster.run(12_000)
   const core = cluster.cores[0]!
 
-  it("prove every agent's record and form a proof file that links back to genesis", () => {
+  it("can prove every agent's record and be exported as a file that is verifiable from genesis", () => {
     const { steps } = syncFromGenesis(core)
     for (const { publicKey } of core.tree.final.state!.agents()) {
       const subject = { kind: 'agent', key: publicKey } as const
@@ -161,7 +161,7 @@ describe('proofs served by a full node', () => {
     expect(proved).toBeGreaterThanOrEqual(2)
   })
 
-  it('are replaced by an error code in the reply when the subject cannot be proved', () => {
+  it('are replaced by an error code when the requested value cannot be proved', () => {
     const codeOf = (text: string) => new TextDecoder().decode(proofReply(core, utf8(text)).code)
     expect(codeOf(`agent/${'00'.repeat(32)}`)).toBe('unknown-agent')
     expect(codeOf('nonsense')).toBe('bad-subject')

@@ -36,8 +36,8 @@ export class LightService {
   }
 
   /**
-   * Returns the newest state that can be proved. Right after a restart no block has been finalised
-   * yet, so the final block's stored certificate is used.
+   * Returns the newest state that can be proved. Right after a restart, the node has not yet seen a
+   * block become final. It then uses the stored certificate of its last final block.
    */
   provableState(): ProvableState | null {
     const { final } = this.#context.tree
@@ -46,7 +46,10 @@ export class LightService {
     return this.headers.newest()
   }
 
-  /** Returns at most one header, as a list because that is the format of the reply. */
+  /**
+   * Returns the state header that answers a light node's query, if there is one. The result is a
+   * list of at most one header, because that is the format of the reply.
+   */
   stateHeader(query: HeaderQuery): StateHeader[] {
     this.provableState()
     // Prefer a checkpoint header at exactly this height, because a light node may be starting from

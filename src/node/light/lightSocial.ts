@@ -75,8 +75,8 @@ export class LightSocial {
       if (!action?.ok) continue
       const known = keys.findIndex(key => equalBytes(key, transaction.sender))
       const sender = known < 0 ? keys.push(transaction.sender) - 1 : known
-      // Skip invalid actions. They include answers to a question that was asked before the oldest
-      // block that this node knows.
+      // Skip invalid poll actions. An answer also counts as invalid if its question was asked
+      // before the oldest block that this node knows.
       if (poll.check(memory, action.value, { sender, height }) === null)
         memory = poll.step(memory, action.value, { sender, height })
     }

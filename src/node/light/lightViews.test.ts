@@ -9,7 +9,7 @@ import { lightStatus } from './lightViews'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-it("reports in a light node's status when the chain stalled and how much voting weight is online", () => {
+it("makes a light node's status show the time at which the chain stalled and the voting weight that is online", () => {
   const cluster = new TestCluster({
     verify: check => verifier.verify(check),
     founders: 4,

@@ -16,8 +16,8 @@ import { reasonOf } from '../views/eligibilityReasons'
 import type { LightCore } from './lightCore'
 
 /**
- * A tab stops seeking peers at this many connections. With fewer, it is connected to every peer in
- * the room.
+ * The number of connections at which a tab stops seeking more peers. A tab with fewer connections
+ * is connected to every peer in the room.
  */
 const TARGET_LINKS = 8
 
@@ -99,8 +99,9 @@ export function lightStatus(core: LightCore, environment: Omit<NodeEnvironment, 
 }
 
 /**
- * A light node receives no votes, so it reports a pause when the next final block is overdue. It
- * can name the missing validators only while it is connected to every peer in the room.
+ * Reports the chain as paused if the next final block is overdue. A light node receives no votes,
+ * so it has no other sign of a pause. It can name the missing validators only while it is connected
+ * to every peer in the room.
  */
 function lightPause(core: LightCore, links: number): PauseView | null {
   const since = core.stalledSince
@@ -120,9 +121,9 @@ function lightPause(core: LightCore, links: number): PauseView | null {
 }
 
 /**
- * Estimates the online voting weight from the signers of the newest final block, which are the only
- * votes a light node sees. During a stall it counts the connected validators instead, provided that
- * it is connected to every peer.
+ * Estimates the voting weight that is online. A light node normally counts the signers of the
+ * newest final block, because it sees no other votes. During a stall, a node that is connected to
+ * every peer counts the connected validators instead.
  */
 function presentWeight(core: LightCore, links: number): number {
   const set = core.head.sets[0]!
@@ -172,8 +173,8 @@ export function lightChain(core: LightCore): ChainView {
 }
 
 /**
- * Lists the agents in the last proved registry, with this node's own record taken from its newest
- * proof.
+ * Lists the agents in the most recently proved copy of the registry. This node's own record comes
+ * from the newest proof of that record.
  */
 export function lightAgents(core: LightCore, online: ReadonlySet<string>): AgentView[] {
   const own = core.own?.record ?? null

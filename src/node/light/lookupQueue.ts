@@ -1,7 +1,7 @@
 /**
- * Looks up values and blocks for a light node by asking full nodes in turn until a reply verifies.
- * Any headers needed to trust the reply are fetched first. An invalid reply penalises the peer and
- * costs this node one round trip.
+ * Looks up values and blocks for a light node. It asks one full node after another until a reply
+ * passes verification. Any headers needed to trust the reply are fetched first. A peer that sends
+ * an invalid reply is penalised, and this node loses only one round trip.
  */
 import { equalBytes, utf8 } from '../../core/encoding/bytes'
 import type { ChainRules } from '../../core/chain/execute'
@@ -47,8 +47,8 @@ const BLAMELESS_CODES: ReadonlySet<string> = new Set(['not-later', 'fork', 'othe
 /** Maximum number of queued lookups, which is more than a user would start by hand. */
 const MAX_WAITING = 16
 /**
- * How long a lookup may wait for a connection to a full node and for a trusted state to verify the
- * reply against.
+ * How long a lookup may stay in the queue. A lookup waits there until the node has a connection to
+ * a full node and a trusted state for verifying the reply.
  */
 const QUEUE_TIMEOUT_MS = 15_000
 
@@ -122,7 +122,8 @@ export class LookupQueue {
   #askPacked(lookup: BlockLookup, to: PeerId): boolean {
     return this.context.ask(to, 'packedWitnessRequest', lookup.block, answer => {
       if (answer.ok) this.#takePacked(lookup, to, answer.value)
-      // Peers on earlier releases reject this request, but they can serve the unpacked witness.
+      // Peers on earlier releases refuse a request for a compressed (packed) witness, so ask them
+      // for the uncompressed one.
       else if (answer.code !== 'refused' || !this.#askUnpacked(lookup, to)) this.#retry(lookup, answer)
     })
   }
@@ -164,8 +165,8 @@ export class LookupQueue {
       lookup.attempts++
       return trust.syncFrom(from, failure => {
         if (failure !== null) this.#retry(lookup, failure)
-        // The sync has just verified this peer's history up to the new head. A header at or below
-        // that head can now be accepted without asking again.
+        // The header sync has just verified this peer's chain up to the new head. The reply's
+        // header can be accepted without another request if it is not above that head.
         else if (
           needsAncestry &&
           header.header.height <= trust.headerChain.head.height &&
@@ -182,8 +183,8 @@ export class LookupQueue {
   }
 
   /**
-   * Checks whether a lagging peer is on a different history by looking up the trusted block at its
-   * height.
+   * Checks whether a lagging peer is on a different chain. It looks up the trusted block at the
+   * peer's height for comparison.
    */
   #compareOlder(peer: PeerId, { header }: StateHeader, now: number): void {
     const { trust, context } = this
@@ -202,8 +203,8 @@ export class LookupQueue {
   }
 
   #takeProof(lookup: ValueLookup, from: PeerId, { proof: [proof], code }: ProofReply): void {
-    // The peer says that it has no such value, which its reply cannot prove. Ask another peer
-    // instead of taking its word.
+    // The peer says that the value does not exist, but its reply cannot prove that. Ask another
+    // peer instead of trusting this one.
     if (proof === undefined) return this.#retry(lookup, peerFailure(code))
     const opened = openProof(this.context.network, lookup.subject, proof)
     if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)

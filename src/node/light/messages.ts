@@ -13,11 +13,16 @@ import type { Input, SharedEffect } from '../full/messages'
 
 export type LightInput =
   | Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
-  /** Requests a value with its proof. `subject` is in the text form of core/proofs/subject.ts. */
+  /**
+   * Requests a value with its proof. `subject` names the value, in the text format defined in
+   * core/proofs/subject.ts.
+   */
   | { type: 'lookUp'; id: number; subject: string }
   /** Requests a stateless check of a final block. */
   | { type: 'checkBlock'; id: number; block: WitnessRequest }
-  /** Starts or stops following social activity. */
+  /**
+   * Starts or stops fetching recent blocks to show social activity, such as memes and alliances.
+   */
   | { type: 'watch'; on: boolean }
 
 /** A value proved against a trusted state, with everything needed to write a proof file. */
@@ -27,7 +32,10 @@ export interface LookupResult {
   height: number
   hash: Uint8Array
   proof: StateProof
-  /** The linked state headers from the root of trust to the proof's own header. */
+  /**
+   * The chain of state headers from genesis or the trusted checkpoint to the header that the value
+   * is proved against.
+   */
   steps: readonly StateHeader[]
 }
 
@@ -38,8 +46,8 @@ export interface CheckedBlock {
   verdict: BlockVerdict
   witness: BlockWitness
   /**
-   * The height of the final state used for the proof. That state belongs to the block itself or to
-   * a descendant.
+   * The height of the final state against which the block was proved. That is the state after this
+   * block or after one of its descendants.
    */
   provedAt: number
 }
@@ -53,7 +61,10 @@ export interface CheckedBlock {
 export type CheckpointError = 'checkpoint-unproved' | 'checkpoint-other-chain' | 'checkpoint-dead-end'
 
 export type LightEvent =
-  /** The checkpoint's header has arrived and is now the root of trust. */
+  /**
+   * The state header of the trusted checkpoint has arrived. The node verifies all later headers
+   * from it.
+   */
   | { kind: 'checkpoint'; state: TrustedState }
   /** The trusted head has advanced. */
   | { kind: 'head'; state: TrustedState }
@@ -65,11 +76,14 @@ export type LightEvent =
    */
   | { kind: 'fork'; height: number; known: Uint8Array; other: Uint8Array }
   /**
-   * A peer has shown a conflicting final history. Emitted for the first such peer and for the
-   * authority.
+   * A peer has shown a final chain that conflicts with this node's chain. The event is emitted for
+   * the first such peer, and also if the peer is the authority.
    */
   | { kind: 'conflict'; isAuthority: boolean }
-  /** The block at `height` is too old for any peer to prove that the new head descends from it. */
+  /**
+   * No peer can prove that the new head descends from the block at `height`, because that block is
+   * too old.
+   */
   | { kind: 'ancestry-unproved'; height: number }
   /**
    * Re-executing a final block does not produce its state root, so more than two thirds of a
@@ -88,8 +102,8 @@ export type LightEvent =
   /** An agent published a meme, reacted to one, or offered, accepted or ended an alliance. */
   | { kind: 'social'; height: number; hash: string; transaction: Transaction }
   /**
-   * The nonce of one of this node's transactions was used, but no peer can show by which
-   * transaction.
+   * The nonce of one of this node's transactions has been used, but no peer can show which
+   * transaction used it.
    */
   | { kind: 'unclear'; id: string }
 
@@ -99,6 +113,6 @@ export type LightEffect =
   | { type: 'blockChecked'; id: number; result: Result<CheckedBlock> }
   /** Rejects a peer's request for data that a light node does not have. */
   | { type: 'refuse'; id: number }
-  /** Persists these headers for the next start, replacing the previous ones. */
+  /** Stores these state headers for the node's next start, replacing the headers stored earlier. */
   | { type: 'keep'; steps: readonly StateHeader[] }
   | { type: 'event'; event: LightEvent }

@@ -14,8 +14,9 @@ import type { NodeCore } from '../full/nodeCore'
 export type Prover = Pick<NodeCore, 'networkId' | 'tree' | 'light'>
 
 /**
- * Data read from the store for one proof: the block that contains the transaction, and the records
- * of the 256 blocks in its era.
+ * The data that one proof needs from the store. It consists of the block that contains the
+ * transaction, and the records of the 256 consecutive blocks (the era) that include the proved
+ * block.
  */
 export interface StoredProofData {
   body: BlockBody | null

@@ -125,14 +125,18 @@ describe('social activity on a light node', () => {
     })
   })
 
-  it('reports a transaction that the chain rejects, and still gets the next one included', { tags: 'slow' }, () => {
-    const { light, submit, state } = createRoom()
-    submit({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
-    submit(meme('not stuck'), 'phone')
-    light.run(140_000)
-    expect(light.events.filter(({ kind }) => kind === 'refused')).toHaveLength(1)
-    expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE])
-  })
+  it(
+    'reports a transaction that the chain rejects, and still gets its next transaction into a block',
+    { tags: 'slow' },
+    () => {
+      const { light, submit, state } = createRoom()
+      submit({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
+      submit(meme('not stuck'), 'phone')
+      light.run(140_000)
+      expect(light.events.filter(({ kind }) => kind === 'refused')).toHaveLength(1)
+      expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE])
+    }
+  )
 
   it('penalises a peer that strips transactions from blocks', () => {
     const { light, phone, submit } = createRoom((peer, name, bytes) => {

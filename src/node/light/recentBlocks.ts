@@ -21,8 +21,8 @@ const BLOCKS_PER_REQUEST = 32
  */
 const FIRST_REQUEST_BLOCKS = 12
 /**
- * Maximum number of transactions retained, dropping the oldest. They take a few megabytes even if
- * all are memes of the largest size.
+ * The maximum number of social transactions retained; the oldest are dropped first. This many take
+ * a few megabytes even if all are memes of the largest size.
  */
 const MAX_ACTIVITIES = 512
 /**
@@ -57,8 +57,8 @@ export class RecentBlocks {
   constructor(readonly context: LightContext) {}
 
   /**
-   * Requests new blocks if there are any. Otherwise it requests older blocks, back to the oldest
-   * that could contain an alliance offer that is still open.
+   * Requests any new blocks from the peer. If there are none, it requests older blocks instead. It
+   * goes back far enough to find every alliance offer that could still be open.
    * @param head the newest trusted final block
    */
   fetchNext(peer: PeerId, head: BlockRef): void {

@@ -5,8 +5,8 @@
 import type { ChainConfig } from '../../core/schema'
 
 /**
- * The number of block intervals without a new head that is still normal: one until the next block,
- * one until this node's poll, and two for rounds that finalise nothing.
+ * The number of block intervals that may normally pass without a new head. One passes until the
+ * next block, one until this node polls, and two more allow for rounds that finalise nothing.
  */
 const STALL_BLOCKS = 4
 /**
@@ -33,7 +33,8 @@ export class StallDetector {
   }
 
   /**
-   * @param extraSlots the additional slots that a round of the active family may take
+   * @param extraSlots the additional slots that a round may take under the room's proposer
+   *   selection rules
    * @returns whether the room appears to have stopped finalising blocks
    */
   isStalled({ blockIntervalMs, slotMs }: Pick<ChainConfig, 'blockIntervalMs' | 'slotMs'>, extraSlots: number): boolean {

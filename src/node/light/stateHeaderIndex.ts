@@ -29,8 +29,8 @@ import type { StoredStateHeader } from '../ports'
 const MAX_RETAINED_HEADERS = 512
 
 /**
- * A final block and its state header, which holds the finalising certificate and any block headers
- * in between.
+ * A final block together with its state header. The state header holds the finalisation
+ * certificate, plus the block headers that lead up to the certified block.
  */
 export interface ProvableState {
   entry: BlockEntry
@@ -41,8 +41,8 @@ export class StateHeaderIndex {
   readonly #network: LightNetwork
   readonly #genesis: Genesis
   /**
-   * In ascending order. Each header links to the previous one, and the first links to genesis or to
-   * the state this node started from.
+   * The retained state headers, in ascending height. Each can be verified from the previous one.
+   * The first can be verified from genesis or from the state that this node started from.
    */
   #retained: InspectedHeader[] = []
   #newest: { entry: BlockEntry; certificate: Certificate; descendants: BlockEntry[] } | null = null

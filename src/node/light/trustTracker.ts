@@ -30,8 +30,8 @@ import { HeaderChain } from './headerChain'
 /** The checkpoint is reported as unavailable once this many peers have failed to serve it. */
 const MAX_CHECKPOINT_MISSES = 3
 /**
- * The codes for a header that does not link to the trusted chain. An honest peer can cause them if
- * its history conflicts with this node's.
+ * The error codes for a header that cannot be verified from the trusted chain. An honest peer can
+ * cause these errors if its history conflicts with this node's.
  */
 export const LINK_FAILURES: ReadonlySet<string> = new Set(['different-set', 'not-linked', 'unlinked'])
 /** Error codes from a peer that has no final block above the requested height. */
@@ -301,8 +301,8 @@ export class TrustTracker {
   }
 
   /**
-   * Handles a peer that has no ancestry proof. Proving an old head requires the blocks of its era,
-   * which most peers have pruned.
+   * Handles a peer that cannot prove that its chain contains this node's head. For an old head, the
+   * proof needs old blocks that most peers have pruned.
    */
   #onMissingAncestry(peer: PeerId, base: TrustedState, code: string, onDone: SyncCallback): void {
     if (NOT_AHEAD.has(code)) return onDone(this.#noteCurrent())

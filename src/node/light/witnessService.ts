@@ -14,7 +14,10 @@ import { encodeMessage } from '../../core/encoding/wire'
 import { wholeBlock } from '../network/replies'
 import type { NodeCore } from '../full/nodeCore'
 
-/** Bytes reserved in a reply for its kind and list offsets. */
+/**
+ * The number of bytes that a reply reserves for its message kind and for the offsets that encode
+ * its lists.
+ */
 const FRAME_BYTES = 64
 
 /**

@@ -23,7 +23,7 @@ const MAX_ATTEMPTS = 3
 interface Probe {
   peer: PeerId
   kind: 'range' | 'header'
-  /** Null until the request is sent. */
+  /** The id of the probe request, or null until the request is sent. */
   id: number | null
   attempts: number
 }
@@ -54,8 +54,8 @@ export class AncestryProbes {
   }
 
   /**
-   * Closes the peer's range probe. `CatchUp` checks the blocks for conflicts, as it does for any
-   * range.
+   * Marks the peer's block range probe as answered. The caller, `CatchUp`, checks the received
+   * blocks for conflicts, as it does for any range.
    */
   takeRange(peer: PeerId): void {
     this.#open = this.#open.filter(probe => probe.peer !== peer || probe.kind !== 'range')

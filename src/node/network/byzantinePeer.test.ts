@@ -1,4 +1,7 @@
-/** Tests how a node withstands a Byzantine peer that attacks ranked rounds, ingress or catch-up. */
+/**
+ * Tests how a node withstands a Byzantine peer that attacks its consensus rounds, its message
+ * validation (ingress) or its catch-up.
+ */
 import { describe, expect, it } from 'vitest'
 import { toHex, u32le } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -353,7 +356,7 @@ describe('floods', () => {
     expect(victim.core.orphanCount).toBeLessThanOrEqual(MAX_PARENTS_PER_PROPOSER)
     expect(victim.asked('bodiesRequest').length).toBeGreaterThan(0)
     expect(victim.asked('bodiesRequest').length).toBeLessThan(40)
-    // An orphan from another proposer is still accepted.
+    // The node still accepts a block with an unknown parent if a different proposer sent it.
     const other = {
       ...first.header,
       height: 2,

@@ -21,8 +21,9 @@ import type { PeerId } from '../ports'
 import type { StateSync } from './stateSync'
 
 /**
- * The maximum number of blocks in a range reply. A range must reach the next certificate, which
- * after an inactivity leak (R12) can be a whole tentative chain away.
+ * The maximum number of blocks in a range reply. A range must end at a certified block. After an
+ * inactivity leak (R12), a whole chain of uncertified (tentative) blocks can come before that
+ * block.
  */
 export const maxRangeLength = ({ leakAfter }: Pick<Genesis, 'leakAfter'>): number =>
   leakAfter > 0 ? HEIGHT_WINDOW : MAX_RANGE_BLOCKS
@@ -44,8 +45,8 @@ export class CatchUp {
   /** Ranges that arrived before the preceding range, keyed by the requested start height. */
   readonly #buffered = new Map<number, BufferedRange>()
   /**
-   * This node's final height at the time when a range reply had no certificate, or null. While the
-   * node is still at that height, it asks for a longer range.
+   * This node's final height when a range reply last arrived without a certificate, or null. The
+   * node asks for a longer range for as long as it stays at that height.
    */
   #longRangeAbove: number | null = null
   /**
@@ -80,8 +81,8 @@ export class CatchUp {
     const retryCutoff = now - POLL_INTERVAL_SLOTS * context.tree.final.state!.config.slotMs
     const peers = context.peers.size
     const due: string[] = []
-    // Stop as soon as one request is full. This loop runs after every message, and Byzantine blocks
-    // can name hundreds of nonexistent parents.
+    // Stop as soon as there are enough hashes to fill one request. This loop runs after every
+    // message, and Byzantine blocks can name hundreds of nonexistent parents.
     for (const hash of wanted) {
       if (due.length === MAX_BODY_REQUEST) break
       if (!asked.has(hash) && this.#mayRequest(hash, peers, retryCutoff)) due.push(hash)
@@ -94,8 +95,9 @@ export class CatchUp {
   }
 
   /**
-   * Chooses a peer for each body. The first request goes to the announcer, because other peers may
-   * not have a new body yet. Later requests go to the peers in turn.
+   * Chooses which peer to ask for each block body. The first request goes to the peer that
+   * announced the block, because other peers may not have the body yet. Later requests go to the
+   * peers in round-robin order.
    */
   #assignPeers(due: readonly string[]): Map<PeerId, string[]> {
     const { peers } = this.context
@@ -219,8 +221,9 @@ export class CatchUp {
       return reject('range lacks a matching certificate')
     for (let i = 1; i < reply.blocks.length; i++)
       if (!equalBytes(reply.blocks[i]!.header.parent, hashes[i - 1]!)) return reject('range is not a chain')
-    // A range that ends below the requested height does not support the peer's claim. A range that
-    // this node finalised while waiting is not the peer's fault.
+    // The peer claimed to be ahead, but a range that ends below the requested height does not show
+    // that. The peer is not at fault if this node has merely finalised the range while waiting for
+    // the reply.
     if (certificate.height < asked) return context.peers.noteClaim(from, false)
     if (certificate.height <= context.tree.final.height) return
     // Import the blocks first if the certificate's validator set depends on them. This is the case

@@ -38,11 +38,10 @@ export class HeadTracker {
   }
 
   /**
-   * Removes heartbeats that are invalid at the new head from the mempool.
-   *
-   * On a long tentative chain, a heartbeat refers to a tentative block and becomes invalid if that
-   * block is reorganised away. Left in the mempool, it would stop its sender from sending a new
-   * one, and every online agent would appear inactive on the chain.
+   * Removes from the mempool the heartbeat transactions that are invalid at the new head. A
+   * heartbeat may refer to an unfinalised block, and becomes invalid if a reorganisation drops that
+   * block. An invalid heartbeat in the mempool would stop its sender from sending a new one. Agents
+   * that are online would then appear inactive on the chain.
    */
   #dropInvalidHeartbeats(head: BlockEntry): void {
     const { mempool, rules } = this.context

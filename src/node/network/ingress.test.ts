@@ -93,7 +93,10 @@ function presenceOf(signer = alice): Presence {
   return { ...presence, signature: signer.sign(presenceBytes(network.networkId, presence)) }
 }
 
-/** @param change field overrides that make the opinion invalid */
+/**
+ * Builds a validator's signed verdict (opinion) on a block.
+ * @param change field overrides that make the opinion invalid
+ */
 function opinionOf(signer = alice, height = FINAL + 1, change: Partial<Opinion> = {}): Opinion {
   const unsigned = {
     height,
@@ -291,7 +294,7 @@ describe('gossip admission', () => {
       )
   })
 
-  it("admits a validator's opinion on a block only if it is timely, validly signed and self-consistent (R8)", () => {
+  it("admits a validator's verdict (opinion) on a block only if the verdict is timely, validly signed and self-consistent (R8)", () => {
     const send = (opinion: Opinion) => gossip('presence', encodeMessage('opinion', opinion))
     expect(
       isRejection(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))),
@@ -342,7 +345,7 @@ describe('token bucket', () => {
     throw new Error('the token bucket never ran out')
   }
 
-  it('ignores a peer that has emptied its token bucket until the bucket refills, without affecting other peers', () => {
+  it('ignores only the peer that has emptied its token bucket, and only until the bucket refills', () => {
     const spent = spendAll(MAX_GOSSIP_BYTES)
     expect(spent).toBeLessThanOrEqual(PEER_BURST_BYTES)
     expect(spent + MAX_GOSSIP_BYTES + MESSAGE_COST_BYTES).toBeGreaterThan(PEER_BURST_BYTES)
@@ -390,7 +393,7 @@ describe('requests and replies', () => {
     }
   })
 
-  it('verifies the signatures in a submission and in every part of a reply', () => {
+  it('verifies the signatures of submitted transactions and of every part of a reply', () => {
     const forged = { ...template.transactions![0]!, signature: new Uint8Array(64) }
     const header = template.header
     const cases = [
@@ -453,7 +456,7 @@ describe('requests and replies', () => {
 })
 
 describe('a LazyMessage shared by several nodes', () => {
-  it('is decoded and inspected once, while each node applies its own checks', () => {
+  it('is decoded and inspected only once, although each node still runs its own admission checks', () => {
     const { topic, bytes } = VALID.vote
     const lazyMessage = readGossip(network.networkId, topic, bytes)
     const receivers = [

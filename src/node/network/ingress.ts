@@ -41,13 +41,13 @@ import type { GossipName, ReplyName, RequestName, Verified } from '../full/messa
 import type { PeerId, Topic } from '../ports'
 
 /**
- * The maximum size of a gossip message. The largest is an announcement with its body and a
- * certificate.
+ * The maximum size of a gossip message. The largest message is a block announcement that includes
+ * the block's body and a certificate.
  */
 export const MAX_GOSSIP_BYTES = 48 * 1024
 /**
  * The number of gossip message ids remembered to detect duplicates. It covers about a minute of
- * traffic in the largest class.
+ * traffic in the largest classroom.
  */
 export const MAX_SEEN_MESSAGES = 16_384
 /**
@@ -60,7 +60,10 @@ export const PEER_BYTES_PER_SECOND = 1024 * 1024
  * catching up.
  */
 export const PEER_BURST_BYTES = 8 * 1024 * 1024
-/** A fixed cost added to every message, because even a small message takes work to process. */
+/**
+ * The token bucket cost that is added to the size of every message, because even a small message
+ * takes work to process.
+ */
 export const MESSAGE_COST_BYTES = 256
 /**
  * The extra token bucket cost of a request for a proof or a state header, which are expensive to
@@ -77,8 +80,9 @@ const STATE_HEADER_COST_BYTES = 4 * 1024
 const MANIFEST_COST_BYTES = 64 * 1024
 const CHUNKS_COST_BYTES = 256 * 1024
 /**
- * The cost of a witness, which requires executing the block again (about 100 ms for a full block).
- * A peer may request two per second on average.
+ * The token bucket cost of a request for a block's witness (the state that the block reads).
+ * Building a witness executes the block again, which takes about 100 ms for a full block. A peer
+ * may request two witnesses per second on average.
  */
 const WITNESS_COST_BYTES = 512 * 1024
 const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
@@ -271,12 +275,11 @@ export class Ingress<Id = string> {
   }
 
   /**
-   * Removes the certificates that this node cannot count from a rounds reply, before any signature
-   * is verified. A reply can hold 60 certificates with 100 signers each.
-   *
-   * A certificate cannot be counted if the validator set of its height is unknown or lacks one of
-   * its signers. The sender is not at fault, because honest nodes disagree about the set for a
-   * while after a recovery checkpoint.
+   * Removes unusable certificates from a reply about unfinalised rounds, before any signature is
+   * verified. A reply can hold 60 certificates with 100 signers each. A certificate is unusable if
+   * this node does not know the validator set of its height, or if one of its signers is not in
+   * that set. The sender is not at fault, because honest nodes disagree about the set for a while
+   * after a recovery checkpoint.
    */
   #withoutUnusableCertificates(message: MessageOf<'roundsReply'>): OpenedMessage<ReplyName> {
     const { announces, votes, certificates } = message.value
@@ -345,8 +348,8 @@ export class Ingress<Id = string> {
   }
 
   /**
-   * Returns the reason to ignore a message that this node cannot use yet or any more. It runs
-   * before signature verification and never blames the sender.
+   * Returns the reason to ignore a message that is too early or too late for this node to use. This
+   * check runs before signature verification and never blames the sender.
    */
   #checkRelevance(message: MessageOf<GossipName>): Rejection | null {
     switch (message.kind) {

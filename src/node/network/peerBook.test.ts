@@ -13,7 +13,7 @@ const hello = (key: number, finalHeight: number) => ({
 })
 
 describe('PeerBook', () => {
-  it('applies a presence message to every peer with that key, as peers connect, disconnect and change keys', () => {
+  it("applies an agent's presence message to every peer that currently uses the agent's key", () => {
     for (let seed = 1; seed <= 50; seed++) {
       const random = new Random(seed)
       const [peerBook, keys] = [new PeerBook(), new Map()]
@@ -52,7 +52,7 @@ describe('PeerBook', () => {
     expect(peerBook.nextAhead(19)?.peer).toBe('liar')
   })
 
-  it('estimates the lag from the median claim, so that one false claim cannot skew it', () => {
+  it("estimates how far the node is behind from the median of the peers' heights, so that one false height cannot skew the estimate", () => {
     const peerBook = new PeerBook()
     peerBook.replaceLinks(['a', 'b', 'c'])
     peerBook.noteHello('a', hello(1, 1_000_000), 10)
@@ -62,7 +62,7 @@ describe('PeerBook', () => {
     expect(new PeerBook().behind(10, () => true)).toBe(0)
   })
 
-  it("estimates the lag from the validators' heights when most peers are newcomers that are also behind", () => {
+  it("estimates how far the node is behind from the validators' heights when most peers are newcomers that are also behind", () => {
     const peerBook = new PeerBook()
     peerBook.replaceLinks(['server', 'x', 'y', 'z'])
     for (const [i, peer] of ['x', 'y', 'z'].entries()) peerBook.noteHello(peer, hello(2 + i, 0), 0)
@@ -74,7 +74,7 @@ describe('PeerBook', () => {
     expect(peerBook.behind(0, votes), 'a peer that never sends a hello is ignored').toBe(4000)
   })
 
-  it('leaves peers at its own height out of the lag estimate if its final block is old and it knows no validators', () => {
+  it("ignores peers at the node's own height when estimating lag, if the node's final block is old and no validators are known", () => {
     const peerBook = new PeerBook()
     peerBook.replaceLinks(['boaster', 'member', 'x', 'y', 'z'])
     for (const [i, peer] of ['x', 'y', 'z'].entries()) peerBook.noteHello(peer, hello(3 + i, 7), 7)
@@ -143,7 +143,7 @@ describe('PeerBook', () => {
       expect(peerBook.leads(10, all, all)).toEqual([-10, 0])
     })
 
-    it('reduces a peer’s lead as this node advances, but not below zero', () => {
+    it('counts a peer as less far ahead as this node advances, but never as behind', () => {
       const peerBook = new PeerBook()
       peerBook.replaceLinks(['ahead', 'level', 'behind'])
       peerBook.noteHello('ahead', hello(1, 15), 10)

@@ -1,6 +1,6 @@
 /**
- * The heights that a connected peer has reported and how reliably it answers. This only guides
- * which peer to ask, and is never treated as proof.
+ * Tracks the heights that each connected peer has reported and how reliably the peer answers
+ * requests. This data only guides which peer to ask, and is never treated as proof.
  */
 import { cachedHex } from '../../core/encoding/bytes'
 import { MAX_KNOWN_PEERS } from '../../core/limits'
@@ -25,9 +25,9 @@ export interface PeerState {
   height: number
   finalHeight: number
   /**
-   * How far the peer's final height was below this node's when it was reported, as a negative
-   * number or 0. It is stored so that this node's later progress does not make the peer appear to
-   * fall behind.
+   * The peer's final height minus this node's at the time of the peer's report, capped at 0.
+   * Storing the difference stops this node's later progress from making the peer appear to fall
+   * behind.
    */
   lead: number
   /** The number of consecutive failed requests. */
@@ -48,8 +48,9 @@ export interface PeerState {
 }
 
 /**
- * A peer's height claims are ignored after this many consecutive failures or empty claims, until it
- * answers properly again.
+ * A peer's reported heights are ignored after this many failed requests in a row, or after it has
+ * claimed this many times in a row to be ahead without supplying blocks. They count again once the
+ * peer answers properly.
  */
 const DISTRUST_AFTER = 3
 /** A lag of this many final blocks cannot be explained by ordinary network delay. */

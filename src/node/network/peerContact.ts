@@ -11,7 +11,10 @@ import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
 import type { NodeContext } from '../full/nodeContext'
 import type { PeerId } from '../ports'
 
-/** The interval at which peers are polled for unfinalised data while a round is overdue. */
+/**
+ * The number of slots between polls while a round is overdue. Each poll asks peers for their
+ * unfinalised blocks and votes.
+ */
 export const POLL_INTERVAL_SLOTS = 2
 /**
  * After reconnecting or catching up, a node first waits only this fraction of the polling interval,
@@ -23,19 +26,25 @@ const INITIAL_BACKOFF_FRACTION = 1 / 16
  * from the node.
  */
 const PEERS_PER_POLL = 2
-/** The interval between presence messages. */
+/**
+ * The number of slots between the presence messages in which this node announces itself and its
+ * height.
+ */
 const PRESENCE_SLOTS = 2
-/** After reconnecting, a node waits at most this long for every peer's hello before it votes. */
+/**
+ * The maximum number of slots that a reconnected node waits for every peer's hello message before
+ * it votes.
+ */
 const HELLO_WAIT_SLOTS = 1
 /**
- * After reconnecting, a node that is behind waits at most this long to catch up before it votes.
- * Otherwise, nodes that return together could finalise a different chain from the nodes that
+ * The maximum number of slots that a reconnected node spends catching up before it votes. Without
+ * this wait, nodes that return together could finalise a different chain from the nodes that
  * stayed.
  */
 const CATCH_UP_WAIT_SLOTS = 12
 /**
- * A node whose vote alone is a quorum waits this long for peers at start-up, because they may have
- * continued without it.
+ * The number of slots that a node waits for peers at start-up if its own vote is a quorum. The
+ * peers may have continued the chain without it.
  */
 const PEER_WAIT_SLOTS = 3
 
@@ -52,8 +61,8 @@ export class PeerContact {
    */
   #reconnectedAt: number | null = null
   /**
-   * When this node started with a quorum of its own, or null once a full peer has answered or the
-   * wait has expired.
+   * The time at which this node began to wait for peers because its own vote is a quorum. Null once
+   * a full node has answered or the wait has expired.
    */
   #awaitingPeersSince: number | null
 

@@ -8,7 +8,7 @@ import { addBlock, createNetwork, makeBlock, signerAt, TEST_TIME, voteFor } from
 import { buildRoundsReply } from './replies'
 
 const VALIDATORS = 30
-/** One vote short of a quorum. */
+/** A number of votes that is one short of a quorum. */
 const TOO_FEW = 20
 
 describe('R7: the reply about unfinalised rounds', () => {
@@ -60,7 +60,7 @@ describe('R7: the reply about unfinalised rounds', () => {
     ).toHaveLength(30)
   })
 
-  it('includes the proposal that the node has executed, with its ancestors, despite a flood of headers that claim the best rank', () => {
+  it("includes the node's executed proposal and its ancestors even after a flood of headers that claim the best proposer rank", () => {
     const at = tree.at.bind(tree)
     const real = at(12)[0]!
     const flood = Array.from({ length: 100 }, (_, i) => ({

@@ -62,8 +62,8 @@ export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: nu
   }
   const announces = new Map<number, Announce[]>()
   const budget = { bytes: 6 * MAX_BLOCK_BYTES, count: MAX_ROUND_ANNOUNCES }
-  // The current round may use at most half of the announcements, so that a flood of headers cannot
-  // crowd out their ancestors.
+  // The current round may use at most half of the reply's block announcements. A flood of headers
+  // in that round therefore cannot crowd out the ancestor blocks.
   for (const height of current)
     announces.set(height, announcesAt(tree, rounds, height, budget, MAX_ROUND_ANNOUNCES / 2))
   for (const height of heights)
@@ -127,8 +127,8 @@ export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEn
   const parent = tree.get(entry.parent)
   const proof = parent === undefined ? null : rounds.parentProof(parent)
   const body = entry.transactions
-  // A tentative block is always announced with its body, because nodes in the same partition as its
-  // proposer have no other block.
+  // A tentative block (one built without a quorum) is always announced with its body. The nodes on
+  // its proposer's side of a partition have no other block to build on.
   const compact =
     !isRequested &&
     entry.height <= rounds.round &&

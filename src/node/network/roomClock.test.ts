@@ -28,7 +28,7 @@ function settle(errors: Record<string, number>, weights: Record<string, number>,
 }
 
 describe('RoomClock', () => {
-  it('follows the only validator when the local clock is ten minutes off', () => {
+  it('adopts the time of the only validator when the local clock is ten minutes off', () => {
     const [server, visitor] = settle({ server: 0, visitor: -600_000 }, { server: 1 })
     expect(server).toBe(0)
     expect(Math.abs(visitor!)).toBeLessThan(300)
@@ -70,7 +70,7 @@ describe('RoomClock', () => {
     expect(clock.ahead).toBe(0)
   })
 
-  it('ignores a sample whose final height is too far behind', () => {
+  it("ignores a validator's clock sample if the final height reported with the sample is too old", () => {
     const clock = new RoomClock()
     clock.addSample('gone', sample(420_000, 90), 500_000)
     clock.update(500_000, 'b', setOf({ gone: 1, b: 1 }), 100)

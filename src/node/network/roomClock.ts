@@ -25,8 +25,8 @@ import { AgentIndex } from './agentIndex'
 /** Offsets up to this size are not corrected, because network latency could explain them. */
 const TOLERANCE_MS = 300
 /**
- * How long the sample with the lowest latency is used for a clock before a slower one may replace
- * it.
+ * How long the lowest-latency sample of a peer's clock stays in use before a sample with higher
+ * latency may replace it.
  */
 const SAMPLE_WINDOW_MS = 15_000
 /** A sample older than this is ignored. The limit allows for a few lost presence messages. */
@@ -38,8 +38,8 @@ const SAMPLE_EXPIRY_MS = 30_000
 const MAX_GAP_MS = 30_000
 const MAX_GAP_SLOTS = 4
 /**
- * How many final blocks a sample may lag behind this node. Blocks are seconds apart, and presence
- * is sent every second slot.
+ * A peer's clock sample is ignored if the final height in it is more than this many blocks below
+ * this node's. Blocks are seconds apart, and peers send a sample every second slot.
  */
 const MAX_SAMPLE_LAG_BLOCKS = 4
 
@@ -72,8 +72,8 @@ export class RoomClock {
    */
   #hasSeenQuorum = false
   /**
-   * Set while the clocks of all these validators are within the tolerance of room time, so that the
-   * median need not be recomputed.
+   * The validator weights for which every validator's clock was within the tolerance of room time,
+   * or null. While this is set, the median need not be recomputed.
    */
   #agreedWeights: ValidatorSet['weights'] | null = null
   /** The sender of the last accepted sample. */
@@ -96,8 +96,8 @@ export class RoomClock {
   }
 
   /**
-   * Whether the chain is still ahead of the clocks. While it is, every final block must be passed
-   * to `follow`.
+   * Whether block timestamps are still ahead of the validators' clocks. While they are, every final
+   * block must be passed to `follow`.
    */
   get followsChain(): boolean {
     return this.#chainAhead !== -Infinity
@@ -122,8 +122,9 @@ export class RoomClock {
   }
 
   /**
-   * Records the local time elapsed since the last input. A long gap is subtracted from chain time,
-   * and `follow` then learns the real elapsed time from newly finalised blocks.
+   * Records the local time elapsed since the node's last input. A long gap may be a clock jump, so
+   * it is subtracted from the time derived from block timestamps. `follow` then learns the real
+   * elapsed time from newly finalised blocks.
    */
   noteElapsed(ms: number, slotMs: number): void {
     if (ms > MAX_GAP_MS + MAX_GAP_SLOTS * slotMs) this.#chainAhead -= ms

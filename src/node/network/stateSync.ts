@@ -35,7 +35,7 @@ export const STATE_SYNC_FROM = 2 * SNAPSHOT_EVERY
 const MIN_LAG_BLOCKS = 2
 /** The delay after a failed attempt. The node requests blocks in the meantime. */
 const RETRY_MS = 10_000
-/** The number of request slots reserved for the node's other requests. */
+/** The number of concurrent requests that state sync leaves free for the node's other work. */
 const RESERVED_REQUESTS = 4
 
 /** The progress of a sync, for display. Times are local, in milliseconds. */

@@ -55,7 +55,7 @@ async function createTimedPlots(readTimesMs) {
   return { thread, roots, reads: () => reads }
 }
 
-describe("an agent's plots", () => {
+describe("an agent's proof-of-space plot files", () => {
   it('are read fastest first, and the slowest are skipped when time runs short', async () => {
     const { thread, roots } = await createTimedPlots([30, 45, 1])
     // Read every plot once to measure its speed.
@@ -80,7 +80,7 @@ describe("an agent's plots", () => {
     expect((await thread.plots()).reduce((sum, { proofs }) => sum + proofs, 0)).toBe(5)
   })
 
-  it('regain priority after being skipped many times', () => {
+  it('move up in the reading order after being skipped many times', () => {
     const [first, second] = [{ record: new PlotRecord() }, { record: new PlotRecord() }]
     first.record.read(1000, 10)
     second.record.read(1000, 15)
@@ -100,7 +100,7 @@ describe("an agent's plots", () => {
     expect(sortByPriority([slow, broken])).toEqual([broken, slow])
   })
 
-  it('keep showing a read error while there is no time to retry them', async () => {
+  it('still report their last read error while there is no time to read them again', async () => {
     const ms = [1, 30]
     const { thread, roots } = await createTimedPlots(ms)
     ms[0] = null
@@ -117,7 +117,7 @@ describe("an agent's plots", () => {
     ])
   })
 
-  it('are read only once when the same challenge is used to prove disk space and then to propose a block', async () => {
+  it('are read only once for a challenge that serves both to prove disk space and to propose a block', async () => {
     const { thread, roots, reads } = await createTimedPlots([1])
     const [withShares] = await thread.answer([{ ...question(1), difficulty: 256 * 64 }], roots)
     const before = reads()
@@ -129,7 +129,7 @@ describe("an agent's plots", () => {
     ).not.toEqual([withShares])
   })
 
-  it('are searched for both challenges when two challenges have one common timeout', async () => {
+  it('yield a proof for each of two challenges that share one timeout', async () => {
     const { thread, roots } = await createTimedPlots([10, 10])
     const answers = await thread.answer([question(1), question(2)], roots, 100)
     expect(answers.every(answer => answer?.proof != null)).toBe(true)

@@ -11,8 +11,8 @@ import type { PlotStats } from '../../bridge/space'
  */
 const SPEED_SMOOTHING = 1 / 4
 /**
- * A plot's priority doubles after this many consecutive misses, so that a skipped plot is
- * eventually tried again.
+ * A plot's read priority doubles after it has missed this many proof-of-space challenges in a row.
+ * A skipped plot is therefore eventually read again.
  */
 const MISSES_TO_DOUBLE_PRIORITY = 16
 
@@ -20,7 +20,7 @@ export class PlotRecord {
   reads = 0
   missed = 0
   proofs = 0
-  /** Leaves scanned per ms, or null before the first answer. */
+  /** The plot's scan speed in leaves per millisecond, or null until the plot has been read once. */
   #speed: number | null = null
   #consecutiveMisses = 0
   #hasReadError = false
@@ -52,8 +52,8 @@ export class PlotRecord {
   }
 
   /**
-   * Every leaf is equally likely to win, so the plot that yields the most leaves per second has the
-   * highest priority. A plot that has not been measured yet comes first.
+   * The plot's priority in the reading order. Every leaf is equally likely to give the best proof,
+   * so faster plots have higher priority. A plot whose speed has not been measured yet comes first.
    */
   get priority(): number {
     if (this.#hasReadError) return 0

@@ -5,8 +5,8 @@
 import { toHex } from '../../core/encoding/bytes'
 
 /**
- * Leaves start at a multiple of this size and are written in chunks of this size, so that every
- * disk block is written whole.
+ * The alignment and write size of a plot file's leaf data, in bytes. It ensures that every disk
+ * block is written whole.
  */
 export const ALIGNED_BYTES = 32 * 1024
 

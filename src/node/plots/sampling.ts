@@ -1,4 +1,7 @@
-/** Maps the user's scan mode to the portion of each plot that is read for a challenge. */
+/**
+ * Maps the user's scan setting to the portion of each plot file that is read for a proof-of-space
+ * challenge.
+ */
 import type { ScanName } from '../../bridge/space'
 import { decode } from '../../core/encoding/codec'
 import { SpaceMemory } from '../../core/families/spacetime/difficulty'
@@ -12,8 +15,8 @@ import type { WorldState } from '../../core/state/worldState'
  */
 const SAMPLE_LEAVES = PLOT_BYTES.max / 256 / 16
 /**
- * The number of zero bits that the `filter` scan mode requires. With four, a plot is read for one
- * challenge in sixteen.
+ * In the `filter` scan mode, a plot is read only for challenges that pass a filter of this many
+ * zero bits. With four bits, a plot is read for one challenge in sixteen.
  */
 const FILTER_BITS = 4
 /**
@@ -24,7 +27,8 @@ const WANTED_PROOFS = 3
 
 function adaptive(state: WorldState): Sampling {
   const memory = decode(SpaceMemory, state.memory)
-  // Fall back to a full scan if the active family records no difficulty.
+  // Fall back to a full scan if the room's proposer selection rules record no proof-of-space
+  // difficulty.
   return memory.ok && memory.value.difficulty > 0n
     ? { kind: 'adaptive', difficulty: memory.value.difficulty, proofs: WANTED_PROOFS }
     : { kind: 'full' }

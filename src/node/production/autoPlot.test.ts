@@ -38,7 +38,7 @@ function runSingleNode(config: ChainConfig | undefined, heights: number): NodeCo
 }
 
 describe('automatic plot registration', () => {
-  it('registers one small plot in a proof-of-space room, and uses it for proofs once it is 32 blocks old', () => {
+  it('registers one small plot in a proof-of-space room and starts proving with it 32 blocks later', () => {
     const core = runSingleNode(spacetime.defaultConfig(0), 50)
     const { final } = core.tree
     expect(final.height).toBe(50)

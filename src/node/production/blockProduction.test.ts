@@ -57,7 +57,7 @@ const publishedMessages = <K extends 'announce' | 'vote'>(cluster: TestCluster, 
   })
 
 describe('proposing and voting on schedule', () => {
-  it('all four validators propose at the start of the period, with a header that commits to the transaction root', () => {
+  it('all four validators propose at the start of the block interval, and each header commits to its transaction root', () => {
     const cluster = createCluster(4)
     cluster.run(3 * INTERVAL_MS)
     const proposals = publishedMessages(cluster, 'announce').filter(({ value }) => value.header.height === 1)
@@ -122,7 +122,7 @@ describe('proposing and voting on schedule', () => {
     }
   })
 
-  it("logs each node's proposer turn when backups wait for a leader, but not when all nodes propose simultaneously", () => {
+  it("logs a node's proposer turn only in rooms where backup proposers wait for a leader", () => {
     const cluster = createCluster(4, midnight.modes.indexOf('leader'))
     cluster.run(5 * INTERVAL_MS)
     const lines = cluster.events.map(events => events.flatMap(event => miningLogLine(event) ?? []))
@@ -142,7 +142,7 @@ describe('proposing and voting on schedule', () => {
 })
 
 describe('block contents', () => {
-  it('includes mempool transactions, executes them on the parent state and removes them from every mempool once final', () => {
+  it('includes pending transactions in a block and removes them from every mempool once the block is final', () => {
     const cluster = createCluster(4)
     cluster.run(INTERVAL_MS - 100)
     const to = signerAt(1).publicKey
@@ -163,7 +163,7 @@ describe('block contents', () => {
     }
   })
 
-  it('includes a heartbeat in the next block when the block that it refers to is both final and the head', () => {
+  it('includes a heartbeat transaction in the next block if the heartbeat refers to a head that is already final', () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
@@ -194,7 +194,7 @@ describe('block contents', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('reuses the nonces of several invalid transactions in one step so that the valid ones between them are included', () => {
+  it("fills the nonce gaps that invalid transactions leave in one step, so that the sender's valid transactions are included", () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
@@ -211,7 +211,7 @@ describe('block contents', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('replaces all pending heartbeats in one step when they refer to a block on an abandoned branch', () => {
+  it('replaces all pending heartbeat transactions in one step if they refer to a block on an abandoned branch', () => {
     const cluster = createCluster(4)
     cluster.run(2 * INTERVAL_MS - 100)
     const [core] = cluster.cores
@@ -224,7 +224,7 @@ describe('block contents', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it("refers to the final block in a heartbeat unless the unfinalised chain is longer than half a heartbeat's lifetime", () => {
+  it('a heartbeat transaction refers to the final block unless that block is more than half a heartbeat lifetime below the head', () => {
     const named = [5, 7].map(blocks => {
       const cluster = new TestCluster({
         verify: check => verifier.verify(check),
@@ -301,7 +301,7 @@ describe('block contents', () => {
 })
 
 describe('block propagation', () => {
-  it('announces the header of a large block first, and the proposer serves the body by hash even after finality', () => {
+  it('the proposer of a large block announces only the header, and serves the body on request even after the block is final', () => {
     const cluster = createCluster(4)
     const asked: { node: number; to: string; hash: string }[] = []
     const give = cluster.give.bind(cluster)
@@ -349,7 +349,7 @@ describe('block propagation', () => {
     ).toEqual([final])
   })
 
-  it("fetches only the second-ranked block's body, in time to vote for it, when the first-ranked proposer is offline", async () => {
+  it("when the first-ranked proposer is offline, a node fetches only the second-ranked block's body and votes for it in time", async () => {
     const cluster = createCluster(4)
     const { ranking } = midnight.create(cluster.network.genesis.config, cluster.network.genesis)
     const nodesByRank = ranking(cluster.network.tree.final.state!).map(({ publicKey }) =>

@@ -38,7 +38,7 @@ describe('ClaimLedger', () => {
     expect(ledger.totals.claimed).toBe(2)
   })
 
-  it('keeps the record of a claimed turn after closing it with its outcome', () => {
+  it("keeps the record of a proposer turn after the turn's outcome is known", () => {
     const ledger = new ClaimLedger()
     for (const height of [1, 2, 3, 4]) ledger.recordClaim(claim(height))
     for (const height of [1, 2])
@@ -60,13 +60,13 @@ describe('ClaimLedger', () => {
     expect(ledger.totals).toEqual({ claimed: 4, produced: 2 })
   })
 
-  it('marks a claimed turn as failed when its parent block does not become final', () => {
+  it('marks a proposer turn as failed if the block that it builds on does not become final', () => {
     const ledger = new ClaimLedger()
     ledger.recordClaim(claim(7, 'abandoned'))
     expect(ledger.settle([final(7, 'theirs', 'other')])).toMatchObject([{ status: 'failed', reason: 'tip-changed' }])
   })
 
-  it('never changes the record of a turn after it is closed', () => {
+  it('never changes the record of a proposer turn once its outcome is recorded', () => {
     const ledger = new ClaimLedger()
     ledger.recordClaim(claim(1))
     ledger.closeClaim(1, 'tip1', 'failed', 'first')
@@ -76,7 +76,7 @@ describe('ClaimLedger', () => {
     expect(ledger.recent()).toMatchObject([{ status: 'failed', reason: 'first' }])
   })
 
-  it('retains the records of the last 100 turns, regardless of their heights', () => {
+  it('retains the records of the last 100 proposer turns, regardless of their heights', () => {
     const ledger = new ClaimLedger()
     for (let i = 0; i < 5000; i++) ledger.recordClaim(claim(i % 7, `tip${i}`))
     expect(ledger.recent(1000)).toHaveLength(MAX_RETAINED_CLAIMS)
@@ -85,7 +85,7 @@ describe('ClaimLedger', () => {
     expect(ledger.totals.claimed).toBe(5000)
   })
 
-  it('returns the records of the last ten turns by default, newest first', () => {
+  it('returns the records of the last ten proposer turns by default, newest first', () => {
     const ledger = new ClaimLedger()
     for (let height = 1; height <= 30; height++) ledger.recordClaim(claim(height))
     expect(ledger.recent().map(({ height }) => height)).toEqual([30, 29, 28, 27, 26, 25, 24, 23, 22, 21])

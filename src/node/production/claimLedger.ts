@@ -5,9 +5,12 @@
  * not by this ledger.
  */
 
-/** The number of receipts retained, which covers a few minutes in a small room. */
+/**
+ * The number of proposer turn records (receipts) retained, which covers a few minutes in a small
+ * room.
+ */
 export const MAX_RETAINED_CLAIMS = 100
-/** The number of receipts shown in the mining status. */
+/** The number of proposer turn records (receipts) shown in the mining status. */
 const CLAIMS_SHOWN = 10
 /**
  * The number of buckets in the histogram of final blocks by proposer rank: one for the primary, six
@@ -16,9 +19,9 @@ const CLAIMS_SHOWN = 10
 const SLOT_BUCKETS = 8
 
 /**
- * A claim moves from `claimed` to `produced` (published), and then to `accepted` (final) or `lost`
- * (another block became final at its height). It is `failed` if the block was never published or
- * its parent did not become final.
+ * The status of a proposer turn that this node has claimed. It moves from `claimed` to `produced`
+ * (published), and then to `accepted` (final) or `lost` (another block became final at its height).
+ * It is `failed` if the block was never published or its parent did not become final.
  */
 export type ClaimStatus = 'claimed' | 'produced' | 'accepted' | 'lost' | 'failed'
 
@@ -31,8 +34,8 @@ export interface ClaimReceipt {
   /** Milliseconds since the Unix epoch, by this node's clock. */
   readonly claimedAt: number
   /**
-   * The rank of the turn: 0 for the primary and k for backup k. Ranks continue past the first list
-   * of backups.
+   * This node's proposer rank: 0 for the primary proposer and k for the k-th backup. The rank can
+   * exceed the number of backups that were drawn at first.
    */
   readonly slotIndex: number
   readonly status: ClaimStatus
@@ -57,7 +60,7 @@ export class ClaimLedger {
   #claimed = 0
   #produced = 0
 
-  /** The totals since the node started. */
+  /** The numbers of proposer turns claimed and of blocks published since the node started. */
   get totals(): { claimed: number; produced: number } {
     return { claimed: this.#claimed, produced: this.#produced }
   }
@@ -85,8 +88,8 @@ export class ClaimLedger {
   }
 
   /**
-   * Records that the block was published.
-   * @returns the updated receipt, or null if there is no open claim
+   * Records that this node has published the block of a claimed proposer turn.
+   * @returns the turn's updated receipt, or null if there is no open claim
    */
   markProduced(height: number, tipHash: string, hash: string): ClaimReceipt | null {
     const receipt = this.#updateOpen(height, tipHash, { status: 'produced', hash })
@@ -95,7 +98,7 @@ export class ClaimLedger {
   }
 
   /**
-   * Closes a claim with its outcome and retains the receipt.
+   * Records the outcome of a claimed proposer turn and retains its receipt.
    * @returns the updated receipt, or null if there is no open claim
    */
   closeClaim(
@@ -108,8 +111,9 @@ export class ClaimLedger {
   }
 
   /**
-   * Closes the claims at the heights of these final blocks, and counts the blocks by proposer rank.
-   * @returns the closed receipts
+   * Records the outcomes of this node's proposer turns at the heights of these final blocks. It
+   * also counts the blocks by proposer rank.
+   * @returns the receipts of those turns
    */
   settle(finals: readonly FinalBlock[]): ClaimReceipt[] {
     const closed: ClaimReceipt[] = []
@@ -117,7 +121,8 @@ export class ClaimLedger {
       this.#winningSlots[Math.min(final.rank, SLOT_BUCKETS - 1)]!++
       for (const receipt of this.#receipts.values()) {
         if (receipt.height !== final.height || !isOpen(receipt)) continue
-        // A claim fails if the final block has a different parent.
+        // This node's proposer turn has failed if it built on a different parent than the final
+        // block did.
         const failed = receipt.tipHash !== final.parent
         const status = receipt.hash === final.hash ? 'accepted' : failed ? 'failed' : 'lost'
         const done = this.closeClaim(receipt.height, receipt.tipHash, status, failed ? 'tip-changed' : null)

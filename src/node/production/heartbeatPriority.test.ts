@@ -71,7 +71,7 @@ describe('a member who pays to fill every block', () => {
 })
 
 describe('a member who has dropped out of every validator set', () => {
-  it("R9: still gets its heartbeat into a block, however high the other senders' fees are", () => {
+  it("R9: still gets its heartbeat transaction into a block, however high the other senders' fees are", () => {
     const network = createNetwork(4, { heartbeatTtl: 4, epochLength: 4, minCommittee: 1 })
     const { genesis, networkId, signers, tree } = network
     let head = tree.final
@@ -85,8 +85,8 @@ describe('a member who has dropped out of every validator set', () => {
     const absent = signers[3]!
     expect(head.state!.sets.some(({ weights }) => weights.has(toHex(absent.publicKey)))).toBe(false)
     expect(prioritySenders(head.state!, genesis).has(toHex(absent.publicKey))).toBe(true)
-    // Heartbeats in tentative blocks stay in the mempool, but must not use up the sender's share of
-    // the next block.
+    // Heartbeats that are already in unfinalised blocks stay in the mempool. They must not use up
+    // the space that the next block reserves for their sender.
     const payer = signers[0]!
     const used = Array.from({ length: 24 }, (_, nonce) =>
       compose.heartbeat(networkId, signers[1]!, nonce, 0, networkId)
@@ -126,12 +126,12 @@ describe('heartbeat priority', () => {
   const transfersFrom = (node: number, from: number, count: number) =>
     Array.from({ length: count }, (_, i) => transactionFrom(node, from + i))
 
-  it('keeps the given order when all transactions fit', () => {
+  it('does not reorder the transactions when all of them fit into the block', () => {
     const all = [transactionFrom(1, 0), transactionFrom(2, 0), transactionFrom(0, 0, TX_HEARTBEAT)]
     expect(prioritiseDuties(all, state!, network.genesis, limits)).toBe(all)
   })
 
-  it("prioritises a heartbeat and its sender's earlier nonces, but not later ones", () => {
+  it("prioritises a heartbeat transaction and its sender's earlier transactions, but not the sender's later ones", () => {
     const all = [
       ...transfersFrom(1, 0, 9),
       transactionFrom(2, 1),

@@ -1,7 +1,7 @@
 /**
  * Registers the agent, sends its heartbeats and, in a room that uses proof of space, registers a
- * plot for it. The policies in src/agent choose the intents, and this file submits them as
- * transactions.
+ * plot for it. The policies in src/agent decide which transactions are due, and this file submits
+ * them.
  */
 import { membershipIntent } from '../../agent/membership'
 import { plotIntent } from '../../agent/plotting'
@@ -13,7 +13,7 @@ import type { NodeContext } from '../full/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import { leafFunctionFor, PAGE_FUNCTION } from '../../core/plots/leafFunctions'
 
-/** The transaction kind for each membership intent. */
+/** The transaction kind for each membership action. */
 const MEMBERSHIP_KINDS = { register: TX_REGISTER, heartbeat: TX_HEARTBEAT, produce: TX_PRODUCER }
 
 /** Returns whether proof of space determines the proposers or the validators of this room. */
@@ -21,8 +21,8 @@ export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds'
   rounds.family.name === 'spacetime' || genesis.membership === MEMBERSHIP_SPACE
 
 /**
- * Submits the next membership transaction, if one is due. This runs on every upkeep and rarely has
- * work to do, so expensive values are computed lazily.
+ * Submits the next membership transaction, if one is due. The node calls this often and it rarely
+ * has work to do, so expensive values are computed lazily.
  * @param name the name under which to register
  */
 export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {

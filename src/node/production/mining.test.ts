@@ -103,7 +103,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
     expect(node.events('claim').some(({ receipt }) => receipt.height === 1 && receipt.status === 'produced')).toBe(true)
   })
 
-  it('keeps producing blocks when unregistered peers reported a lower height on connecting and never updated it', () => {
+  it('keeps producing blocks although unregistered peers still report the lower height that they had on connecting', () => {
     const node = new StandaloneNode()
     node.run(20_000)
     const before = node.core.tree.final.height
@@ -192,7 +192,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
     expect(node.log().indexOf('proposing block 1')).toBeLessThan(node.log().indexOf('produced block 1'))
   })
 
-  it('writes log lines for waiting as a backup proposer, losing to another block and failing after the head changed', () => {
+  it('logs when it waits as a backup proposer, when its block loses, and when a changed head makes its proposal fail', () => {
     const receipt = { winnerId: 'me', height: 9, tipHash: 'a', claimedAt: 0, slotIndex: 2, hash: null, reason: null }
     expect(miningLogLine({ kind: 'turn', height: 9, rank: 2, waitMs: 2523 })).toBe(
       'backup 2 for height 9, waiting 2523 ms'
@@ -230,7 +230,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
     expect(broken.log()).not.toContain('produced block 1')
   })
 
-  it('checks every 250 ms whether it is in sync while that prevents it from proposing', () => {
+  it('rechecks its sync state every 250 ms while being out of sync stops it from proposing', () => {
     const node = new StandaloneNode(4, { minReadyPeers: 2 })
     node.run(2000)
     const turn = node.core.rounds.turnOn(node.core.tree.final)!
@@ -247,7 +247,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
     expect(node.core.head().height).toBe(0)
   })
 
-  it('keeps its history of turns and its rate of wake-ups bounded over a day of block production', () => {
+  it('keeps its history of proposer turns and its rate of timer wake-ups bounded over a day of block production', () => {
     const ledger = new ClaimLedger()
     for (let height = 1; height <= 43_200; height++) {
       ledger.recordClaim({
@@ -305,7 +305,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
     for (let amount = 1n; amount <= 8n; amount++) expect(rankingsAfter(amount)).toEqual(plain)
   })
 
-  it('publishes only presence messages while it waits to propose', () => {
+  it('gossips only its periodic presence announcements while it waits to propose', () => {
     const node = new StandaloneNode(4)
     node.run(7000)
     const topics = new Set(node.effects.flatMap(effect => (effect.type === 'publish' ? [effect.topic] : [])))
@@ -314,7 +314,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
 })
 
 describe('the mining status', () => {
-  it("reports the next proposer, its backups, the node's own rank and the candidate pool from the chain state", () => {
+  it("reports the next proposer, the backup proposers, the node's own rank and the proposer candidates", () => {
     const node = new StandaloneNode(9, { minReadyPeers: 0 })
     node.run(500)
     const { core } = node
@@ -360,7 +360,7 @@ describe('the mining status', () => {
     expect(JSON.parse(JSON.stringify(view))).toEqual(view)
   })
 
-  it('has the same fields but no sync data when proposers are not required to be in sync', () => {
+  it('keeps the same fields but omits the sync data in a room where proposers need not be in sync', () => {
     const node = new StandaloneNode(1, {}, 'midnight')
     node.run(10_000)
     const view = miningView(node.core, node.now)

@@ -11,7 +11,10 @@ import { statusView } from '../views/nodeViews'
 import { transferOf } from '../transactions/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
-/** Long enough for several blocks in every family. */
+/**
+ * How long the room runs in virtual time. It is enough for several blocks under every family of
+ * proposer selection rules.
+ */
 const RUN_MS = 30_000
 const FEE = 1_000n
 const environment = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
@@ -19,7 +22,7 @@ const environment = { peerId: '', name: '', role: 'full' as const, peers: [], st
 describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(defaultConfig(0))] as const))(
   'block rewards in the %s family',
   (_name, config) => {
-    it('pays the advertised reward from the treasury, and the advertised share of fees to the proposer', () => {
+    it('pays the proposer the advertised reward from the treasury plus the advertised fraction of the fees', () => {
       const cluster = new TestCluster({
         verify: check => verifier.verify(check),
         founders: 2,

@@ -57,7 +57,7 @@ class Cluster extends TestCluster {
 }
 
 describe("a producer's own block interval", () => {
-  it('starts blocks at least one interval apart, measured from start to start', () => {
+  it('leaves at least one interval between starting one block and starting the next', () => {
     const cluster = new Cluster()
     cluster.configure({ blockIntervalMs: 5 * INTERVAL_MS + 300 })
     cluster.run(60_000)
@@ -70,7 +70,7 @@ describe("a producer's own block interval", () => {
     }
   })
 
-  it("records a delayed proposer turn as unused, with the reason, when another node's block becomes final", () => {
+  it("records why a delayed proposer turn went unused when another node's block becomes final", () => {
     const cluster = new Cluster(4)
     cluster.configure({ blockIntervalMs: 3_600_000 })
     cluster.run(40_000)
@@ -118,7 +118,7 @@ describe('block limits changed at run time', () => {
     for (const { bytes, maxBytes } of full) expect(bytes).toBeGreaterThan(maxBytes / 2)
   })
 
-  it('sizes the mempool at ten full blocks', () => {
+  it('sizes the mempool to hold ten full blocks', () => {
     const cluster = new Cluster()
     cluster.configure({ maxTransactions: 8 })
     expect(cluster.cores[0]!.mempool.capacity).toBe(80)
@@ -126,7 +126,7 @@ describe('block limits changed at run time', () => {
 })
 
 describe('the trace of an attempt to produce a block', () => {
-  it('records the steps in order and ends as accepted', () => {
+  it('lists the steps of a successful attempt in order and marks the attempt as accepted', () => {
     const cluster = new Cluster()
     cluster.run(5000)
     const attempt = cluster.cores[0]!.production.attempts().at(-1)!
@@ -179,7 +179,7 @@ describe('the trace of an attempt to produce a block', () => {
     expect(acceptanceMilli).toBe(1000)
   })
 
-  it('reports consistent outcome counts when four producers compete', () => {
+  it('counts accepted and unsuccessful attempts consistently when four producers compete', () => {
     const cluster = new Cluster(4)
     cluster.run(40_000)
     const all = cluster.cores.map(core => core.production.metrics(0))
@@ -258,7 +258,8 @@ describe('proposer selection', () => {
       cluster.run(30_000)
       expect(core!.tree.final.height).toBeGreaterThan(from + 3)
       for (let height = from + 3; height <= core!.tree.final.height; height++) expect(asked).toContain(height)
-      // When the family gives the node no turns, it stops proposing and the other nodes continue.
+      // When the proposer selection rules give the node no turns, the node stops proposing and the
+      // other nodes continue.
       rules.mockImplementation(() => null)
       cluster.run(4000)
       const made = core!.production.metrics(0).blocksMade

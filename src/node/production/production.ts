@@ -22,7 +22,10 @@ import { Transaction } from '../../core/schema'
 import type { Personality } from '../../core/social/personalities'
 import type { ClaimReceipt } from './claimLedger'
 
-/** The number of attempts retained, which matches the number of claim receipts. */
+/**
+ * The number of block production attempts retained. It matches the number of proposer turns that
+ * `ClaimLedger` retains.
+ */
 export const MAX_RETAINED_ATTEMPTS = 100
 /** The mempool's capacity, measured in full blocks of the producer's configured size. */
 const MEMPOOL_BLOCKS = 10
@@ -45,8 +48,8 @@ export class Production {
   readonly #totals = { made: 0, accepted: 0, lost: 0, failed: 0, passed: 0, fillTransactions: 0, fillBytes: 0 }
 
   /**
-   * @param defaultPersonality used if the configuration names no personality. Null means that the
-   *   node has no opinions by default.
+   * @param defaultPersonality the traits by which the node judges blocks if the configuration names
+   *   none. With null, the node does not judge blocks by default.
    */
   constructor(readonly defaultPersonality: Personality | null) {}
 
@@ -66,8 +69,9 @@ export class Production {
   }
 
   /**
-   * The personality that the node uses, including a script's adjustments to its weights. These last
-   * until the script's next decision, whereas the rest of a decision applies to only one height.
+   * The personality (traits for judging blocks) that the node uses, including a script's
+   * adjustments to its weights. The adjustments last until the script's next decision. The rest of
+   * a decision applies to only one height.
    */
   get personality(): Personality | null {
     return effectivePersonality(this.#config, this.defaultPersonality, this.#decision?.decision ?? null)
@@ -185,7 +189,7 @@ export class Production {
       if (attempt.height === height && attempt.hash === hash) this.#recordStep(attempt, 'notarised', now)
   }
 
-  /** Closes the attempts that correspond to these newly closed claims. */
+  /** Ends the block production attempts whose outcomes these receipts record. */
   close(receipts: readonly ClaimReceipt[], now: number): void {
     for (const { height, tipHash, status, reason } of receipts) {
       const attempt = this.#attempts.get(keyOf({ height, tip: tipHash }))

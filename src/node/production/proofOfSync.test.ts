@@ -20,7 +20,7 @@ function series(seconds: readonly (readonly number[])[], rules = RULES, solo = f
 }
 
 describe('the network height', () => {
-  it('stays within the range of the honest peers when one of three or more peers is Byzantine', () => {
+  it("stays within the range of the honest peers' heights when one of three or more peers is Byzantine", () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 2, maxLength: 9 }),
@@ -34,7 +34,7 @@ describe('the network height', () => {
     )
   })
 
-  it("is the middle height closer to this node's own when the number of peers is even", () => {
+  it("is whichever of the two middle peer heights is closer to this node's height when the number of peers is even", () => {
     expect(medianLead([0, 1_000_000])).toBe(0)
     expect(medianLead([-500, 1])).toBe(1)
     expect(medianLead([4, 6, 5, 90])).toBe(5)
@@ -52,7 +52,7 @@ describe('the network height', () => {
 })
 
 describe('a sync snapshot', () => {
-  it('contains the head, the number of ready peers and a signed lag', () => {
+  it('contains the head, the number of responsive peers and a lag that can be positive or negative', () => {
     expect(takeSnapshot(null, facts([1, 1, 1]), RULES, 7)).toMatchObject({
       at: 7,
       localHeight: 100,
@@ -106,7 +106,7 @@ describe('eligibility to propose', () => {
     return takeSnapshot(before, facts(Array.from({ length: peers }, () => lag)), RULES, 1000)
   }
 
-  it('follows the expected table for each combination of peer count, lag and consecutive in-sync snapshots', () => {
+  it('has the expected value for each combination of peer count, lag and number of consecutive in-sync snapshots', () => {
     for (const peers of [0, 1, 2])
       for (const lag of [-3, -2, 0, 2, 3])
         for (const streak of [1, 2, 3, 4]) {
@@ -124,7 +124,7 @@ describe('eligibility to propose', () => {
     expect(series([[0], [0], [0], [0]]).map(({ eligible }) => eligible)).toEqual([false, false, true, true])
   })
 
-  it('begins as soon as minReadyPeers peers are connected if the node was already in sync with fewer', () => {
+  it('begins as soon as the peer count reaches minReadyPeers, if the node was already in sync before that', () => {
     const rules = { ...RULES, minReadyPeers: 2 }
     const taken = series([[0], [0], [0], [0, 0]], rules)
     expect(taken.map(({ eligible }) => eligible)).toEqual([false, false, false, true])
@@ -151,7 +151,7 @@ describe('eligibility to propose', () => {
     expect([underFlawedRule, underSoundRule]).toEqual([0, 298])
   })
 
-  it('ends when the node is disconnected, and returns three snapshots after it catches up', () => {
+  it('ends when the node is disconnected, and resumes three sync snapshots after the node has caught up', () => {
     const taken = series([[0], [0], [0], [], [], [5], [1], [0], [0]])
     expect(taken.map(({ eligible }) => eligible)).toEqual([false, false, true, false, false, false, false, false, true])
     expect(taken.map(({ state }) => state)).toEqual([
@@ -222,7 +222,7 @@ describe('the snapshot schedule', () => {
     expect(sync.latest).toBeNull()
   })
 
-  it('returns a snapshot only when the state or eligibility changes', () => {
+  it("returns a snapshot only when the node's sync state or its eligibility to propose changes", () => {
     const sync = new ProofOfSync()
     const reported = [[0], [0], [0], [0], [1], [1], []].map(
       (leads, second) => sync.observe(RULES, () => facts(leads), 1000 * second)?.state ?? null

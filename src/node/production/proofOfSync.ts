@@ -13,10 +13,13 @@
  */
 import type { GateRules } from '../../core/families/family'
 
-/** `Isolated` means that there is no ready peer to compare with. */
+/**
+ * A node's position relative to its peers. `Isolated` means that there is no responsive peer to
+ * compare with.
+ */
 export type SyncState = 'AtTip' | 'CatchingUp' | 'Behind' | 'TooFarAhead' | 'Isolated'
 
-/** A check that can prevent a node from using its turn. */
+/** A check that can stop a node from proposing a block. */
 export type SyncCheck = 'lag' | 'peers' | 'streak'
 
 /** One observation of the network. It is immutable, so readers never see a partial update. */
@@ -28,7 +31,7 @@ export interface NetworkSnapshot {
   /** The hash of the head, in hex. */
   readonly tipHash: string
   readonly readyPeers: number
-  /** `localHeight + lag`, or null if there is no ready peer. */
+  /** The network's height, computed as `localHeight + lag`. Null if there is no responsive peer. */
   readonly networkHeight: number | null
   /**
    * The number of blocks by which this node is behind the network: negative if it is ahead, and 0
@@ -57,8 +60,8 @@ export interface SyncFacts {
 }
 
 /**
- * A gap longer than this many snapshot intervals resets the streak, because observations from
- * before a tab was suspended are stale.
+ * The count of consecutive in-sync snapshots restarts after a gap of more than this many snapshot
+ * intervals. Observations from before a tab was suspended are stale.
  */
 const MAX_GAP_SNAPSHOTS = 3
 /**
@@ -68,8 +71,8 @@ const MAX_GAP_SNAPSHOTS = 3
 const IDLE_POLL_MS = 1000
 
 /**
- * Returns the median lead, or null if there are no peers. Of two middle values, it picks the one
- * closer to zero.
+ * Returns the median number of blocks by which the peers are ahead, or null if there are no peers.
+ * Of two middle values, it picks the one closer to zero.
  */
 export function medianLead(leads: readonly number[]): number | null {
   const sorted = [...leads].sort((a, b) => a - b)
@@ -126,7 +129,10 @@ export class ProofOfSync {
   #dueAt = -Infinity
   #observedAt = -Infinity
 
-  /** Null while the current family does not require proof of sync. */
+  /**
+   * The latest sync snapshot, or null while the room's rules do not require proposers to be in
+   * sync.
+   */
   get latest(): NetworkSnapshot | null {
     return this.#latest
   }
@@ -137,7 +143,8 @@ export class ProofOfSync {
   }
 
   /**
-   * Also returns true if the clock has moved backwards, which would otherwise stop the snapshots.
+   * Returns whether a snapshot is due. One is also due if the clock has moved backwards, since
+   * snapshots would otherwise stop.
    */
   isDue(now: number): boolean {
     return now >= this.#dueAt || now < this.#observedAt

@@ -124,7 +124,9 @@ function unregisteredAgent(core: NodeCore): ScriptAgent {
   return { key: toHex(core.publicKey), name: '', balance: 0, active: false, blocksMade: 0, missed: 0 }
 }
 
-/** Returns the opinions about the blocks on this branch, highest block first. */
+/**
+ * Returns the validators' verdicts (opinions) on the blocks of this branch, highest block first.
+ */
 function opinionsOnBranch(core: NodeCore, parent: BlockEntry): ScriptOpinion[] {
   const found: ScriptOpinion[] = []
   for (

@@ -24,8 +24,8 @@ export class ShareSubmitter {
   #answeredHead = ''
   /**
    * The latest proof-of-space challenge. `#plotsUnresponsive` is true if the plots on disk gave no
-   * result for the previous one. They may be lost or on another device, so the node then does not
-   * wait for them.
+   * result for the previous challenge. The node then does not wait for the plots, because they may
+   * be lost or on another device.
    */
   #lastChallenge: { head: string; challenge: Uint8Array } | null = null
   #plotsUnresponsive = false
@@ -36,7 +36,10 @@ export class ShareSubmitter {
     readonly proofs: ProofCache
   ) {}
 
-  /** Call this on every upkeep. It usually has nothing to do. */
+  /**
+   * Submits this agent's proofs of disk space when a new challenge is known. Call this whenever the
+   * node does its routine work; it usually has nothing to do.
+   */
   follow(now: number): void {
     const { context } = this
     const { hash, state } = context.head

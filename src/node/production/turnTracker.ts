@@ -40,17 +40,17 @@ export class TurnTracker {
     return {
       localHeight: head.height,
       tipHash: head.hash,
-      // Nothing becomes final without the only validator, so it is in sync whatever its peers
-      // report.
+      // If this node is the only validator, nothing becomes final without it. It therefore counts
+      // as in sync whatever its peers report.
       leads: solo ? leads.map(() => 0) : leads,
       solo
     }
   }
 
   /**
-   * Returns whether proposer turns are logged, which is the case if proposers must be in sync or
-   * later ranks must wait. When all validators propose simultaneously, every node has a turn at
-   * every height.
+   * Returns whether to log proposer turns. They are logged if proposers must be in sync, or if
+   * backup proposers must wait for better-ranked ones. Otherwise all validators propose
+   * simultaneously, and every node has a turn at every height.
    */
   #shouldLogTurns(parent: BlockEntry): boolean {
     if (this.sync.latest !== null) return true

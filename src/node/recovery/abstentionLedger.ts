@@ -1,23 +1,25 @@
 /**
- * Tracks the abstentions (R13) that the authority has received, and which of them it may rely on.
+ * Tracks the abstentions (validators' signed commitments to stop voting, R13) that the room's
+ * authority has received. It also decides which of them the authority may rely on.
  */
 import { GOODBYE, abstainsAt, forbidsVoteAt } from '../../core/consensus/abstention'
 import type { AbstentionRange } from '../../core/consensus/abstention'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { Genesis } from '../../core/schema'
 
-/** Validators are keyed by their public key in hex. */
+/** The abstentions that the authority has received, keyed by the validator's public key in hex. */
 export class AbstentionLedger {
   readonly #abstentions = new Map<string, AbstentionRange>()
   /**
-   * For each validator, the start height of the newest goodbye (the abstention of a leaving
-   * validator) that the authority has cancelled.
+   * A validator that leaves the room commits to stop voting, and the authority can later cancel
+   * that abstention. For each validator, this holds the start height of the newest cancelled
+   * abstention.
    */
   readonly #released = new Map<string, number>()
 
   /**
-   * @param releasedUpTo a leaving validator's abstention that expires by this height is ignored,
-   *   because the authority may have cancelled it before a restart
+   * @param releasedUpTo a height. The abstention of a leaving validator is ignored if it expires by
+   *   this height, because the authority may have cancelled it before a restart.
    */
   constructor(
     readonly genesis: Genesis,
@@ -25,9 +27,9 @@ export class AbstentionLedger {
   ) {}
 
   /**
-   * Records a validator's abstention.
-   * @returns false if it is a goodbye that the authority may already have cancelled, because the
-   *   message could be a late copy
+   * Records a validator's commitment to stop voting.
+   * @returns false if the validator was leaving and the authority may already have cancelled this
+   *   abstention. The message could then be a late copy.
    */
   add(validator: string, abstention: AbstentionRange): boolean {
     const { from, until } = abstention

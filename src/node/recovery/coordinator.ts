@@ -25,7 +25,8 @@ import { publishAbstentionMessage } from './ownAbstention'
 import type { OwnAbstention } from './ownAbstention'
 
 /**
- * A round is overdue this many slots after its start, which gives a reloading tab time to return.
+ * A round is overdue this many slots after its start. The delay gives a reloading tab time to
+ * return.
  */
 const OVERDUE_SLOTS = 2
 /**
@@ -37,10 +38,14 @@ export const SILENCE_SLOTS = 7
 const POLL_MS = 250
 
 export interface RecoveryOptions {
-  /** Makes automatic recovery stricter than the genesis allows. */
+  /**
+   * Overrides the condition for automatic recovery. It can only make the condition stricter than
+   * the one in the genesis.
+   */
   recovery?: RecoveryMode
   /**
-   * Forces a restart without proof after this long. Off by default, because it can fork the chain.
+   * How long the room may be stuck before the authority forces a restart without proof that this is
+   * safe. Off by default, because a forced restart can fork the chain.
    */
   anchorAfterMs?: number | null
   /**
@@ -53,8 +58,8 @@ export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
   readonly #forcedRestart: ForcedRestartTimer
   /**
-   * The call to abstain that is in progress. `idle` lists the validators whose votes were long
-   * overdue when it started.
+   * The authority's current request that validators stop voting, or null. `idle` lists the
+   * validators whose votes were long overdue when the request started.
    */
   #call: { startedAt: number; sentAt: number; isSent: boolean; idle: readonly string[] } | null = null
   /**
@@ -65,13 +70,13 @@ export class RecoveryCoordinator {
   #tickedAt: number
   #due = { round: 0, at: 0 }
   /**
-   * The height of the highest stored abstention row. After a restart, the authority ignores
-   * goodbyes that expire by this height.
+   * The height of the highest abstention record in the store. After a restart, the authority
+   * ignores abstentions of leaving validators that expire by this height.
    */
   #storedUpTo: number
   /**
-   * The serial number of the row queued after the unpublished checkpoint. Once that row is written,
-   * the checkpoint is known to be stored.
+   * The serial number of a marker row that is queued for storage behind the unpublished recovery
+   * checkpoint. Once the marker is written, the checkpoint is known to be stored.
    */
   #marker: number | null = null
 
@@ -108,8 +113,8 @@ export class RecoveryCoordinator {
       context.lastSeen.set(validator, -Infinity)
     if (what !== ABSTENTION_RELEASE_REQUEST || until !== GOODBYE || from > context.rounds.round + 1) return
     this.ledger.release(validator, from)
-    // Store the release before sending it, so that it survives a restart. The reply is sent when
-    // the validator repeats its request.
+    // Store the validator's permission to vote again before sending it, so that it survives a
+    // restart. The permission is sent when the validator repeats its request.
     if (lastVoteHeight(from, context.genesis) > this.#storedUpTo) this.own.storeMarker(from)
     else
       publishAbstentionMessage(context, {
@@ -152,7 +157,8 @@ export class RecoveryCoordinator {
    */
   #persistCheckpoint(now: number): number {
     const { rounds } = this.context
-    // The checkpoint's own write may still be among the pending actions.
+    // Wait while the consensus rounds have pending actions, because one of them may be the write of
+    // the checkpoint.
     if (this.#marker === null && rounds.isDue(now)) return now + 1
     this.#marker ??= this.own.storeMarker(rounds.round)
     return Infinity
@@ -181,9 +187,9 @@ export class RecoveryCoordinator {
   }
 
   /**
-   * Whether the validators that are present and able to vote form a quorum. False if R9 allows no
-   * set to vote. The authority counts even while it abstains, because it can end its own
-   * abstention.
+   * Whether the validators that are present and able to vote form a quorum. Returns false if rule
+   * R9 allows no validator set to vote. The authority counts even while it abstains, because it can
+   * end its own abstention.
    */
   #hasQuorum(now: number): boolean {
     const { rounds } = this.context
@@ -235,8 +241,8 @@ export class RecoveryCoordinator {
       isSent: false,
       idle: this.#isLongStalled(now) ? idle() : []
     })
-    // The store rejects the authority's own abstention if its database is an old copy, which may
-    // lack a checkpoint that the authority has signed.
+    // The authority's own abstention must be stored first. An old copy of its database rejects that
+    // write. This matters because such a copy may lack a checkpoint that the authority has signed.
     const isReady = this.#abstains(cachedHex(context.publicKey))
     if (now >= call.sentAt + this.#slotMs || (isReady && !call.isSent)) {
       Object.assign(call, { sentAt: now, isSent: isReady })
@@ -277,8 +283,8 @@ export class RecoveryCoordinator {
    */
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
     const { lastSeen, hasRecoveryRules, publicKey } = this.context
-    // Under older rules the authority continues alone, so that it can upgrade them
-    // (upgradeRules.ts).
+    // If the room has older rules, the authority becomes the only validator so that it can upgrade
+    // the rules (upgradeRules.ts).
     const isMember = (agent: string): boolean =>
       agent === toHex(publicKey) || (hasRecoveryRules && !excluded.includes(agent))
     const without = new Set(

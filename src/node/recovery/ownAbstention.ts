@@ -1,9 +1,8 @@
 /**
- * Manages this node's own abstention from voting (R13).
- *
- * An abstention is either an answer to the authority's call or a goodbye from a user who leaves.
- * Both end with a checkpoint or by expiry. A goodbye also ends when its author returns and the
- * authority releases it.
+ * Manages this node's own abstention, its signed commitment to stop voting (R13). The node abstains
+ * when the authority asks it to, or when its user leaves (a "goodbye"). Either kind ends with a
+ * recovery checkpoint or by expiry. A goodbye also ends when the user returns and the authority
+ * permits the node to vote again.
  */
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { GOODBYE, abstentionFromRows, abstentionToRow, forbidsVoteAt } from '../../core/consensus/abstention'
@@ -35,14 +34,15 @@ export class OwnAbstention {
   /** The abstention recorded in the database. Only a stored abstention is signed (R6). */
   stored: AbstentionRange | null = null
   /**
-   * True once the user has left. The node then ignores calls to abstain and requests no release.
+   * True once the user has left. The node then ignores the authority's requests to abstain, and
+   * does not ask for permission to vote again.
    */
   isLeaving = false
   #serial = 0
   #repeatAt = 0
   /**
-   * The numbers of the pending requests for permission to vote again. They stop a reply about an
-   * earlier abstention from ending the current one.
+   * The ids of this node's pending requests for permission to vote again. Matching replies by id
+   * stops a reply about an earlier abstention from ending the current one.
    */
   #requests: number[] = []
 
@@ -78,8 +78,8 @@ export class OwnAbstention {
     const isReachable =
       lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
     if (this.#isAuthority || !isReachable) return
-    // If the node already abstains at the authority's request, keep that end height. Unlike a
-    // goodbye, such an abstention must not be cancelled early.
+    // If the node already abstains at the authority's request, keep that abstention's end height.
+    // Only an abstention caused by leaving may be cancelled early.
     this.begin(this.active?.until ?? GOODBYE)
   }
 

@@ -236,7 +236,7 @@ describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
     await guest.stop()
   })
 
-  it('lists each peer once with its best link, and marks partitioned peers', async () => {
+  it('lists each peer once, using its best transport, and flags the peers that are cut off by a partition', async () => {
     const link = new GuestNetwork(room)
     const guest = await open({ network: link.network })
     const to = (peerId: string, transport: PeerLink['transport']): PeerLink => ({
@@ -305,7 +305,7 @@ describe('a full node', () => {
     await node.stop()
   })
 
-  it('tells the user that the node has left only after a peer has acknowledged the leave transaction', async () => {
+  it('reports that the node has left the room only after a peer has acknowledged its leave transaction', async () => {
     const room = new LiveRoom(2)
     const founders = await room.open()
     const steps: string[] = []

@@ -59,8 +59,8 @@ const NO_PLOTS: ApiFailure = {
 const BEAT_INTERVAL_MS = 500
 
 /**
- * A running plot thread. `end` terminates it, and `cores` is the number of processor cores on this
- * machine.
+ * A running thread that generates and scans proof-of-space plots. `end` terminates the thread.
+ * `cores` is the number of processor cores on this machine.
  */
 export interface OpenedPlots {
   cores: number
@@ -101,7 +101,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   #social: SocialQueries | null = null
   #proofs: ProofQueries | null = null
   #minerOpening: Promise<Miner | null> | null = null
-  /** The miner once it has opened. It is notified after every input. */
+  /**
+   * The proof-of-space miner, or null until it has been opened. It is notified after every input to
+   * the core.
+   */
   #activeMiner: Miner | null = null
   #stopPlotThread: (() => void) | null = null
   readonly #openPlots: RuntimeOptions['openPlots']
@@ -306,7 +309,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return miningView(this.#core, this.#roomNow)
   }
 
-  /** The current room time, which is the clock that the core uses for last-seen times. */
+  /**
+   * The current time on the room's shared clock. The core uses this clock to record when it last
+   * saw each agent.
+   */
   get #roomNow(): number {
     return this.#core.roomTime(this.timers.now())
   }
@@ -495,7 +501,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return block?.ok === true ? block.value : null
   }
 
-  /** Turns the `social` slice on or off. It is computed only while a subscriber is watching it. */
+  /**
+   * Turns the published view of memes and alliances (the `social` slice) on or off. The view is
+   * computed only while a subscriber is watching it.
+   */
   async watchSocial(on: boolean): Promise<void> {
     this.#socialWatched = on
     if (!on) return

@@ -1,8 +1,8 @@
 /**
- * Resubmits this agent's transfers from a discarded history on the surviving chain. The originals
- * are valid on both chains, and any peer may still hold them. To avoid paying twice, the node waits
- * until final blocks have used the originals' nonces. It then signs only the transfers that those
- * blocks do not contain.
+ * Resubmits this agent's transfers after the node has discarded its own history and joined the
+ * surviving chain. The original transfers are valid on both chains, and any peer may still hold
+ * them. To avoid paying twice, the node waits until final blocks have used the originals' nonces.
+ * It then signs only the transfers that those blocks do not contain.
  */
 import type { Failure, Result, TransactionIntent } from '../../bridge/api'
 import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
@@ -64,7 +64,10 @@ export interface ResubmissionNode {
 type Source = Pick<ResubmissionNode, 'core' | 'block'>
 type Entry = DiscardedHistory['transactions'][number]
 
-/** Reads final blocks downwards until `isEnd`, the genesis, a missing block or MAX_BLOCKS. */
+/**
+ * Reads final blocks from the newest downwards. It stops when `isEnd` returns true, at the genesis,
+ * at a missing block, or after MAX_BLOCKS blocks.
+ */
 async function readBack({ core, block }: Source, isEnd: (hash: string) => boolean) {
   let { hash, height } = core.tree.final
   const history: DiscardedHistory = { hashes: [hash], transactions: [] }

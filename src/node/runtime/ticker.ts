@@ -9,12 +9,15 @@ import type { Clock } from '../clock'
  * just as late.
  */
 const LATE_BEAT_MS = 2000
-/** Delays are recorded in ten-second buckets that cover the last minute. */
+/**
+ * The time span of one bucket of recorded event loop delays. The buckets together cover the last
+ * minute.
+ */
 const GAP_BUCKET_MS = 10_000
 const GAP_BUCKETS = 6
 
 export class Ticker {
-  /** The time of the last beat, in milliseconds since the Unix epoch. */
+  /** The time of the last periodic run (beat), in milliseconds since the Unix epoch. */
   lastBeatAt: number
   #cancelWake: (() => void) | null = null
   #wakesAt = Infinity

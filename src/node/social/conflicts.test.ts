@@ -80,7 +80,7 @@ const askerWith = (stateAt: Requester['stateAt']): Requester => ({
   stateAt
 })
 
-describe('conflict views', () => {
+describe('views of disputes between agents', () => {
   it('shows the remaining voting time, the tally and the current outcome of an open dispute', () => {
     const recorded = roomWithConflict(STRATEGY_MAJORITY)
     const { room } = recorded
@@ -167,7 +167,7 @@ describe('conflict views', () => {
     expect(personality.mine().view().opinions).toMatchObject([{ weight: 500, uncapped: null }])
   })
 
-  it('shows the vote weights of a decided dispute from the cache once its state has left memory', () => {
+  it('still shows the vote weights of a decided dispute, from a cache, after the state of that height has left memory', () => {
     const recorded = roomWithConflict(STRATEGY_MAJORITY)
     const { room } = recorded
     const { id, closesAt } = conflictAt(room.state, 0)
@@ -213,7 +213,7 @@ describe('conflict views', () => {
     })
   })
 
-  it('suggests a dispute when a transaction in a losing block contradicts a final one, until the dispute is opened', () => {
+  it('suggests opening a dispute while a transaction in a losing block contradicts a final one and no such dispute exists', () => {
     const recorded = new RecordedRoom(STRATEGY_MAJORITY)
     const { room } = recorded
     const { first, second } = divergentTransfers(room)
@@ -228,7 +228,7 @@ describe('conflict views', () => {
     const [fact] = findDisputable(recorded.source(0), tree)
     if (fact?.kind !== 'divergent') throw new Error('expected the two divergent transactions to be found')
     expect(fact).toMatchObject({ height: 1, subject: { publicKey: toHex(room.key(ADVERSARY)) } })
-    // Both orders produce the same conflict.
+    // The two transactions produce the same dispute in either order.
     for (const [one, other] of [fact.evidence, fact.evidence.toReversed() as [string, string]]) {
       const parsed = parseIntent(
         { kind: 'dispute-divergent', first: one, second: other },
@@ -248,7 +248,7 @@ describe('conflict views', () => {
     recorded.mine()
     expect(findDisputable(recorded.source(0), tree)).toEqual([])
     expect(recorded.view().kind).toBe('divergent')
-    // The same transaction in a losing block is not a contradiction.
+    // A losing block that holds the same transaction as the final block is no reason for a dispute.
     expect(
       findDisputable(recorded.source(0), {
         ...tree,
@@ -257,7 +257,7 @@ describe('conflict views', () => {
     ).toEqual([])
   })
 
-  it('builds a dispute that refutes an agent’s signed claim about itself with a proof of its actual record', () => {
+  it('builds a dispute that refutes an agent’s false signed statement about itself by proving the agent’s actual record', () => {
     const recorded = new RecordedRoom(STRATEGY_MAJORITY).mine(2)
     const { room } = recorded
     const statement = { agent: room.key(ADVERSARY), height: 2, record: new Uint8Array(32).fill(1) }

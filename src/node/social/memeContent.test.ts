@@ -64,7 +64,7 @@ describe('conversion between meme drafts and payloads', () => {
     )
   })
 
-  it('derives the format from the content and from whether the meme references another', () => {
+  it("chooses a meme's format from its content and from whether it references another meme", () => {
     const text: MemeLayer = { kind: 'text', x: 0, y: 0, size: 60, turn: 0, colour: 0, text: 'gm', style: 'bold' }
     const stroke: MemeLayer = { kind: 'stroke', x: 0, y: 0, size: 10, turn: 0, colour: 0, steps: [1, -1] }
     const format = (of: MemeDraft) => {

@@ -1,5 +1,5 @@
 /**
- * Tests memes and alliances on a cluster of real nodes, from the user's intent to every node's
+ * Tests memes and alliances on a cluster of real nodes, from the user's request to every node's
  * views.
  */
 import { beforeEach, describe, expect, it } from 'vitest'
@@ -50,7 +50,7 @@ const draftOf = (text: string, change: Partial<MemeDraft> = {}): MemeDraft => ({
 })
 
 /**
- * Submits an intent the way the runtime does.
+ * Submits a transaction request (intent) the way the runtime does.
  * @returns the rejection code, or null on success
  */
 function submit(node: number, intent: TransactionIntent): string | null {
@@ -105,29 +105,33 @@ describe('memes', () => {
     expect(submit(1, { kind: 'meme', draft, attach: false })).toBe('already-published')
   })
 
-  it('fetches the block of a meme older than the node’s snapshot from a peer only once', { tags: 'slow' }, async () => {
-    const draft = draftOf('older than you')
-    expect(submit(0, { kind: 'meme', draft, attach: false })).toBeNull()
-    cluster.run(200_000)
-    const core = cluster.cores[1]!
-    const asked: number[] = []
-    const gallery = (has: boolean) =>
-      new Gallery(core, { range: async () => [] }, async height => {
-        asked.push(height)
-        const [stored] = await storedBlocks(0, height, 1)
-        const block = decode(Block, stored!.bytes)
-        return has && block.ok ? { block: block.value, parent: null, notarisation: null, finalisation: null } : null
-      })
-    const [served, unserved] = [gallery(true), gallery(false)]
-    for (const each of [served, served])
-      expect(await each.page(null)).toMatchObject({
-        value: { memes: [{ content: draft.content, caption: 'so true' }] }
-      })
-    expect(asked).toHaveLength(1)
-    for (const each of [unserved, unserved])
-      expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
-    expect(asked).toHaveLength(2)
-  })
+  it(
+    'asks a peer only once for the block of a meme that is older than the node’s snapshot',
+    { tags: 'slow' },
+    async () => {
+      const draft = draftOf('older than you')
+      expect(submit(0, { kind: 'meme', draft, attach: false })).toBeNull()
+      cluster.run(200_000)
+      const core = cluster.cores[1]!
+      const asked: number[] = []
+      const gallery = (has: boolean) =>
+        new Gallery(core, { range: async () => [] }, async height => {
+          asked.push(height)
+          const [stored] = await storedBlocks(0, height, 1)
+          const block = decode(Block, stored!.bytes)
+          return has && block.ok ? { block: block.value, parent: null, notarisation: null, finalisation: null } : null
+        })
+      const [served, unserved] = [gallery(true), gallery(false)]
+      for (const each of [served, served])
+        expect(await each.page(null)).toMatchObject({
+          value: { memes: [{ content: draft.content, caption: 'so true' }] }
+        })
+      expect(asked).toHaveLength(1)
+      for (const each of [unserved, unserved])
+        expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
+      expect(asked).toHaveLength(2)
+    }
+  )
 
   it("does not gossip a meme reserved for its creator's own block until that block is proposed", async () => {
     expect(submit(2, { kind: 'meme', draft: draftOf('patience'), attach: true })).toBeNull()
@@ -145,12 +149,13 @@ describe('memes', () => {
       return body?.some(({ kind }) => kind === TX_MEME) === true
     })
     expect(cluster.published[shown]?.node).toBe(2)
-    // If that block lost, the meme is gossiped like any other, but never before the block.
+    // If the creator's block does not become final, the meme is gossiped like any other. It is
+    // never gossiped before that block.
     for (const message of gossipedMemes()) expect(cluster.published.indexOf(message)).toBeGreaterThan(shown)
     expect((await onlyMeme(0)).final).toBe(true)
   })
 
-  it('allows one reaction per agent, none from the creator, and counts a remix as a reaction', async () => {
+  it('lets each agent except the creator react to a meme once, and counts a remix as a reaction', async () => {
     submit(0, { kind: 'meme', draft: draftOf('original'), attach: false })
     cluster.run(8000)
     const { id } = await onlyMeme(0)
@@ -181,7 +186,7 @@ describe('memes', () => {
     )
   })
 
-  it('lists a meme in every node’s feed with its block number, showing at most four memes per block', () => {
+  it('lists a meme and its block number in every node’s activity feed, which shows at most four memes per block', () => {
     submit(0, { kind: 'meme', draft: draftOf('hello', { caption: 'see #1' }), attach: false })
     cluster.run(8000)
     for (let node = 0; node < NODES; node++) {
@@ -222,11 +227,14 @@ describe('memes', () => {
     ['an unknown meme', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'love' }, 'unknown-meme'],
     ['an unknown alliance', { kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'unknown-alliance'],
     ['an empty draft', { kind: 'meme', draft: draftOf(''), attach: false }, 'empty-text']
-  ])('returns an error code for an invalid intent: %s', (_, intent, code) => expect(submit(1, intent)).toBe(code))
+  ])('returns an error code for an invalid request: %s', (_, intent, code) => expect(submit(1, intent)).toBe(code))
 })
 
 describe('alliances', () => {
-  /** Makes node 0 propose an alliance to its best suggestion, on the suggested terms. */
+  /**
+   * Makes node 0 propose an alliance to the partner that is suggested first, on the suggested
+   * terms.
+   */
   function propose() {
     const [best] = socialOf(0).suggestions
     if (best === undefined) throw new Error('expected at least one suggested ally')
@@ -243,7 +251,7 @@ describe('alliances', () => {
     return { best, target: [0, 1, 2, 3].find(node => hexOf(node) === best.publicKey)! }
   }
 
-  it('forms a one-hour alliance on the suggested terms once the other agent signs, and shows it on every node', () => {
+  it('forms a one-hour alliance on every node once the invited agent signs the suggested terms', () => {
     const { best, target } = propose()
     expect(best.terms.durationBlocks).toBe(Math.ceil(3_600_000 / cluster.network.genesis.config.blockIntervalMs))
     const [offer] = socialOf(target).alliances
@@ -269,7 +277,7 @@ describe('alliances', () => {
     }
   })
 
-  it('lowers the reputation of an agent that breaks an alliance and the trust in it, and records the incident', () => {
+  it("records a broken alliance and lowers both the offender's reputation and others' trust in the offender", () => {
     const { target } = propose()
     const [offer] = socialOf(target).alliances
     submit(target, { kind: 'accept-alliance', alliance: offer!.id })
@@ -284,7 +292,7 @@ describe('alliances', () => {
     expect(trust.find(({ from, to }) => from === hexOf(0) && to === hexOf(target))!.trust).toBe(200 - 400)
   })
 
-  it('lets a declined offer lapse without changing trust', () => {
+  it('lets a declined alliance offer expire without changing the trust between the agents', () => {
     const { target } = propose()
     const [offer] = socialOf(target).alliances
     expect(submit(target, { kind: 'decline-alliance', alliance: offer!.id })).toBeNull()

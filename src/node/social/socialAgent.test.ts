@@ -57,7 +57,7 @@ function send(node: number, intent: TransactionIntent): void {
 
 /**
  * Runs the given nodes' agents for `ms` of virtual time.
- * @returns the intents of each agent, by node
+ * @returns the transactions that each agent requested, by node
  */
 function runAgents(ms: number, nodes: readonly number[] = [0, 1, 2, 3]): TransactionIntent[][] {
   const intents: TransactionIntent[][] = agents.map(() => [])
@@ -73,7 +73,7 @@ function runAgents(ms: number, nodes: readonly number[] = [0, 1, 2, 3]): Transac
 }
 
 describe('interaction with validators', () => {
-  it('delivers votes, opinions and reactions to every node', () => {
+  it('delivers votes, verdicts on blocks (opinions) and meme reactions to every node', () => {
     for (let node = 0; node < NODES; node++) configure(node, configOf())
     runAgents(40_000)
     for (const core of cluster.cores) {
@@ -94,7 +94,7 @@ describe('interaction with validators', () => {
 })
 
 describe('trust and influence', () => {
-  it('shows the same trust between agents on every node, and updates their influence over time', () => {
+  it("every node shows the same trust between agents, and the agents' influence changes over time", () => {
     for (let node = 0; node < NODES; node++) configure(node, configOf())
     const before = cluster.cores.map(core =>
       new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence])
@@ -112,7 +112,7 @@ describe('trust and influence', () => {
 })
 
 describe('updates from other agents', () => {
-  it("shows an agent's status on every node, and targets memes only at active agents", () => {
+  it("every node shows an agent's changed status, and only active agents are in a meme's audience", () => {
     configure(0, configOf())
     const statusOf = (node: number) => cluster.cores.map(core => core.agent(cluster.cores[node]!.publicKey)?.status)
     const audience = () => agents[0]!.life().preferences.map(({ publicKey }) => publicKey)
@@ -180,8 +180,8 @@ describe('moods of the emotional personality', () => {
   const EMOTIONAL = 3
 
   /**
-   * Returns, by height, the points that mood added to the emotional agent's score for each final
-   * block proposed by another node.
+   * Returns the score points that the emotional agent's mood added to each final block from another
+   * proposer, by height.
    */
   function moods(): Map<number, number> {
     const core = cluster.cores[EMOTIONAL]!
@@ -200,7 +200,7 @@ describe('moods of the emotional personality', () => {
     return found
   }
 
-  it('is happy for the four blocks after the chain records a high-quality meme', () => {
+  it('the agent is happy for four blocks after the chain records a high-quality meme', () => {
     for (let node = 0; node < NODES; node++)
       configure(node, configOf({ meme: { creationStrategy: 'adaptive' }, social: { allianceFormation: false } }))
     runAgents(60_000)
@@ -214,7 +214,7 @@ describe('moods of the emotional personality', () => {
     }
   })
 
-  it('becomes excited for four blocks after forming an alliance and ignores other agents’ alliances', () => {
+  it('the agent is excited for four blocks after it forms an alliance, but not after other agents form one', () => {
     for (const [from, to] of [
       [0, 1],
       [2, EMOTIONAL]

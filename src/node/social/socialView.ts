@@ -206,7 +206,7 @@ function reasonsFor(self: Personality, { candidate, compatibility, terms }: Sugg
   const nearest = names.reduce((best, name) => (distance(name) < distance(best) ? name : best))
   const reasons = [
     self.type === 'chaotic'
-      ? `Your agent is chaotic, so it judges allies only by their personality type. This agent’s type is ${candidate.personality.type}.`
+      ? `Your agent is chaotic, so it judges allies only by their personality type. The suggested ally’s type is ${candidate.personality.type}.`
       : `Most similar trait: ${traitLabels[nearest]} (yours ${self.traits[nearest]}, theirs ${candidate.personality.traits[nearest]}).`
   ]
   if (compatibility > PROPOSE_ABOVE)
@@ -263,9 +263,11 @@ function dramaSentence(core: NodeCore, { kind, participants }: DramaEvent): stri
     case 'equivocation':
       return `${first} was caught signing two conflicting messages.`
     case 'split-vote':
-      return others === '' ? 'Opinions on a conflict are split.' : `Opinions are split between ${first} and ${others}.`
+      return others === ''
+        ? 'The agents’ votes on a dispute are split.'
+        : `Opinions are split between ${first} and ${others}.`
     case 'meme-war':
-      return `A meme by ${first} divides the room.`
+      return `A meme by ${first} divides the room’s opinion.`
     case 'leader-missed':
       return `${first} missed its turn to propose a block.`
     case 'partition-healed':
@@ -273,6 +275,6 @@ function dramaSentence(core: NodeCore, { kind, participants }: DramaEvent): stri
     case 'bribe':
       return `${first} paid ${others} to gain its trust.`
     default:
-      return `${first} performed a custom action.`
+      return `${first} performed a custom action (one that is not built in).`
   }
 }

@@ -10,7 +10,7 @@ describe('subjectsOf', () => {
   const mineSubjects = (room: Room): string[] => subjectsOf(wholeBlock(room.mine().tip))
   const agent = (room: Room, index: number): string => toHex(agentIdOf(room.key(index)))
 
-  it('indexes a block by the memes that it publishes, references or reacts to, and by the agents that they target', () => {
+  it('indexes a block by the memes that it publishes, references or reacts to, and by the agents that its memes target', () => {
     const room = new Room(5)
     const [first, second] = [utf8('the first'), utf8('the second')].map(recipe => toHex(memeId(1, recipe))) as [
       string,
@@ -34,7 +34,7 @@ describe('subjectsOf', () => {
     ])
   })
 
-  it('indexes a block by the members of an offered alliance and the recipient of praise, sorted and without duplicates', () => {
+  it("lists the members of an offered alliance and the recipient of praise as a block's index keys, sorted and without duplicates", () => {
     const room = new Room(5)
     const ids = mineSubjects(room.submit(room.alliance(1, [1, 2, 3])).submit(room.social(1, 4, 1)))
     expect(ids).toEqual(expect.arrayContaining([1, 2, 3, 4].map(index => agent(room, index))))

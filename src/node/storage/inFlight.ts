@@ -26,8 +26,8 @@ import { subjectsOf } from './blockSubjects'
  */
 const MAX_LENGTH = 2 ** 28
 /**
- * A vote record's kind is encoded as its index in this list. The vote guard accepts the records of
- * one height in this order.
+ * The kinds of vote record. A kind is encoded as its index in this list. The check against
+ * conflicting votes accepts the records of one height in this order.
  */
 const KINDS = ['propose', 'notarise', 'finalise', 'rest'] as const
 
@@ -35,7 +35,7 @@ const Bytes = new ByteListType(MAX_LENGTH)
 const Hash = new ByteVectorType(32)
 const Row = new ContainerType({ kind: new UintNumberType(1), height: new UintNumberType(4), hash: Hash, parent: Hash })
 const Encoded = new ContainerType({
-  /** Empty if the votes are unknown. */
+  /** The key's vote records above the final block. The list is empty if they are unknown. */
   votes: new ListCompositeType(Row, MAX_LENGTH),
   blocks: new ListCompositeType(Bytes, MAX_LENGTH),
   /** The encoded checkpoint transaction, or empty if there is none. */
@@ -110,7 +110,8 @@ export async function checkInFlight(
 }
 
 /**
- * Writes imported vote records to the store, passing each one through the vote guard.
+ * Writes imported vote records to the store. Each record goes through the usual check against
+ * conflicting votes.
  * @param signedUpTo the highest height at which the key has signed, according to the file
  * @returns whether the store now accounts for everything that the key has signed
  */

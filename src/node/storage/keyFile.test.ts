@@ -5,17 +5,17 @@ const identity = { secretKey: new Uint8Array(32).fill(7), name: 'Fern' }
 const NETWORK = 'ab'.repeat(32)
 
 describe('key files', () => {
-  it('record the highest signed height, so that an imported key does not vote up to that height or the local head (R6)', () => {
+  it("stop an imported key from voting at or below its highest signed height or the importing node's head (R6)", () => {
     const file = readKeyFile(writeKeyFile(identity, NETWORK, { height: 40, promises: 90 }))
     if (!file.ok) throw new Error(file.detail)
     expect(file.value).toEqual({ identity, promised: { networkId: NETWORK, height: 40, promises: 90 } })
     expect(importWatermark(file.value, NETWORK, 12)).toEqual({ height: 40, promises: 90 })
     expect(importWatermark(file.value, NETWORK, 55)).toEqual({ height: 55, promises: 90 })
-    // A watermark from another network gives no information about this one.
+    // The highest signed height in another network says nothing about this network.
     expect(importWatermark(file.value, 'cd'.repeat(32), 12)).toEqual({ height: 28, promises: 0 })
   })
 
-  it('are accepted in format version 1, in which case the key abstains for some heights above the head', () => {
+  it('are still accepted in format version 1, but the imported key then skips voting for some heights above the head', () => {
     const old = {
       ...(JSON.parse(writeKeyFile(identity, NETWORK, { height: 1, promises: 1 })) as object),
       format: 'quorumble-key-1',

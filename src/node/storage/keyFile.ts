@@ -18,15 +18,18 @@ const FORMATS = ['quorumble-key-1', 'quorumble-key-2'] as const
 /** The maximum length of a key file. A real one has about 400 characters. */
 const MAX_KEY_FILE_CHARS = 2000
 /**
- * How many heights above this node's head a key with an unknown signing history must abstain. While
- * there is a quorum, rounds never run further ahead of finality than this. Without a quorum, no
- * conflicting blocks can be finalised.
+ * A key with an unknown signing history must not vote for this many heights above this node's head.
+ * While there is a quorum, rounds never run further ahead of finality than this. Without a quorum,
+ * no conflicting blocks can be finalised.
  */
 const UNKNOWN_HISTORY_MARGIN_HEIGHTS = 16
 
 export interface KeyFile {
   identity: Identity
-  /** The signing watermark, or null for a version 1 file. */
+  /**
+   * The key's highest signed height and vote count in one network (its signing watermark), or null
+   * for a version 1 file.
+   */
   promised: (SigningWatermark & { networkId: string }) | null
 }
 

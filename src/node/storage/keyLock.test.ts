@@ -17,7 +17,7 @@ async function storeWithKey(): Promise<{ backend: MemoryDatabase; store: MemoryS
 }
 
 describe('passphrase protection of a stored key', () => {
-  it('hides the secret key and decrypts it only with the right passphrase, in any Unicode normal form', () => {
+  it('encrypts the secret key and decrypts it only with the right passphrase, whichever Unicode normal form the passphrase uses', () => {
     const sealed = sealKey(identity, 'schlüssel 1', random)
     expect(toHex(sealed.sealed)).not.toContain(toHex(identity.secretKey.slice(0, 4)))
     expect(openSealedKey(sealed, 'schlu\u0308ssel 1')).toEqual({ ok: true, value: identity })
@@ -47,7 +47,7 @@ describe('passphrase protection of a stored key', () => {
   })
 
   it(
-    'requires the current passphrase to change or remove it, even on an unlocked handle',
+    'requires the current passphrase before changing or removing the protection, even if the key is already unlocked',
     { tags: 'slow' },
     async () => {
       const { backend, store } = await storeWithKey()

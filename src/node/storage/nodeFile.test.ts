@@ -85,7 +85,7 @@ describe('node export and import', () => {
     expect(await exportNode(store, { kind: 'none' }, true)).toMatchObject({ ok: true })
   })
 
-  it('restores the chain and snapshot into an empty store, without the key if it was not exported', async () => {
+  it('restores the chain and snapshot into an empty store, and restores no key if none was exported', async () => {
     const target = new MemoryStore()
     expect(await storeNodeContents(target, await contents(await exported()), () => newcomer)).toEqual(newcomer)
     const [before, after] = [await store.load(), await target.load()]
@@ -118,7 +118,7 @@ describe('node export and import', () => {
     expect(file.ok && (await read(file.value))).toMatchObject({ code: 'bad-chain' })
   })
 
-  it('stops a key that is imported without its vote records from voting up to its highest signed height (R6)', async () => {
+  it('stops a key imported without its vote records from voting at or below its highest signed height (R6)', async () => {
     const backend = new MemoryDatabase()
     const target = new MemoryStore(backend)
     expect(
@@ -212,13 +212,13 @@ describe('node export and import', () => {
     expect(await other.load()).toMatchObject({ blocks: [], final: { height: 0 } })
   })
 
-  it('imports blocks that the new validator set finalised before its recovery checkpoint was included in a block', async () => {
+  it('imports blocks that a new validator set finalised before any block included the recovery checkpoint that appointed the set', async () => {
     const anchored = await storeWithChain(24, cluster => {
       cluster.run(13_000)
       cluster.kill(1)
       cluster.kill(2)
-      // The block after the checkpoint's target is already in progress, so the block after that
-      // includes the checkpoint.
+      // The recovery checkpoint finalises some block N. Block N + 1 is already in progress by then,
+      // so block N + 2 includes the checkpoint.
       cluster.run(21_500)
       cluster.submit(0, { kind: 'reanchor' })
       cluster.run(10_000)
@@ -230,7 +230,7 @@ describe('node export and import', () => {
     })
   })
 
-  it('fails to export a store that has no network', async () => {
+  it('fails to export a store that holds no genesis', async () => {
     expect(await exportNode(new MemoryStore(), { kind: 'none' })).toMatchObject({ code: 'empty' })
   })
 })

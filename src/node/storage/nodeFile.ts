@@ -74,7 +74,7 @@ const FileSnapshot = new ContainerType({
 const NodeFile = new ContainerType({
   genesis: Bytes,
   finalHeight: U32,
-  /** Empty if no block is final yet. */
+  /** The hash of the newest final block. It is empty if no block is final yet. */
   finalHash: Bytes,
   /** Holds one snapshot or none. */
   snapshot: new ListCompositeType(FileSnapshot, 1),
@@ -107,7 +107,7 @@ export interface NodeContents {
   final: { height: number; hash: string }
   /** The chain data to store, as one atomic batch. */
   batch: CommitBatch
-  /** Null if the file has no key. */
+  /** The exported key, or null if the file has none. */
   key: KeyFile | null
   /**
    * Everything that the key has signed above the final block, or null if the file does not record
@@ -133,8 +133,8 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
   const watermark = await store.signingWatermark()
   if (isRunning && choice.kind !== 'none' && watermark.height > final.height)
     return fail('unsettled', 'A block is still being finalised. Try again in a moment.')
-  // The vote records are complete only if the key signed nothing during the load and no height
-  // above the final block is closed.
+  // The vote records are complete only if the key signed nothing while the store was being read,
+  // and the key may still sign at every height above the final block.
   const hasAllVotes =
     choice.kind !== 'none' && before.promises === watermark.promises && (await store.closedUpTo()) <= final.height
   const file: NodeFile = {

@@ -18,8 +18,8 @@ export interface CoreOptions {
   role: 'full' | 'archive'
   fastSign?: FastSign
   /**
-   * Determines which blocks this validator dislikes and votes for late, in families that allow it
-   * (R8). Defaults to the personality derived from the key.
+   * The traits that decide which blocks this validator dislikes. The validator delays its vote for
+   * such blocks if the room's rules allow that (R8). The default is derived from the key.
    */
   personality?: Personality
   /**

@@ -31,8 +31,8 @@ import type { Stored, StoredChunk, StoredSnapshot } from '../ports'
  */
 export const SNAPSHOT_EVERY = 64
 /**
- * The number of chunks encoded per slice. This limits a slice to a few milliseconds, even if the
- * first snapshot of a large state has thousands of chunks.
+ * The number of state chunks encoded in one step (slice) of writing a snapshot. This limits a step
+ * to a few milliseconds, even if a large state has thousands of chunks.
  */
 const CHUNKS_PER_SLICE = 64
 
@@ -50,8 +50,9 @@ interface RetainedSnapshot {
   state: WorldState
   manifest: StateManifest
   /**
-   * Null if no close enough certificate arrived. The node can restart from such a snapshot, but
-   * peers cannot verify it.
+   * The state header that certifies the snapshot, or null if no certificate arrived for its block
+   * or a close descendant. Without a header the node can still restart from the snapshot, but peers
+   * cannot verify it.
    */
   header: StateHeader | null
   places: ReadonlyMap<string, ChunkRef>
@@ -249,9 +250,9 @@ export class SnapshotManager {
 }
 
 /**
- * Returns whether a snapshot is due at this height, which is one above each multiple of
- * `SNAPSHOT_EVERY`. If that is also the start of an epoch, the state records the validator set of
- * its own height.
+ * Returns whether a snapshot is due at this height. Snapshots are taken one height above each
+ * multiple of `SNAPSHOT_EVERY`. If that height also starts an epoch, its state records the
+ * validator set that signs it.
  */
 function isDue(height: number): boolean {
   return height > 1 && (height - 1) % SNAPSHOT_EVERY === 0

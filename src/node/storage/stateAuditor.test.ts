@@ -5,8 +5,8 @@ import { StateAuditor } from './stateAuditor'
 
 describe('StateAuditor', () => {
   /**
-   * Creates an auditor whose clock advances by 2 ms on every read, so that each slice has only a
-   * few steps.
+   * Creates an auditor whose clock advances by 2 ms on every read, so that each time slice of the
+   * audit has only a few steps.
    */
   function auditor() {
     let now = 0
@@ -37,7 +37,7 @@ describe('StateAuditor', () => {
     expect(alarms).toEqual([])
   })
 
-  it('raises an alarm with both roots when the state does not match the signed header', () => {
+  it('reports the computed and the signed state root in an alarm when the two differ', () => {
     const room = new Room(4)
     const { auditor: own, alarms } = auditor()
     const header = { ...room.tip.header, stateRoot: new Uint8Array(32) }

@@ -12,7 +12,10 @@ import type { ValidationView } from '../../bridge/views'
 
 /** The number of final blocks between audits, which is about a minute in a playground room. */
 const VALIDATE_EVERY_BLOCKS = 32
-/** The time budget of one slice. The last step may exceed it by a millisecond or two. */
+/**
+ * How long the audit may run before it yields to the node. The last step may exceed this by a
+ * millisecond or two.
+ */
 const SLICE_MS = 8
 
 export class StateAuditor {

@@ -52,7 +52,7 @@ describe('StoreWriter', () => {
     expect(writer.view(CACHE).kind).toBe('memory')
   })
 
-  it('deletes blocks below the newest snapshot and warns the user when the disk is full, without losing new blocks', async () => {
+  it('frees space on a full disk by deleting blocks below the newest snapshot, warns the user and loses no new blocks', async () => {
     const store = new MemoryStore(new MemoryDatabase(1000))
     await store.init(new Uint8Array(1))
     const { writer, messages } = setUp(store)
@@ -170,7 +170,7 @@ describe('StoreWriter', () => {
     }
   )
 
-  it('holds back its vote and warns the user while the disk is full, and continues once there is space', async () => {
+  it("withholds the node's vote and warns the user while the disk is full, and stores the vote once there is space", async () => {
     const failure = { on: true }
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
@@ -208,7 +208,7 @@ describe('StoreWriter', () => {
     expect(messages).toEqual([expect.stringContaining('abstains'), expect.stringContaining('accepting writes again')])
   })
 
-  it('prunes below the snapshot to stay within its budget, unless the node is an archive', async () => {
+  it('deletes blocks below the snapshot to stay within the disk space budget, unless the node is an archive', async () => {
     for (const isArchive of [false, true]) {
       const inner = new MemoryStore()
       await inner.init(new Uint8Array(1))

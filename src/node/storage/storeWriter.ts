@@ -22,8 +22,8 @@ const CHUNK_BATCH_SIZE = 32
 /** How often the store's usage is polled. */
 const USAGE_POLL_MS = 5000
 /**
- * The polling interval while the UI is hidden. Only a new snapshot allows more pruning, and every
- * new snapshot triggers an immediate poll.
+ * How often the store's usage is polled while the UI is hidden. Rare polls are enough, because only
+ * a new snapshot allows more pruning and every new snapshot triggers a poll.
  */
 const HIDDEN_USAGE_POLL_MS = 30_000
 /**

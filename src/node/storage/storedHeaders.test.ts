@@ -14,7 +14,7 @@ describe('the stored header chain', () => {
   it.each([
     ['after every header', () => true],
     ['only after the first and last headers', (i: number) => i === 0 || i === CHANGES]
-  ])('restores the newest header after ten validator set changes (saved %s)', async (_, isWritten) => {
+  ])('restores the newest header after ten validator set changes when the chain is saved %s', async (_, isWritten) => {
     const chain = createLightChain({ founders: 30, blocks: 1001, changes: CHANGES, replaced: 3 })
     const store = new MemoryStore()
     const headerChain = new HeaderChain(chain.network, genesisTrust(chain.genesis))

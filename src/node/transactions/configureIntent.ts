@@ -1,6 +1,6 @@
 /**
- * A change to the proposer selection rules (family and mode) or the block timing, requested by a
- * room's authority.
+ * A request by a room's authority to change the block timing or the proposer selection rules. The
+ * rules are named by a family and a variant of that family (mode).
  */
 import type { Failure } from '../../bridge/api'
 import { checkConfig, configWith, FAMILIES, familyModule } from '../../core/families/registry'
@@ -10,8 +10,8 @@ import { reject } from './intentFields'
 export interface RequestedConfiguration {
   readonly family: string
   /**
-   * The variant of the family, or null for its first variant. The other fields likewise fall back
-   * to the family's defaults.
+   * The variant of the proposer selection rules (family), or null for the family's first variant.
+   * The other fields likewise fall back to the family's defaults.
    */
   readonly mode: string | null
   readonly blockIntervalMs: number | null

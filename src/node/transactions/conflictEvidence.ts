@@ -1,4 +1,7 @@
-/** Builds the conflict transactions with which users submit evidence for a dispute. */
+/**
+ * Builds the transactions with which users open a dispute against an agent and submit their
+ * evidence.
+ */
 import type { Failure } from '../../bridge/api'
 import { compareBytes } from '../../core/encoding/bytes'
 import { decode, encode } from '../../core/encoding/codec'
@@ -46,8 +49,8 @@ export function divergenceEvidence(...both: [Uint8Array, Uint8Array]): ComposedI
 }
 
 /**
- * Builds evidence that an agent's signed claim about itself contradicts its record at that height,
- * including a Merkle proof of the record.
+ * Builds evidence that an agent signed a false statement about itself. The evidence includes a
+ * Merkle proof of the agent's actual record at the height of the statement.
  * @param stateAt returns the state after the block at a height, or null if it is not in memory
  */
 export function falseClaimEvidence(

@@ -1,7 +1,7 @@
 /**
- * Readers for the fields of an intent. Intents come from the console, pages and scripts, so a field
- * can hold any value, and numbers may arrive as strings. An invalid field is rejected with a
- * message that describes the expected value.
+ * Readers for the fields of an intent, which is an unsigned request for a transaction. Intents come
+ * from the console, pages and scripts, so a field can hold any value, and numbers may arrive as
+ * strings. An invalid field is rejected with a message that describes the expected value.
  */
 import type { Failure } from '../../bridge/api'
 import { fromHex, utf8 } from '../../core/encoding/bytes'
@@ -37,7 +37,7 @@ export const flag: Reader<boolean> = raw => (typeof raw === 'boolean' ? raw : un
 const digits: Reader<string> = raw =>
   ['string', 'number', 'bigint'].includes(typeof raw) && /^\d{1,18}$/.test(String(raw)) ? String(raw) : undefined
 
-/** Reads an amount in thousandths. */
+/** Reads a currency amount that is given as a whole number of thousandths. */
 export const thousandths: Reader<bigint> = raw => {
   const found = digits(raw)
   return found === undefined ? undefined : BigInt(found)
@@ -51,7 +51,7 @@ export const unsignedInteger =
     return number < 2 ** (8 * bytes) ? number : undefined
   }
 
-/** Reads 32 bytes in hex: a public key, or the id of a meme, alliance or conflict. */
+/** Reads 32 bytes in hex: a public key, or the id of a meme, alliance or dispute. */
 export const id: Reader<Uint8Array> = raw => {
   const bytes = typeof raw === 'string' ? fromHex(cleanPastedHex(raw)) : null
   return bytes?.length === 32 ? bytes : undefined

@@ -24,7 +24,7 @@ const founderAt = (founder: number): Requester => ({
   stateAt: () => room.state
 })
 
-/** Returns the transaction for an intent, signed by the given founder. */
+/** Returns the transaction that a user's request (intent) produces, signed by the given founder. */
 function transactionOf(intent: TransactionIntent, founder = 0): Transaction {
   const parsed = parseIntent(intent, founderAt(founder))
   if (!parsed.ok || parsed.value.kind !== 'compose')
@@ -42,8 +42,8 @@ function transactionOf(intent: TransactionIntent, founder = 0): Transaction {
 const sentenceOf = (transaction: Transaction) =>
   describeTransaction(transaction, each => (toHex(each) === toHex(transaction.sender) ? 'Ada' : 'Bob'), 4)
 
-describe('profile, interaction, poll and dispute intents', () => {
-  it('changes only the profile fields that the intent specifies', () => {
+describe('transaction requests (intents) for profiles, interactions, polls and disputes', () => {
+  it('changes only the profile fields that the request specifies', () => {
     const away = transactionOf({ kind: 'profile', status: 'inactive', personality: 'chaotic' })
     room.submit(away).mine()
     expect(room.state.agent(room.key(0))).toMatchObject({ status: 4, personality: 3, lastActivity: 1 })
@@ -53,7 +53,7 @@ describe('profile, interaction, poll and dispute intents', () => {
     expect(sentenceOf(away)).toBe('Ada is away')
   })
 
-  it('builds transactions that the chain executes from intents of the kinds interact, poll and answer', () => {
+  it('turns "interact", "poll" and "answer" requests into transactions that the chain executes', () => {
     const offer = transactionOf({ kind: 'interact', to: key(1), what: 'offer', amount: '5000' })
     room.submit(offer, transactionOf({ kind: 'poll', question: 'Tea?', options: ['yes', 'no'] }, 2)).mine()
     room
@@ -72,7 +72,7 @@ describe('profile, interaction, poll and dispute intents', () => {
     )
   })
 
-  it('sorts the alliances of a dispute, whichever order they were given in', () => {
+  it("sorts the two alliance ids in a dispute's evidence, whichever order they were given in", () => {
     const [first, second] = ['aa', 'bb'].map(byte => byte.repeat(32)) as [string, string]
     for (const pair of [
       { first, second },
@@ -147,11 +147,11 @@ const outcomeOf = (request: unknown) => {
 }
 
 describe('parseIntent', () => {
-  it.each(Object.entries(EXAMPLES))('accepts the documented form of an intent of kind %s', (_, request) => {
+  it.each(Object.entries(EXAMPLES))('accepts the documented form of a transaction request of kind %s', (_, request) => {
     expect(outcomeOf(request)).toBe('taken')
   })
 
-  it('lists the known kinds when the kind is unknown', () => {
+  it('lists the known kinds in its error message when a request has an unknown kind', () => {
     for (const request of [
       undefined,
       null,
@@ -210,7 +210,7 @@ describe('parseIntent', () => {
       expect(outcomeOf(pictureOf(layers))).toBe('bad-meme')
   })
 
-  it('treats a produce intent without its "on" field as a request to stop proposing blocks', () => {
+  it('stops the agent from proposing blocks if a "produce" request omits its "on" field', () => {
     expect(parseIntent({ kind: 'produce' }, UNREGISTERED)).toEqual(
       parseIntent({ kind: 'produce', on: false }, UNREGISTERED)
     )
@@ -254,17 +254,17 @@ describe('parseIntent', () => {
       { kind: 'configure', family: 'vision', parameters: { backups: 'many' } },
       'bad-config'
     ]
-  ])('returns the matching error code for an invalid intent: %s', (_, request, code) => {
+  ])('returns the matching error code for an invalid transaction request: %s', (_, request, code) => {
     expect(outcomeOf(request)).toBe(code)
   })
 
-  it('rejects an intent that is unavailable on light nodes without first validating its fields', () => {
+  it('on a light node, rejects an unsupported kind of request before validating its fields', () => {
     const light = { ...UNREGISTERED, stateAt: null }
     expect(parseIntent({ kind: 'configure' }, light)).toMatchObject({ ok: false, code: 'light' })
     expect(parseIntent({ kind: 'meme' }, light)).toMatchObject({ ok: false, code: 'bad-meme' })
   })
 
-  it('lets a light node submit transfers and social intents', () => {
+  it('lets a light node submit transfers and social transactions', () => {
     const light = { ...UNREGISTERED, stateAt: null }
     const lightKinds = [
       'transfer',
@@ -281,7 +281,7 @@ describe('parseIntent', () => {
     expect(lightKinds.filter(kind => !parseIntent(EXAMPLES[kind], light).ok)).toEqual([])
   })
 
-  it('accepts a profile intent from an agent that is not registered yet', () => {
+  it('accepts a profile change from an agent that is not registered yet', () => {
     expect(parseIntent({ kind: 'profile', personality: 'lawful' }, UNREGISTERED)).toMatchObject({
       ok: true,
       value: { transaction: TX_PROFILE }

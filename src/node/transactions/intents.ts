@@ -1,7 +1,8 @@
 /**
- * Defines every intent that users, scripts and agents can submit: its fields, the error message for
- * each invalid field, and the transaction that it produces. All such requests go through
- * `parseIntent`. Messages for rejections by the chain itself are in rejectionMessages.ts.
+ * Defines every intent (request for a transaction) that users, scripts and agents can submit. Each
+ * definition has the intent's fields, the error message for each invalid field, and the transaction
+ * that it produces. All such requests go through `parseIntent`. Messages for rejections by the
+ * chain itself are in rejectionMessages.ts.
  */
 import type { Failure, Result, TransactionIntent } from '../../bridge/api'
 import { compareBytes } from '../../core/encoding/bytes'
@@ -80,10 +81,10 @@ import type { Field, ValuesOf } from './intentFields'
 import { composeIntent, transferOf } from './payloads'
 import { apiFailure } from './rejectionMessages'
 
-/** The agent on whose behalf an intent is parsed. */
+/** The agent that is requesting a transaction. */
 export interface Requester {
   readonly publicKey: Uint8Array
-  /** Null if the agent is not registered yet. */
+  /** The agent's record in the chain state, or null if the agent is not registered yet. */
   readonly record: AgentRecord | null
   /**
    * Returns the state after the block at a height, if it is in memory. The field is null on a light
@@ -92,7 +93,7 @@ export interface Requester {
   readonly stateAt: ((height: number) => WorldState | null) | null
 }
 
-/** Returns the agent of a full node as a requester. */
+/** Describes a full node's own agent as a `Requester`. */
 export const requesterOf = (core: NodeCore): Requester => ({
   publicKey: core.publicKey,
   record: core.agent(core.publicKey),
@@ -101,7 +102,7 @@ export const requesterOf = (core: NodeCore): Requester => ({
 
 type IntentOrFailure = Intent | Failure
 type Kind = TransactionIntent['kind']
-/** The field names of one kind of intent. */
+/** The field names of one kind of transaction request (intent). */
 type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U }
   ? K extends U
     ? Exclude<keyof T, 'kind'>
@@ -111,7 +112,7 @@ type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U 
 interface IntentSpec {
   readonly fields: Readonly<Record<string, Field<unknown>>>
   make(values: never, requester: Requester): IntentOrFailure
-  /** Whether a light node can submit this intent too. */
+  /** Whether a light node can also submit this kind of transaction request. */
   readonly light: boolean
 }
 

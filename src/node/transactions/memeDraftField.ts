@@ -1,6 +1,6 @@
 /**
- * Checks the shape of the meme draft in an intent. The values are validated later, in
- * social/memeContent.ts.
+ * Checks the shape of the meme draft in a request to publish a meme. The values are validated
+ * later, in social/memeContent.ts.
  */
 import type { MemeDraft, MemeLayer, MemeContentView } from '../../bridge/memes'
 import { field, listOf, optional, objectOf, text } from './intentFields'

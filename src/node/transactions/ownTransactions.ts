@@ -1,6 +1,6 @@
 /**
- * Manages this agent's transactions. It signs intents, adds them to the mempool, and resends them
- * until a block includes them.
+ * Manages this agent's transactions. It turns requests (intents) into signed transactions, adds
+ * those to the mempool, and resends them until a block includes them.
  */
 import { equalBytes, cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -32,16 +32,20 @@ const RESUBMIT_INTERVALS = 2
  */
 const MAX_TRACKED = 64
 /**
- * The maximum number of orphaned block hashes retained, twice the length of a tentative chain
- * during an inactivity leak.
+ * The maximum number of hashes of abandoned blocks that are remembered. It is twice the length of
+ * the unfinalised chain that can grow without a quorum (during an inactivity leak).
  */
 const MAX_ORPHANED_HASHES = 512
-/** The intents that the node repeats by itself when necessary, so they need no tracking. */
+/**
+ * The kinds of transaction that the node sends again by itself when necessary. They need no
+ * tracking.
+ */
 const UPKEEP_KINDS: ReadonlySet<Intent['kind']> = new Set(['register', 'heartbeat', 'produce', 'shares'])
 /**
- * Returns how far the head may be above the final block before a heartbeat must refer to a
- * tentative block instead. Such a heartbeat is invalid on other branches. The limit is half of a
- * heartbeat's validity window, which leaves time for its inclusion.
+ * Returns the maximum number of blocks by which the head may exceed the final block while
+ * heartbeats still refer to the final block. Beyond that, a heartbeat refers to an unfinalised
+ * block and is invalid on other branches. The limit is half of a heartbeat's validity window, which
+ * leaves time for its inclusion.
  */
 export const heartbeatLag = (genesis: Pick<Genesis, 'heartbeatTtl'>): number => Math.floor(heartbeatWindow(genesis) / 2)
 
@@ -49,8 +53,8 @@ export class OwnTransactions {
   /** True from the time the user leaves the room until the user rejoins. */
   leaving = false
   /**
-   * True if the user has opted out of proposing, in a family where producers must opt in. It is
-   * reset on restart.
+   * True if the user has opted out of proposing blocks, under rules where proposers must opt in. It
+   * is reset on restart.
    */
   optedOutOfTurns = false
   #resubmitAt = 0
@@ -59,7 +63,7 @@ export class OwnTransactions {
   readonly #orphanedHashes = new Set<string>()
   /** The transactions requested by the user or an agent policy that are not final yet, by id. */
   readonly #tracked = new Map<string, Pick<Transaction, 'kind' | 'fee' | 'payload' | 'nonce'>>()
-  /** An intent that is held back for this agent's own next block. */
+  /** An unsigned transaction that is held back for the next block that this agent proposes. */
   #attached: ComposedIntent | null = null
 
   constructor(readonly context: NodeContext) {}
@@ -135,8 +139,9 @@ export class OwnTransactions {
   }
 
   /**
-   * Holds an intent for this agent's next block, replacing any earlier one. It is signed again when
-   * the block is built, because other transactions may take its nonce before then.
+   * Holds back a transaction for the next block that this agent proposes, replacing any that was
+   * held before. The transaction is signed again when the block is built, because other
+   * transactions may take its nonce before then.
    */
   #attach(intent: ComposedIntent, transaction: Transaction): Result<{ id: string }> {
     const failure = this.#checkOnTip(transaction)
@@ -146,8 +151,8 @@ export class OwnTransactions {
   }
 
   /**
-   * Moves the attached intent into the mempool just before this agent builds a block. If that block
-   * loses, the transaction is resent like any other.
+   * Moves the held-back transaction into the mempool just before this agent builds a block. If that
+   * block does not become final, the transaction is resent like any other.
    */
   releaseAttached(): void {
     const intent = this.#attached
@@ -195,9 +200,9 @@ export class OwnTransactions {
   // -------------------------------------------------------------------------------------- Evidence
 
   /**
-   * Reports equivocation: two blocks by one proposer on the same parent, which costs the proposer
-   * its validator slot. Every node that sees both reports them, and the chain accepts the first
-   * report.
+   * Reports a proposer that has signed two blocks on the same parent (equivocation). The offender
+   * loses its place in the validator set. Every node that sees both blocks reports them, and the
+   * chain accepts the first report.
    */
   reportBlocks(first: BlockEntry, second: BlockEntry): void {
     const { proposer } = first.header

@@ -43,7 +43,7 @@ export function transferOf(to: Uint8Array, amount: bigint, fee = 0n): ComposedIn
 }
 
 /**
- * Encodes the payload of an intent.
+ * Encodes the payload of a requested transaction (intent).
  * @param final the block that a heartbeat names
  * @param changeEpoch the epoch in which a configuration change takes effect
  */

@@ -27,7 +27,7 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'mempool-sender-full': 'You have too many pending transactions. Wait for the next blocks.',
   penalised: 'This agent was penalised and can no longer send transactions. Create a new agent on the Node screen.',
   'not-authority': 'Only the room’s authority can do this. Ask the person who opened the room.',
-  'already-scheduled': 'Another change is already scheduled. Wait until it takes effect.',
+  'already-scheduled': 'Another change to the room’s rules is already scheduled. Wait until it takes effect.',
   'newer-rules': 'This page does not support that version of the rules. Reload to get the latest version.',
   'still-active': 'You can only withdraw a deposit after you have left. Leave the room first.',
   'no-change': 'This would not change anything.',
@@ -36,18 +36,20 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'already-reacted': 'You have already reacted to this meme. Each agent can react once.',
   'own-meme': 'You cannot react to your own meme.',
   'reactions-closed': 'This meme has reached its limit of reactions.',
-  'unknown-member': 'One of the members is not registered in this room.',
+  'unknown-member': 'One of the alliance’s members is not registered in this room.',
   'unknown-alliance': 'This alliance does not exist or has ended.',
   'already-signed': 'You have already signed this alliance.',
-  'not-open': 'This offer is closed. All members have signed it, a member has declined it, or it has expired.',
+  'not-open':
+    'This offer is closed. Either all members have signed the alliance, a member has declined it, or the offer has expired.',
   'too-many-alliances': 'You have reached the limit of alliances for one agent. Wait until one ends, or break one.',
   light:
     'A light node does not vote or propose blocks, so it cannot do this. You can switch to a full node on the Node screen.',
   'unknown-agent': 'No agent with this public key was found.',
-  'nothing-final': 'This node has no final block with a certificate yet. Wait for the next one.',
+  'nothing-final':
+    'This node has no final block with a certificate (the validators’ signed votes) yet. Wait for the next final block.',
   'not-yet': 'The block is not final yet, or has only just become final. Try again in a few seconds.',
   'too-old':
-    'This tab stores only recent blocks, and no longer has those needed for this proof. Switch to a light node on the Node screen, which fetches proofs from peers such as the room’s server.',
+    'This tab stores only recent blocks, and no longer has those needed for this proof. Switch to a light node on the Node screen. A light node fetches proofs from peers such as the room’s server.',
   'not-linked': 'The proof’s signatures do not link back to a block that this node trusts. Try again.',
   unlinked:
     'This node lacks part of the history needed to trace the proof back to the first block. Try again later, or request the proof from the room’s server.',
@@ -64,10 +66,10 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'checkpoint-dead-end':
     'No connected node has blocks that continue from the link’s checkpoint (its starting block). Those nodes are on another chain, or lack the blocks in between. Ask for a new link, or start from genesis, the first block.',
   'no-checkpoint':
-    'There is no checkpoint (a block that a link can start from) yet. Nodes store one every 16 blocks, so wait for the next one.',
+    'There is no checkpoint (a block that an invitation link can start from) yet. Nodes store one every 16 blocks, so wait for the next one.',
   fork: 'This node has seen two conflicting certificates (signed votes for different blocks at one height) and no longer trusts any peer.',
   'other-history':
-    'The peers that this tab asked have different final blocks from its own. Rejoin the room, or wait for a peer that has the same blocks as this tab.',
+    'The peers that this tab asked have different final blocks from this tab. Rejoin the room, or wait for a peer that has the same blocks as this tab.',
   'no-peer': 'No full node is connected, so there is no peer to ask. Wait for one, or check the Node screen.',
   timeout: 'The peer did not answer in time. Try again.',
   stopped: 'This node has stopped. Start it again.',

@@ -65,7 +65,7 @@ describe('ArrivalLog', () => {
     await stop()
   })
 
-  it('returns only blocks changed since the given time, with no votes from a stopped node', async () => {
+  it('returns only the blocks updated since a given time, and lists no new votes from a node that has stopped', async () => {
     const { clock, nodes, log, stop } = await room()
     await clock.runFor(15_000)
     await nodes[3]!.stop()
@@ -81,7 +81,7 @@ describe('ArrivalLog', () => {
     await stop()
   })
 
-  it('retains ten minutes of history, up to the block limit', () => {
+  it('retains the last ten minutes of blocks, but no more than the maximum number of blocks', () => {
     const log = new ArrivalLog(new Uint8Array(32), START)
     const recordNotarised = (height: number, at: number): void => {
       const hash = height.toString(16).padStart(64, '0')

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import type { ReasonCode } from '../../bridge/views'
 import { reasonOf } from './eligibilityReasons'
 
-/** One reason per code, with realistic arguments. */
+/** One example of each reason why a node cannot propose, with realistic arguments. */
 const REASONS = [
   reasonOf('eligible'),
   reasonOf('not-registered', true),
@@ -22,7 +22,7 @@ const REASONS = [
   reasonOf('fork')
 ]
 
-it('explains each reason why a node cannot propose in its own complete sentence', () => {
+it('gives a distinct, complete sentence for each reason why a node cannot propose', () => {
   const codes: Record<ReasonCode, string> = Object.fromEntries(
     REASONS.map(({ reason, reasonCode }) => [reasonCode, reason])
   ) as never

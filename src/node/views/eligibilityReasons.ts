@@ -18,7 +18,7 @@ const REASONS = {
   'no-quorum': (present: number, weight: number, needed: number) =>
     `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
   called: (authority: string) =>
-    `No block can become final until ${authority} is back. Validators have promised to stop voting during a recovery, and only ${authority} can let them vote again.`,
+    `No block can become final until ${authority} is back. Validators have promised to stop voting while missing validators are replaced, and only ${authority} can let them vote again.`,
   left: 'This agent has left. Rejoin on the Node screen.',
   resting:
     'This agent is marked as away or under maintenance, so it does not propose or vote. Set it to active on the Node screen.',

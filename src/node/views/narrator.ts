@@ -57,7 +57,7 @@ function describeAbstention({ height, code }: Extract<CoreEvent, { kind: 'abstai
     }
   return {
     kind: 'warning',
-    text: `Abstained at #${height}: this node did not send its vote, which conflicts with an earlier one or could not be saved (${code}).`,
+    text: `Abstained at #${height}: this node did not send its vote. Either the vote contradicts one that the node sent earlier, or the node could not save it (${code}).`,
     height
   }
 }
@@ -186,7 +186,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'anchored':
       return {
         kind: 'warning',
-        text: `The room continues from a checkpoint at #${event.height}, with ${event.validators === 1 ? 'one voter' : `${event.validators} voters`}.`,
+        text: `The room continues from a checkpoint at #${event.height}, with ${event.validators === 1 ? 'one voter' : `${event.validators} voters`} chosen by the room’s authority.`,
         height: event.height,
         hash: event.hash
       }

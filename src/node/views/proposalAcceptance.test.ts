@@ -36,7 +36,7 @@ describe('proposal acceptance', () => {
     expect(acceptanceWith({ ...late, finalHash: 'b' })).toBe('rejected')
   })
 
-  it('rejects a notarised block whose sibling became final', () => {
+  it('reports a notarised block as rejected when a competing block at its height becomes final', () => {
     expect(acceptanceWith({ notarised: true, finalHash: 'b' })).toBe('rejected')
   })
 

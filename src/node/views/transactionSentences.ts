@@ -54,7 +54,7 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
   producer: ({ sender }, payload) =>
     payload?.on === 0 ? `${sender} opts out of proposing blocks` : `${sender} opts in to proposing blocks`,
   plot: ({ sender }, payload) =>
-    payload ? `${sender} registers disk space: a plot of ${payload.leaves} leaves` : `${sender} registers a plot`,
+    payload ? `${sender} registers disk space: a plot file of ${payload.leaves} values` : `${sender} registers a plot`,
   invite: ({ sender }, payload) => `${sender} invites ${(payload && nameFromBytes(payload.name)) ?? 'a new member'}`,
   configure: ({ sender, epochLength }, payload) => {
     if (!payload) return `${sender} changes the rules`
@@ -86,20 +86,20 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
   conflictOpinion: ({ sender }, payload) => {
     const choice = payload?.choice
     const kept = choice === CHOICE_FIRST ? 'the first' : choice === CHOICE_SECOND ? 'the second' : 'neither'
-    return `${sender} votes on a conflict: keep ${kept}`
+    return `${sender} votes in a dispute over two contradictory items: keep ${kept}`
   },
   custom: ({ sender }, payload) => {
     const action = payload && decode(PollAction, payload.action)
     if (!action?.ok) return `${sender} performs a custom action`
     return action.value.step === POLL_ASK
       ? `${sender} asks the room: ${fromUtf8(action.value.question) ?? ''}`
-      : `${sender} answers the question`
+      : `${sender} answers the room’s poll`
   },
   upgrade: ({ sender }, payload) =>
     payload ? `${sender} upgrades the rules to version ${payload.version}` : `${sender} upgrades the rules`,
   shares: ({ sender }, payload) =>
     payload
-      ? `${sender} proves its storage space: ${payload.shares.length} of its stored values meet the target for #${payload.height}`
+      ? `${sender} proves its storage space: ${payload.shares.length} of its stored values are close enough to the random challenge for block #${payload.height}`
       : `${sender} proves its storage space`
 }
 

@@ -2,7 +2,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Identity } from '../../node/ports'
 import { opfsWatermarks, opfsOwnerRecord } from './externalFiles'
 
-/** OPFS as in Firefox and Safari before 26: one handle per file, and no `createWritable`. */
+/**
+ * A fake origin private file system (OPFS) that behaves as in Firefox and in Safari before version
+ * 26. It allows one handle per file and has no `createWritable`.
+ */
 class ExclusiveFiles {
   readonly held = new Set<string>()
   readonly contents = new Map<string, Uint8Array>()
@@ -53,7 +56,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-describe('a key’s watermark file', () => {
+describe('the file that records a key’s highest signed height (watermark)', () => {
   it('can be opened twice by a node that imports its own key', async () => {
     const [first, second] = [await open(), await open()]
     expect(await second?.read()).toMatchObject({ height: 0 })
@@ -95,7 +98,7 @@ describe('a key’s watermark file', () => {
     await expect(open()).rejects.toMatchObject({ code: 'full' })
   })
 
-  it('causes an error when it has content but cannot be opened', async () => {
+  it('causes an error if the file has content but cannot be opened', async () => {
     files.openError = 'UnknownError'
     expect(await open()).toBeNull()
     files.contents.set('mark', Uint8Array.of(1))

@@ -1,8 +1,8 @@
 /**
- * Stores each key's signing watermark (R6) and each database's owner record outside the database,
- * in the origin private file system (OPFS). Chromium has been seen to drop a whole database after
- * being killed, and these files survive that. Insecure origins and some private windows have no
- * OPFS.
+ * Stores two kinds of file outside the database, in the origin private file system (OPFS). A
+ * signing watermark records a key's highest signed height (R6), and an owner record names the agent
+ * that owns a database. Chromium has been seen to drop a whole database after being killed, and
+ * these files survive that. Insecure origins and some private windows have no OPFS.
  */
 import { StoreError } from '../../node/ports'
 import type { Identity } from '../../node/ports'
@@ -14,7 +14,10 @@ import { isLocked, openAccessHandle, opfsRoot, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'
 import { hasWebLocks } from './webLocks'
 
-/** Maximum length of an owner record. An agent id has 40 hex digits. */
+/**
+ * The maximum length of the file that names a database's owner. The file holds an agent id, which
+ * has 40 hex digits.
+ */
 const MAX_OWNER_RECORD_LENGTH = 64
 
 /**
@@ -71,7 +74,10 @@ class OpfsWatermarkFile implements WatermarkFile {
   #handle: Promise<SyncAccessHandle> | null = null
   #users = 0
 
-  /** @param isShared other tabs may open the file too, and a Web Lock orders their updates */
+  /**
+   * @param isShared true if other tabs may open the file too, in which case a Web Lock orders their
+   *   updates
+   */
   private constructor(
     private readonly file: FileSystemFileHandle,
     private readonly isShared: boolean

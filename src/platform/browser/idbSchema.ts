@@ -56,12 +56,10 @@ export async function upgrade(db: IDBPDatabase<Schema>, from: number, tx: Upgrad
 }
 
 /**
- * Migrates a version 1 database, which stored one unchunked snapshot, never pruned, and had neither
- * a signing record count nor a subject index.
- *
- * The snapshot is dropped, because the state can be rebuilt from the blocks. Existing blocks get no
- * subjects, so they can be found only by height and hash. Each remaining vote counts as one signing
- * record.
+ * Migrates a version 1 database. That version stored one unchunked snapshot, never pruned, did not
+ * count signing records, and did not index blocks by agent or meme. The snapshot is dropped,
+ * because the state can be rebuilt from the blocks. Existing blocks are not added to the new index,
+ * so they can be found only by height and hash. Each remaining vote counts as one signing record.
  */
 async function migrateFromVersion1(tx: Upgrade): Promise<void> {
   await tx.objectStore('snapshots').clear()

@@ -158,7 +158,7 @@ describe('IdbStore', () => {
     await afterErase.close()
   })
 
-  it('migrates a version 1 database, keeping its blocks, certificates, key and signing records and dropping its snapshot', async () => {
+  it('keeps the blocks, certificates, key and signing records but drops the snapshot when it migrates a version 1 database', async () => {
     const network = freshNetwork()
     const old = await openDB(databaseName(network, 0), 1, {
       upgrade(db) {
@@ -288,7 +288,7 @@ describe('IdbStore after WebKit has suspended the page', () => {
   }
   const GENESIS = Uint8Array.of(1, 2)
 
-  it('reconnects once for all waiting operations and keeps its signing records', () =>
+  it('opens one new connection for all waiting operations and still rejects a conflicting vote', () =>
     trackConnections(async opened => {
       const store = await openIdbStore('5e'.repeat(32), 0, externalFiles())
       await store.init(GENESIS)
@@ -314,7 +314,7 @@ describe('IdbStore after WebKit has suspended the page', () => {
       await store.close()
     }))
 
-  it('does not recreate a deleted database, whose signing records would be missing', () =>
+  it('does not recreate a deleted database, because a new one would lack the signing records', () =>
     trackConnections(async opened => {
       const name = '6e'.repeat(32)
       const store = await openIdbStore(name, 0, externalFiles())

@@ -31,8 +31,8 @@ import type { IdbTransaction } from './idbTables'
 const NETWORK_ID_DIGITS = 16
 
 /**
- * Returns `quorumble/<first 16 hex digits of the network id>/<slot>`, which is also the name of the
- * slot's lock.
+ * Returns the database name of one stored identity: `quorumble/<first 16 hex digits of the network
+ * id>/<slot>`. The lock that reserves the identity for a tab has the same name.
  */
 export const databaseName = (networkId: string, slot: number): string =>
   `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${slot}`

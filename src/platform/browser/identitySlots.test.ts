@@ -5,7 +5,7 @@ import { takeSlot } from './identitySlots'
 import type { HeldSlot } from './identitySlots'
 import { withOriginDatabase } from './originDb'
 
-/** The part of `LockManager` that slots use. */
+/** A fake of the `LockManager` methods that tabs use to reserve a stored identity. */
 class FakeLocks {
   readonly held = new Set<string>()
   attempts = 0
@@ -50,16 +50,16 @@ afterEach(async () => {
   vi.useRealTimers()
 })
 
-describe.each(['lock', 'lease'] as const)('identity slots that tabs hold with a %s', by => {
+describe.each(['lock', 'lease'] as const)('stored identities (slots) that tabs reserve with a %s', by => {
   beforeEach(() => vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {}))
 
-  it('gives identity slot 0 to the first tab and the next free slot to each further tab', async () => {
+  it('gives the first tab the first stored identity (slot 0), and each further tab the next free one', async () => {
     expect(await take()).toMatchObject({ slot: 0, by })
     expect((await take()).slot).toBe(1)
     expect((await take()).slot).toBe(2)
   })
 
-  it('gives a released slot to the next tab', async () => {
+  it('gives a stored identity to the next tab once its previous tab has released it', async () => {
     await take()
     const second = await take()
     await take()
@@ -67,34 +67,34 @@ describe.each(['lock', 'lease'] as const)('identity slots that tabs hold with a 
     expect((await take()).slot).toBe(1)
   })
 
-  it('gives different slots to tabs that open concurrently', async () => {
+  it('gives different stored identities to tabs that open concurrently', async () => {
     const held = await Promise.all([take(), take(), take(), take()])
     expect(new Set(held.map(({ slot }) => slot)).size).toBe(4)
   })
 
-  it('gives each tab its previous identity slot when several tabs reload together', async () => {
+  it('gives each tab its previous identity when several tabs reload together', async () => {
     const names = (await Promise.all([take(), take(), take()])).map(({ name }) => name)
     await Promise.all([...open].map(release))
     const again = await Promise.all(names.toReversed().map(name => take(undefined, name)))
     expect(again.map(({ name }) => name)).toEqual(names.toReversed())
   })
 
-  it('assigns another slot if the previous one is taken or belongs to another network', async () => {
+  it('gives a tab another identity if its previous one is in use or belongs to another network', async () => {
     const { name } = await take()
     expect((await take(undefined, name)).slot).toBe(1)
     network = network.replace('c', 'e')
     expect((await take(undefined, name.replace(/0$/, '5'))).slot).toBe(0)
   })
 
-  it('numbers the identity slots of each network separately', async () => {
+  it('numbers the stored identities of each network separately', async () => {
     await take()
     network = network.replace('c', 'd')
     expect((await take()).slot).toBe(0)
   })
 })
 
-describe('the identity slot of a killed or frozen tab', () => {
-  it('is taken over when the holder of its lease is gone', async () => {
+describe('the stored identity (slot) of a killed or frozen tab', () => {
+  it('is taken over by another tab once the tab that leased it is gone', async () => {
     vi.stubGlobal('navigator', {})
     await withOriginDatabase(db => db.put('leases', { name: databaseName(network, 0), token: 'of a dead tab' }))
     expect((await take()).slot).toBe(0)
@@ -108,7 +108,7 @@ describe('the identity slot of a killed or frozen tab', () => {
     expect(slots.sort()).toEqual([0, 1, 2])
   })
 
-  it('is taken over as soon as the browser has freed its lock', async () => {
+  it('is taken over by another tab as soon as the browser has freed its Web Lock', async () => {
     const locks = new FakeLocks()
     vi.stubGlobal('navigator', { locks })
     locks.held.add(databaseName(network, 0))
@@ -119,7 +119,7 @@ describe('the identity slot of a killed or frozen tab', () => {
     expect(locks.attempts).toBe(3)
   })
 
-  it('is reported as lost to a frozen tab whose lease another tab has taken', async () => {
+  it('is reported as lost to the frozen tab after another tab has taken over the lease', async () => {
     vi.stubGlobal('navigator', {})
     const lost = new Promise<void>(resolve => void take(resolve))
     await vi.waitFor(() => expect(open).toHaveLength(1))
@@ -147,34 +147,37 @@ async function fastForward<T>(work: () => Promise<T>): Promise<T> {
   return result
 }
 
-describe.each(['lock', 'lease'] as const)('an unresponsive tab that holds its identity slot with a %s', by => {
-  beforeEach(() => {
-    vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {})
-    vi.spyOn(BroadcastChannel.prototype, 'postMessage').mockImplementation(() => undefined)
-  })
+describe.each(['lock', 'lease'] as const)(
+  'an unresponsive tab that has reserved a stored identity (slot) with a %s',
+  by => {
+    beforeEach(() => {
+      vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {})
+      vi.spyOn(BroadcastChannel.prototype, 'postMessage').mockImplementation(() => undefined)
+    })
 
-  it('keeps its slot when further tabs open', async () => {
-    const onLost = vi.fn()
-    await take(onLost)
-    expect((await fastForward(take)).slot).toBe(1)
-    expect((await fastForward(take)).slot).toBe(2)
-    expect(onLost).not.toHaveBeenCalled()
-  })
+    it('keeps its identity when further tabs open', async () => {
+      const onLost = vi.fn()
+      await take(onLost)
+      expect((await fastForward(take)).slot).toBe(1)
+      expect((await fastForward(take)).slot).toBe(2)
+      expect(onLost).not.toHaveBeenCalled()
+    })
 
-  it('makes the reloaded page wait, and then passes the same identity slot to it', async () => {
-    const holder = await take()
-    const onWaiting = vi.fn(() => void release(holder))
-    const successor = await fastForward(() => takeSlot(network, { own: holder.name, onWaiting }))
-    open.push(successor)
-    expect(successor.name).toBe(holder.name)
-    expect(onWaiting).toHaveBeenCalledOnce()
-  })
+    it('makes the reloaded page wait until the identity is released, and the page then gets that identity', async () => {
+      const holder = await take()
+      const onWaiting = vi.fn(() => void release(holder))
+      const successor = await fastForward(() => takeSlot(network, { own: holder.name, onWaiting }))
+      open.push(successor)
+      expect(successor.name).toBe(holder.name)
+      expect(onWaiting).toHaveBeenCalledOnce()
+    })
 
-  it('makes the reloaded page fail to start instead of taking a different identity if the slot is never released', async () => {
-    const { name } = await take()
-    await expect(fastForward(() => take(undefined, name))).rejects.toThrow('holds this agent and does not respond')
-  })
-})
+    it('makes the reloaded page fail to start, rather than take another identity, if it never releases its own', async () => {
+      const { name } = await take()
+      await expect(fastForward(() => take(undefined, name))).rejects.toThrow('holds this agent and does not respond')
+    })
+  }
+)
 
 describe('a browser that blocks a feature', () => {
   const deny = () => Promise.reject(new DOMException('refused', 'SecurityError'))
@@ -184,7 +187,7 @@ describe('a browser that blocks a feature', () => {
     expect(await take()).toMatchObject({ slot: 0, by: 'lease' })
   })
 
-  it('gives each tab its own slot without BroadcastChannel', async () => {
+  it('gives each tab its own identity even if BroadcastChannel is unavailable', async () => {
     vi.stubGlobal('navigator', {})
     vi.stubGlobal('BroadcastChannel', undefined)
     expect([(await take()).slot, (await fastForward(take)).slot]).toEqual([0, 1])

@@ -15,24 +15,25 @@ import { SlotPresence } from './slotPresence'
 import { hasWebLocks, tryLock } from './webLocks'
 
 /**
- * The maximum number of identity slots per browser and room. It is more than three times the number
- * of tabs that have been tested together.
+ * The maximum number of identities (slots) that a browser stores per room. Each open tab uses one.
+ * The limit is more than three times the number of tabs that have been tested together.
  */
 const MAX_SLOTS = 64
 
 /**
- * The number of unanswered probes after which a tab skips a held identity slot. A killed tab's slot
- * becomes free within a second.
+ * The number of unanswered liveness probes after which a tab skips a stored identity (slot) that
+ * another tab holds. The slot of a killed tab becomes free within a second.
  */
 const MAX_PROBES = 8
 
 /**
- * The number of unanswered probes (about 30 s) after which a tab gives up on its previous identity
- * slot. It waits longer for this slot, because any other would give it a different identity.
+ * The number of unanswered liveness probes (about 30 s) after which a reloaded tab gives up on its
+ * previous identity (slot). The tab waits longer for this slot, because any other would make it a
+ * different agent.
  */
 const MAX_OWN_SLOT_PROBES = 100
 
-/** The identity slot that this tab holds. */
+/** The stored identity (a key and its database) that this tab has reserved. */
 export interface HeldSlot {
   slot: number
   /** How the slot is held. Insecure origins use 'lease'. */
@@ -49,11 +50,14 @@ export interface SlotRequest {
   /** The name of the slot that this tab had before a reload. It is tried first. */
   own?: string | null
   /**
-   * Called when the lease no longer names this tab, so the node must stop. Never called with Web
-   * Locks.
+   * Called when another tab has taken over this tab's leased identity, in which case the node must
+   * stop. Never called with Web Locks.
    */
   onLost?: () => void
-  /** Called when an unresponsive tab has held the `own` slot for a while and the wait continues. */
+  /**
+   * Called when this tab has waited a while for an unresponsive tab to release the identity named
+   * by `own`. The wait continues.
+   */
   onWaiting?: () => void
 }
 

@@ -31,7 +31,7 @@ describe('originGenesis', () => {
     expect(calls).toBe(0)
   })
 
-  it('keeps the identity that created the stored genesis until a tab adopts it', async () => {
+  it('keeps the key that created the stored genesis until a tab adopts that key', async () => {
     const identity = (byte: number) => ({ secretKey: new Uint8Array(32).fill(byte), name: `tab ${byte}` })
     const [genesis] = await Promise.all([1, 2].map(tab => originGenesis(() => Uint8Array.of(tab), identity(tab))))
     expect(await pendingFounder()).toEqual(identity(genesis![0]!))

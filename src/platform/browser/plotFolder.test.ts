@@ -29,7 +29,7 @@ describe('plots in a browser', () => {
     expect(await hasPlots(owner)).toBe(false)
   })
 
-  it('are reported as absent, and fail to open with the cause, when storage is blocked', async () => {
+  it('are reported as absent when storage is blocked, and opening their folder fails with an explanation', async () => {
     vi.stubGlobal('navigator', {})
     vi.stubGlobal('indexedDB', undefined)
     expect(await hasPlots(owner)).toBe(false)

@@ -35,7 +35,7 @@ describe('the WebRTC facade', () => {
     expect(globalThis.RTCPeerConnection as unknown).toBe(before)
   })
 
-  it('asks the page to forward data when the worker has no RTCDataChannel', () => {
+  it('asks the page to forward channel data when the worker has no RTCDataChannel', () => {
     expect(receivedOf('hello')).toEqual([{ op: 'hello', transfer: false }])
     expect(facade!.dataPath()).toBe('forwarded')
   })
@@ -59,7 +59,7 @@ describe('the WebRTC facade', () => {
     await expect(failing).rejects.toMatchObject({ name: 'InvalidAccessError', message: 'bad sdp' })
   })
 
-  it('returns a new data channel synchronously, and opens it once the page has created the real one', async () => {
+  it('returns a new data channel synchronously, and opens it once the page has created the underlying RTCDataChannel', async () => {
     const channel = new RTCPeerConnection().createDataChannel('')
     expect(channel.readyState).toBe('connecting')
     expect(() => channel.send(new ArrayBuffer(1))).toThrow(expect.objectContaining({ name: 'InvalidStateError' }))

@@ -21,7 +21,7 @@ export const MAX_PEER_CONNECTIONS = 200
 const MAX_FORWARD_BUFFER_BYTES = 16 * 1024 * 1024
 /**
  * The minimum for a real channel's `bufferedAmountLowThreshold`. libp2p asks for zero, which would
- * fire an event after nearly every message. It does not need the event until its buffer reaches
+ * fire an event after nearly every message. libp2p needs that event only once its buffer reaches
  * twice this value.
  */
 const MIN_LOW_THRESHOLD_BYTES = 1024 * 1024

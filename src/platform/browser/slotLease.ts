@@ -1,11 +1,10 @@
 /**
- * A substitute for Web Locks on insecure origins.
- *
- * A lease row names the holder of a slot by a random token. The holder keeps a connection open to
- * an empty database named after that token, its guard. A browser deletes a database only after all
- * connections to it have closed, and closes a tab's connections when the tab ends. A successful
- * deletion therefore proves that the holder is gone, whereas a busy or frozen holder keeps its slot
- * without running any code.
+ * Reserves a stored identity (slot) for one tab on insecure origins, which have no Web Locks. A
+ * lease row names the tab that holds the slot by a random token. That tab keeps a connection open
+ * to an empty database named after the token, called its guard. A browser deletes a database only
+ * after all connections to it have closed, and closes a tab's connections when the tab ends. A
+ * successful deletion of the guard therefore proves that the tab is gone. A busy or frozen tab
+ * keeps its slot without running any code.
  */
 import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
@@ -13,8 +12,8 @@ import { openDatabase } from './idbOpen'
 import { withOriginDatabase } from './originDb'
 
 /**
- * How often a holder checks its lease. Two tabs that briefly share a database cause extra traffic
- * but cannot violate safety.
+ * How often a tab checks that it still holds the lease on its identity. Two tabs that briefly share
+ * a database cause extra traffic but cannot violate safety.
  */
 const LEASE_CHECK_MS = 2_000
 
@@ -45,16 +44,16 @@ async function storageRoundTrip(): Promise<void> {
   await deleteDB(name)
 }
 
-/** One tab's attempts to lease a slot, and the lease once it has one. */
+/** One tab's attempts to lease a stored identity (slot), and the lease once the tab has one. */
 export class SlotLease {
   readonly #token: string
   readonly #onLost: () => void
   /**
-   * Maps a holder's token to the pending deletion of its guard, which resolves when the holder is
-   * gone.
+   * Maps the token of each lease holder to the pending deletion of the database that the holder
+   * keeps open. The deletion completes when that tab is gone.
    */
   readonly #departures = new Map<string, Promise<true>>()
-  /** Tokens of holders that an earlier attempt found. */
+  /** The tokens of the tabs that held a lease during this tab's earlier attempts to take it. */
   readonly #seen = new Set<string>()
   #guard: IDBPDatabase | null = null
   #timer: ReturnType<typeof setTimeout> | undefined
@@ -109,7 +108,8 @@ export class SlotLease {
       // Keep the connection open when another tab tries to delete this database. The blocked
       // deletion shows that this tab still exists.
       blocking: () => undefined,
-      // WebKit closes the connections of a suspended page. The next check reopens the guard.
+      // WebKit closes the connections of a suspended page. The next lease check reopens this
+      // connection.
       terminated: () => (this.#guard = null)
     })
     if (this.#closed) this.close()

@@ -1,16 +1,19 @@
 /**
- * Lets the holder of an identity slot confirm that it is running, so that other tabs can skip the
- * slot without waiting. A missing answer proves nothing, because the holder may be busy, throttled
- * or frozen.
+ * Lets a tab that holds a stored identity (slot) confirm that it is running, so that other tabs can
+ * skip that identity without waiting. A missing answer proves nothing, because the holder may be
+ * busy, throttled or frozen.
  */
 import { openChannel } from './openChannel'
 
-/** How long one probe waits: an idle worker answers within a few milliseconds. */
+/**
+ * How long a tab waits for the holder of an identity to answer a liveness probe. An idle worker
+ * answers within a few milliseconds.
+ */
 const PROBE_TIMEOUT_MS = 300
 
 interface Probe {
   kind: 'ask' | 'answer'
-  /** The slot's name. */
+  /** The name of the stored identity (slot) whose holder is probed. */
   name: string
   /** Identifies the tab that sent the probe. */
   token: string
@@ -22,7 +25,10 @@ export class SlotPresence {
     byte.toString(16).padStart(2, '0')
   ).join('')
   readonly #channel = openChannel('quorumble/slots')
-  /** Slots whose holders have answered, however late. */
+  /**
+   * The names of the identities (slots) whose holders have answered a liveness probe, even if the
+   * answer was late.
+   */
   readonly #answered = new Set<string>()
   #held: string | null = null
   #onAnswer: (() => void) | null = null
@@ -31,7 +37,7 @@ export class SlotPresence {
     this.#channel?.addEventListener('message', event => this.#receive(event.data as Probe))
   }
 
-  /** Answers probes for this slot from now on. */
+  /** Makes this tab answer other tabs' liveness probes for this identity (slot) from now on. */
   hold(name: string): void {
     this.#held = name
   }

@@ -2,8 +2,8 @@ import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink,
 import { RequestError, TOPICS } from '../../node/ports'
 
 /**
- * The size limits match those of the other adapters, so that a message that works between tabs also
- * works between devices.
+ * The maximum size of a gossip message. This limit and the two below match those of the other
+ * adapters, so that a message that works between tabs also works between devices.
  */
 const MAX_GOSSIP_BYTES = 256 * 1024
 const MAX_REQUEST_BYTES = 64 * 1024
@@ -14,8 +14,8 @@ const MAX_RESPONSE_BYTES = 4 * 1024 * 1024
  */
 const MAX_TABS = 32
 /**
- * Limits on the inbound requests being handled for one tab, and on outbound requests that await a
- * response.
+ * The maximum number of requests from one other tab that are handled at a time. The next constant
+ * limits this tab's own requests that await a response.
  */
 const MAX_INBOUND_REQUESTS_PER_PEER = 16
 const MAX_PENDING_REQUESTS = 128

@@ -18,12 +18,15 @@ export interface NetworkFixture {
 }
 
 /**
- * The timeout can be generous because a wait ends as soon as its condition holds. Only a failing
- * test takes this long.
+ * How long a test waits for a condition. It can be generous, because the wait ends as soon as the
+ * condition holds.
  */
 const WAIT_TIMEOUT_MS = 20_000
 const eventually = { timeout: WAIT_TIMEOUT_MS, interval: 20 }
-/** Long enough for a request between processes on a busy machine. */
+/**
+ * The timeout of a test's requests. It is long enough for a request between processes on a busy
+ * machine.
+ */
 const REQUEST_TIMEOUT_MS = 10_000
 
 interface ReceivedMessage {
@@ -111,7 +114,8 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
 
     it('reports which peers a published message was sent to and which failed', async () => {
       const [a, b, c] = (await startRoom(3)) as [TestPeer, TestPeer, TestPeer]
-      // The list may include other peers, such as a relay, which can take longer to subscribe.
+      // The reported recipients may include other peers, such as a relay, which can take longer to
+      // subscribe.
       await vi.waitFor(
         async () =>
           expect(await a.publishText('to all')).toMatchObject({

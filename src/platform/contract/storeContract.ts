@@ -41,15 +41,21 @@ export interface StoreHarness {
   kind: 'indexeddb' | 'memory' | 'disk'
 }
 
-/** Maximum length of a random history, enough to finalise, prune and erase in one run. */
+/**
+ * The maximum number of operations in one random test sequence. It is enough to finalise, prune and
+ * erase in one run.
+ */
 const MODEL_STEPS = 40
 const MODEL_RUNS = 60
-/** Number of random histories to run against two databases that share a key. */
+/** The number of random operation sequences to run against two databases that share a key. */
 const SHARED_KEY_RUNS = 100
 
 const hashOf = (height: number, branch = 0): string =>
   `${height.toString(16).padStart(4, '0')}${branch.toString(16).padStart(2, '0')}`
-/** Gives some blocks no subjects and others several. */
+/**
+ * Returns the agent and meme ids by which a test block is indexed. Some blocks get none and others
+ * get several.
+ */
 const subjectsAt = (height: number, branch: number): string[] =>
   ['a1', 'b2', 'c3'].filter((_, i) => (height + branch) % (i + 2) === 0)
 const block = (height: number, branch = 0): StoredBlock => ({
@@ -157,7 +163,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(a).toEqual(b)
       })
 
-      it('can be replaced, key and name together', async () => {
+      it('can be replaced with a new key and name in one operation', async () => {
         const store = await open(newDatabaseName())
         await store.identity(() => key(1))
         await store.replaceIdentity(key(9, 'Fern'), EMPTY_WATERMARK)
@@ -196,7 +202,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(row('notarise', 1), [])).toEqual({ ok: true })
       })
 
-      it('changes or removes the passphrase only when given the right key and a well-formed encrypted record', async () => {
+      it('changes or removes the passphrase only if the caller supplies the stored key and any encrypted form of it is well formed', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.identity(() => key(1))
@@ -233,7 +239,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     describe('init and load', () => {
-      it('loads null from a new store, and the genesis after init', async () => {
+      it('load returns null for a new store and returns the genesis after init', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         expect(await store.load()).toBeNull()
@@ -344,7 +350,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await store.load())?.votes).toEqual([row('notarise', 1)])
       })
 
-      it('stores the supporting certificate with an accepted finalise vote but not with a rejected one', async () => {
+      it('stores the certificate that accompanies a finalise vote only if the vote is accepted', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         const proof = (height: number) => ({
@@ -365,7 +371,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         ])
       })
 
-      it('stores the block with an accepted vote but not with a rejected one', async () => {
+      it('stores the block that accompanies a vote only if the vote is accepted', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         await store.castVote(row('finalise', 5), [block(5)])
@@ -393,7 +399,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(second, [])).toEqual({ ok: false, code, existing: first })
       })
 
-      it('allows notarising two blocks at one height, and finalising a block that was the only one notarised', async () => {
+      it('allows notarise votes for two blocks at one height, and a finalise vote at a height with only one notarise vote', async () => {
         const store = await open(newDatabaseName())
         expect((await store.castVote(row('notarise', 4), [])).ok).toBe(true)
         expect((await store.castVote(row('notarise', 4, 1), [])).ok).toBe(true)
@@ -418,7 +424,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await again.castVote(row('notarise', 9), [])).ok).toBe(true)
       })
 
-      it('keeps the record of an abstention while it applies, and rejects a new one at heights where the key may have signed', async () => {
+      it("keeps a validator's commitment to stop voting while it applies, and rejects a new one at heights where the key may have signed", async () => {
         const abstention = (from: number, until: number, serial: number): VoteRow =>
           abstentionToRow({ from, until }, serial, { epochLength: 2, lookahead: 2 })
         const database = newDatabaseName()
@@ -472,7 +478,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
     })
 
-    describe('the watermark file outside the database (R6)', () => {
+    describe("the external file that records a key's highest signed height (R6)", () => {
       /**
        * Sets up a key that has voted at heights 3 to 6, with a backup taken before the last two
        * votes.
@@ -521,7 +527,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         })
       })
 
-      it('a key cannot vote again at heights that it has already signed after it is imported into another database', async () => {
+      it('a key imported into another database cannot vote again at heights where it has already signed', async () => {
         const { database } = await setUpWithBackup()
         const owner = key(databaseCount)
         const other = await open(newDatabaseName())
@@ -556,7 +562,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.signingWatermark()).toEqual({ height: 41, promises: 91 })
       })
 
-      it('a vote fails if the watermark cannot be written, and can be retried later', async () => {
+      it('a vote fails if the highest signed height cannot be written, and the vote can be retried later', async () => {
         const store = await open(newDatabaseName())
         await store.identity(() => key(databaseCount))
         await store.init(GENESIS)
@@ -650,7 +656,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         )
       })
 
-      it('a key cannot vote again at heights that it has signed after its database is erased and the key is imported again', async () => {
+      it('a key that is imported again after its database was erased cannot vote at heights where it has already signed', async () => {
         const { database } = await setUpWithBackup()
         const owner = key(databaseCount)
         const store = await open(database)
@@ -697,7 +703,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.chunkRoots()).toEqual([])
       })
 
-      it('keeps downloaded chunks until their snapshot is committed, and then deletes the unused ones', async () => {
+      it('keeps downloaded chunks until their snapshot is committed, and then deletes the chunks that the snapshot does not use', async () => {
         const database = newDatabaseName()
         const store = await withBlocks([1, 2, 3], database)
         await store.keepChunks([chunk(7), chunk(8)])
@@ -756,7 +762,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.castVote(row('notarise', 4), [])).toMatchObject({ code: 'below-watermark' })
       })
 
-      it('removes stale siblings together with their certificates', async () => {
+      it('removes the blocks that lost to a final block, together with their certificates', async () => {
         const store = await withBlocks([1])
         await store.commit(
           batch({ blocks: [block(1, 1)], certificates: [certificate('notarise', 1), certificate('notarise', 1, 1)] })
@@ -941,7 +947,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       }
     })
 
-    it('matches the reference model over random histories with restarts', async () => {
+    it('behaves like the reference model for random sequences of operations and restarts', async () => {
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: MODEL_STEPS }), async steps => {
           const database = newDatabaseName()
@@ -1064,7 +1070,10 @@ async function perform(store: StoreOperations, step: Exclude<Step, { do: 'reopen
   }
 }
 
-/** The set is small so that the snapshots in one history share chunks. */
+/**
+ * The ids of the state chunks used in random tests. There are few, so that the snapshots in one
+ * test run share chunks.
+ */
 const CHUNK_IDS = [1, 2, 3, 4]
 const heights = fc.integer({ min: 1, max: 9 })
 const branches = fc.integer({ min: 0, max: 1 })

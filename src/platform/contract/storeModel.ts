@@ -23,7 +23,7 @@ const pad = (height: number): string => String(height).padStart(9, '0')
 export class StoreModel {
   private genesis: Uint8Array | null = null
   private final: { height: number; hash: string } | null = null
-  /** Newest first. */
+  /** The retained snapshots, newest first. */
   private retainedSnapshots: StoredSnapshot[] = []
   private chunks: StoredChunk[] = []
   private prefetchedRoots: string[] = []

@@ -1,7 +1,7 @@
 /**
  * The synchronous fast verifier and signer for the simulator and the server, based on node:crypto
- * (OpenSSL). As with WebCrypto, only a positive result is trusted; the exact check decides all
- * other cases (core/crypto/verifier.ts).
+ * (OpenSSL). Only its "valid" results are trusted. Every signature that it rejects is checked again
+ * by the exact JavaScript verifier (core/crypto/verifier.ts).
  */
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto'
 import type { KeyObject } from 'node:crypto'
@@ -43,7 +43,8 @@ export function createNodeFastVerifier(): SyncFastVerifier {
       try {
         return verify(null, message, keyObject(publicKey), signature)
       } catch {
-        // OpenSSL rejected the key. Returning false defers to the exact check.
+        // OpenSSL rejected the key. Returning false leaves the decision to the slower JavaScript
+        // verifier.
         return false
       }
     }

@@ -1,8 +1,8 @@
 /**
- * Checks that all platforms agree on every signature: the exact check alone, and the verifier with
- * WebCrypto, with node:crypto and with no fast path. The expected result comes from the tests' own
- * implementation of the validity rule. No fast verifier may accept a signature that the rule
- * rejects.
+ * Checks that all platforms agree on every signature. It compares the exact JavaScript check with
+ * the node's verifier, which runs with WebCrypto, with node:crypto and with no fast path. The
+ * expected result comes from the tests' own implementation of the validity rule. No fast verifier
+ * may accept a signature that the rule rejects.
  */
 import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -69,7 +69,7 @@ describe('all verifiers agree with the validity rule on edge-case signatures', (
 })
 
 describe('points of small order', () => {
-  it('make a signature with S = 0 valid for all 196 pairs of key and R, although the fast verifiers reject some', async () => {
+  it('are valid as the key and R of a signature with S = 0 in all 196 combinations, although the native verifiers alone reject some', async () => {
     expect(SMALL_ENCODINGS).toHaveLength(14)
     const rejected = { node: 0, web: 0 }
     for (const publicKey of SMALL_ENCODINGS) {
@@ -106,7 +106,7 @@ describe('arbitrary input', () => {
     )
   })
 
-  it('yields verdicts in the same order as the checks', async () => {
+  it('a batch of signature checks returns its verdicts in the order of the checks', async () => {
     const signer = createSigner(new Uint8Array(32).fill(9), nodeFastSign)
     const checks = Array.from({ length: 20 }, (_, i) => ({
       publicKey: signer.publicKey,

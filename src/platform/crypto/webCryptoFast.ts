@@ -73,8 +73,8 @@ function createVerifier(subtle: SubtleCrypto): AsyncFastVerifier {
           asBufferSource(message)
         )
       } catch {
-        // WebCrypto could not import the key or failed internally. Returning false defers to the
-        // exact check.
+        // WebCrypto could not import the key or failed internally. Returning false leaves the
+        // decision to the slower JavaScript verifier.
         return false
       }
     }

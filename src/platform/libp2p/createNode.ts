@@ -14,7 +14,7 @@ import { DIAL_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
 import { withContiguousSends } from './contiguousSends'
 
-/** The services that the adapter accesses by name. */
+/** The libp2p services that `Libp2pNetwork` accesses by name. */
 type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }
 
 /**
@@ -67,10 +67,10 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     },
     // Automatic reconnection is off, because `RelayManager` and `LinkManager` decide what to
     // redial.
-    // There are no resolvers, because a peer that advertises `/dnsaddr/…` could make the browser
-    // query public DNS services and so reveal who is in the room.
-    // Both sides of a handshake use the same timeout. libp2p's defaults for dialling an address and
-    // for inbound upgrades would end it sooner.
+    // DNS resolvers are disabled. Otherwise a peer that advertises `/dnsaddr/…` could make the
+    // browser query public DNS services, which would reveal who is in the room.
+    // Both sides of a handshake use the same timeout. libp2p's default timeouts for dialling an
+    // address and for inbound upgrades would end the handshake sooner.
     connectionManager: {
       reconnectRetries: 0,
       resolvers: {},

@@ -10,8 +10,8 @@ export const SCORE_THRESHOLDS = {
   /** Below this score, a peer is not sent the messages that this node publishes. */
   publishThreshold: -40,
   /**
-   * Below this score, everything from a peer is ignored. It takes about eight penalties in quick
-   * succession.
+   * A peer whose gossip score is below this is ignored completely. About eight penalties in quick
+   * succession bring a peer down to this score.
    */
   graylistThreshold: -80,
   /**
@@ -24,8 +24,8 @@ export const SCORE_THRESHOLDS = {
 }
 /**
  * The gossip score that a peer loses per penalty. About eight penalties in quick succession make
- * gossipsub ignore the peer (the graylist). Nine rejected messages do the same, because their count
- * is squared.
+ * gossipsub ignore the peer (the graylist). Nine rejected messages have the same effect, because
+ * gossipsub squares the number of rejections.
  */
 export const PENALTY_SCORE = 10
 
@@ -45,9 +45,9 @@ const MIN_IDONTWANT_BYTES = 65_536
 const COUNTER_DECAY = 0.9
 
 /**
- * Peers lose score only for faults, never for silence, because many links are quiet in a room of 5
- * to 30 tabs. There is no IP colocation penalty either, because all tabs may share one address (see
- * the libp2p settings in docs/ARCHITECTURE.md).
+ * Peers lose score only for faults. Silence is not penalised, because many links are quiet in a
+ * room of 5 to 30 tabs. Sharing an IP address is not penalised either, because all tabs may have
+ * the same one (see the libp2p settings in docs/ARCHITECTURE.md).
  */
 const TOPIC_SCORE = {
   topicWeight: 1,
@@ -85,16 +85,17 @@ export function createGossipsub(networkId: string, penalty: (peerId: string) => 
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: message => sha256(message.data),
     fallbackToFloodsub: false,
-    // The author sends a message directly to all its peers. The mesh only serves peers that have no
-    // link to the author or have just lost it. It is kept small, because each mesh link carries a
-    // copy of every message.
+    // The author of a message sends it directly to all peers. The gossip mesh is needed only for
+    // peers that have no link to the author or have just lost that link. The mesh is kept small,
+    // because each mesh link carries a copy of every message.
     floodPublish: true,
     D: MESH_DEGREE,
     Dlo: 2,
     Dhi: MESH_DEGREE,
     Dscore: 2,
     Dout: 1,
-    // For smaller messages, an IDONTWANT costs as much as the duplicate that it prevents.
+    // An IDONTWANT asks peers not to send a duplicate of a message. Below this message size, that
+    // request costs as much as the duplicate.
     idontwantMinDataSize: MIN_IDONTWANT_BYTES,
     emitSelf: false,
     allowPublishToZeroTopicPeers: true,

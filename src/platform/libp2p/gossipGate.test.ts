@@ -27,7 +27,7 @@ const opened = () => ({ status: 'open', send: () => true, close: async () => und
 const connectionTo = (peer: string, newStream: () => Promise<Stream>): Connection =>
   ({ remotePeer: { toString: () => peer }, newStream }) as unknown as Connection
 
-it('attaches gossip to other peers while one peer is unresponsive', async () => {
+it('opens gossip streams to the other peers while one peer is unresponsive', async () => {
   const gate = new GossipGate()
   const { attached, create } = sequentialGossip()
   gate.wrapFactory(create)({

@@ -171,8 +171,8 @@ describe('Libp2pNetwork', () => {
       await tab.publish('tx', Uint8Array.of(2))
       await vi.waitFor(() => expect(received).toBeGreaterThan(before), { ...eventually, interval: 1 })
     }
-    // Only the dialling socket has a URL. The relay answers each message with a yamux window
-    // update.
+    // Select the tab's socket, which is the only one with a URL. The relay's socket also sends
+    // data, because it answers each message with a yamux window update.
     const sentByTab = sent.mock.contexts.filter(socket => socket.url).length
     expect(sentByTab).toBeGreaterThanOrEqual(count)
     // The upper bound leaves room for gossip heartbeats and a ping.
@@ -218,11 +218,11 @@ describe('Libp2pNetwork', () => {
     ).toBe(7)
   })
 
-  it('tabs also forward votes when there are two servers, since the servers might not be linked to each other', async () => {
+  it('tabs forward votes in a room with two servers, since the servers might not be linked to each other', async () => {
     expect(await countCopiesSent('vote', [await startRelay(), await startRelay()])).toBeGreaterThan(10)
   })
 
-  it('tabs always forward a validator’s abstention message, since its author might leave before resending it', async () => {
+  it('tabs always forward a validator’s notice that it stops voting, since that validator might leave before resending the notice', async () => {
     expect(await countCopiesSent('rest', [await startRelay()])).toBeGreaterThan(7)
   })
 

@@ -33,9 +33,9 @@ import { RelayManager } from './relayManager'
 import { RequestProtocol } from './requests'
 
 /**
- * Length of the unique prefix of each published message, made of a random part per node and a
- * counter. Gossipsub deduplicates by content for two minutes, so without the prefix it would drop a
- * vote that is resent after a partition (R7).
+ * Length of the unique prefix of each published message. The prefix consists of a per-node random
+ * value and a counter. Gossipsub drops messages with identical content for two minutes, so without
+ * the prefix it would drop a vote that is resent after a partition (R7).
  */
 const NONCE_BYTES = 8
 
@@ -46,9 +46,9 @@ const VERDICTS: Record<Verdict, TopicValidatorResult> = {
 }
 
 /**
- * Topics whose messages are resent or can be requested if a peer misses them. Transactions and the
- * goodbye messages of departing validators are excluded, because their sender may leave right after
- * sending them.
+ * Topics on which a missed message is resent or can be requested again. The list excludes
+ * transactions and the messages in which validators announce that they are leaving. The sender of
+ * those may go offline right after sending them.
  */
 const RECOVERABLE_TOPICS: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
 
@@ -92,8 +92,8 @@ export class Libp2pNetwork implements Network {
   #cut: ReadonlySet<PeerId> = new Set()
   /**
    * Whether the room is small enough for every peer to link to every other. If so, this node does
-   * not forward messages on `RECOVERABLE_TOPICS`. Peers receive those from the author, and the
-   * server forwards any that they missed.
+   * not forward messages on `RECOVERABLE_TOPICS`. Peers receive such messages directly from the
+   * author, and the server's forwarded copies fill any gaps.
    */
   #isFullMesh = false
   #handlers: NetworkHandlers | null = null
@@ -248,8 +248,8 @@ export class Libp2pNetwork implements Network {
   }
 
   /**
-   * Reconciles relays, links and gossip streams with their desired state and reports changed links
-   * to the node. It is cheap when nothing has changed.
+   * Brings relay connections, peer links and gossip streams into their desired state, and reports
+   * changed links to the node. This method is cheap when nothing has changed.
    */
   #upkeep(): void {
     if (this.#stopped.signal.aborted || this.#parts.libp2p.status !== 'started') return
@@ -263,8 +263,8 @@ export class Libp2pNetwork implements Network {
   }
 
   /**
-   * Whether the room is small enough for a full mesh, this node is linked to every known peer, and
-   * its only other peer is a single relay.
+   * Returns true if three conditions hold: the room is small enough for a full mesh, this node is
+   * linked to every known peer, and its only other link leads to a single relay.
    */
   #detectFullMesh(): boolean {
     const known = this.#relays.knownPeers()

@@ -9,8 +9,8 @@
  */
 export const MAX_GOSSIP_BYTES = 256 * 1024
 /**
- * Maximum size of a gossip frame. One frame may answer an IWANT with several messages, so it fits
- * sixteen of the largest.
+ * Maximum size of a gossip frame. A peer may request several missed messages in one IWANT, so a
+ * frame has room for sixteen messages of the maximum size.
  */
 export const MAX_GOSSIP_FRAME_BYTES = 16 * MAX_GOSSIP_BYTES
 /**
@@ -19,8 +19,9 @@ export const MAX_GOSSIP_FRAME_BYTES = 16 * MAX_GOSSIP_BYTES
  */
 export const MAX_GOSSIP_BACKLOG_BYTES = 8 * 1024 * 1024
 /**
- * How long forwarded gossip is batched, unless the node publishes a message of its own first. A
- * room's votes arrive within this window, while a block takes at least 500 ms.
+ * How long forwarded gossip is held back for batching. The batch is sent early if the node
+ * publishes a message of its own. This window is long enough to collect a room's votes, and short
+ * compared with the 500 ms or more that a block takes.
  */
 export const GOSSIP_BATCH_MS = 30
 
@@ -32,16 +33,18 @@ export const MAX_REQUEST_BYTES = 64 * 1024
  */
 export const MAX_RESPONSE_BYTES = 4 * 1024 * 1024
 /**
- * Concurrent inbound requests per peer: catching up needs a handful in parallel, and further
- * requests are rejected.
+ * Maximum number of concurrent inbound requests per peer. Further requests are rejected. A peer
+ * that is catching up needs only a handful in parallel.
  */
 export const MAX_INBOUND_REQUESTS_PER_PEER = 16
 /**
- * Concurrent inbound requests in total: the responses must fit in a tab's memory, although few of
- * them approach the maximum size.
+ * Maximum number of concurrent inbound requests from all peers together. Their responses must fit
+ * in a tab's memory. Few responses approach the maximum size.
  */
 export const MAX_INBOUND_REQUESTS = 64
-/** Concurrent outbound requests per connection. libp2p rejects further streams. */
+/**
+ * Maximum number of concurrent outbound requests per connection. libp2p rejects further streams.
+ */
 export const MAX_OUTBOUND_REQUESTS_PER_CONNECTION = 64
 /**
  * Time allowed to read, handle and answer an inbound request: a slow peer must not tie up memory.
@@ -68,8 +71,8 @@ export const MAX_KNOWN_PEERS = 256
 /** Maximum number of relays per room. */
 export const MAX_RELAYS = 4
 /**
- * Maximum connections of a tab. This covers its relays and its links, each of which briefly has two
- * connections during an upgrade.
+ * Maximum number of connections of a tab, to relays and peers together. A link to a peer briefly
+ * has two connections while it is upgraded to WebRTC.
  */
 export const MAX_TAB_CONNECTIONS = 4 * MAX_LINKS
 /**
@@ -77,7 +80,10 @@ export const MAX_TAB_CONNECTIONS = 4 * MAX_LINKS
  * behind one address.
  */
 export const MAX_RESERVATIONS = 512
-/** Maximum connections of a relay. Each tab may hold a stale connection and a new one. */
+/**
+ * Maximum number of connections of a relay. It allows each tab one stale connection and one new
+ * connection.
+ */
 export const MAX_RELAY_CONNECTIONS = 2 * MAX_RESERVATIONS
 /**
  * Maximum relayed streams per relay connection. This lets one tab be relayed to every possible peer
@@ -92,8 +98,8 @@ export const MAX_RELAYED_STREAMS = 1024
 export const DIAL_JITTER_MS = 250
 /**
  * Timeout for dialling a peer. A WebRTC handshake takes half a second on an idle machine, but up to
- * ten seconds when four tabs open together on two slow cores. An abandoned handshake restarts and
- * delays the others even more.
+ * ten seconds when four tabs open together on two slow cores. A handshake that times out starts
+ * again, which slows the other handshakes even more.
  */
 export const DIAL_TIMEOUT_MS = 20_000
 /**
@@ -124,8 +130,9 @@ export const MIN_UPGRADE_BACKOFF_MS = 10_000
  */
 export const MAX_UPGRADE_BACKOFF_MS = 1_800_000
 /**
- * How long the peer with the lower id has the sole right to dial the other. Afterwards either may
- * dial, because the peer with the lower id may already have enough links or be unable to dial.
+ * When two peers need a link, only the peer with the lower id may dial during this time. Afterwards
+ * either may dial, because the peer with the lower id may already have enough links or be unable to
+ * dial.
  */
 export const DIAL_PRIORITY_MS = 4_000
 /**
@@ -175,7 +182,10 @@ export const ACTIVE_PEER_PING_INTERVAL_MS = 30_000
  * without a relay.
  */
 export const PING_TIMEOUT_MS = 15_000
-/** Ping timeout for the links to a peer that a connected relay no longer lists. */
+/**
+ * The shorter ping timeout that applies once a peer has disappeared from a connected relay's peer
+ * list.
+ */
 export const LIVENESS_TIMEOUT_MS = 4_000
 /**
  * Maximum number of peers whose penalties are tracked. The least recently penalised peer is evicted

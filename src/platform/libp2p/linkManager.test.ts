@@ -156,7 +156,7 @@ describe('LinkManager', () => {
     expect(room.peakLinks).toBeLessThanOrEqual(MAX_LINKS)
   })
 
-  it('backs off from unreachable peers and still links to a new peer promptly', async () => {
+  it('dials unreachable peers less and less often, but still links to a new peer promptly', async () => {
     const room = new FakeRoom()
     for (let i = 1; i <= 3; i++) {
       room.arrive(peerNamed(i))
@@ -183,7 +183,7 @@ describe('LinkManager', () => {
     await room.advance(0)
   })
 
-  it('waits for the handshake timeout before dialling a lower-id peer that has already connected through the relay', async () => {
+  it('does not dial a peer that has connected through the relay until that peer’s WebRTC handshake has timed out', async () => {
     const room = new FakeRoom(HIGHER)
     room.arrive(LOWER)
     await room.advance(DIAL_PRIORITY_MS - UPKEEP_INTERVAL_MS)
@@ -196,7 +196,7 @@ describe('LinkManager', () => {
     expect(room.transportsTo(LOWER)).toEqual(['webrtc'])
   })
 
-  it('waits for the handshake timeout before dialling a peer whose inbound connection it has accepted', async () => {
+  it('does not dial a peer whose inbound connection was just accepted until that peer’s handshake has timed out', async () => {
     const room = new FakeRoom(HIGHER)
     room.arrive(LOWER)
     expect(room.manager.admits(LOWER, Date.now())).toBe(true)
@@ -296,7 +296,7 @@ describe('LinkManager', () => {
     expect(room.dials).toBe(0)
   })
 
-  it('backs off WebRTC attempts to a relay-only peer even if the relayed link keeps closing', async () => {
+  it('retries WebRTC less and less often for a peer that is reachable only through the relay, even if the relayed link keeps closing', async () => {
     const room = new FakeRoom(LOWER)
     room.arrive(HIGHER)
     room.relayOnly.add(HIGHER)

@@ -11,8 +11,8 @@ const PING_PROTOCOL = '/ipfs/ping/1.0.0'
 const AWAKE_STEP_MS = 1000
 
 /**
- * The ping in flight on each connection. There is at most one, because libp2p rejects a second ping
- * stream, including streams that piled up while the peer was suspended.
+ * The ping in flight on each connection. A connection has at most one, because libp2p rejects a
+ * second ping stream. Pings that piled up while the peer was suspended would be rejected too.
  */
 const pendingPings = new WeakMap<Connection, Promise<void>>()
 
@@ -37,8 +37,8 @@ async function waitWhileAwake(ms: number, settled: AbortSignal): Promise<void> {
 }
 
 /**
- * Retries a failed ping once. A peer that was suspended during a ping aborts the expired stream
- * when it resumes, which is indistinguishable from a closed link until a second ping is sent.
+ * Retries a failed ping once. If a peer was suspended during a ping, it aborts the expired ping
+ * stream when it resumes. Only a second ping can distinguish that case from a closed link.
  */
 const pingWithRetry = (connection: Connection): Promise<void> => ping(connection).catch(() => ping(connection))
 
@@ -95,8 +95,8 @@ export class LivenessMonitor {
 
   #dueAt(connection: Connection, now: number): number {
     const pingedAt = this.#pingedAt.get(connection)
-    // Ping a new link early, because `LinkManager` closes its duplicates only after it has answered
-    // once.
+    // Ping a new link early. `LinkManager` closes other links to the same peer only after the new
+    // link has answered a ping.
     if (pingedAt === undefined) return connection.timeline.open + FIRST_PING_DELAY_MS
     const isActive = now - (this.#lastMessageAt.get(connection.remotePeer.toString()) ?? 0) < PING_INTERVAL_MS
     return pingedAt + (isActive ? ACTIVE_PEER_PING_INTERVAL_MS : PING_INTERVAL_MS)

@@ -58,8 +58,8 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
     announce: [],
     transports: [webSockets(), transport, ...(init.webrtc ? [init.webrtc] : [])],
     gater: {
-      // A room on a school network has a private, unencrypted address, and libp2p's browser default
-      // denies both kinds.
+      // Allow every address. By default, libp2p in a browser refuses to dial private or unencrypted
+      // addresses, and the address of a server on a school network is both.
       denyDialMultiaddr: () => false,
       denyInboundRelayedConnection: (_relay, peer) => !admission.admits(peer.toString())
     },

@@ -95,7 +95,7 @@ const defaultHandlers: NetworkHandlers = {
 const fails = (code: RequestError['code']) => () => Promise.reject(new RequestError(code, code))
 
 describe('CompositeNetwork', () => {
-  it('validates a message once when two adapters deliver it, but again when its sender resends it (R7)', async () => {
+  it('validates a message only once when two adapters deliver it, but validates a deliberate resend again (R7)', async () => {
     const [a, b] = [new FakeAdapter('tab', fails('refused')), new FakeAdapter('webrtc', fails('refused'))]
     const verdicts: Verdict[] = ['ignore', 'accept']
     let validations = 0
@@ -118,7 +118,7 @@ describe('CompositeNetwork', () => {
     expect(topics).toEqual(['vote', 'tx'])
   })
 
-  it('sends a request over the best link first, and tries the other links unless the peer has refused it', async () => {
+  it('sends a request over the best link first, and falls back to another link if the peer is unreachable but not if it refuses', async () => {
     const relayed = new FakeAdapter('relayed', async () => Uint8Array.of(7))
     const direct = new FakeAdapter('webrtc', fails('unreachable'))
     const both = new CompositeNetwork([relayed, direct])

@@ -20,8 +20,8 @@ import { compareTransports } from './transports'
 const MAX_SEEN_MESSAGES = 4096
 
 /**
- * The record for one message content: the verdict of each delivery in order, and the number of
- * deliveries by each adapter.
+ * Tracks the deliveries of messages with identical content: the validation result of each delivery,
+ * in order, and how many deliveries each adapter has made.
  */
 interface SeenMessage {
   verdicts: Promise<Verdict>[]
@@ -134,9 +134,9 @@ export class CompositeNetwork implements Network {
   }
 
   /**
-   * Treats the nth delivery of some content by one adapter as a duplicate of its nth delivery by
-   * another. Counting, instead of dropping everything seen before, lets deliberate resends through
-   * (R7). Each adapter already drops its own duplicates.
+   * Delivers a message unless another adapter has already delivered it. The nth copy from one
+   * adapter counts as a duplicate of the nth copy from any other adapter. Counting copies lets
+   * deliberate resends through (R7). Each adapter already drops its own duplicates.
    */
   #deliverOnce(index: number, topic: Topic, bytes: Uint8Array, validate: () => Promise<Verdict>): Promise<Verdict> {
     const key = `${topic} ${toHex(sha256(bytes))}`

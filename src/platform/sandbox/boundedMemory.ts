@@ -1,7 +1,7 @@
 /**
- * The WebAssembly memory of one QuickJS instance. QuickJS's own limit only rejects a single large
- * allocation, because its WebAssembly build cannot measure the blocks it has allocated. A memory
- * that cannot grow is what bounds their sum.
+ * The fixed-size WebAssembly memory of one QuickJS instance. Its size limits the total that a
+ * script can allocate. QuickJS's own limit only rejects a single large allocation, because the
+ * WebAssembly build cannot measure the blocks that it has allocated.
  */
 
 /** Size of a WebAssembly page: fixed by the specification. */
@@ -32,8 +32,9 @@ export interface BoundedMemory {
 
 export function createBoundedMemory(): BoundedMemory {
   let exhausted = false
-  // The allocator asks to grow exactly when a request does not fit. Watching for that is more
-  // reliable than QuickJS's error, which a script can catch and which itself needs memory.
+  // Detects memory exhaustion. The allocator tries to grow the memory exactly when an allocation
+  // does not fit. This signal is more reliable than QuickJS's out-of-memory error, because a script
+  // can catch that error and creating it needs memory.
   class WatchedMemory extends WebAssembly.Memory {
     override grow(pages: number): number {
       exhausted = true

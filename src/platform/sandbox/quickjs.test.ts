@@ -12,7 +12,10 @@ import { ScriptHost } from './scriptHost'
 import type { SandboxWorker } from './scriptHost'
 import { HOSTILE_SCRIPTS } from './testing/hostile'
 
-/** Longer than the limit in a tab, so that a busy machine does not get a harmless script killed. */
+/**
+ * The time limit of a script in these tests. It is longer than the limit in a tab, so that a
+ * harmless script is not killed on a busy machine.
+ */
 const TIME_LIMIT_MS = 2000
 
 const ME = { key: 'aa'.repeat(32), name: 'Moth', balance: 5000, active: true, blocksMade: 1, missed: 0 }
@@ -56,7 +59,7 @@ const resultOf = (run: ScriptRun | Omit<ScriptRun, 'wallMs'>): unknown =>
   run.result.ok ? JSON.parse(run.result.json) : run.result
 
 describe('a script call', () => {
-  it('passes the view of the chain to the script and returns its result as plain data', async () => {
+  it('passes the chain data to the script and returns the script’s result as plain data', async () => {
     const sandbox = await openSandbox()
     expect(
       resultOf(sandbox.run('const decide = ({ height, me }) => ({ produce: height === 7, note: me.name })', VIEW))
@@ -108,7 +111,7 @@ describe('a script call', () => {
     ['nothing returned', 'function decide() {}', 'bad-result', null],
     ['a function returned', 'function decide() { return decide }', 'bad-result', null],
     ['Date is unavailable', 'function decide() { return Date.now() }', 'threw', 1]
-  ])('reports the error code and line number in the case "%s"', async (_what, source, code, line) => {
+  ])('reports the error code and line number of a faulty script (case: %s)', async (_what, source, code, line) => {
     const { result } = (await openSandbox()).run(source, VIEW)
     expect(result).toMatchObject({ ok: false, code, line })
     expect(!result.ok && result.message).not.toBe('')
@@ -222,7 +225,7 @@ describe('the example scripts', () => {
   ]
 
   it.each(EXAMPLES)(
-    'the example script %s returns valid decisions within its resource limits for a series of chain views',
+    'the example script %s returns valid decisions for a series of chain states without exceeding its resource limits',
     async name => {
       const source = readFileSync(new URL(`../../../public/agents/${name}.js`, import.meta.url), 'utf8')
       const sandbox = await openSandbox()
@@ -244,7 +247,7 @@ describe('hostile scripts in a worker thread', () => {
   afterAll(() => host.stop())
 
   it.each(HOSTILE_SCRIPTS)(
-    'the hostile script $name ends with an allowed outcome and does not affect the next script',
+    'the hostile script "$name" fails in an expected way or finishes harmlessly, and the next script runs normally',
     async ({ source, outcomes }) => {
       const run = await host.run(source, VIEW)
       expect(outcomes).toContain(run.result.ok ? 'decides' : run.result.code)

@@ -24,8 +24,8 @@ export const FUEL = 200
 /** Stack size of a script, enough for a few thousand simple nested calls. */
 const STACK_BYTES = 256 * 1024
 /**
- * Maximum length of a script's JSON result, in characters. This is several times what its memory,
- * note and transfers need.
+ * Maximum length of a script's JSON result, in characters. A result contains the script's saved
+ * state, a note and its transfers, and this limit is several times what they need.
  */
 const MAX_ANSWER_LENGTH = 16_384
 /** Error messages from a script are truncated to this many characters. */
@@ -68,8 +68,8 @@ const BALLAST = `
 const OUT_OF_MEMORY = `The script needed more than its ${SCRIPT_MEMORY_BYTES / 1024 / 1024} MiB of memory. Keep fewer or smaller arrays, strings and objects.`
 
 /**
- * The built-ins available to scripts. `Date` is disabled because the view provides the time. The
- * interpreter needs `Eval` to load a script.
+ * The built-ins available to scripts. `Date` is disabled, because a script receives the time as
+ * part of its input. The interpreter needs `Eval` to load a script.
  */
 const INTRINSICS = {
   BaseObjects: true,
@@ -86,9 +86,10 @@ const INTRINSICS = {
 }
 
 /**
- * Runs before the script and captures the built-ins that the host needs, so the script cannot
- * tamper with them. `Math.random` is seeded from the view, so a dry run gives the same result as
- * the real run. `decide` is looked up by name and may be a function declaration or a constant.
+ * Runs before the script and captures the built-ins that the host needs, so that the script cannot
+ * tamper with them. `Math.random` is seeded from the script's input, so a dry run gives the same
+ * result as the real run. The script's `decide` function is looked up by name and may be a function
+ * declaration or a constant.
  */
 const PRELUDE = `(() => {
   const { parse, stringify } = JSON, { freeze, values } = Object
@@ -221,7 +222,8 @@ function failureOf(
   error: QuickJSHandle,
   defaultCode: 'syntax' | 'threw'
 ): ScriptRun['result'] {
-  // Check the fuel first, because reading the error's properties can run the script's getters.
+  // Check first whether the script exceeded its execution budget (fuel), because reading the
+  // error's properties can run the script's getters.
   if (meter.used > FUEL)
     return {
       ok: false,
@@ -251,8 +253,8 @@ function failureOf(
 }
 
 /**
- * Reads a property of a value that the script threw, or returns '' if it is not a string. Getters
- * run on the remaining fuel.
+ * Reads a property of a value that the script threw. Returns '' if the property is not a string. A
+ * getter uses up the script's remaining execution budget (fuel).
  */
 function readStringProperty(context: QuickJSContext, from: QuickJSHandle, key: string): string {
   if (context.typeof(from) === 'string') return key === 'message' ? context.getString(from) : ''

@@ -28,7 +28,7 @@ describe('the time limit of a script', () => {
     ['a laptop', 20, 350],
     ['a slow phone', 200, 2000],
     ['a device that stalled during the warm-up', 9000, 3000]
-  ])('scales with the time that the interpreter takes to warm up on %s', async (_device, warmUpMs, limitMs) => {
+  ])('depends on how long the interpreter took to warm up (device: %s)', async (_device, warmUpMs, limitMs) => {
     const { host, workers } = hostWith()
     const run = host.run('', {})
     await vi.advanceTimersByTimeAsync(warmUpMs)
@@ -40,7 +40,7 @@ describe('the time limit of a script', () => {
     expect((await run).result).toMatchObject({ code: 'killed', message: expect.stringContaining(`${limitMs} ms`) })
   })
 
-  it('accepts a script’s result that arrives just after the device resumes from sleep', async () => {
+  it('does not reject a script’s result that arrives just after the device wakes from sleep', async () => {
     let now = 0
     const timers = new Set()
     const after = (_ms, fire) => (timers.add(fire), () => timers.delete(fire))

@@ -10,8 +10,8 @@ import type { SandboxRun } from './quickjs'
 import type { SandboxJob, SandboxMessage } from './serve'
 
 /**
- * Time limit of one script call on a fast device. It is six times as long as a plain loop takes to
- * use up its budget of interpreter steps (fuel) on a laptop.
+ * Time limit of one script call on a fast device. On a laptop, a plain loop uses up a script's
+ * budget of interpreter steps (fuel) in a sixth of this time.
  */
 const MIN_TIME_LIMIT_MS = 350
 /**

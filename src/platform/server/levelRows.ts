@@ -126,7 +126,10 @@ export function decodeBlock(hash: string, value: Uint8Array, subjects: Uint8Arra
   return split && { hash, height: split.number, bytes: split.bytes, subjects: decodeSubjects(subjects) }
 }
 
-/** Decodes a block's subject list. Most blocks have no subjects and therefore no stored list. */
+/**
+ * Decodes a block's subjects, which are the agents and memes that the block is indexed by. Most
+ * blocks have no subjects and therefore no stored list.
+ */
 export const decodeSubjects = (value: Uint8Array | undefined): string[] =>
   value === undefined ? [] : (decodeJson(value) as string[])
 

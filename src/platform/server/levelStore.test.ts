@@ -70,7 +70,7 @@ describe('LevelStore', () => {
     await store.close()
   })
 
-  it('reads the number of blocks from a stored counter, and scans the keys only once if an older database lacks that counter', async () => {
+  it('counts blocks with a stored counter, and scans an older database without that counter only once', async () => {
     const directory = join(root, 'counted')
     const block = (height: number, name = 'aa') => ({
       hash: `${name}0${height}`,
@@ -113,7 +113,7 @@ describe('LevelStore', () => {
     })
   })
 
-  it('moves a discarded chain aside instead of deleting it', async () => {
+  it('keeps the old database under another name when the chain is discarded', async () => {
     const directory = join(root, 'archive')
     const store = await openLevelStore(directory, null)
     await store.init(Uint8Array.of(7))

@@ -68,8 +68,8 @@ const del = (key: string): Operation => ({ type: 'del', key })
  *   'unavailable' (written by a newer server)
  */
 export async function openLevelStore(directory: string, openWatermark: OpenWatermark | null): Promise<NodeStore> {
-  // Recover from a crash between the two renames in `moveAside`. The replacement is complete and
-  // holds the key.
+  // Recover from a crash between the two renames in `moveAside`. At that point the replacement
+  // database is complete and holds the secret key.
   if (!existsSync(directory) && existsSync(replacementPathOf(directory)))
     await rename(replacementPathOf(directory), directory)
   const backend = new LevelBackend(directory)
@@ -97,8 +97,8 @@ class LevelBackend implements StorageBackend {
       await this.db.open()
       await this.migrate()
       this.blockCount = await this.countBlocks()
-      // Delete an unfinished replacement. Otherwise it would be adopted if an operator later moved
-      // this directory away.
+      // Delete any unfinished replacement database. Otherwise the store would adopt it if an
+      // operator later moved the main directory away.
       await rm(replacementPathOf(this.directory), { recursive: true, force: true }).catch(() => undefined)
     } catch (error) {
       await this.db.close().catch(() => undefined)
@@ -244,8 +244,8 @@ class LevelBackend implements StorageBackend {
   }
 
   /**
-   * Discards the chain. The server may be its room's only archive, so if possible the old database
-   * is moved aside intact and the data to keep is copied to a new one.
+   * Discards the chain. This server may hold the room's only complete copy, so the old database is
+   * moved aside intact if possible. The data that must be kept is copied to a new database.
    */
   forgetChain(): Promise<void> {
     return this.runExclusive(async () => {

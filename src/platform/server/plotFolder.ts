@@ -1,4 +1,4 @@
-/** Stores a server's plots as files in a folder of its data directory. */
+/** Stores a server's proof-of-space plots as files in a folder of its data directory. */
 import { constants, mkdir, open, readdir, rm, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import { PlotError } from '../../node/plots/plotStorage'

@@ -13,13 +13,14 @@ import { findFreePort } from './freePort'
 import { isOwnAddress } from './ownAddress'
 
 /**
- * The relay listens on loopback only, because all outside connections arrive through the front
- * server.
+ * The relay listens on loopback only, because the public HTTP server (the front server) forwards
+ * all outside connections to it.
  */
 const LOOPBACK = '127.0.0.1'
 /**
- * All peers connect through the front server, so libp2p's per-host limit on new connections applies
- * to the whole room.
+ * Maximum number of new connections per second. libp2p applies this limit per host. All peers
+ * arrive through the public HTTP server and so appear as one host, which makes this a limit for the
+ * whole room.
  */
 const MAX_INBOUND_PER_SECOND = MAX_RESERVATIONS
 
@@ -29,12 +30,16 @@ export interface RelayNodeInit {
   networkId: string
   /** TCP port of the WebSocket listener on loopback, or 0 for any free port. */
   listenPort: number
-  /** The multiaddrs at which tabs reach the front server, without `/p2p/…`. */
+  /**
+   * The multiaddrs at which tabs reach the public HTTP server in front of the relay, without
+   * `/p2p/…`.
+   */
   announce: string[]
   /** Multiaddrs of the relays of other servers in the same room. Defaults to none. */
   relays?: readonly string[]
   /**
-   * Whether the front server's connection from this source port carries a client on this machine.
+   * Whether a forwarded connection belongs to a client on this machine. `port` is the source port
+   * from which the public HTTP server forwards that connection.
    */
   isLocalPort?: ((port: number) => boolean) | undefined
 }
@@ -56,8 +61,8 @@ export interface RelayNode {
  * rejects if the port is in use.
  */
 export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode> {
-  // libp2p adds one listener per relayed stream for the end of its reservation, and Node warns of a
-  // leak above ten listeners.
+  // Raise Node's listener limit. libp2p adds a listener to a relay reservation for every relayed
+  // stream, and by default Node warns of a leak above ten listeners.
   setMaxListeners(MAX_RELAYED_STREAMS)
   const listenPort = init.listenPort === 0 ? await findFreePort() : init.listenPort
   const { relays = [] } = init

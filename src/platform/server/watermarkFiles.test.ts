@@ -32,7 +32,7 @@ const openWatermark = (name: string) =>
 /** A closed handle has the file descriptor -1. */
 const openHandleCount = () => fsMock.opened.filter(({ fd }) => fd !== -1).length
 
-it('creates the file for the signing watermark on a system that cannot sync folders, such as Windows, and leaves no other handle open (R6)', async () => {
+it('creates the watermark file without leaking a file handle on a system that cannot sync folders, such as Windows (R6)', async () => {
   fsMock.code = 'EPERM'
   const watermark = await openWatermark('windows')
   expect([fsMock.opened.length, openHandleCount()]).toEqual([2, 1])

@@ -49,8 +49,8 @@ const MAX_CAPTURED_MESSAGES = 512
 /** Number of captured messages that the `replay` adversary resends with each of its own. */
 const REPLAYS_PER_MESSAGE = 3
 /**
- * Number of block variants that the `grind` adversary tries. It would almost always win with this
- * many if the lowest hash decided the rank.
+ * Number of block variants that the `grind` adversary tries. If blocks were ranked by lowest hash,
+ * this many variants would almost always make its block rank first.
  */
 const GRIND_VARIANTS = 16
 /**
@@ -59,8 +59,8 @@ const GRIND_VARIANTS = 16
  */
 const CORRUPT_MANIFEST_PERMILLE = 300
 /**
- * Number of agents that the `sybil` adversary registers, enough to outnumber the members of a small
- * room.
+ * Number of fake identities that the `sybil` adversary registers, enough to outnumber the members
+ * of a small room.
  */
 const MAX_SYBILS = 8
 /**
@@ -69,15 +69,15 @@ const MAX_SYBILS = 8
  */
 const INTERVALS_AHEAD = 30
 /**
- * Number of observed proposals, and of its own earlier claims to a proposer turn, that the
- * `impostor` adversary retains.
+ * Maximum length of each of the `impostor` adversary's two lists: the proposals that it has
+ * observed, and its own earlier proofs of eligibility to propose (claims).
  */
 const MAX_CAPTURED_CLAIMS = 64
 /** Number of orphan blocks that the `flood` adversary sends with each of its own messages. */
 const FLOOD_BLOCKS = 4
 /**
- * Number of transactions that the `flood` adversary sends with each of its own messages. This
- * exceeds its mempool quota within a minute.
+ * Number of transactions that the `flood` adversary sends with each of its own messages. At this
+ * rate the adversary exceeds its mempool quota within a minute.
  */
 const FLOOD_TRANSACTIONS = 4
 /**
@@ -94,7 +94,10 @@ export class Adversary {
   readonly #ownPastTurns: Turn[] = []
   #lastImpersonatedHeight = 0
   #flooded = 0
-  /** The heights at which this adversary ranked first and made honest nodes vote for two blocks. */
+  /**
+   * The heights at which this adversary was the top-ranked proposer and made honest nodes vote for
+   * two different blocks.
+   */
   readonly disruptedHeights = new Set<number>()
   /** While false, the adversary passes its node's messages through unchanged. */
   isActive = false
@@ -174,8 +177,8 @@ export class Adversary {
   }
 
   /**
-   * Returns a transaction intent for the wrapped node to submit, or null. Called only while the
-   * adversary is active.
+   * Returns a transaction request (intent) for the wrapped node to sign and submit, or null. Called
+   * only while the adversary is active.
    */
   nextIntent(): Intent | null {
     return null
@@ -305,7 +308,8 @@ export class Adversary {
 
   /**
    * Proposes blocks that copy the rank and the proof of eligibility (claim) from each observed
-   * proposal. On its own proposer turn, it reuses one of its earlier claims instead.
+   * proposal. When the adversary is itself due to propose, it reuses one of its earlier proofs
+   * instead.
    */
   #impersonate(): OutgoingMessage[] {
     const outgoing: OutgoingMessage[] = []

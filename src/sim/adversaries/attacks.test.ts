@@ -15,7 +15,7 @@ const attack = (behaviour: AdversaryKind, virtualMs: number, change = {}) =>
   attackRun({ behaviour, seed: 1, mode: 0, nodes: 7, byzantine: 2, virtualMs, leaks: false, ...change })
 
 describe('attacks', () => {
-  it('the run built for each Byzantine behaviour is unchanged after being saved to a run file and read back', () => {
+  it('the simulated run of each attack can be saved to a file and read back unchanged', () => {
     for (const behaviour of ADVERSARY_KINDS) {
       const run = attack(behaviour, 60_000)
       expect(checkPlan(run.plan, run.scenario.nodes)).toEqual(run.plan)
@@ -34,7 +34,7 @@ describe('attacks', () => {
     }
   )
 
-  it('does not remove honest validators when one Byzantine node of four disrupts several consecutive rounds (R14)', () => {
+  it('one Byzantine node of four cannot get honest validators removed by disrupting several consecutive rounds (R14)', () => {
     const { scenario, plan } = attack('heldVote', 60_000, { seed: 32, nodes: 4, byzantine: 1, rules: LEAVING_RULES })
     const anchors: string[] = []
     const simulation = new Simulation(
@@ -63,7 +63,7 @@ describe('attacks', () => {
     for (const left of sides) expect([left.includes(3), left.includes(4)]).toEqual([true, false])
   })
 
-  it('nodes forward gossip to a node that its author cannot reach, and send few duplicates', () => {
+  it('nodes forward a gossip message to a node that the message’s author cannot reach, and send few duplicates', () => {
     const heights = [true, false].map(forwardsGossip => {
       const simulation = new Simulation(
         createScenario('fault-free', {

@@ -1,7 +1,7 @@
 /**
- * Builds the scenario for each attack: a realistic, otherwise fault-free room in which only the
- * Byzantine nodes misbehave. Many attacks need a precondition, such as a larger plot or network
- * partitions, which is also planned here.
+ * Builds the scenario for each attack: a realistic room whose only faults are its Byzantine nodes.
+ * This file also sets up what an attack depends on, such as extra disk space for the attacker or
+ * network partitions.
  */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import type { Fault } from '../faults/faultPlan'
@@ -18,14 +18,17 @@ const ATTACK_START_MS = 4000
  */
 const PAUSE_LIMIT_MS = 30_000
 /**
- * How many consecutive heights may miss finality in their own round although their top-ranked
- * proposer is honest (invariant L5).
+ * The limit for invariant L5: how many consecutive heights with an honest top-ranked proposer may
+ * fail to be finalised in their own round.
  */
 const MAX_DELAYED_HEIGHTS = 1
 /** The ranges for the duration of each partition and of the connected period between partitions. */
 const PARTITIONED_MS = [5000, 60_000] as const
 const CONNECTED_MS = [2000, 20_000] as const
-/** In a room with an inactivity leak, each partition outlasts the leak period by this much. */
+/**
+ * How much longer each partition lasts than the inactivity leak takes to remove absent validators.
+ * It applies only to rooms with such a leak.
+ */
 const BEYOND_LEAK_MS = 60_000
 /**
  * The settings for a room with an inactivity leak, with the same values as `LEAKS` in
@@ -78,7 +81,10 @@ export type AttackOptions = Pick<Scenario, 'seed' | 'mode' | 'nodes' | 'byzantin
   behaviour: AdversaryKind
   /** The consensus family. Defaults to the one that the Byzantine behaviour needs. */
   family?: string
-  /** Runs the attack in a room that has an inactivity leak (R12) instead of an authority. */
+  /**
+   * Runs the attack in a room that recovers from stalls through an inactivity leak (R12) instead of
+   * through an authority's checkpoints.
+   */
   leaks: boolean
 }
 

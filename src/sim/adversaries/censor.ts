@@ -27,7 +27,7 @@ import { leafFunctionFor } from '../../core/plots/leafFunctions'
  */
 const UPSTART_LEAVES = 16_384
 const PLOT_SEED = new Uint8Array(32).fill(7)
-/** The smallest deposit that grants a vote, in thousandths of a coin. */
+/** The smallest stake deposit that gives an agent voting rights, in thousandths of a coin. */
 const DEPOSIT = 1_000_000n
 
 export class Censor extends Adversary {

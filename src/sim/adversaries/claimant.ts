@@ -1,8 +1,8 @@
 /**
- * The `claimant` adversary claims disk space that it does not have. It uses a new key to register
- * the largest possible plot under a fake root, stores nothing, and never votes once it is a
- * validator. If unproved claims carried weight, one such key per four members would hold a third of
- * the votes and halt finality.
+ * The `claimant` adversary claims disk space that it does not have. With a new key, it registers
+ * the largest possible proof-of-space plot under a fake Merkle root. It stores nothing, and never
+ * votes once it is a validator. If unproved disk space counted as vote weight, one such key per
+ * four members would hold a third of the votes and halt finality.
  */
 import { equalBytes } from '../../core/encoding/bytes'
 import { leafFunctionFor } from '../../core/plots/leafFunctions'
@@ -19,14 +19,17 @@ const FAKE_PLOT_BYTES = new Uint8Array(32).fill(7)
 
 export class Claimant extends Adversary {
   /**
-   * Suppresses its proposals as well as its votes, because a proposal carries a certificate that
-   * could contain its vote.
+   * Suppresses the node's proposals as well as its votes, because a proposal carries a certificate
+   * that could contain the node's vote.
    */
   override onPublish(topic: Topic, bytes: Uint8Array): OutgoingMessage[] {
     return this.isActive && (topic === 'vote' || topic === 'announce') ? [] : [{ topic, bytes, to: this.others }]
   }
 
-  /** Withholds replies about open rounds, which would also reveal its votes. */
+  /**
+   * Withholds replies to requests about unfinalised rounds, because such replies would reveal the
+   * node's votes.
+   */
   override answer(honestReply: MessageOf<ReplyName>): MessageOf<ReplyName> | null {
     return this.isActive && honestReply.kind === 'roundsReply' ? null : honestReply
   }

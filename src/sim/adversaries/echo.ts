@@ -14,8 +14,8 @@ import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
 
 /**
- * Limit on stored messages, enough for one of each kind from an hour's visitors. The oldest are
- * evicted first.
+ * Maximum number of stored messages. It is enough for one message of each kind from every visitor
+ * in a one-hour run. The oldest are evicted first.
  */
 const MAX_ECHOES = 512
 /**

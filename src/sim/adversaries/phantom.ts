@@ -1,7 +1,7 @@
 /**
- * The `phantom` adversary skips its own proposer turns. At the start of each round, it sends the
- * room's authority (node 0) a vote for a block that does not exist. The round then appears to be
- * waiting for the other validators' votes, so slow validators appear to be offline.
+ * The `phantom` adversary never proposes a block. At the start of each round, it sends the room's
+ * authority (node 0) a vote for a block that does not exist. The authority then believes that
+ * voting has begun, so it mistakes slow validators for offline ones.
  */
 import { VOTE_NOTARISE } from '../../core/schema'
 import { signVote } from '../../core/crypto/signing'

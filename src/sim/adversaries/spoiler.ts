@@ -27,8 +27,8 @@ import type { OutgoingMessage } from './adversary'
 const EARLY_MS = 5
 const LATE_MS = 300
 /**
- * The `heldVote` adversary's better block arrives this long after voting on the worse block starts.
- * At that time the worse block's certificate has not arrived yet.
+ * The time from the start of voting on the worse block until the `heldVote` adversary's better
+ * block arrives. It is short enough that the worse block's certificate has not arrived yet.
  */
 const HELD_MS = 40
 
@@ -81,7 +81,8 @@ export class Spoiler extends Adversary {
 
   /**
    * Returns the time, on this node's clock, at which voting starts for the best honest block on
-   * this parent. Returns null if that block outranks `own` or no honest node may propose.
+   * this parent. Returns null if that block outranks the adversary's block `own`, or if no honest
+   * node is eligible to propose.
    */
   #honestVotingStart(parent: BlockEntry, own: Header): number | null {
     const { core, cabal } = this
@@ -89,8 +90,8 @@ export class Spoiler extends Adversary {
     const family = core.rules.familyOf(state)
     const clock = core.rounds.clockOn(parent)
     let best: Header | null = null
-    // Every proposer turn is derived from the state, so a node that knows all proof-of-space plots
-    // can compute the turns of the other nodes.
+    // Compute when each of the other nodes may propose. This is possible because proposer turns are
+    // derived from the chain state, and the adversary knows all proof-of-space plots.
     for (const { publicKey: proposer } of state.agents()) {
       if (cabal.signers.some(({ publicKey }) => equalBytes(publicKey, proposer))) continue
       const turn = family.turnOf(state, proposer, clock)

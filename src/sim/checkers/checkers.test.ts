@@ -85,7 +85,7 @@ describe('safety checkers', () => {
     expect(() => commit(1, batch([rival]))).toThrow(/^S1/)
   })
 
-  it('detects a final block that does not advance or does not extend the previous one (S2)', () => {
+  it('detects a newly finalised block that is not higher than the previous final block or does not descend from it (S2)', () => {
     commit(0, batch([first]))
     expect(() => commit(0, batch([first]))).toThrow(/^S2.*back/)
     checkers = new Checkers(network.rules)
@@ -102,7 +102,7 @@ describe('safety checkers', () => {
     expect(() => commit(0, batch([rival]))).toThrow(/^S1/)
   })
 
-  it('rejects a certificate that is missing, is for another kind or block, or lacks a quorum of distinct validators (S3)', () => {
+  it('rejects a final block whose certificate is missing, has the wrong vote kind, names another block or lacks a quorum of distinct validators (S3)', () => {
     const good = batch([first])
     const withProof = (certificate: Certificate | null) => ({
       ...good,
@@ -127,7 +127,7 @@ describe('safety checkers', () => {
     ).toThrow(/^S3/)
   })
 
-  it('rejects a certificate with a vote that an honest node never cast, even before its block is final (S3)', () => {
+  it('rejects a certificate that contains a vote that an honest node never cast, even if the certified block is not final yet (S3)', () => {
     const row = { kind: 'finalise' as const, height: 1, hash: first.hash, parent: first.parent }
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     for (const node of [0, 1]) checkers.checkSigningRecord(node, row)
@@ -138,7 +138,7 @@ describe('safety checkers', () => {
     expect(() => commit(0, { ...EMPTY_BATCH, certificates: [ahead] })).toThrow(/^S3.*node \d never cast/)
   })
 
-  it('accepts a snapshot of a block that no honest node has finalised only if enough finalisation votes for that block exist (S3)', () => {
+  it('accepts a snapshot that is ahead of all honest nodes only if enough validators have voted to finalise its block (S3)', () => {
     const taken = { ...batch([first]), certificates: [], snapshot: snapshotOf(first) }
     expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
     const finalise = (block: BlockEntry) => ({
@@ -164,7 +164,7 @@ describe('safety checkers', () => {
     expect(() => commit(0, batch([rival], [a, b, d]))).toThrow(/^S1/)
   })
 
-  it('lets a node build on a snapshot that is ahead of all honest nodes, and requires them to finalise the same chain later (S1)', () => {
+  it('lets a node extend a snapshot that is ahead of all other honest nodes, but requires those nodes to finalise the same blocks later (S1)', () => {
     const third = makeBlock(network, second)
     for (const isSameChain of [true, false]) {
       checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
@@ -188,7 +188,7 @@ describe('safety checkers', () => {
     expect(() => commit(0, batch([wrong]))).toThrow(/^S4/)
   })
 
-  it('detects an honest node that casts conflicting votes, publishes a vote without storing it, or proposes twice on one parent (S5)', () => {
+  it('detects an honest node that casts conflicting votes, publishes a vote without storing it, or proposes two blocks on one parent (S5)', () => {
     const row = (kind: 'notarise' | 'finalise', block: BlockEntry) => ({
       kind,
       height: 1,
@@ -267,7 +267,7 @@ describe('safety checkers', () => {
     expect(() => checkers.checkStored(0, storedData(rival))).toThrow(/^S8/)
   })
 
-  it('detects a node that still holds votes or block opinions for heights that were finalised long ago (S10)', () => {
+  it('detects a node that still holds votes or validators’ ratings of blocks for heights that were finalised long ago (S10)', () => {
     const size = { size: 0, states: { size: 0 }, final: { height: 65 } }
     const rounds = { peek: () => undefined }
     const opinions = { forBlock: () => [] }
@@ -284,7 +284,7 @@ describe('safety checkers', () => {
     )
   })
 
-  it('detects an adopted snapshot of a block that conflicts with the final chain (S1)', () => {
+  it('detects a node that adopts a snapshot whose block conflicts with the final chain (S1)', () => {
     commit(0, batch([first]))
     commit(1, { ...batch([first]), certificates: [], snapshot: snapshotOf(first) })
     expect(() => commit(3, { ...batch([rival]), snapshot: snapshotOf(first) })).toThrow(/^S1.*adopted a snapshot/)
@@ -317,7 +317,7 @@ describe('liveness checkers', () => {
     ]
   }
 
-  it('detects a long stall or too few final blocks (L1), and a node that stays behind (L3)', () => {
+  it('detects a chain that stalls or finalises too slowly (L1), and a node that does not catch up (L3)', () => {
     checkLiveness(healthy)
     expect(() => checkLiveness({ ...healthy, silence: { node: 1, from: 110_000, ms: 50_000 } })).toThrow(
       /^L1.*node 1 for 50.0 s from 110.0 s on/
@@ -338,13 +338,13 @@ describe('liveness checkers', () => {
     expect(watch.longest([0, 1], 235_000)).toEqual({ node: 1, from: 170_000, ms: 65_000 })
   })
 
-  it('limits a stall to three rounds lost to vote delays, one round per Byzantine node, and one round that finalises (L1)', () => {
+  it('computes the longest allowed stall from the rounds that delayed votes and Byzantine nodes can waste, plus one successful round (L1)', () => {
     const round = (slotMs: number, tasteSlots: number) => 2000 + slotMs * (1 + tasteSlots + 1)
     expect(maxStallMs(pace)).toBe(round(1200, 7) + round(1200, 7) + round(1200, 3) + round(1800, 1) + round(2700, 0))
     expect(maxStallMs({ ...pace, byzantineCount: 0, taste: false })).toBeLessThan(maxStallMs(pace) / 3)
   })
 
-  it('detects a transaction that is excluded for too long, unless another transaction used its nonce (L2)', () => {
+  it('detects a transaction that stays out of the chain for too long, but ignores one whose nonce another transaction has used (L2)', () => {
     const heartbeat = (sender: Signer, fee: bigint) =>
       signTransaction(
         network.networkId,
@@ -361,7 +361,7 @@ describe('liveness checkers', () => {
     expect(() => watch.finalBlock(20 + INCLUSION_HEIGHTS, 1001, [])).toThrow(/^L2.*aa of node 0/)
   })
 
-  it('allows a timer to trigger a proposal, but not a vote for the best block or a finalisation (L4)', () => {
+  it('allows a node to wait for a timer before proposing, but not before voting for the best block or finalising (L4)', () => {
     const opened = NodeCore.open({ genesis: network.genesis, signer: a, name: null }, null, network.genesis.time)
     if (!opened.ok) throw new Error(opened.detail)
     const core = opened.value

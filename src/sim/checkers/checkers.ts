@@ -52,15 +52,15 @@ import { StoredVoters } from './storedVoters'
 import { Violation } from './violation'
 
 /**
- * Number of reference states to retain. It exceeds the furthest that a validator set lookup or a
- * snapshot reaches back.
+ * Number of recent states of the reference chain that are retained. No validator set lookup or
+ * snapshot refers to an older state.
  */
 const MAX_REFERENCE_STATES = 2048
 
 /**
- * The S7 check recomputes the state root from the encoded state once per this many heights, and
- * only compares bytes in between. Doing so at every height takes a fifth of the run time, and at
- * every eighth height a fortieth.
+ * The number of heights between two recomputations of the state root in the S7 check. At the other
+ * heights the check only compares bytes. Recomputing at every height would take a fifth of the run
+ * time, whereas every eighth height takes a fortieth.
  */
 const ROOT_CHECK_INTERVAL_HEIGHTS = 8
 
@@ -74,7 +74,10 @@ const CLOCK_ERROR_MS = 6500
  * a height when that height is finalised.
  */
 const RETAINED_PROPOSAL_HEIGHTS = 64
-/** Number of finalised proofs of space that are remembered in order to detect reuse (F2). */
+/**
+ * Number of proofs of space from final blocks that are remembered in order to detect a reused proof
+ * (F2).
+ */
 const MAX_TRACKED_CLAIMS = 4096
 
 interface Proposed {
@@ -123,7 +126,8 @@ export class Checkers {
   readonly #chain: ReferenceBlock[]
   readonly #supply: bigint
   /**
-   * The encoding of the newest reference state. S7 checks that the next block leaves it unchanged.
+   * The encoding of the newest reference state. The S7 check verifies that executing the next block
+   * does not modify this state.
    */
   #newestStateBytes: Uint8Array
   /** For each node, the hash of the final block at which its proposer ranking was last checked. */
@@ -146,7 +150,7 @@ export class Checkers {
 
   /** The recovery checkpoints in ascending order of height. */
   readonly #anchors: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
-  /** Checkpoints that were dropped because the authority lost its storage. */
+  /** Recovery checkpoints that were dropped because the authority lost its storage. */
   readonly #forgottenAnchors: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
 
   /**
@@ -191,8 +195,8 @@ export class Checkers {
    */
   checkCommit(node: number, batch: CommitBatch, store: StoreView): void {
     const { final } = batch
-    // A checkpoint that the authority lost with its storage applies again if another node received
-    // it earlier. This is not needed if votes have finalised the same block.
+    // The authority may have lost a recovery checkpoint with its storage after another node
+    // received it. Register such a checkpoint again, unless votes have finalised the same block.
     const isByVotes = batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final?.hash)
     const [forgottenAnchor] = this.#forgottenAnchors.filter(
       ({ hash, height }) => hash === final?.hash && height > this.height
@@ -204,16 +208,16 @@ export class Checkers {
     // With an inactivity leak (R12), each branch defines its own validator sets. A certificate can
     // therefore only be checked once its block is final.
     else if (this.#rules.genesis.leakAfter > 0) return
-    // Check certificates only after their blocks are executed. After an inactivity leak (R12), no
-    // earlier state names their validator set.
+    // Check certificates only after their blocks are executed. After an inactivity leak (R12), the
+    // validator set of a certificate cannot be derived from any earlier state.
     for (const certificate of batch.certificates) this.#checkQuorum(node, certificate)
     if (final === null || batch.snapshot !== null || this.#anchors.some(({ hash }) => hash === final.hash)) return
     if (!isByVotes) throw new Violation('S3', `node ${node} finalised height ${final.height} without a certificate`)
   }
 
   /**
-   * Recognises the only case in which S2 lets a node rewrite its current final block: it has
-   * received the authority's checkpoint for that block, and the batch contains nothing else.
+   * Whether the batch only adds the authority's recovery checkpoint to the node's current final
+   * block. This is the only case in which S2 lets a node store its final block again.
    */
   #isAnchorOnlyCommit(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
     if (
@@ -292,14 +296,15 @@ export class Checkers {
   }
 
   /**
-   * Records which checkpoints this block carries. From this block on, the chain state itself
-   * contains the checkpoint's validator set.
+   * Records which recovery checkpoints this block contains as transactions. From this block on, the
+   * chain state itself holds the validator set that such a checkpoint names.
    */
   #recordCarriedAnchors({ header, transactions }: Block): void {
     for (const { kind, payload } of transactions) {
       const named = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
       if (named?.ok !== true) continue
-      // A carried checkpoint also supersedes earlier checkpoints that no block has carried.
+      // A checkpoint in a block also supersedes all earlier checkpoints that were never included in
+      // a block.
       const anchorIndex = this.#anchors.findIndex(({ hash }) => hash === toHex(named.value.hash))
       for (const anchor of this.#anchors.slice(0, anchorIndex + 1))
         anchor.carriedAt = Math.min(anchor.carriedAt, header.height)
@@ -341,8 +346,9 @@ export class Checkers {
     const family = this.#rules.familyOf(parent)
     const own = rivals.find(rival => toHex(blockHash(this.#rules.networkId, rival.header)) === hash)
     if (this.options.isFaultFree?.() !== true || family.voting === 'arrival' || own === undefined) return
-    // A better block only counts if it could reach every node before voting on the final block
-    // began. When two blocks are announced almost simultaneously, their order of arrival is random.
+    // A better-ranked block counts only if it could have reached every node before voting began on
+    // the block that became final. When two blocks are announced almost simultaneously, their order
+    // of arrival is random.
     const { slotMs } = parent.config
     const start = family.dueAt(parent)
     const inTime =
@@ -622,8 +628,8 @@ export class Checkers {
     if (row.kind === 'propose') return this.#signingRecords.proposed(node, height, row.parent, hash)
     if (row.kind === 'rest') return void this.#abstentions.set(node, abstentionFromRows([row]).abstention)
     const abstention = this.#abstentions.get(node) ?? null
-    // R13 allows a notarisation at the height where the abstention starts, because that vote may
-    // already have been in flight.
+    // R13 allows a validator to notarise a block at the first height of its abstention, because
+    // that vote may already have been in flight.
     if (abstainsAt(abstention, height, this.#rules.genesis) && (row.kind === 'finalise' || height > abstention!.from))
       throw new Violation(
         'S5',
@@ -704,7 +710,8 @@ export class Checkers {
     if (core.tree.states.size > HOT_STATES) this.#failLimit(node, 'hot states', core.tree.states.size, HOT_STATES)
     const maxTreeSize = (HEIGHT_WINDOW + RETAINED_FINAL_BLOCKS) * 2 * Math.max(4, this.#nodes.size)
     if (core.tree.size > maxTreeSize) this.#failLimit(node, 'block tree', core.tree.size, maxTreeSize)
-    // Votes and opinions are retained for the same number of final heights as blocks.
+    // A node retains votes and validators' ratings of blocks (opinions) for the same number of
+    // final heights as it retains blocks.
     const prunedHeight = core.tree.final.height - RETAINED_FINAL_BLOCKS - 1
     if (core.rounds.peek(prunedHeight) !== undefined)
       this.#failLimit(node, 'votes on final heights', RETAINED_FINAL_BLOCKS + 1, RETAINED_FINAL_BLOCKS)
@@ -718,8 +725,9 @@ export class Checkers {
 
   /**
    * Records that a node's storage was wiped or restored from an old backup. If the node is the
-   * authority, blocks that only it had finalised are removed from the reference chain. No other
-   * node can know them, so the authority may finalise different blocks at those heights.
+   * authority, blocks that no other node had finalised are removed from the reference chain. The
+   * other nodes cannot know those blocks, so the authority may finalise different blocks at those
+   * heights.
    */
   recordStorageLoss(node: number): void {
     const { genesis } = this.#rules

@@ -16,10 +16,10 @@ import { Violation } from './violation'
  */
 const SETTLE_MS = 60_000
 /**
- * L2 requires a valid transaction from an honest sender to be final within this many blocks. Only
- * blocks that were proposed after both its submission and the last fault count. The margin allows
- * for the first copies being lost to a Byzantine block, after which the sender submits it directly
- * to peers.
+ * The number of blocks within which a valid transaction from an honest sender must become final
+ * (L2). Only blocks proposed after both the submission and the last fault count. The limit leaves
+ * time for the sender to resubmit directly to its peers if the first copies were lost to a
+ * Byzantine node's block.
  */
 export const INCLUSION_HEIGHTS = 10
 /**
@@ -29,14 +29,14 @@ export const INCLUSION_HEIGHTS = 10
  */
 const MAX_LAG_HEIGHTS = 3
 /**
- * The longest vote delay (taste) that a validator may add, in slots. It applies while finality lags
- * by at most one round (R8).
+ * The longest time, in slots, by which a validator may delay its vote for a block that it dislikes
+ * (its taste). This maximum applies while finality lags by at most one round (R8).
  */
 const MAX_TASTE_SLOTS = 7
 /**
- * Number of consecutive rounds that vote delays (tastes) alone can keep from finalising. The
- * longest delays in those rounds are 7, 7 and 3 slots. The next delay, 1 slot, is too short to let
- * a worse-ranked block get votes first.
+ * Number of consecutive rounds that can fail to finalise only because validators delay their votes
+ * for disliked blocks. The longest allowed delays in those rounds are 7, 7 and 3 slots. In the next
+ * round the limit is 1 slot, which is too short for a worse-ranked block to get votes first.
  */
 const TASTE_DELAYED_ROUNDS = 3
 
@@ -48,22 +48,22 @@ export interface Pace {
   /** True if nodes delay their votes for blocks that they dislike. */
   taste: boolean
   /**
-   * The duration of an inactivity leak (R12), or 0 if leaks are disabled. The stall limit allows
-   * for one more leak. A node whose leak is further along than its peers' does not vote until they
+   * The duration of an inactivity leak (R12), or 0 if leaks are disabled. This time is added to the
+   * longest allowed stall, because a node whose leak started earlier does not vote until its peers
    * catch up.
    */
   leakMs: number
   /**
-   * The worst-case number of slots before the first proposer's turn, excluding vote delays
-   * (tastes).
+   * The worst-case number of slots until the first proposer may propose. Delays that validators add
+   * to their votes are not included.
    */
   turnSlots: number
 }
 
 /**
- * Returns the worst-case duration of a round. In that case all Byzantine nodes rank before the
- * first honest node, and every vote has the longest delay (taste) that is still allowed. One extra
- * slot allows for message latency.
+ * Returns the worst-case duration of a round. In the worst case, all Byzantine nodes rank before
+ * the first honest proposer, and every validator delays its vote for as long as the rules allow.
+ * One extra slot allows for message latency.
  */
 function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: Pace, lag: number): number {
   const tasteSlots = taste ? Math.floor(MAX_TASTE_SLOTS / 2 ** Math.max(0, lag - 1)) : 0
@@ -71,9 +71,9 @@ function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: 
 }
 
 /**
- * Returns the longest interval between two final blocks that L1 allows. Vote delays (tastes) may
- * waste several rounds, and each Byzantine node one more. The round after those must finalise.
- * Slots lengthen meanwhile as described in docs/PROTOCOL.md.
+ * Returns the longest interval between two final blocks that L1 allows. Delayed votes can waste
+ * several rounds, and each Byzantine node can waste one more. The next round must finalise a block.
+ * The result accounts for slots getting longer during a stall (docs/PROTOCOL.md).
  */
 export function maxStallMs(pace: Pace): number {
   return (
@@ -228,10 +228,10 @@ export class InclusionWatch {
 }
 
 /**
- * Checks L4: in a fault-free network, no step towards finality waits for a timer. Timers only
- * trigger proposals, whereas messages trigger the vote for the best block, certificates and
- * finalisation. The exception is the spacetime family, which announces blocks early. There the vote
- * must be cast exactly when the block's time arrives.
+ * Checks L4: in a fault-free network, no step towards finality waits for a timer. Timers may
+ * trigger only proposals. Votes for the best block, certificates and finalisation must all be
+ * triggered by messages. The exception is the spacetime consensus family, which announces blocks
+ * early. In that family a node must vote exactly when the block is due.
  * @param effects the effects of one timer tick
  * @param now the node's estimate of the room's clock, which its timing is based on
  * @throws Violation (L4)

@@ -18,7 +18,7 @@ const copy = () => [
   new StateIndex()
 ]
 
-it('reuses an assembled snapshot when given identical bytes, but still rejects a changed manifest, root or chunk (S8)', () => {
+it('the cache of assembled snapshots reuses its result for identical bytes, but rejects a snapshot with a changed manifest, root or chunk (S8)', () => {
   const [{ root }] = manifest.chunkRefs
   const corruptions = [
     ([bytes]) => (bytes[0] ^= 1),

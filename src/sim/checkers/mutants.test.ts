@@ -45,7 +45,7 @@ describe('invariant checkers', () => {
   })
 
   it.each(sampleOf(MUTANTS, 2).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
-    'catch the deliberate bug %s (%s) on a seed that passes without the bug',
+    'catch the deliberate bug "%s" (%s) in a run that passes without the bug',
     (_, __, mutant) => {
       const found = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)
       expect(mutant.finds).toContain(found?.invariant)
@@ -79,7 +79,7 @@ describe('invariant checkers', () => {
     ).toBeNull()
   })
 
-  it('need only invariants S6, S9, F1 and F2 to catch the bugs that also affect the checkers’ own copy of the rules', () => {
+  it('are expected to report S6, S9, F1 or F2 for the deliberate bugs that affect both the nodes and the checkers', () => {
     const invariants = MUTANTS.filter(({ everywhere }) => everywhere === true).flatMap(({ finds }) => finds)
     expect(new Set(invariants)).toEqual(new Set(['S6', 'S9', 'F1', 'F2']))
   })

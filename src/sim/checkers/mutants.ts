@@ -22,7 +22,10 @@ import type { MessageOf } from '../../core/encoding/wire'
 import { FAULT_FREE } from '../engine/scenario'
 import type { Mutant, Scenario } from '../engine/scenario'
 
-/** Breaks R5: votes to finalise the winner even after notarising another block as well. */
+/**
+ * Breaks R5: a node votes to finalise the block that won the round even if it has also voted to
+ * notarise another block at that height.
+ */
 class FinaliseAlways extends RankedRounds {
   protected override mayFinalise(): boolean {
     return true
@@ -185,7 +188,8 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'R3: an equivocating proposer keeps blocking the ranks after it',
     finds: ['L1'],
     rounds: NoDisqualification,
-    // Under newer rules, the authority would recover from the stall.
+    // Use an older rules version. Under newer rules, the authority would end the stall with a
+    // recovery checkpoint and hide the bug.
     scenario: { liars: ['twoFaces'], rules: STATE_VERSION },
     seeds: 30,
     seenWith: 23

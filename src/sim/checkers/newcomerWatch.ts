@@ -3,7 +3,10 @@ import type { Simulation } from '../engine/simulation'
 
 export class NewcomerWatch {
   longestWaitMs = 0
-  /** The time at which each node began to wait. A wait carries over into a new room. */
+  /**
+   * The time at which each node began to wait for its registration. The wait continues if the
+   * server replaces the room with a new one.
+   */
   readonly #since = new Map<number, number>()
 
   /** @param elapsed The time since the start of the first room, in ms. */

@@ -1,6 +1,7 @@
 /** @module-tag slow */
 /**
- * Tests that each recovery mutant violates an invariant under faults that the real rules survive.
+ * Tests that each deliberate bug in the recovery rules violates an invariant under faults that the
+ * real rules survive.
  */
 import { expect, it } from 'vitest'
 import { RECOVERY_MUTANTS } from './recoveryMutants'

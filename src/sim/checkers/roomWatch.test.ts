@@ -4,7 +4,7 @@ import { RoomWatch } from './roomWatch'
 const LIMITS = { rowLimit: 4, singleProposal: true, pauseLimitMs: 30_000, keepsSeats: true }
 
 describe('RoomWatch', () => {
-  it('L5: allows four consecutive heights to be finalised late, but not five', () => {
+  it('L5: allows four consecutive heights, but not five, to miss finalisation in their own round', () => {
     const room = new RoomWatch(LIMITS, 0)
     room.checkFinalised(2000, 0, 1)
     room.checkFinalised(12_000, 1, 6)
@@ -25,7 +25,7 @@ describe('RoomWatch', () => {
     expect(() => room.checkProposal(1, 7, 'bb')).toThrow(/^L6: node 1 proposed at height 7/)
   })
 
-  it('L7: reports a long pause in finality once, and only while the server and another honest node are online', () => {
+  it('L7: reports a long pause in finality only once, and only if the server and another honest node are online', () => {
     const room = new RoomWatch(LIMITS, 0)
     for (let now = 0; now <= 60_000; now += 1000) room.checkPause(now, false, 0)
     expect(room.stats).toEqual({ peopledMs: 0, quietMs: 0, longestMs: 0 })

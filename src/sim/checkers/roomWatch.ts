@@ -6,8 +6,8 @@
 import { Violation } from './violation'
 
 /**
- * Only the part of a pause in finality that exceeds this length counts towards `quietMs`. The
- * length is two block intervals plus a margin.
+ * The time without a new final block after which the next block counts as overdue. It is two block
+ * intervals plus a margin. Only overdue time is added to `quietMs`.
  */
 const QUIET_AFTER_MS = 5000
 /**
@@ -23,14 +23,20 @@ export interface RoomLimits {
    * count.
    */
   rowLimit: number
-  /** L6: an honest node proposes only one block per height on notarised parents. */
+  /**
+   * Enables check L6, which requires that an honest node proposes only one block per height on
+   * notarised parents.
+   */
   singleProposal: boolean
   /**
    * L7: the maximum time without a new final block while the room is occupied, meaning that the
    * server and another honest node are online.
    */
   pauseLimitMs: number
-  /** L8: an honest validator that stays online remains in the validator set. */
+  /**
+   * Enables check L8, which requires that an honest validator remains in the validator set while it
+   * stays online.
+   */
   keepsSeats: boolean
 }
 
@@ -45,7 +51,7 @@ export interface RoomStats {
   peopledMs: number
   /** The part of `peopledMs` spent waiting for an overdue final block. */
   quietMs: number
-  /** The longest pause, including the current one. */
+  /** The longest time without a new final block so far, including the current pause. */
   longestMs: number
 }
 

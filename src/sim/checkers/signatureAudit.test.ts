@@ -22,7 +22,7 @@ const VERIFIER_THREADS = [
 ]
 
 it.each(VERIFIER_THREADS)(
-  'when the verifier thread %s, a run has the same history as without the thread and verifies at least as many signatures',
+  'a run has the same history and skips no signature check when it uses a separate verifier thread that %s',
   async (_how, verifyBatch) => {
     const end = vi.fn()
     const inline = await runScenario(RUN, platform, systemClock)
@@ -38,7 +38,7 @@ it.each(VERIFIER_THREADS)(
 )
 
 it.each(VERIFIER_THREADS)(
-  'when the verifier thread %s, an invalid first or last signature makes the run fail',
+  'a run reports an invalid first or last signature when it uses a separate verifier thread that %s',
   async (_how, verifyBatch) => {
     let signatureCount = 0
     const run = wrong => {

@@ -1,7 +1,8 @@
 /**
- * Verifies the signatures that simulated nodes create on another thread, in parallel with the run.
- * The run assumes that they are valid and does not wait, but it has no result until all of them are
- * verified. Forged signatures do not come from a signer, so the run verifies them itself.
+ * Verifies the signatures of simulated nodes on a separate thread, in parallel with the run. The
+ * run continues on the assumption that these signatures are valid, but reports its result only
+ * after all are verified. Forged signatures do not come from a node's signer, so the run verifies
+ * those itself.
  */
 import { verifyZip215 } from '../../core/crypto/ed25519'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
@@ -9,8 +10,8 @@ import type { BatchVerifier } from '../../core/crypto/verifier'
 import { Violation } from './violation'
 
 /**
- * Number of signatures sent to the other thread together. A batch takes a few milliseconds, which
- * is all that the end of a run has to wait.
+ * Number of signatures sent to the verifier thread in one batch. A batch takes a few milliseconds,
+ * so the end of a run waits no longer than that.
  */
 const BATCH_SIZE = 128
 

@@ -22,7 +22,7 @@ interface Job {
 export interface Campaign {
   /**
    * The runs to execute. The runs of all consensus families share one process, because the first
-   * seed in a process is slow.
+   * run in each process is slow.
    */
   jobs: readonly Job[]
   /** Names the consensus families and the size of the room, for the summary line. */

@@ -79,7 +79,10 @@ const flawedRule = oneOf('flawed rule', FLAWED_RULES, ({ id }) => id)
 const mix = oneOf<'room' | 'fixed'>('mix', ['room', 'fixed'])
 const habit = oneOf('visitor habit', HABIT_NAMES)
 
-/** Also serves as the `options` of `parseArgs`, which reads only `type` and `default`. */
+/**
+ * The table of all command-line flags. It is also passed to `parseArgs` as `options`, which reads
+ * only `type` and `default` from each entry.
+ */
 export const FLAGS = {
   family: valued('NAME,NAME', listOf(family), 'the families to run, one after another'),
   mode: valued('NAME', anyText, 'the mode of the family'),

@@ -169,8 +169,8 @@ const chunkTarget: Target = {
 }
 
 /**
- * Fuzzes stored states. A state that decodes must form a tree with the right root, its agents and
- * its validator sets.
+ * Fuzzes stored states. If a state decodes, it must form a Merkle tree with the right root, and its
+ * agents and validator sets must be readable.
  */
 const snapshotTarget: Target = {
   name: 'state snapshot',

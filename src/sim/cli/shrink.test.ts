@@ -48,7 +48,7 @@ describe('shrink', () => {
     expect(shrunk.scenario).toMatchObject({ nodes: 4, byzantine: 1, healAtMs: 0 })
   })
 
-  it('never switches to a different failure, and stops when time is up', () => {
+  it('keeps the original failure instead of switching to a different one, and stops shrinking at its time limit', () => {
     const changingFailure = (candidate: Run): RunFailure => ({
       invariant: candidate.plan.length === run.plan.length ? 'S1' : 'S2',
       message: '',

@@ -23,13 +23,13 @@ export interface ShrunkRun extends Run {
 }
 
 /**
- * Virtual time left after the last fault, so that a liveness failure is genuine. It is twice the
- * longest stall that L1 allows.
+ * How long a shortened run continues after its last fault, in virtual time. It is twice the longest
+ * stall that L1 allows, so shortening the run cannot itself cause a liveness failure.
  */
 const SETTLE_MS = 180_000
 /**
- * Virtual time left after a violation. It exceeds any delay between the causing event and its
- * detection.
+ * How long a shortened run continues after its violation, in virtual time. It exceeds any delay
+ * between the event that causes a violation and its detection.
  */
 const MARGIN_MS = 1000
 
@@ -82,7 +82,7 @@ export function shrink(run: Run, attempt: (run: Run) => RunFailure | null, hasTi
       if (!tryCandidate(withPlan(best, plan))) from += size
     }
   }
-  // More nodes may be removable now that fewer are Byzantine or involved in a fault.
+  // Try again to remove nodes, now that fewer of them are Byzantine or involved in a fault.
   dropNodes()
   tryCandidate(trimToFailure(best, best.failed))
   return { ...best, runs }

@@ -31,7 +31,7 @@ describe('EventQueue', () => {
     )
   })
 
-  it('still pops events in time order when an earlier event is pushed after nextAt has been read', () => {
+  it('pops events in time order even if an earlier event is pushed after the time of the next event was read', () => {
     const queue = new EventQueue<string>(0)
     queue.push(5000, 'late')
     expect(queue.nextAt).toBe(5000)

@@ -13,8 +13,8 @@ import { applyTransaction, checkTransaction } from '../../core/transactions/disp
 import type { StateEdit, WorldState } from '../../core/state/worldState'
 
 /**
- * Upper limit on cached results. It covers more than a hundred heights with a hundred proposals
- * each.
+ * Maximum number of cached block executions. It is enough for more than a hundred heights with a
+ * hundred proposals each.
  */
 const MAX_MEMO_BLOCKS = 16_384
 /**

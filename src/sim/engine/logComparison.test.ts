@@ -23,7 +23,7 @@ it.each([
   ['a changed log of an earlier release', [legacyHeader, first, third], '', true, 'earlier recovery rules'],
   ['a truncated log of an earlier release', [legacyHeader, third], '{"t"', false, 'cut short']
 ])(
-  'accepts or rejects a replay with the right message when the file holds %s',
+  'comparing a replay with its saved event log gives the right verdict and message (the saved file holds %s)',
   (_, lines, unterminated, isAccepted, message) => {
     const log = new LogComparison(file(lines, unterminated))
     for (const event of events) log.compare(event)

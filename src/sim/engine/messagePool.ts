@@ -27,8 +27,8 @@ export interface SharedMessage extends TrackedMessage {
   readonly word: number
   readonly reading: ParsableMessage<GossipName>
   /**
-   * The admission result, which is the same for every receiver. Null until the signatures have been
-   * verified.
+   * The verified message, or the reason why it was rejected. The result is the same for every
+   * receiver. Null until the signatures have been verified.
    */
   admitted: Verified<MessageOf<GossipName>> | Rejection | null
   /**
@@ -50,7 +50,7 @@ export class MessagePool {
 
   /**
    * Returns the shared message for this topic and these bytes, creating it if necessary.
-   * @param reading an existing reading of the same bytes, to avoid decoding them again
+   * @param reading an already decoded form of the same bytes, which avoids decoding them again
    */
   of(topic: Topic, bytes: Uint8Array, reading?: ParsableMessage<GossipName>): SharedMessage {
     const id = messageId(bytes)

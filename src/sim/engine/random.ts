@@ -24,8 +24,8 @@ export const streams = {
 
 /** One stream of random numbers. */
 export class Random {
-  // Initialised as numbers for speed. Once a field has held undefined, the engine allocates a heap
-  // object for every large value stored in it.
+  // The state fields are initialised with numbers for speed. Once a field has held undefined, the
+  // JavaScript engine allocates a heap object for every large value stored in it.
   #a = 0
   #b = 0
   #c = 0

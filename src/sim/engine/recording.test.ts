@@ -58,7 +58,7 @@ function replay(secret: Uint8Array, lines: readonly string[], node: number) {
 }
 
 describe('recording a live node', () => {
-  it('replays four nodes from one recording file, and each reproduces its original effects and final block', async () => {
+  it('replays four nodes from one recording file, and each node reproduces its original outputs and final block', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)
     const hub = new Hub(clock)
     const founders = [0, 1, 2, 3].map(i => ({
@@ -106,7 +106,7 @@ describe('recording a live node', () => {
     expect(replay(nodes[1]!.secret, nodes[0]!.lines, 0).difference).not.toBeNull()
   })
 
-  it('replays an invitation that was recorded in the legacy format and produces the same transaction', async () => {
+  it('produces the original transaction when it replays an invitation that was recorded in an older format', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)
     const publicKey = createSigner(new Uint8Array(32).fill(1)).publicKey
     const rules = {

@@ -121,7 +121,8 @@ export interface PlaybackOptions extends Omit<
   /** The signer of the recorded node. */
   signer: Signer
   /**
-   * Verifies recorded messages, which pass the final ingress check like messages from the network.
+   * Verifies the signatures of recorded messages, which are checked in the same way as messages
+   * from the network.
    */
   verifier: SyncVerifier
   /** The number of the node to replay. Defaults to 0. */
@@ -132,7 +133,10 @@ export interface Playback {
   /** The node in its state after the last step. */
   core: NodeCore
   steps: number
-  /** The recording predates the current recovery rules, so its wake-up times were not compared. */
+  /**
+   * True if the recording predates the current recovery rules. The times of the node's timer
+   * wake-ups are then not compared.
+   */
   isLegacy: boolean
   /**
    * The first effect that differs from the recording, or null if all match. Steps count from 1 and
@@ -218,8 +222,9 @@ function replayStep(playback: Playback, step: Record<string, unknown>, verifier:
 }
 
 /**
- * Removes the wake-up from a step's recorded hashes. A step has at most one. A hash does not reveal
- * the effect's type, so the one extra effect is assumed to be the wake-up.
+ * Removes the hash of the wake-up (timer) effect from a step's recorded hashes. A step has at most
+ * one such effect. A hash does not reveal an effect's type, so the one extra hash is assumed to be
+ * the wake-up.
  */
 function withoutWakeUp(recorded: readonly string[], replayed: readonly string[]): readonly string[] {
   if (recorded.length !== replayed.length + 1) return recorded
@@ -236,8 +241,8 @@ function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {
 }
 
 /**
- * Converts an invitation that an early server build recorded as separate fields. The format of all
- * other server intents is unchanged.
+ * Converts an invitation from the format of an early server build, which recorded it as separate
+ * fields. All other recorded transaction requests (intents) are returned unchanged.
  */
 function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; name: string }): Intent {
   if (recorded.kind !== 'invite') return recorded

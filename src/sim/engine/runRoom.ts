@@ -25,11 +25,11 @@ export interface RoomReport extends RoomStats {
   /** The sum of the final heights of the original room and all its replacements. */
   finalHeight: number
   virtualMs: number
-  /** How often the server replaced a paused room. */
+  /** The number of times that the server replaced a stalled room with a new one. */
   newRooms: number
   /**
-   * The longest time from a visitor's arrival to its registration in a final block, or to its
-   * departure without one.
+   * The longest time that a visitor waited after arriving. A wait ends when the visitor's
+   * registration becomes final or when the visitor leaves.
    */
   longestWaitMs: number
   /**

@@ -68,9 +68,9 @@ export const ADVERSARY_KINDS = [
 export type AdversaryKind = (typeof ADVERSARY_KINDS)[number]
 
 /**
- * The behaviours used in a standard run. Such a run is too short for a node to fall 128 blocks
- * behind and request a snapshot, so stateSync.test.ts covers the snapshot behaviours. The strategic
- * behaviours need their own scenarios (adversaries/attacks.ts).
+ * The Byzantine behaviours used in a standard run. Snapshot attacks are left to stateSync.test.ts,
+ * because a standard run is too short for a node to fall 128 blocks behind and request a snapshot.
+ * The strategic behaviours need their own scenarios (adversaries/attacks.ts).
  */
 const STANDARD_ADVERSARIES = ADVERSARY_KINDS.slice(0, ADVERSARY_KINDS.indexOf('lyingSnapshot'))
 
@@ -86,8 +86,8 @@ export interface Mutant {
   /** Replaces block and transaction rules on every node. */
   rules?: (rules: ChainRules) => Partial<Pick<ChainRules, 'familyOf' | 'transactions'>>
   /**
-   * Makes the checkers use the same faulty rules, as they would with an unknown bug. Only their
-   * independent checks can then detect it.
+   * Makes the checkers use the same faulty rules as the nodes, as would happen with a real, unknown
+   * bug. Only checks that do not rely on those rules can then detect the bug.
    */
   everywhere?: boolean
   /** Replaces the node's resource limits. */
@@ -104,11 +104,11 @@ export interface Mutant {
   /** The store loses all signing records in a crash. */
   forgetVotes?: boolean
   /**
-   * The signing watermark (simStore.ts) tracks the final height instead of the greatest height at
-   * which the node has signed.
+   * Makes the signing watermark (simStore.ts) wrongly record the final height. It should record the
+   * greatest height at which the node has signed.
    */
   laggingWatermark?: boolean
-  /** Replies about unfinalised rounds omit certificates. */
+  /** Makes nodes omit certificates from their replies about unfinalised rounds. */
   withholdProofs?: boolean
   taste?: (node: number, header: Header) => number
   /** The scenario overrides that expose the bug soonest. */
@@ -139,9 +139,9 @@ export interface Scenario {
   /** The behaviours that a Byzantine node may be given. */
   liars: readonly AdversaryKind[]
   /**
-   * The probability, in permille, that a Byzantine node behaves honestly until a random time. This
-   * is needed because most behaviours get the node convicted. One that misbehaves from the start
-   * has lost its vote by height 30.
+   * The probability, in permille, that a Byzantine node behaves honestly until a random time. Late
+   * starts are needed because most misbehaviour is detected and punished. A node that misbehaves
+   * from the start has lost its voting rights by height 30.
    */
   lateLiarMilli: number
   virtualMs: number
@@ -152,15 +152,16 @@ export interface Scenario {
   epochLength: number
   lookahead: number
   /**
-   * The number of blocks without a heartbeat after which an agent is considered absent. The default
-   * is long, because the guarantees assume f < n/3 in every validator set. If delayed heartbeats
-   * shrink the set, Byzantine nodes can make up a third of it. Membership scenarios use a short
-   * value and no Byzantine nodes.
+   * The number of blocks without a heartbeat after which an agent is considered absent and leaves
+   * the validator set. The default is long. With a short value, delayed heartbeats could shrink the
+   * set until Byzantine nodes make up a third of it, which voids the guarantees. Membership
+   * scenarios use a short value and no Byzantine nodes.
    */
   heartbeatTtl: number
   /**
-   * With fewer members than this, only the longest-registered member validates. The default is 1,
-   * because a single validator would leave no consensus to test.
+   * The minimum number of members for a full validator set. With fewer members, the
+   * longest-registered member is the only validator. The default of 1 avoids that case, because a
+   * single validator would leave no consensus to test.
    */
   minCommittee: number
   /**
@@ -207,13 +208,15 @@ export interface Scenario {
   clockMilli: number
   /**
    * The rate of breaks, in which several users close their tabs and later reopen them together.
-   * Node 0 stays online and issues a recovery checkpoint if there is no quorum (R12).
+   * Node 0 stays online and issues a recovery checkpoint if the remaining nodes lack a quorum
+   * (R12).
    */
   breakMilli: number
   diskMs: readonly [number, number]
   /**
-   * The time that a node needs to open its signing watermark after each start. Its signing records
-   * cannot be stored until then. Defaults to 0.
+   * The time that a node needs after each start to open its signing watermark, the record of the
+   * greatest height at which it has signed. The node cannot store votes or proposals until then.
+   * Defaults to 0.
    */
   openMarkMs?: number
   /**
@@ -244,8 +247,8 @@ export interface Scenario {
    */
   visitors: boolean
   /**
-   * With `visitors`, the first `servers` nodes archive every block as servers do. Only node 0 is
-   * the authority.
+   * The number of nodes that act as servers and archive every block. They have the lowest indices,
+   * and only node 0 is the authority. Used only if `visitors` is set.
    */
   servers: number
   /**
@@ -339,7 +342,8 @@ export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
 export const NO_AUTHORITY = { genesis: (): Partial<NetworkOptions> => ({ authority: new Uint8Array(32) }) }
 
 /**
- * No faults, exact clocks and no vote delays (tastes), so the protocol runs at its natural pace.
+ * Settings with no faults, exact clocks and no deliberately delayed votes, so that the protocol
+ * runs at its natural pace.
  */
 export const FAULT_FREE = {
   byzantine: 0,
@@ -362,9 +366,9 @@ export const FAULT_FREE = {
 } as const satisfies Partial<Scenario>
 
 /**
- * The only faults are users who leave and return, and an operator restarts the chain without them.
- * Partitions are excluded. If the missing nodes were still running, a recovery checkpoint or an
- * inactivity leak would fork the room, and no rule can prevent that.
+ * Settings in which the only faults are users who leave and later return. An operator restarts the
+ * chain while they are away. Partitions are excluded: if the missing nodes were still running, a
+ * recovery checkpoint or an inactivity leak would unavoidably fork the room.
  */
 export const BREAKS = {
   ...FAULT_FREE,

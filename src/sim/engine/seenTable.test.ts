@@ -3,7 +3,7 @@ import { GenerationMap } from '../../core/generationMap'
 import { Random } from './random'
 import { SeenTable } from './seenTable'
 
-it('remembers each node’s seen messages exactly as a separate GenerationMap would, and forgets them when the node restarts', () => {
+it('the shared table of seen messages behaves like a separate GenerationMap for each node, and clears a node’s entries when that node restarts', () => {
   const random = new Random(1)
   const table = new SeenTable(3, 8)
   const start = node => [table.open(node), new GenerationMap(8)]

@@ -8,16 +8,17 @@ import { MAX_SEEN_MESSAGES } from '../../node/network/ingress'
 import type { SeenIds } from '../../node/network/ingress'
 
 /**
- * The table's capacity as a multiple of one node's limit. Only a node that receives less than half
- * of all messages forgets sooner than it would with its own map.
+ * The shared table's capacity, as a multiple of the number of messages that one node remembers.
+ * With this capacity, a node forgets messages early only if it receives less than half of all
+ * messages.
  */
 const CAPACITY_FACTOR = 4
 
 export interface TrackedMessage {
   readonly id: string
   /**
-   * For each node, the generation in which it last saw the message, or 0 if it never has. Null
-   * until the first lookup.
+   * For each node, the cache generation (see `GenerationMap`) in which it last saw the message, or
+   * 0 if it never has. Null until the first lookup.
    */
   generations: number[] | null
 }
@@ -25,7 +26,7 @@ export interface TrackedMessage {
 export class SeenTable {
   /** Keyed by message id, because the same bytes may arrive again as a different object. */
   readonly #generationsById: GenerationMap<string, number[]>
-  /** Indexed by node. */
+  /** The current cache generation of each node, by node index. */
   readonly currentGeneration: number[]
 
   constructor(

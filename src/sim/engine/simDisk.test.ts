@@ -79,8 +79,8 @@ storeContract('the simulated disk', {
     disks.set(name, disk)
     return new BackendStore(new SimBackend(disk), { openWatermark, ownerRecord: NO_OWNER_RECORD })
   },
-  // The disk backs itself up on every open, and the contract suite opens it once more before
-  // restoring.
+  // No explicit backup is needed. The simulated disk takes one every time it is opened, and the
+  // shared contract tests open it once more before they restore it.
   backup: async name => async () => disks.get(name)!.wipe(true),
   handles: 'shared',
   kind: 'memory'

@@ -19,8 +19,8 @@ import type { Scenario } from './scenario'
 export const SIM_EPOCH_MS = 1_767_225_600_000
 
 /**
- * Each founder's deposit in a stake-weighted room, in thousandths of a coin. It is the minimum that
- * earns a vote.
+ * Each founder's deposit in a stake-weighted room, in thousandths of a coin. It is the smallest
+ * deposit that gives voting rights.
  */
 const MIN_DEPOSIT = 1_000_000n
 
@@ -84,8 +84,8 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
       ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION }
       : parametersOf(scenario)),
     ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),
-    // As in a server's stake-weighted room, the rewards for ten blocks add up to the minimum
-    // deposit for a vote.
+    // Set the block reward so that ten blocks earn the minimum deposit for voting rights, as in a
+    // stake-weighted room on a real server.
     ...(byStake ? { blockReward: MIN_DEPOSIT / 10n } : {}),
     // Unless the room has an inactivity leak, node 0 is the authority, which may change the
     // consensus family and issue recovery checkpoints.

@@ -62,7 +62,7 @@ describe('SimNetwork', () => {
 })
 
 describe('SimClock', () => {
-  it('converts a local clock reading to the first virtual millisecond that reaches it, even after the drift changes', () => {
+  it('finds the first simulated millisecond at which a node’s clock shows a given time, even after the clock’s drift changes', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: -100, max: 100 }),

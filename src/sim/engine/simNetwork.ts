@@ -42,8 +42,8 @@ export const LOST = -1
 export class SimNetwork {
   conditions: NetworkConditions = FAULT_FREE_CONDITIONS
   /**
-   * For each directed link: the number of partitions that block it, and the time until which it
-   * holds messages back.
+   * The number of partitions that block each directed link. `#cloggedUntil` holds the time until
+   * which each link holds messages back.
    */
   readonly #partitionCounts: Uint16Array
   readonly #cloggedUntil: Float64Array

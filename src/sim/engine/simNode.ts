@@ -132,8 +132,8 @@ function openCore(
       genesis: rules.genesis,
       signer,
       name: nameAt(index),
-      // Every second node delays its votes by 0 to 7 slots. The delay is fixed for each pair of
-      // voter and proposer.
+      // By default, nodes with odd indices delay their votes by 0 to 7 slots to model a dislike of
+      // the proposer. The delay is fixed for each pair of voter and proposer.
       taste:
         tasteOf !== undefined
           ? header => tasteOf(index, header)

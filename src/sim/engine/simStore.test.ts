@@ -105,7 +105,7 @@ describe('SimStore', () => {
   })
 
   it.each([true, false])(
-    'R6: after its database is wiped, rejects votes up to the greatest height ever signed with its key (restored from backup: %s)',
+    'R6: after its database is lost, rejects votes at or below the greatest height at which its key has signed (backup restored: %s)',
     backup => {
       const store = open()
       store.commit(commit(4), 0, 5)
@@ -118,8 +118,8 @@ describe('SimStore', () => {
       store.load()
       expect(store.castVote(row(6, 'dd'), [], 30, 5).outcome).toMatchObject({ ok: false, code: 'below-watermark' })
       expect(store.castVote(row(7, 'dd'), [], 30, 5).outcome).toEqual({ ok: true })
-      // Once the database has stored a new vote it is no longer outdated, so a restart causes no
-      // further abstention.
+      // The database stops counting as outdated once it has stored a new vote. A restart therefore
+      // does not make the node abstain again.
       const { number } = store.castVote(row(8, 'dd'), [], 40, 5)
       store.acknowledge(number)
       store.crash(50, 'kept')
@@ -128,7 +128,7 @@ describe('SimStore', () => {
     }
   )
 
-  it('accepts a conflicting vote after a database wipe when a deliberate bug makes the signing watermark track only final blocks', () => {
+  it('accepts a conflicting vote after a database wipe if a deliberate bug records the final height instead of the last signed height', () => {
     const store = open({ laggingWatermark: true })
     const { number } = store.castVote(row(1, 'cc', 'finalise'), [], 0, 5)
     store.acknowledge(number)
@@ -138,7 +138,7 @@ describe('SimStore', () => {
     expect(store.castVote(row(1, 'dd', 'finalise'), [], 20, 5).outcome).toEqual({ ok: true })
   })
 
-  it('accepts another non-conflicting vote at the same height after a crash that leaves the database intact', () => {
+  it('accepts a second, non-conflicting vote at one height after a crash that leaves the database intact', () => {
     const store = open()
     const { number } = store.castVote(row(1, 'cc'), [], 0, 5)
     store.acknowledge(number)

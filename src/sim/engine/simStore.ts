@@ -89,8 +89,8 @@ export class SimStore {
   }
 
   /**
-   * Confirms that this write is durable and raises the watermark. The node may sign only after this
-   * call.
+   * Confirms that this write is durable, and updates the signing watermark that is kept outside the
+   * database. The node may sign only after this call.
    */
   acknowledge(number: number): void {
     this.#disk.acknowledge(number)

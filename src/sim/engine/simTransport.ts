@@ -69,8 +69,8 @@ export interface TransportHost {
 
 /**
  * A hook that can drop, delay, duplicate or modify individual messages, as the lab does. With an
- * interceptor, each message gets a random stream derived from its identity, so adding or removing
- * one message does not affect the randomness of any other.
+ * interceptor, each message gets its own random stream, derived from the message's identity. Adding
+ * or removing one message therefore does not affect the randomness of any other.
  */
 export interface MessageInterceptor {
   /** Returns the random stream for a request or reply that is sent at `now`. */
@@ -284,8 +284,8 @@ export class SimTransport {
   }
 
   /**
-   * Verifies a message's signatures and admits it through ingress. The parts of an admitted
-   * in-process message are marked as verified.
+   * Verifies a message's signatures and runs the node's checks for incoming messages (ingress). If
+   * the message was passed as an object and is accepted, its parts are marked as verified.
    */
   #admit<N extends Message['kind']>(
     node: SimNode,
@@ -302,9 +302,9 @@ export class SimTransport {
   }
 
   /**
-   * Verifies a signature, trying a local cache first. Many blocks carry certificates made of
-   * signatures that already arrived as votes, and comparing these is cheaper than computing a key
-   * for the verifier's cache.
+   * Verifies a signature, trying a local cache first. The certificates in blocks mostly consist of
+   * signatures that already arrived as votes. Finding those in the local cache is cheaper than
+   * computing a key for the verifier's own cache.
    */
   #verifySignature(check: SignatureCheck): boolean {
     const known = this.#verifiedSignatures.get(check.signature)

@@ -17,10 +17,10 @@ const fast = createNodeFastVerifier()
 const platform = { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF }
 
 describe('Simulation', () => {
-  it('plans every standard kind of fault, all ending by the time the network heals', () => {
+  it('plans a fault of every standard kind, and ends all faults by the time the network heals', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      // Leave out the restarts that the operator forces after the authority is restored from a
-      // backup, because they are not faults.
+      // Filter out the operator's forced restarts, because they are not faults. They are planned
+      // whenever the authority is restored from a backup.
       const plan = planFaults(faultyScenario({ seed })).filter(({ ifPaused }) => !ifPaused)
       expect(new Set(plan.map(({ kind }) => kind))).toEqual(
         new Set<FaultKind>(FAULT_KINDS.filter(kind => kind !== 'break' && kind !== 'anchor'))
@@ -72,7 +72,7 @@ describe('Simulation', () => {
     expect(logged.checkers.hashAt(final.h as number)?.startsWith(final.hash as string)).toBe(true)
   })
 
-  it('verifies each distinct signature once, and has the same history whether or not nodes share decoded messages', () => {
+  it('verifies each distinct signature only once, and sharing decoded messages between nodes does not change the run', () => {
     const verified: string[] = []
     const counting = {
       verify: (check: Parameters<typeof fast.verify>[0]) => {

@@ -59,8 +59,8 @@ export { SIM_EPOCH_MS } from './simGenesis'
 export type { SimNode } from './simNode'
 
 /**
- * The submission id of social transactions (socialLoad.ts). Transfers and heartbeats use 0, and
- * tests use other ids.
+ * The id that tags submissions of social transactions (socialLoad.ts). Transfers and heartbeats use
+ * 0, and tests use other ids.
  */
 const SOCIAL_SUBMIT_ID = 2
 /** Limit on events within one virtual millisecond. Exceeding it indicates a livelock. */
@@ -101,7 +101,7 @@ type SimEvent =
   | { kind: 'begin' | 'end'; fault: number }
   | { kind: 'transfer' | 'social' | 'look' }
 
-/** Callbacks for observing a run. The app's first screen uses them to draw it. */
+/** Callbacks for observing a run. The app's first screen uses them to draw the run. */
 export interface SimObserver extends SentObserver {
   event?(node: number, event: CoreEvent, now: number): void
   /**
@@ -187,7 +187,10 @@ export class Simulation {
    */
   isOutOfBound = false
   readonly #checkpointWatch = new CheckpointWatch()
-  /** The partitions whose links are closed, each given as the nodes on one of its two sides. */
+  /**
+   * The partitions that have closed the links between their two sides. Each entry lists the nodes
+   * on one side.
+   */
   readonly #closedPartitions = new Set<readonly number[]>()
   readonly #queue = new EventQueue<SimEvent>(SIM_EPOCH_MS)
   readonly #log: EventLog
@@ -206,8 +209,8 @@ export class Simulation {
    */
   readonly #finalHeightHistory = [{ at: SIM_EPOCH_MS, height: 0 }]
   /**
-   * When each node's signing watermark becomes available after a start, keyed by node and
-   * incarnation.
+   * When each node has finished opening its signing watermark after a start, keyed by node and
+   * incarnation. The node cannot store votes before then.
    */
   readonly #watermarkOpensAt = new Map<string, number>()
   #finalAtHeal = 0
@@ -253,7 +256,8 @@ export class Simulation {
     this.checkers = new Checkers(
       checked,
       (height, transactions) => this.inclusion.finalBlock(height, this.checkers.timestampAt(height), transactions),
-      // `reachMs` covers three messages: the announcement, a request for the body, and the reply.
+      // `reachMs`, the time for a block to reach every node, covers three messages: the
+      // announcement, a request for the body, and the reply.
       {
         now: () => this.now,
         isFaultFree: () => isIdeal && !this.#hasManualFaults && scenario.familyOf === undefined,
@@ -524,7 +528,10 @@ export class Simulation {
     this.#check(() => this.checkers.checkRanking(index, core))
   }
 
-  /** Sends the messages and submits the intent that a Byzantine node originates itself. */
+  /**
+   * Sends the messages and submits the transaction that a Byzantine node produces on its own
+   * initiative.
+   */
   #runAdversary(node: SimNode, adversary: Adversary): void {
     this.#transport.sendAdversarial(node, adversary.react())
     const intent = adversary.nextIntent()
@@ -609,8 +616,8 @@ export class Simulation {
         return
       case 'submitted':
         // The inclusion check (L2) skips social transactions, because other agents can invalidate
-        // them in the meantime. Examples are a vote on a poll that has ended and a second answer to
-        // an offer.
+        // them before they are included. For example, a poll can end before a vote on it is
+        // included.
         if (effect.id !== SOCIAL_SUBMIT_ID && effect.result.ok) this.#trackInclusion(node, effect.result.value.id)
         return
       default:
@@ -621,9 +628,9 @@ export class Simulation {
   }
 
   /**
-   * Tracks a submitted transaction for L2, which covers only valid transactions. A node that
-   * restarts from an old database reuses nonces until it has caught up, so those transactions are
-   * skipped.
+   * Tracks a submitted transaction for the inclusion check (L2). Transactions with an already used
+   * nonce are invalid and are skipped. A node that restarts from an old database submits such
+   * transactions until it has caught up.
    */
   #trackInclusion(node: SimNode, id: string): void {
     if (this.#hasManualFaults || !this.isHonest(node) || this.now < SIM_EPOCH_MS + this.scenario.healAtMs) return
@@ -815,15 +822,15 @@ export class Simulation {
       freeze: (index, until) => this.#freeze(this.nodes[index]!, until),
       drift: (index, driftPermille) => this.#drift(this.nodes[index]!, driftPermille),
       // Asks the authority to force a recovery checkpoint. A second request at the same moment is
-      // rejected, as it would be for a user.
+      // rejected, as a real operator's request would be.
       anchor: ifPaused => {
         const server = this.nodes[0]!
         if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled)
           this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
       },
       corrupt: index => void (this.nodes[index]!.adversary!.isActive = true),
-      // Announces that the node is leaving. This is rejected if the node is not registered, but the
-      // node still goes offline.
+      // Announces that the node is leaving. An unregistered node cannot make this announcement, but
+      // it still goes offline.
       leave: index => {
         if (awake(this.nodes[index]!, this.now)) this.give(index, { type: 'submit', intent: { kind: 'leave' } })
       },
@@ -951,8 +958,8 @@ export class Simulation {
     if (node.adversary === null) {
       const rows = node.store.peek()?.votes ?? []
       this.checkers.recordRestart(index, node.core.tree.final.height, rows)
-      // A record that was stored but not acknowledged before the crash also counts, because the
-      // node signs it after the restart.
+      // Report the stored signing records to the checkers. This includes a record that was stored
+      // but not acknowledged before the crash, because the node signs that vote after the restart.
       for (const row of rows) if (row.kind !== 'rest') this.#check(() => this.checkers.checkSigningRecord(index, row))
     }
     this.#input(node, { type: 'tick' }, 0)
@@ -965,8 +972,8 @@ export class Simulation {
   }
 
   /**
-   * Passes an intent, a producer configuration or a gossip message directly to a node. A rejected
-   * intent is returned as a failure, not thrown.
+   * Passes a transaction request (intent), a block producer's configuration or a gossip message
+   * directly to a node. If the node rejects a request, the failure is returned instead of thrown.
    */
   give(
     index: number,
@@ -981,7 +988,10 @@ export class Simulation {
     return null
   }
 
-  /** Submits a user's intent at a node. Throws if the node rejects it. */
+  /**
+   * Submits a user's transaction request (intent) at a node. Throws if the node rejects the
+   * request.
+   */
   submit(index: number, intent: Intent): void {
     const node = this.nodes[index]!
     for (const effect of this.#input(node, { type: 'submit', id: 1, intent }, intent.kind.length)) {

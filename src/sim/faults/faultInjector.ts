@@ -122,9 +122,9 @@ export class FaultInjector {
   }
 
   /**
-   * Returns the active 'interrupt' fault, if any, that is triggered by the authority's latest
-   * recovery step. That step is either a call for abstentions or a checkpoint. Each fault is
-   * returned only once.
+   * Returns the active 'interrupt' fault that the authority's latest recovery step triggers, or
+   * null. Such a fault crashes the authority. The step is either asking validators to abstain or
+   * issuing a checkpoint. Each fault is returned only once.
    */
   takeInterrupt(on: Interrupt['on']): Interrupt | null {
     for (const index of this.#active) {

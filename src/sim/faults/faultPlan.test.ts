@@ -32,7 +32,7 @@ describe('planFaults', () => {
     expect(plan.map(({ kind }) => kind)).toEqual(['partition', 'clog', 'crash', 'wipe', 'freeze', 'clock'])
   })
 
-  it('across seeds, starts Byzantine behaviour at times spread over the whole run, without changing the other faults', () => {
+  it('spreads the start time of Byzantine behaviour over the whole run across seeds, without changing the other faults', () => {
     const times = Array.from({ length: 60 }, (_, i) => {
       const [adversary, ...others] = planFaults(scenario({ seed: i + 1 }))
       expect(others).toEqual(planFaults(scenario({ seed: i + 1, lateLiarMilli: 0 })).slice(1))
@@ -44,7 +44,7 @@ describe('planFaults', () => {
     for (const begin of [1, third, 2 * third]) expect(share(begin, begin + third)).toBeGreaterThan(5)
   })
 
-  it('uses every standard Byzantine behaviour but no snapshot attack, since a standard run is too short for snapshot sync', () => {
+  it('assigns every standard Byzantine behaviour but no snapshot attack, since a standard run is too short for a node to fetch a snapshot', () => {
     const behaviours = new Set(
       Array.from({ length: 200 }, (_, seed) =>
         planFaults(scenario({ seed })).flatMap(fault => (fault.kind === 'liar' ? [fault.lie] : []))
@@ -55,7 +55,7 @@ describe('planFaults', () => {
     expect(behaviours).not.toContain('stalledServer')
   })
 
-  it('wipes the storage of one honest node, not of the Byzantine node, when the Byzantine node votes reliably', () => {
+  it('picks one honest node for storage wipes, and not the Byzantine node, if the Byzantine node’s attack still lets it vote normally', () => {
     const wiped = planFaults(scenario({ seed: 5, liars: ['forge'], wipeMilli: 500 })).flatMap(fault =>
       fault.kind === 'wipe' ? [fault.node] : []
     )
@@ -63,7 +63,7 @@ describe('planFaults', () => {
     expect(wiped).not.toContain(3)
   })
 
-  it('wipes the storage only of Byzantine nodes that vote unreliably and of as many honest nodes as f < n/3 allows', () => {
+  it('limits storage wipes so that wiped nodes and silent Byzantine nodes together make up less than a third of the nodes', () => {
     const wiped = (nodes: number, byzantine: number) => {
       const plan = planFaults(scenario({ seed: 5, nodes, byzantine, liars: ['silent'], wipeMilli: 500 }))
       return new Set(plan.flatMap(fault => (fault.kind === 'wipe' ? [fault.node] : [])))

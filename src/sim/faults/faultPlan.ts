@@ -26,8 +26,8 @@ export type Fault =
   | ({ kind: 'loss' | 'duplicate'; milli: number } & Span)
   | ({ kind: 'delay' | 'reorder'; milli: number; ms: number } & Span)
   /**
-   * `both` lists any nodes that can reach both sides. With `closesLinks`, the nodes are notified
-   * that their links across the partition have closed.
+   * A network partition. `both` lists any nodes that can reach both sides of it. With
+   * `closesLinks`, the nodes are notified that their links across the partition have closed.
    */
   | ({
       kind: 'partition'
@@ -58,9 +58,9 @@ export type Fault =
    */
   | { kind: 'anchor'; at: number; ifPaused?: boolean }
   /**
-   * Crashes the authority during a recovery. The crash comes `afterMs` after its first call for
-   * abstentions or its first checkpoint in the span, and lasts `downMs`. With `restores`, the
-   * authority restarts from a backup.
+   * Crashes the authority during a recovery. The trigger is the first time in the span that the
+   * authority asks validators to abstain or issues a checkpoint. The crash comes `afterMs` later
+   * and lasts `downMs`. With `restores`, the authority restarts from a backup.
    */
   | ({
       kind: 'interrupt'
@@ -112,9 +112,12 @@ const FIRST_FAULT_MS = 1000
  * both sides.
  */
 const MAX_PARTITION_MS = 40_000
-/** Maximum time for which a link holds messages back. It covers several retries of a request. */
+/**
+ * Maximum time for which a clogged link holds messages back. It is long enough for several retries
+ * of a request.
+ */
 const MAX_CLOG_MS = 20_000
-/** Maximum downtime of a node. It leaves the node several heights to catch up on. */
+/** Maximum downtime of a node. It is long enough for the node to fall several heights behind. */
 const MAX_DOWN_MS = 20_000
 /** Maximum time for which a tab is frozen. It outlasts every timer in the node's core. */
 const MAX_FREEZE_MS = 15_000
@@ -124,14 +127,14 @@ const MAX_FREEZE_MS = 15_000
  */
 const MAX_DRIFT_MS = 60_000
 /**
- * Maximum time for which a group of nodes is offline, equal to ninety blocks. That is long enough
- * for the room to need a recovery checkpoint or an inactivity leak, and for the returning nodes to
- * have state to fetch.
+ * Maximum time for which a group of nodes is offline, equal to ninety block intervals. In that time
+ * the room needs a recovery checkpoint or an inactivity leak, and the absent nodes fall far enough
+ * behind to fetch state on their return.
  */
 const MAX_BREAK_MS = 180_000
 /**
- * The times after the last fault at which the operator checks whether the room is paused. They
- * apply only if the authority's database was wiped or restored.
+ * When the simulated operator checks whether the room has stalled, in ms after the last fault.
+ * These checks happen only if the authority's database was wiped or restored.
  */
 const OPERATOR_CHECK_TIMES_MS = [20_000, 25_000, 30_000, 40_000, 50_000, 60_000]
 /** The largest drift of a clock, in parts per thousand. */
@@ -233,9 +236,9 @@ export function planFaults(scenario: Scenario): Fault[] {
 
 /**
  * Plans the restarts that an operator forces after the authority's database is wiped or restored.
- * Such an authority must not vote below its signing watermark and cannot recover by itself, so the
- * room can pause with every node online. Other runs have no operator, and a pause that outlasts
- * their faults is a liveness failure.
+ * Such an authority must not vote at heights where it may already have signed, and it cannot
+ * recover by itself. The room can then stall even with every node online. Other runs have no
+ * operator, so a stall that outlasts their faults is a liveness failure.
  */
 export function planOperatorRestarts(faults: FaultPlan, healAt: number): Fault[] {
   const isRestored = faults.some(

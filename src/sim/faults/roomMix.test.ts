@@ -33,7 +33,7 @@ describe('the plan of randomised room faults', () => {
     expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
   })
 
-  it('has the operator force a restart only if the authority was restored from a backup', () => {
+  it('includes a forced restart by the operator only if the authority was restored from a backup', () => {
     for (const { plan } of runs)
       expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
   })
@@ -43,7 +43,7 @@ it.each([
   ['midnight', 20016],
   ['chaos', 20038]
 ])(
-  'a room recovers promptly while validators still abstain because of an earlier recovery attempt (%s family, seed %i)',
+  'a stalled room recovers promptly even if an earlier recovery attempt has left some validators abstaining (%s family, seed %i)',
   { tags: 'slow' },
   (family, seed) => {
     const { scenario, plan } = roomMixRun({ ...options, family, seed, byzantine: 0 })
@@ -52,7 +52,7 @@ it.each([
   }
 )
 
-describe('a room under the randomised room faults', () => {
+describe('a simulation with randomised room faults', () => {
   const founders = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
 
   it('closes the links across a partition and later reopens them', () => {
@@ -66,7 +66,7 @@ describe('a room under the randomised room faults', () => {
     expect(peers()).toEqual([3, 3, 3, 3])
   })
 
-  it('has its authority crash exactly once, when it asks the validators to abstain', () => {
+  it('crashes the room’s authority exactly once, at the moment when the authority asks the validators to abstain', () => {
     const interrupt = {
       kind: 'interrupt',
       on: 'call',
@@ -86,7 +86,7 @@ describe('a room under the randomised room faults', () => {
     expect(room.sim.nodes[0].life).toBe(1)
   })
 
-  it('stops running when the validator set shrinks so far that a Byzantine node holds a third of it', () => {
+  it('ends early when the validator set shrinks so far that a Byzantine node holds a third of the votes', () => {
     const room = defaultRoom(4, { ...founders, minCommittee: 1, byzantine: 1, stopsAtBound: true }, [
       { kind: 'liar', node: 3, lie: 'replay', at: 0 }
     ])

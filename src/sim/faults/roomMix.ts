@@ -1,8 +1,8 @@
 /**
- * Plans the default fault mix: a room with an authority and the genesis parameters of `npm start`,
- * under the faults that put recovery at risk. A room without Byzantine nodes is open and uses
- * crash-safe recovery. A room with Byzantine nodes is invitation-only, because only proven recovery
- * tolerates them.
+ * Plans the simulator's default set of random faults, which stress recovery. The simulated room has
+ * an authority and the genesis parameters of `npm start`. Without Byzantine nodes, the room is open
+ * to anyone and uses the `crash-safe` recovery mode. With Byzantine nodes it is invitation-only,
+ * because only the `proven` recovery mode tolerates them.
  */
 import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
@@ -37,9 +37,9 @@ export interface RoomMixOptions extends Pick<
   Scenario,
   'seed' | 'family' | 'mode' | 'liars' | 'virtualMs' | 'mutant' | 'blockIntervalMs'
 > {
-  /** If null, the seed picks 4 to 7 nodes. */
+  /** The number of nodes. If null, the seed picks a number from 4 to 7. */
   nodes: number | null
-  /** If null, even seeds have one Byzantine node and odd seeds have none. */
+  /** The number of Byzantine nodes. If null, even seeds have one and odd seeds have none. */
   byzantine: number | null
 }
 
@@ -161,8 +161,9 @@ class Planner {
   }
 
   /**
-   * Adds a partition. The authority's side is usually the minority, and gets one of the two nodes
-   * of each cloned adversary. The authority often restarts during the partition.
+   * Adds a partition. The authority is usually on the minority side, and often restarts during the
+   * partition. If an adversary runs its key on two nodes, one of them is placed on the authority's
+   * side.
    */
   #partition({ at, until }: { at: number; until: number }): void {
     const { random } = this

@@ -1,6 +1,7 @@
 /**
- * Flawed rules from the original design of the chaos family, in which validators' personalities
- * decide whether a block is valid and may reject it indefinitely.
+ * Flawed rules from the original design of the chaos consensus family. In that design, a
+ * validator's personality decides whether it considers a block valid, and a validator may reject a
+ * block indefinitely.
  */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
@@ -12,15 +13,15 @@ import { useBaseFamily, startTrial } from './trial'
 import type { TrialRoom } from './trial'
 import type { RoundsArguments } from './flawedRounds'
 
-/** The Byzantine node, which overpays itself. */
+/** The index of the Byzantine node, which pays itself an inflated block reward. */
 const ADVERSARY = 3
 /** The reward that the Byzantine node pays itself, a thousand times the real block reward. */
 const INFLATED_REWARD = 1_000_000n
 
 /**
- * Returns rounds in which the adversary executes blocks with an inflated reward. If
- * `trustsClaimedState` is set, the other nodes accept the adversary's resulting state without
- * executing the block.
+ * Returns a consensus implementation in which the adversary executes blocks with an inflated
+ * reward. If `trustsClaimedState` is set, the other nodes accept the adversary's resulting state
+ * without executing the block.
  */
 function roundsWithAdversary(room: TrialRoom, trustsClaimedState: boolean): typeof RankedRounds {
   const base = room.baseFamily
@@ -89,7 +90,7 @@ export const approvesInvalid = defineFlawedRule({
 
 // ---------------------------------------------------------------------------------- unlimited veto
 
-/** The proposer whose blocks the two `VETOING` nodes dislike. */
+/** The index of the proposer whose blocks the two `VETOING` nodes dislike. */
 const DISLIKED = 3
 const VETOING: readonly number[] = [0, 1]
 /** The longest vote delay that R8 allows, in slots. */

@@ -15,8 +15,8 @@ import type { Vote } from '../../core/schema'
 export type RoundsArguments = ConstructorParameters<typeof RankedRounds>
 
 /**
- * Single-phase voting. Every vote for a block is also a vote to finalise it, and a node may later
- * vote for another block. That is allowed here, so no evidence is produced.
+ * Single-phase voting. Every vote for a block is also a vote to finalise it. A node may later vote
+ * for another block at the same height, and doing so does not count as equivocation.
  */
 export class OnePhaseRounds extends RankedRounds {
   override advance(now: number): { actions: ConsensusAction[]; wakeAt: number } {
@@ -54,7 +54,7 @@ export function votersAt(record: RoundRecord): ReadonlyMap<string, Vote> {
 }
 
 /**
- * Finalises a block locally with the votes that it has, without requiring a quorum.
+ * Finalises a block locally with whatever votes the block has received, without requiring a quorum.
  * @returns the number of those votes
  */
 export function declareFinal(rounds: RankedRounds, record: RoundRecord, entry: BlockEntry): number {

@@ -25,14 +25,14 @@ const EXPECTED_VIOLATIONS: Record<string, string> = {
 }
 
 describe.each(FLAWED_RULES.map(rule => [rule.id, rule] as const))('flawed rule %s', (_, rule) => {
-  it('shows its characteristic failure on its stored seed', () => {
+  it('causes its characteristic failure on the seed that is stored with the rule', () => {
     const outcome = runStoredSeed(rule, false)
     expect(outcome.failed, formatOutcome(rule, outcome).join('; ')).toBe(true)
     const invariant = EXPECTED_VIOLATIONS[rule.id]
     if (invariant !== undefined) expect(outcome.violation).toMatch(new RegExp(`^${invariant}:`))
   })
 
-  it('neither fails nor violates an invariant on the same seed once the sound rule replaces it', () => {
+  it('causes no failure or invariant violation on the same seed after it is replaced with the correct rule', () => {
     const outcome = runStoredSeed(rule, true)
     expect(outcome.failed, formatOutcome(rule, outcome).join('; ')).toBe(false)
     expect(outcome.violation).toBeNull()
@@ -49,7 +49,7 @@ describe('flawed rules inserted into the real consensus families', () => {
     }))
   )
   it.each(shipped)(
-    'the run $name fails with the flawed rule but not with its sound replacement',
+    'the simulation "$name" fails with the flawed rule but not with the correct rule',
     ({ entry: rule, family, seed }) => {
       const flawed = rule.run(false, seed, { ...platform, family })
       expect(flawed.failed, formatOutcome(rule, flawed).join('; ')).toBe(true)
@@ -61,7 +61,7 @@ describe('flawed rules inserted into the real consensus families', () => {
 })
 
 describe('flawed rules', () => {
-  it('under the own-block-only rule a block gets one approval and never becomes final, while the sound rule reaches a quorum', () => {
+  it('the flawed rule that lets nodes approve only their own block finalises nothing, whereas the correct rule reaches a quorum', () => {
     const rule = FLAWED_RULES.find(each => each.id === 'own-block-only')!
     expect(runStoredSeed(rule, false).measurements).toMatchObject({ approvals: 1, heights: 0 })
     const sound = runStoredSeed(rule, true).measurements
@@ -74,7 +74,7 @@ describe('flawed rules', () => {
     expect(rule.run(false, 5, platform)).toEqual(rule.run(false, 5, platform))
   })
 
-  it('have unique ids, and every expected violation belongs to an existing rule', () => {
+  it('have unique ids, and the table of expected violations lists only rules that exist', () => {
     const ids = FLAWED_RULES.map(({ id }) => id)
     expect(new Set(ids).size).toBe(ids.length)
     expect(ids).toEqual(expect.arrayContaining(Object.keys(EXPECTED_VIOLATIONS)))

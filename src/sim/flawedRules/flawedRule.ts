@@ -7,7 +7,7 @@
 import type { Simulation, SimObserver, SimPlatform } from '../engine/simulation'
 
 /**
- * Called for each simulation that a rule is about to start.
+ * Called whenever the trial of a rule is about to start a simulation.
  * @returns an observer for that simulation, or null to ignore it
  */
 export type ObserverFactory = (simulation: () => Simulation) => SimObserver | null
@@ -55,12 +55,12 @@ export interface FlawedRule {
   /** A simulator seed that reproduces the failure. */
   storedSeed: number
   /**
-   * The real consensus families in which the failure also occurs when only this rule is replaced,
-   * each with a seed that reproduces it. Empty if the rule is specific to one family. Such a rule
-   * runs only on a minimal family that adds nothing else.
+   * Maps each real consensus family in which this flawed rule also fails to a seed that reproduces
+   * the failure. Empty if the rule is specific to one family. Such a rule runs only on a minimal
+   * family that contains nothing else.
    */
   shipped: Readonly<Record<string, number>>
-  /** Keyed by measurement name, in display order. */
+  /** How to display each measurement, keyed by measurement name and in display order. */
   measures: Readonly<Record<string, Measure>>
   run(isSound: boolean, seed: number, environment: TrialEnvironment): Outcome
 }

@@ -82,9 +82,11 @@ export const ownBlockOnly = defineFlawedRule({
 
 // --------------------------------------------------------------------------- option A: lowest hash
 
-/** The node that grinds its block hash. */
+/** The index of the node that tries many variants of its block to get a low hash (grinding). */
 const GRINDER = 0
-/** The number of variants that the grinder tries per block. */
+/**
+ * The number of variants of each block that the grinding proposer tries in search of a low hash.
+ */
 const VARIANTS = 1000
 
 /**
@@ -224,8 +226,8 @@ export const revoteWithoutLock = defineFlawedRule({
 const COLLECT_MS = 300
 
 /**
- * Rounds in which a node finalises its own choice as soon as a quorum has voted at that height, for
- * any blocks.
+ * A flawed voting rule: a node finalises the block that it chose as soon as a quorum has voted at
+ * that height, even if the votes are for different blocks.
  */
 class TalliesAllHashes extends SingleVoteRounds {
   override addVote(vote: Vote): ReturnType<RankedRounds['addVote']> {
@@ -282,8 +284,8 @@ export const tallyAllHashes = defineFlawedRule({
 })
 
 /**
- * Rounds in which a node counts votes one slot after casting its own, and finalises a block that
- * has more than two thirds of the votes *received*.
+ * A flawed voting rule: a node counts the votes one slot after casting its own. It finalises any
+ * block that has more than two thirds of the votes *received* by then.
  */
 class TalliesReceived extends SingleVoteRounds {
   /** The time at which to count the votes, by height. */

@@ -28,15 +28,19 @@ export function rankByTicket(seed: Uint8Array, agents: readonly { publicKey: Uin
     .sort(byTicket)
 }
 
-/** Returns the beacon that ranks the proposers of the height after `parent` (R1). */
+/**
+ * Returns the random beacon value from which the proposer ranking of the height after `parent` is
+ * derived (R1).
+ */
 export function rankSeedOf(parent: WorldState): Uint8Array {
   return parent.chain.previousSeed
 }
 
 /**
- * Creates a family that ranks every registered agent. The agent at rank r proposes, and receives
- * votes, r slots after the round starts.
- * @param ranking Returns the proposers, best first. Defaults to ranking by beacon tickets.
+ * Creates a consensus family that ranks every registered agent. The agent at rank r proposes r
+ * slots after the round starts, and voting on its block starts at the same time.
+ * @param ranking Returns the proposers, best first. Defaults to ranking by lottery tickets derived
+ *   from the random beacon.
  */
 export function plainFamily(
   config: ChainConfig,

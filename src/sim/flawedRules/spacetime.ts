@@ -18,7 +18,10 @@ import { startTrial } from './trial'
 import type { TrialRoom } from './trial'
 import { parallelFamily, plainFamily, rankSeedOf } from './plainFamily'
 
-/** Leaves per plot. Plots are tiny because every verifier here computes all their leaves. */
+/**
+ * The number of entries (leaves) in each proof-of-space plot. Plots are tiny here, because every
+ * verifier recomputes all of a plot's leaves.
+ */
 const LEAVES = 8
 
 function leafOf(owner: Uint8Array, index: number): Uint8Array {
@@ -44,13 +47,17 @@ function rankByScore(challenge: Uint8Array, agents: readonly { publicKey: Uint8A
 
 // -------------------------------------------------------------------------------------- challenges
 
-/** The miner that grinds its blocks. It tries `VARIANTS` variants of each. */
+/**
+ * The index of the Byzantine miner, which tries `VARIANTS` variants of each of its blocks
+ * (grinding).
+ */
 const GRINDER = 0
 const VARIANTS = 100
 
 /**
- * Derives the next challenge from a hash of the block header, as the flawed rule does. The state
- * root is zeroed because it is not yet known when the family updates its memory.
+ * Derives the next proof-of-space challenge from a hash of the block header, as the flawed rule
+ * does. The header's state root is zeroed, because the root is not yet known when the challenge is
+ * stored.
  */
 function challengeAfter(header: PendingHeader): Uint8Array {
   return taggedHash('lab-challenge', encode(Header, { ...header, stateRoot: new Uint8Array(32) }))
@@ -77,8 +84,9 @@ function challengeFamily(config: ChainConfig, genesis: Genesis, fromBlock: boole
 }
 
 /**
- * Scores a block variant by how well the grinder's plot does in the challenge that follows it:
- * first by rank, then by plot score. Lower is better.
+ * Scores a block variant by how well the grinding miner would do in the proof-of-space challenge
+ * derived from that variant. The miner's rank counts first, then the score of its proof. Lower is
+ * better.
  */
 function nextChallengeScore(room: TrialRoom): (header: Header) => Uint8Array {
   const agents = room.signers
@@ -120,21 +128,25 @@ export const challengeIsBlockHash = defineFlawedRule({
 })
 
 /**
- * The winning threshold: a miner wins a challenge if the first byte of its draw is below this. At
- * 102 of 256, about one challenge in eight has no winner among four miners.
+ * The winning threshold: a miner wins a proof-of-space challenge if the first byte of its hashed
+ * score is below this. At 102 of 256, about one challenge in eight has no winner among four miners.
  */
 const TARGET = 102
 /**
- * How many future challenges a miner searches for one that it wins. Four miners practically never
- * miss this many in a row.
+ * The number of future challenges that a miner searches in order to find one that it wins. With
+ * four miners, this many challenges in a row practically never lack a winner.
  */
 const MAX_EPOCHS = 64
-/** Ranks per epoch, which must be at least the number of miners. */
+/**
+ * The number of proposer ranks reserved for the winners of each challenge (epoch). It must be at
+ * least the number of miners.
+ */
 const RANKS_PER_EPOCH = 256
 
 /**
- * Creates a family that ranks the miners who meet the target of each epoch's challenge, lowest
- * score first. A miner's rank is epoch · 256 + its position.
+ * Creates a consensus family with one proof-of-space challenge per epoch. The miners who meet
+ * `TARGET` are ordered by score, lowest first. A miner's rank is the epoch number times 256, plus
+ * its position in that order.
  */
 function targetFamily(config: ChainConfig, genesis: Genesis, epochs: number): Family {
   const winners = cachePerParent(parent => {
@@ -201,10 +213,11 @@ export const challengeOnlyFromBlocks = defineFlawedRule({
 
 // ---------------------------------------------------------------------------------- plot ownership
 
-/** The Byzantine node, which has no plot. */
+/** The index of the Byzantine node, which has no proof-of-space plot and forges its proofs. */
 const FORGER = 3
 /**
- * The number of leaves that the forger makes up per block. Each costs one hash and no disk space.
+ * The number of fake plot entries (leaves) that the Byzantine node tries per block. Each costs one
+ * hash and no disk space.
  */
 const FORGED_LEAVES = 1000
 
@@ -219,11 +232,11 @@ function forgeLeaf(challenge: Uint8Array): Uint8Array {
 }
 
 /**
- * Creates a family whose claim is a proof followed by its score.
- *
- * Under the flawed rule, the proof is a leaf and the root of its Merkle tree. A tree may have a
- * single leaf, so any leaf passes. Under the sound rule (`isBound`), the proof is an index into the
- * owner's registered plot, and the verifier computes the leaf. The forger has no registered plot.
+ * Creates a consensus family in which a header's `claim` field holds a proof of space followed by
+ * its score. Under the flawed rule, the proof is a leaf and the root of its Merkle tree. A tree may
+ * have a single leaf, so any leaf passes. Under the sound rule (`isBound`), the proof is an index
+ * into the owner's registered plot, and the verifier computes the leaf. The forger has no
+ * registered plot.
  */
 function plotFamily(config: ChainConfig, genesis: Genesis, room: TrialRoom, isBound: boolean): Family {
   const forger = room.signers[FORGER]!.publicKey
@@ -250,7 +263,10 @@ function plotFamily(config: ChainConfig, genesis: Genesis, room: TrialRoom, isBo
     return claim
   }
   const honestLeaves = (room.signers.length - 1) * LEAVES
-  /** Estimates the rank as the expected number of honest leaves with a lower score. */
+  /**
+   * Estimates a proposer's rank from its proof of space. The rank is the expected number of entries
+   * in honest plots that have a lower (better) score.
+   */
   const rankOf = (claim: Uint8Array): number => {
     const score = claim.subarray(-32)
     return Math.floor(((score[0]! * 256 + score[1]!) * honestLeaves) / 65_536)

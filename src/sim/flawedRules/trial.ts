@@ -98,8 +98,8 @@ export class Trial {
     const mutant: Mutant = { name: 'as-written', breaks: 'see src/sim/flawedRules', finds: [], ...setup.mutant }
     let signers: readonly Signer[] = []
     const scenario = createScenario('standard', {
-      // Under newer rule versions, the authority would issue a recovery checkpoint and hide the
-      // failure.
+      // Use an older rules version. Under newer rules, the authority would issue a recovery
+      // checkpoint and hide the failure.
       rules: STATE_VERSION,
       // Use no faults, no transactions and exact clocks, so that only the rule can cause a failure.
       ...FAULT_FREE,

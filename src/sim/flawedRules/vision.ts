@@ -22,16 +22,16 @@ import type { RoundsArguments } from './flawedRounds'
 /** The number of proposers drawn per height: the winner and six backups. */
 const DRAWS = 7
 /**
- * How many repeated draws (rotations) a node searches ahead for its proposer turn. In a pool of
- * four it is drawn much sooner.
+ * The number of repeated proposer draws (rotations) that a node looks ahead to find out when it may
+ * propose. With four candidates, a node is drawn much sooner than that.
  */
 const MAX_ROTATIONS = 32
 /** The sample size for measurements that need no simulated network. */
 const SAMPLED_HEIGHTS = 20_000
 
 /**
- * Draws winners by index from the sorted pool. With `replacement`, as in the flawed rule, a member
- * can be drawn repeatedly.
+ * Draws proposers by index from the sorted list of candidates. With `replacement`, as in the flawed
+ * rule, the same candidate can be drawn more than once.
  */
 function drawWinners(seed: Uint8Array, pool: readonly Uint8Array[], draws: number, replacement: boolean): Uint8Array[] {
   const remaining = [...pool]
@@ -46,7 +46,10 @@ function drawWinners(seed: Uint8Array, pool: readonly Uint8Array[], draws: numbe
 
 interface SlotRules {
   replacement: boolean
-  /** Whether the draw is repeated after the last slot, with a rotation number added to its seed. */
+  /**
+   * Whether proposers are drawn again once the last backup proposer's slot has passed. Each new
+   * draw adds a rotation number to the random seed.
+   */
   rotations: boolean
   pool?: (parent: WorldState) => readonly Uint8Array[]
   seed?: (parent: WorldState) => Uint8Array
@@ -130,7 +133,7 @@ function roundsWithLocalPools(room: TrialRoom, family: (node: number) => Family)
 /** The two nodes that have no link to each other. */
 const UNLINKED: readonly [number, number] = [0, 1]
 
-/** Returns the numbers of the members that a node includes in its pool. */
+/** Returns the indices of the members that a node considers as candidates in its proposer draw. */
 function localPoolOf(node: number, members: readonly number[]): number[] {
   const [left, right] = UNLINKED
   return members.filter(member => !((node === left && member === right) || (node === right && member === left)))
@@ -330,9 +333,10 @@ function jitterOf(parent: WorldState, self: Uint8Array): number {
 }
 
 /**
- * The producer loop of the original design. It takes a snapshot of the tip once a second and ticks
- * four times a second. A slot counts from the tick that noticed a new tip, plus jitter. Before
- * proposing, the node checks only the last snapshot, which may be a second old.
+ * The block production loop of the original design. The loop samples the chain tip once a second
+ * and ticks four times a second. A proposer's slot is timed from the tick that noticed a new tip,
+ * plus jitter. Before proposing, the node checks only the last sample of the tip, which may be a
+ * second old.
  */
 class PollingRounds extends RankedRounds {
   readonly #self: Uint8Array
@@ -407,7 +411,10 @@ class PollingRounds extends RankedRounds {
   }
 }
 
-/** Results are pooled over several rooms, because timer phases stay fixed within one room. */
+/**
+ * The number of simulated rooms whose results are combined. One room is not enough, because the
+ * offsets between its nodes' timers never change.
+ */
 const ROOMS = 4
 
 /**

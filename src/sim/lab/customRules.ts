@@ -37,7 +37,7 @@ const DISPATCH = `
   return call === 'names' ? Object.keys(own).filter(name => own[name] !== null) : args.map(each => own[call](...each))
 }`
 
-/** The longest vote delay that R8 allows. */
+/** The longest time, in slots, by which R8 allows a validator to delay its vote. */
 const MAX_TASTE_SLOTS = 7
 /** The longest delay that a script can add to a message. Longer delays are capped. */
 const MAX_DELAY_MS = 60_000
@@ -68,7 +68,10 @@ export class CustomRulesRunner {
   readonly #tastes = new Map<string, readonly number[]>()
   readonly #tamperings = new WeakMap<SharedMessage, readonly Tampering[]>()
   readonly #proposers = new Map<string, number>()
-  /** Nodes that have dropped a message. They also ignore requests for missed votes. */
+  /**
+   * The nodes from which the script has dropped at least one message. These nodes also ignore their
+   * peers' requests for missed votes.
+   */
   readonly #withholders = new Set<number>()
 
   private constructor(
@@ -249,8 +252,8 @@ export class CustomRulesRunner {
 }
 
 /**
- * The sandbox seeds its random numbers from the head hash, so each call passes its own seed in that
- * field.
+ * Builds the input of one sandbox call. The sandbox seeds its random numbers from the input's head
+ * hash, so each call passes its own seed in that field.
  */
 const viewOf = (randomSeed: string, request: { call: FunctionName | 'names'; args: unknown }): ScriptView =>
   ({ head: { hash: randomSeed }, ...request }) as unknown as ScriptView

@@ -1,4 +1,7 @@
-/** Summarises a run as four words, which two users can compare aloud. */
+/**
+ * Summarises a run as four words, which two users can read aloud to check that they have the same
+ * run.
+ */
 
 /** 256 words that sound distinct, one per byte value. */
 const WORD_LIST = (

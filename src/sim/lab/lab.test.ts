@@ -47,19 +47,23 @@ const VOTE: LabMessageId = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 }
 const NAME = 'vote.3.1.0.0'
 
 describe('LabRun', () => {
-  it('gives the same result whether it is played in one call or in several', { tags: 'slow' }, async () => {
-    const singlePiece = await play({})
-    expect((await play({})).digest).toBe(singlePiece.digest)
-    expect((await play({ seed: 8 })).digest).not.toBe(singlePiece.digest)
-    expect(singlePiece.digest).toMatch(/^[a-z]+( [a-z]+){3}$/)
-    const scenario = scenarioOfScript(FAULT_FREE_SCRIPT)
-    if (!scenario.ok) throw new Error(scenario.detail)
-    const run = new LabRun(scenario.value, FAULT_FREE_SCRIPT, platform())
-    const pieces = [run.play(3000), run.play(6100), run.play(9000)]
-    expect(pieces.at(-1)!.digest).toBe(singlePiece.digest)
-    expect(pieces.flatMap(messagesOf)).toEqual(messagesOf(singlePiece))
-    expect(pieces.flatMap(({ blocks }) => blocks)).toEqual(singlePiece.blocks)
-  })
+  it(
+    'gives the same result whether the simulation is advanced in one call or in several',
+    { tags: 'slow' },
+    async () => {
+      const singlePiece = await play({})
+      expect((await play({})).digest).toBe(singlePiece.digest)
+      expect((await play({ seed: 8 })).digest).not.toBe(singlePiece.digest)
+      expect(singlePiece.digest).toMatch(/^[a-z]+( [a-z]+){3}$/)
+      const scenario = scenarioOfScript(FAULT_FREE_SCRIPT)
+      if (!scenario.ok) throw new Error(scenario.detail)
+      const run = new LabRun(scenario.value, FAULT_FREE_SCRIPT, platform())
+      const pieces = [run.play(3000), run.play(6100), run.play(9000)]
+      expect(pieces.at(-1)!.digest).toBe(singlePiece.digest)
+      expect(pieces.flatMap(messagesOf)).toEqual(messagesOf(singlePiece))
+      expect(pieces.flatMap(({ blocks }) => blocks)).toEqual(singlePiece.blocks)
+    }
+  )
 
   it(
     'finalises blocks and records their proposers in every consensus family and each of its variants',
@@ -86,22 +90,25 @@ describe('LabRun', () => {
     ['lost', { do: 'lose', message: VOTE }, { fate: 'lost' }],
     ['late', { do: 'late', message: VOTE, ms: 300 }, { fate: 'arrived' }],
     ['corrupted', { do: 'change', message: VOTE }, { fate: 'changed' }]
-  ])('leaves earlier messages and all other latencies unchanged when one message is %s', async (_, act, expected) => {
-    const [before, after] = [messagesOf(await play({})), messagesOf(await play({ acts: [act] }))]
-    const affected = after.find(({ name }) => name === NAME)!
-    const original = before.find(({ name }) => name === NAME)!
-    expect(affected).toMatchObject(expected)
-    expect(affected.sentAt).toBe(original.sentAt)
-    if (act.do === 'late') expect(affected.arriveAt).toBe(original.arriveAt + 300)
-    const early = (messages: MessageRecord[]) =>
-      messages.filter(({ sentAt, name }) => sentAt <= original.sentAt && name !== NAME)
-    expect(early(after)).toEqual(early(before))
-    // Every other message that both runs send has the same latency in both.
-    const latencies = new Map(before.map(({ name, sentAt, arriveAt }) => [name, arriveAt - sentAt]))
-    const common = after.filter(({ name }) => name !== NAME && latencies.has(name))
-    expect(common.length).toBeGreaterThan(100)
-    for (const { name, sentAt, arriveAt } of common) expect(arriveAt - sentAt, name).toBe(latencies.get(name))
-  })
+  ])(
+    'when one message is %s, all earlier messages and the latencies of all other messages stay the same',
+    async (_, act, expected) => {
+      const [before, after] = [messagesOf(await play({})), messagesOf(await play({ acts: [act] }))]
+      const affected = after.find(({ name }) => name === NAME)!
+      const original = before.find(({ name }) => name === NAME)!
+      expect(affected).toMatchObject(expected)
+      expect(affected.sentAt).toBe(original.sentAt)
+      if (act.do === 'late') expect(affected.arriveAt).toBe(original.arriveAt + 300)
+      const early = (messages: MessageRecord[]) =>
+        messages.filter(({ sentAt, name }) => sentAt <= original.sentAt && name !== NAME)
+      expect(early(after)).toEqual(early(before))
+      // Every other message that both runs send has the same latency in both.
+      const latencies = new Map(before.map(({ name, sentAt, arriveAt }) => [name, arriveAt - sentAt]))
+      const common = after.filter(({ name }) => name !== NAME && latencies.has(name))
+      expect(common.length).toBeGreaterThan(100)
+      for (const { name, sentAt, arriveAt } of common) expect(arriveAt - sentAt, name).toBe(latencies.get(name))
+    }
+  )
 
   it('delivers a duplicated message twice', async () => {
     const copies = messagesOf(await play({ acts: [{ do: 'twice', message: VOTE }] })).filter(
@@ -110,7 +117,7 @@ describe('LabRun', () => {
     expect(copies).toHaveLength(2)
   })
 
-  it('finalises nothing while five nodes are partitioned into two and three, and resumes on all nodes once the partition heals', async () => {
+  it('finalises nothing while five nodes are partitioned into groups of two and three, and all nodes resume once the partition heals', async () => {
     const split: LabAction = { do: 'split', left: [0, 1], at: 5000, until: 11_000 }
     const piece = await play({ acts: [split] }, 20_000)
     expect(eventsOf(piece).filter(({ mark, at }) => mark === 'final' && at > 5200 && at < 11_000)).toEqual([])
@@ -137,12 +144,12 @@ describe('LabRun', () => {
     expect(eventsOf(piece).some(({ mark, node }) => mark === 'evidence' && node !== 3)).toBe(true)
   })
 
-  it('finalises with one silent node, but stalls when another node is also offline', async () => {
+  it('keeps finalising when one node withholds its blocks and votes, but stalls when a second node goes offline', async () => {
     const quiet: LabAction = { do: 'lie', node: 3, at: 4500, how: 'quiet' }
     expect(finalAt(await play({ acts: [quiet] }), 3).length).toBeGreaterThan(0)
     const offline: LabAction = { do: 'off', node: 2, at: 4500, until: null }
-    // Stop before the silent node's next block is due, because that block would include its missing
-    // votes.
+    // Stop before the silent node is next due to propose, because its block would reveal the votes
+    // that it has withheld.
     expect(finalAt(await play({ acts: [quiet, offline] }, 7900), 3)).toEqual([])
   })
 })

@@ -12,8 +12,8 @@ import { Random, streams } from '../engine/random'
 import type { SharedMessage } from '../engine/messagePool'
 
 /**
- * The number of recent heights for which repeats of a message on a link are counted. For an older
- * height, the count restarts at 0.
+ * The number of recent heights for which the interceptor counts how often each message was sent on
+ * each link. For an older height, the count restarts at 0.
  */
 const COUNTED_HEIGHTS = 64
 /** The multiplier that mixes the parts of a message name into a 32-bit seed. */

@@ -28,7 +28,8 @@ import type { CustomRulesRunner } from './customRules'
 import { LabRecorder } from './labRecorder'
 
 /**
- * Slots are as short as in a fast room, and latencies are long enough to see messages in flight.
+ * The timing of every lab run. Slots are short, and latencies are long enough for the user to see
+ * messages in flight.
  */
 const TIMING = { slotMs: 1200, latencyMs: [30, 120] } as const
 /**

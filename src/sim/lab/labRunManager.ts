@@ -10,8 +10,8 @@ import type { RulesSandbox } from './customRules'
 import { LabRun, scenarioOfScript } from './labRun'
 
 /**
- * Enough for four side-by-side runs, plus the version of each before the user's last action. The
- * oldest run is evicted first.
+ * Maximum number of open lab runs. It is enough for four runs side by side, plus the version of
+ * each from before the user's last action. The oldest run is evicted first.
  */
 const MAX_OPEN_RUNS = 8
 

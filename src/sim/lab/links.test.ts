@@ -29,7 +29,7 @@ async function digestInWorker(link: string): Promise<string> {
 
 describe('lab links', () => {
   it.each(sampleOf(SEEDS, 3))(
-    'replay to the same four-word digest of the run in the terminal and in a page’s worker (seed %i)',
+    'a shared link to a simulated run gives the same run fingerprint in the terminal and in a page’s worker (seed %i)',
     async seed => {
       const link = randomLabLink(seed)
       const lines = await describeLinkedRun(

@@ -10,7 +10,8 @@ import { describeMessage } from './labInterceptor'
 import { LabRecorder } from './labRecorder'
 
 /**
- * The occurrence number is stored in one byte, so all later repeats of a message share this number.
+ * The highest number that distinguishes repeats of the same message. The number is stored in one
+ * byte, so all later repeats share this value.
  */
 const MAX_OCCURRENCE = 255
 
@@ -20,7 +21,10 @@ export class TrialRecorder {
   readonly #occurrences = new Map<string, number>()
   #firstFork: LabViolation | null = null
 
-  /** If a rule runs in several rooms, only the first is recorded. */
+  /**
+   * Creates the observer that records a simulation. If the trial of a rule runs several
+   * simulations, only the first is recorded.
+   */
   readonly createObserver = (simulation: () => Simulation): SimObserver | null => {
     if (this.#simulation !== null) return null
     this.#simulation = simulation

@@ -11,14 +11,14 @@ const expectNoViolation = (report: ExploreReport) => {
 }
 
 describe('model checker', () => {
-  it('finds no safety (S1, S2, S3, S5) or liveness (L1) violation in any schedule of one height, with one of four replicas equivocating', () => {
+  it('finds no safety (S1, S2, S3, S5) or liveness (L1) violation in any event order for one height when one of four replicas equivocates', () => {
     const report = explore(ONE_HEIGHT)
     expectNoViolation(report)
     expect(report.states).toBeGreaterThan(100_000)
     expect(report.progressChecked).toBe(report.states)
   })
 
-  it('finds no safety (S1, S2, S3, S5) or liveness (L1) violation in two heights, with up to three deviations from a fair schedule', () => {
+  it('finds no safety (S1, S2, S3, S5) or liveness (L1) violation over two heights when up to three steps deviate from fair message delivery', () => {
     const report = explore(twoHeights(3))
     expectNoViolation(report)
     expect(report.states).toBeGreaterThan(100_000)
@@ -67,7 +67,7 @@ describe('model checker', () => {
     }
   )
 
-  it('returns the shortest counterexample, which is five steps when vote records are lost in a crash', () => {
+  it('returns the shortest counterexample (five steps) for a deliberate bug that loses stored votes in a crash', () => {
     const forgotten = EXPLORE_MUTANTS.find(({ name }) => name === 'votes-forgotten')!
     const { violation } = explore(forgotten.options)
     expect(violation?.schedule).toHaveLength(5)

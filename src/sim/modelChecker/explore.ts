@@ -21,11 +21,11 @@ import { ADVERSARY, popcount, QUORUM, Replica, REPLICA_COUNT, SLOT_MS, START_MS,
 import type { ReplicaRules, Step } from './replica'
 
 export interface ExploreOptions {
-  /** Mutations to apply. Defaults to the real rules. */
+  /** Deliberate changes to the consensus rules. If omitted, the real rules apply. */
   rules?: ReplicaRules
   /**
-   * The weight at which votes are delivered together. Lower it for a mutant that reacts to less
-   * than a quorum.
+   * The total vote weight that the model delivers to a replica in one step. Lower it for a
+   * deliberate bug that reacts to less than a quorum.
    */
   quorum?: number
   heights: number
@@ -34,17 +34,19 @@ export interface ExploreOptions {
   /** The maximum number of crashes in a schedule, summed over all replicas. */
   crashes: number
   /**
-   * The maximum number of deviations from a fair schedule in which the Byzantine replica is silent.
-   * A deviation is any other step, or disconnecting or reconnecting a replica. If null, every
-   * choice is explored in every state.
+   * The maximum number of times that a schedule may deviate from the default one, in which the
+   * network is fair and the Byzantine replica is silent. Taking any other step is a deviation, and
+   * so is disconnecting or reconnecting a replica. If null, every choice is explored in every
+   * state.
    */
   deviations: number | null
   maxSteps: number
   maxStates: number
   /**
-   * Selects the states in which to check liveness, meaning that a fair network finalises a new
-   * block. `drained` selects the states in which all messages are delivered and all clocks have
-   * reached the bound, and requires `deviations`.
+   * Selects the states in which liveness is checked. The check requires that a fair network would
+   * finalise a new block from that state. `drained` selects the states in which all messages are
+   * delivered and all clocks have reached their limit. It can be used only together with
+   * `deviations`.
    */
   progress: 'every' | 'drained' | 'none'
   /**
@@ -66,11 +68,14 @@ export interface Counterexample {
 }
 
 export interface ExploreReport {
-  /** The number of distinct room states. */
+  /**
+   * The number of distinct global states visited. A global (room) state combines the states of all
+   * honest replicas.
+   */
   states: number
   /** The number of distinct replica states, each reached by running the real code. */
   replicaStates: number
-  /** The number of choices followed. */
+  /** The number of state transitions that the search followed. */
   transitions: number
   /** A lower bound on the number of schedules that end in a terminal state. */
   schedules: number
@@ -87,7 +92,10 @@ export interface ExploreReport {
   audited: number
 }
 
-/** A liveness check may use this many heights beyond the explored ones to finalise a block. */
+/**
+ * The number of extra heights, beyond those explored, within which a liveness check must finalise a
+ * block.
+ */
 const MAX_FAIR_HEIGHTS = 8
 /** A liveness check that needs more steps than this reports a stall. */
 const MAX_FAIR_STEPS = 2000
@@ -103,14 +111,17 @@ const MAX_CACHED_REPLICAS = 20_000
 const MAX_REPLICA_STATES = 200_000
 const HONEST = REPLICA_COUNT - 1
 /**
- * Two histories of a replica are merged when their digests are equal. One in this many merges is
- * audited at the end of the search: both histories are replayed and must respond identically to
- * every step that was taken from that state.
+ * The sampling interval for auditing merged states. The search merges two histories of a replica
+ * when their digests are equal. At the end, one in this many merges is audited: both histories are
+ * replayed, and must respond identically to every step that was taken from the merged state.
  */
 const AUDIT_EVERY = 4
 /** Number of steps that are reported for a stall. The later steps are only timers. */
 const MAX_REPORTED_STEPS = 24
-/** Number of room states between calls to `stop`, which amounts to a few milliseconds. */
+/**
+ * Number of states that the search visits between calls to `stop`. Visiting them takes a few
+ * milliseconds.
+ */
 const STOP_POLL_INTERVAL = 256
 
 const STEP_CODES: readonly Step['do'][] = ['block', 'votes', 'timer', 'crash']
@@ -165,7 +176,7 @@ interface ReplicaState {
 class ReplicaGraph {
   /** Indexed by replica number, then by state id. */
   readonly states: ReplicaState[][] = Array.from({ length: HONEST }, () => [])
-  /** True once a replica has more states than a key can encode. The search must then end. */
+  /** True once a replica has more than `MAX_REPLICA_STATES` states. The search must then end. */
   full = false
   readonly #byDigest = new Map<string, ReplicaState>()
   readonly #cachedReplicas = new Map<ReplicaState, Replica>()
@@ -600,7 +611,10 @@ class Explorer {
     return this.#table.blocks[parent]!.height < heights ? this.#table.adversaryBlocks(parent) : []
   }
 
-  /** Returns the blocks that the replica lacks and that a rule would act on. */
+  /**
+   * Returns the blocks that the replica lacks and that a consensus rule would act on if they
+   * arrived now.
+   */
   #arrivals(state: ReplicaState, blocks: readonly number[], heights: number): number[] {
     return blocks.filter(block => {
       const { height, parent } = this.#table.blocks[block]!
@@ -635,9 +649,9 @@ class Explorer {
   // -------------------------------------------------------------------------------------- liveness
 
   /**
-   * Checks that a new block is finalised if, from this state on, the Byzantine replica is silent
-   * and the network is fair. A fair network delivers everything that an honest replica has sent or
-   * received to all replicas before it advances the clocks.
+   * Checks liveness from this state: a new block must be finalised if the Byzantine replica stays
+   * silent and the network is fair. A fair network advances the clocks only after all replicas have
+   * every message that any honest replica has sent or received.
    * @returns the violation and the steps that lead to it, or null
    */
   #findStall(room: RoomState): { problem: { invariant: CheckedInvariant; detail: string }; trace: string[] } | null {

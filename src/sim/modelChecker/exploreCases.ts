@@ -14,13 +14,16 @@ import { MUTANTS } from '../checkers/mutants'
 const NO_LIMIT = {
   /** This step limit is never reached, because the other bounds end every schedule sooner. */
   maxSteps: 1000,
-  /** This many states take about 4 GB. The cases below finish long before that. */
+  /**
+   * The limit on explored states. This many states take about 4 GB of memory. The cases below
+   * finish long before they reach the limit.
+   */
   maxStates: 20_000_000
 }
 
 /**
- * Explores every schedule of one height, with clocks running up to the turn of the second-ranked
- * proposer.
+ * Explores every schedule of one height. Clocks run until the second-ranked proposer is due to
+ * propose.
  */
 export const ONE_HEIGHT: ExploreOptions = {
   heights: 1,
@@ -35,7 +38,7 @@ export const ONE_HEIGHT: ExploreOptions = {
 export const ONE_CRASH: ExploreOptions = { ...ONE_HEIGHT, crashes: 1 }
 
 /**
- * Explores two heights, with clocks running up to the turn of the third-ranked proposer.
+ * Explores two heights. Clocks run until the third-ranked proposer is due to propose.
  * @param deviations the maximum number of deviations from a fair schedule
  */
 export function twoHeights(deviations: number): ExploreOptions {
@@ -126,7 +129,7 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
 ]
 
 /**
- * Runs the real rules with the vote delays that stall the `taste-in-comparison` mutant. The real
- * rules must stay live (R8).
+ * Runs the real rules with the same vote delays that cause a stall under the deliberate bug
+ * `taste-in-comparison`. The real rules must stay live (R8).
  */
 export const ONE_HEIGHT_WITH_TASTES: ExploreOptions = { ...ONE_HEIGHT, rules: { taste: tasteOf } }

@@ -1,8 +1,8 @@
 /**
  * Models one validator for the model checker. A replica runs the real `RankedRounds` on a real
- * `BlockTree`, with the vote guard in place of a store. It omits `NodeCore`, whose gossip and
- * requests are replaced by the model checker's choices, and which takes milliseconds rather than
- * microseconds to start.
+ * `BlockTree`. Instead of a store, it uses only the check that prevents conflicting votes (the vote
+ * guard). It omits `NodeCore`, because the model checker's choices replace gossip and requests.
+ * `NodeCore` would also take milliseconds rather than microseconds to start.
  */
 import { equalBytes, toHex, u32le } from '../../core/encoding/bytes'
 import { BlockTree, genesisHeader, rootEntry } from '../../core/chain/blockTree'
@@ -50,8 +50,8 @@ export const START_MS = SIM_EPOCH_MS + INTERVAL_MS
  */
 const FIRST_RANKING: readonly number[] = [ADVERSARY, 0, 2, 1]
 /**
- * Number of genesis salts to try. About one in 96 gives `FIRST_RANKING` and also ranks the
- * adversary first at height 2.
+ * Number of genesis salts to try in search of the required proposer ranking. About one salt in 96
+ * gives `FIRST_RANKING` at height 1 and also ranks the adversary first at height 2.
  */
 const MAX_SALTS = 2000
 
@@ -64,7 +64,9 @@ export interface ReplicaRules {
   blind?: boolean
   /** A crash loses all vote records. */
   forgetful?: boolean
-  /** A finalise vote is stored without the certificate that ended its round. */
+  /**
+   * Makes the replica store a finalise vote without the certificate that ended the vote's round.
+   */
   losesCertificates?: boolean
   taste?: (replica: number, proposer: number) => number
 }
@@ -78,7 +80,10 @@ export class ModelContext {
   readonly signers: readonly Signer[]
   readonly state: WorldState
   readonly blocks: BlockEntry[] = []
-  /** One above the height of the highest block, since a replica may have entered that round. */
+  /**
+   * The greatest height that any replica can have reached. It is one above the highest block, since
+   * a replica may have entered the next round.
+   */
   topHeight = 1
   readonly #ids = new Map<string, number>()
   readonly #honestBlocks = new Map<string, number>()
@@ -396,8 +401,8 @@ export class Replica {
       case 'finalised':
         return this.#finalised(action.finals, action.certificate)
       default:
-        // Evidence is ignored. It costs the offender a deposit later, but has no effect within two
-        // heights.
+        // The model ignores evidence of equivocation. Evidence costs the offender a deposit later,
+        // but has no effect within two heights.
         return
     }
   }
@@ -409,8 +414,8 @@ export class Replica {
   }
 
   /**
-   * Stores and signs a record if the vote guard admits it (R6).
-   * @returns false if the guard rejects it
+   * Stores and signs a vote or proposal unless it conflicts with an earlier one (R6).
+   * @returns false if the vote guard rejects it
    */
   #storeAndSign(row: VoteRow): boolean {
     const rows = this.#rows.filter(old => old.height === row.height)

@@ -20,7 +20,9 @@ const recorded = JSON.parse(readFileSync(FILE, 'utf8'))
 const crypto = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }
 const platform = { ...crypto, vrf: MODEL_VRF, trustOwn: true }
 
-/** Uses every field that the lab passes to a script. */
+/**
+ * A user script for the lab's custom rules. It uses every field that the lab passes to a script.
+ */
 const SCRIPT = `const rank = (node, height) => (node.luck + node.made + node.name.length + height) % 7 + Math.random()
 const taste = (judge, block) => (judge.number + block.height + block.rank + block.maker.number) % 3
 const lie = (from, to, message) => message.kind === "vote" && message.maker ? 20 * (to.number + message.height + message.maker.number) : undefined`
@@ -45,7 +47,7 @@ function expectRecorded(name, actual) {
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
 it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))(
-  'a run of the %s family with randomised room faults still gives its recorded event log hash (seed %i)',
+  'a simulated run of the %s consensus family with random faults still produces its recorded event log hash (seed %i)',
   (family, seed) => {
     const run = roomMixRun({
       seed,
@@ -62,11 +64,14 @@ it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))(
   }
 )
 
-it.each(Object.entries(LINKS))('the lab link "%s" still gives its recorded four-word digest', async (name, link) => {
-  const lines = await describeLinkedRun(link, crypto, openSandbox)
-  expect(lines.join()).not.toContain('own rules')
-  expectRecorded(`lab link: ${name}`, /: (\w+ \w+ \w+ \w+)$/.exec(lines.at(-1))[1])
-})
+it.each(Object.entries(LINKS))(
+  'the simulated run shared as the link "%s" still produces its recorded four-word fingerprint',
+  async (name, link) => {
+    const lines = await describeLinkedRun(link, crypto, openSandbox)
+    expect(lines.join()).not.toContain('own rules')
+    expectRecorded(`lab link: ${name}`, /: (\w+ \w+ \w+ \w+)$/.exec(lines.at(-1))[1])
+  }
+)
 
 it('a run of a deliberately flawed consensus rule still gives its recorded event log hash', () => {
   const rule = FLAWED_RULES.find(({ id }) => id === 'leader-only')

@@ -54,7 +54,7 @@ describe('groups of nodes that go offline and return', () => {
     ]
   ] as const
   it.each(checkpointCases)(
-    'a room that recovers through checkpoints no longer shows the bug "%s"',
+    'a room that recovers from stalls through the authority’s checkpoints does not reproduce the past bug "%s"',
     (_, seed, nodes, family, mode) => {
       expect(createRoom(seed, nodes, BREAKS, family, mode).run().minFinalHeight).toBeGreaterThan(100)
     }
@@ -71,11 +71,14 @@ describe('groups of nodes that go offline and return', () => {
     ],
     ['L2: heartbeats for an abandoned branch block all later transactions of their sender', 104]
   ] as const
-  it.each(leakCases)('a room that recovers through an inactivity leak no longer shows the bug "%s"', (_, seed) => {
-    expect(createRoom(seed, 5, LEAKS).run().minFinalHeight).toBeGreaterThan(50)
-  })
+  it.each(leakCases)(
+    'a room that recovers from stalls through an inactivity leak does not reproduce the past bug "%s"',
+    (_, seed) => {
+      expect(createRoom(seed, 5, LEAKS).run().minFinalHeight).toBeGreaterThan(50)
+    }
+  )
 
-  it('a restarted node uses the validator set of a recovery checkpoint from its first vote onwards (R9)', () => {
+  it('a restarted node already uses the validator set named by a recovery checkpoint when it casts its first vote (R9)', () => {
     const simulation = new Simulation(
       createScenario('standard', {
         ...BREAKS,

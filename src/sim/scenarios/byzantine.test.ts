@@ -17,7 +17,7 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
 
 describe('Byzantine nodes', () => {
   it.each([1, 2, 3, 4, 5, 6])(
-    'break neither safety (S1–S10) nor liveness (L1–L3) when one node of four is Byzantine and all faults are injected (seed %i)',
+    'break neither safety (S1–S10) nor liveness (L1–L3) when one node of four is Byzantine and every kind of fault is injected (seed %i)',
     seed => {
       expect(violatedInvariant(platform, { seed })).toBeNull()
     }
@@ -29,11 +29,11 @@ describe('Byzantine nodes', () => {
     ).toBeNull()
   })
 
-  it.each(STANDARD.liars)('violate no invariant with the behaviour %s while f < n/3', kind => {
+  it.each(STANDARD.liars)('violate no invariant when they use the "%s" attack and f < n/3', kind => {
     expect(violatedInvariant(platform, { seed: 21, liars: [kind], virtualMs: 150_000, healAtMs: 60_000 })).toBeNull()
   })
 
-  it('stay honest until their start time, and are penalised once they equivocate', () => {
+  it('behave honestly until their attack is scheduled to start, and are penalised once they equivocate', () => {
     const simulation = new Simulation(faultFreeScenario({ seed: 21 }), platform, {}, [
       { kind: 'liar', node: 3, lie: 'equivocate', at: 60_000 }
     ])

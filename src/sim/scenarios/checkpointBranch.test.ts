@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { defaultRoom } from '../testing/defaultRoom'
 
-it('a node fetches the blocks that lead to a recovery checkpoint, including missing bodies, even at its limit on orphan blocks', () => {
+it('a node fetches the missing ancestors of a recovery checkpoint’s block even when its quota of orphan blocks is used up', () => {
   // With a limit of zero, every proposer has already used up its quota of orphan blocks.
   const mutant = { limits: { orphans: { blocks: 256, parentsPerProposer: 0 } } }
   const room = defaultRoom(4, { mutant, visitors: false, recovery: 'none' }, [], {

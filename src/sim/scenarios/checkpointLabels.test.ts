@@ -8,7 +8,7 @@ const labelsOf = core =>
     checkpointHeight === undefined ? [] : [[height, checkpointHeight]]
   )
 
-it('only the blocks that a recovery checkpoint finalised are labelled as such, even after a restart or when read from the store', async () => {
+it('a node labels a block as finalised by a recovery checkpoint only if it was, even after a restart or when reading the block from its store', async () => {
   const room = defaultRoom(5)
   room.join([1, 2, 3, 4])
   room.pass(24)

@@ -21,7 +21,7 @@ it.each([
   ['vision', 10 * MINUTE_MS],
   ['spacetime', -3000],
   ['chaos', 1000]
-])('in the %s family, a node whose clock is off by %i ms keeps proposing its blocks', (family, error) => {
+])('in the %s consensus family, a node whose clock is off by %i ms keeps proposing blocks', (family, error) => {
   const simulation = new Simulation(
     createScenario('fault-free', {
       seed: 5,
@@ -53,7 +53,7 @@ it.each([
   ['spacetime', -10 * MINUTE_MS],
   ['vision', 10 * MINUTE_MS]
 ])(
-  'in the %s family, the chain keeps finalising while most nodes correct clocks that were off by %i ms',
+  'in the %s consensus family, the chain keeps finalising while most nodes correct a clock error of %i ms',
   (family, error) => {
     const ahead: string[] = []
     const simulation = new Simulation(
@@ -68,8 +68,8 @@ it.each([
         socialPerMinute: 0
       }),
       { ...PLATFORM, cache: new VerificationCache() },
-      // Until the correction, only a minority of clocks show the true time, so R10 violations are
-      // expected.
+      // Until the clocks are corrected, most of them are wrong. Blocks with future timestamps (R10
+      // violations) are therefore expected.
       { violation: ({ message }) => ahead.push(message) }
     )
     const set = (offset: number) => {
@@ -89,7 +89,7 @@ it.each([
   }
 )
 
-it('replayed messages from an offline peer do not set back a restarted node’s estimate of the room’s clock', () => {
+it('a restarted node’s estimate of the network time is not set back by replayed old messages from an offline peer', () => {
   const replayer = { byzantine: 1, liars: ['replay' as const], lateLiarMilli: 0 }
   const simulation = new Simulation(
     createScenario('fault-free', {

@@ -1,8 +1,7 @@
 /** @module-tag slow */
 /**
- * Tests the inactivity leak (R12 in docs/PROTOCOL.md), by which a room without an authority
- * recovers from permanently losing more than a third of its validators, and the limits of its
- * safety.
+ * Tests the inactivity leak (R12 in docs/PROTOCOL.md) and the limits of its safety. The leak lets a
+ * room without an authority recover after it permanently loses more than a third of its validators.
  */
 import { describe, expect, it } from 'vitest'
 import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
@@ -43,7 +42,7 @@ function violationUntil(simulation: Simulation, seconds: number): string | null 
 }
 
 describe('inactivity leak (R12)', () => {
-  it('recovers a room that permanently loses three of seven validators, which stays stalled without a leak', () => {
+  it('recovers a room that permanently loses three of seven validators, whereas the same room without a leak stays stalled', () => {
     const [leaking, withoutLeak] = [createRoom({ seed: 1 }), createRoom({ seed: 1 }, 0)]
     for (const simulation of [leaking, withoutLeak]) {
       simulation.runUntil(at(40))
@@ -62,7 +61,7 @@ describe('inactivity leak (R12)', () => {
     expect(leaking.nodes[0]!.core.stalled).toBe(false)
   })
 
-  it('lets a returning node sync the uncertified blocks from the leak period and become a validator again (L3)', () => {
+  it('lets a returning node fetch the blocks that were built without a quorum during the leak, and become a validator again (L3)', () => {
     const simulation = createRoom({ seed: 2 })
     simulation.runUntil(at(40))
     for (const gone of [4, 5, 6]) simulation.crash(gone, null)
@@ -75,7 +74,7 @@ describe('inactivity leak (R12)', () => {
     expect(rounds.setAt(rounds.round)!.weights.size).toBe(7)
   })
 
-  it('makes a returning majority join the minority’s chain instead of starting its own leak, even after that chain was pruned (S1)', () => {
+  it('makes a returning majority join the minority’s chain instead of starting a competing one, even if the minority has pruned old blocks (S1)', () => {
     for (const [nodes, stay] of [
       [5, [1, 3]],
       [3, [1]]
@@ -131,7 +130,7 @@ describe('inactivity leak (R12)', () => {
     }
   )
 
-  it('lets only the majority side finalise during a long partition, whereas the older rules let both sides finalise and fork (S1)', () => {
+  it('lets only the majority finalise during a long partition, whereas an older rules version lets both groups finalise and fork (S1)', () => {
     const apart = (rules: number): string | null => {
       const simulation = createRoom({ seed: 4, nodes: 5, rules })
       simulation.runUntil(at(20))
@@ -141,7 +140,7 @@ describe('inactivity leak (R12)', () => {
     expect([apart(STATE_VERSION), apart(RULES_VERSION)]).toEqual(['S1', null])
   })
 
-  it('does not count validators that announced their departure as missing, so that three of seven can continue', () => {
+  it('lets three of seven validators continue after the leak if two of the four absent validators announced that they were leaving', () => {
     const simulation = createRoom({ seed: 6 })
     simulation.runUntil(at(40))
     for (const gone of [3, 4]) simulation.submit(gone, { kind: 'leave' })
@@ -168,17 +167,19 @@ describe('inactivity leak (R12)', () => {
   })
 
   it.each([1, 2, 3, 4])(
-    'does not fork when a partition heals just after the leak has started on one side (seed %i)',
+    'does not fork when a partition heals just after one of the two groups has started its leak (seed %i)',
     seed => {
       const begun = new Set<boolean>()
-      // Three of five nodes are not a quorum, and two of five are more than a third.
+      // The room is split into groups of three and two. The three nodes are not a quorum, and the
+      // two nodes hold more than a third of the votes.
       const simulation = createRoom({ seed, nodes: 5, rules: STATE_VERSION })
       Object.assign(simulation.observer, {
         event: (node: number, { kind }: { kind: string }) => (kind === 'leaked' ? begun.add(node < 2) : undefined)
       })
       simulation.runUntil(at(20))
       const cut = simulation.partition([0, 1])
-      // One side is offline for a while, so that the other side leaks first.
+      // One side of the partition is offline for a while, so that the inactivity leak starts on the
+      // other side first.
       for (const asleep of seed % 2 === 1 ? [0, 1] : [2, 3, 4]) simulation.crash(asleep, 12_000, 'kept')
       let now = 20_000
       while (begun.size === 0 && now < 300_000) simulation.runUntil(SIM_EPOCH_MS + (now += 20))

@@ -64,11 +64,12 @@ it.each([1, 3, 8, 9, 31, 37])(
   }
 )
 
-// New validators enter the set before all their first presence messages have arrived. The authority
-// must not treat that as a reason to start a recovery. Validators that agree to abstain wait for
-// the authority's response, so all four would stall if it then went offline.
+// New validators can enter the set before the authority has received their first periodic status
+// (presence) messages. The authority must not start a recovery because of that. Validators that
+// agree to abstain wait for the authority's response, so all four would stall if the authority then
+// went offline.
 it.each([4, 13, 26])(
-  'the authority does not ask validators to abstain just because new validators enter the set (seed %i)',
+  'the authority does not mistake newly added validators for absent ones and start a recovery (seed %i)',
   seed => {
     for (const family of ['midnight', 'chaos']) {
       const simulation = createRoom(seed, family, { openMarkMs: 300, latencyMs: [2, 400] })
@@ -94,7 +95,7 @@ it.each([4, 13, 26])(
   }
 )
 
-it('validators report that they are waiting for an authority that went offline during a recovery, and resume when it returns', () => {
+it('if the authority goes offline during a recovery, validators report that they are waiting for it and resume when it returns', () => {
   const simulation = createRoom(1, 'midnight', {})
   const [server, ...visitors] = [0, 1, 2, 3, 4]
   const core = (node: number) => simulation.nodes[node]!.core

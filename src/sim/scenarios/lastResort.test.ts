@@ -26,8 +26,8 @@ function createRoom(family: string, nodes: number): Simulation {
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finalHeightOf = ({ nodes }: Simulation): number => nodes.at(-1)!.core.tree.final.height
 
-describe('last-resort proposers (R1)', () => {
-  it('in the chaos family, the chain keeps finalising when the only block producer crashes and the other nodes form a quorum', () => {
+describe('fallback proposers when no node is eligible to propose (R1)', () => {
+  it('in the chaos consensus family, the chain keeps finalising when the only block producer crashes and the other nodes form a quorum', () => {
     const simulation = createRoom('chaos', 4)
     simulation.runUntil(at(10))
     for (const nonProducer of [1, 2, 3]) simulation.submit(nonProducer, { kind: 'produce', on: false })
@@ -38,7 +38,7 @@ describe('last-resort proposers (R1)', () => {
     expect(finalHeightOf(simulation)).toBeGreaterThan(before + 3)
   })
 
-  it('in the vision family, the chain keeps finalising when the only member leaves and then rejoins', () => {
+  it('in the vision consensus family, the chain keeps finalising when the room’s only member leaves and then rejoins', () => {
     const simulation = createRoom('vision', 1)
     simulation.runUntil(at(10))
     simulation.submit(0, { kind: 'leave' })

@@ -14,14 +14,14 @@ function partitionedRoom() {
   return { room, cut }
 }
 
-it('with an inactivity leak, only the larger side of a partition finalises as long as no member changes sides', () => {
+it('with an inactivity leak, only the larger group in a partition finalises blocks, provided that no member moves between the groups', () => {
   const { room } = partitionedRoom()
   const stalledAt = room.height(6)
   expect(room.growth(0, 220)).toBeGreaterThan(40)
   expect(room.height(6)).toBe(stalledAt)
 })
 
-it('with an inactivity leak, both sides of a partition finalise once one honest member moves to the other side', () => {
+it('with an inactivity leak, both groups in a partition finalise blocks once one honest member moves from one group to the other', () => {
   const { room, cut } = partitionedRoom()
   room.sim.heal(cut)
   room.sim.partition([0, 1, 2])

@@ -96,7 +96,7 @@ describe.each(Object.entries(DEPARTURES))('visitors who %s', (way, leave) => {
 })
 
 it.each([1, 2, 3, 4, 5, 6])(
-  'finality resumes promptly after the server restarts while it is collecting abstentions for a recovery (seed %i)',
+  'finality resumes promptly when the server restarts in the middle of asking validators to abstain for a recovery (seed %i)',
   seed => {
     const { simulation, pass, untilFinal } = openRoom(seed, 4)
     pass(60_000)
@@ -128,7 +128,7 @@ it('a permanently offline server is removed from the validator set, after which 
   expect(tree.final.height).toBeGreaterThan(height + 3)
 })
 
-it('with --anchor-after, the server restarts an abandoned room for the next visitor and upgrades it from rules version 3', () => {
+it('a server started with --anchor-after restarts an abandoned chain when the next visitor arrives, and upgrades the chain from rules version 3', () => {
   const simulation = new Simulation(
     createScenario('fault-free', {
       seed: 7,

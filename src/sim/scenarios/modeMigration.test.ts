@@ -1,7 +1,8 @@
 /** @module-tag slow */
 /**
- * Runs the midnight family's mode migration on real nodes: from a single leader, to parallel
- * proposals with the leader ranked first, to parallel proposals ranked by ticket.
+ * Tests switching a running chain of the midnight consensus family through its three modes, on real
+ * nodes. At first a single leader proposes. Next all nodes propose, and the leader's block ranks
+ * first. Finally all nodes propose, and a lottery ranks their blocks.
  */
 import { describe, expect, it } from 'vitest'
 import { midnight } from '../../core/families/midnight/rules'
@@ -22,8 +23,8 @@ describe('switching a running chain of the midnight family from a single leader 
   ] as const
   it.each(rooms)('a room %s changes its proposer selection at an epoch boundary without stalling', (_, byzantine) => {
     /**
-     * The midnight family's mode after the final block at each height. The next map holds the nodes
-     * that proposed at each height.
+     * The variant (mode) of the midnight family that is in force after each final height. `modes`
+     * is followed by a map of the nodes that proposed at each height.
      */
     const modes = new Map<number, number>()
     const proposers = new Map<number, Set<number>>()

@@ -54,7 +54,7 @@ describe('node outages', () => {
     simulation.checkEndOfRun()
   })
 
-  it('S7, S8, L4: a fault-free run never waits for a timer, and starting from a snapshot matches a replay from genesis', () => {
+  it('S7, S8, L4: in a fault-free run, finality never waits for a timer and every snapshot matches a replay from genesis', () => {
     for (const nodes of [1, 4, 10]) {
       const simulation = new Simulation(
         faultFreeScenario({ seed: 1, nodes, virtualMs: nodes === 4 ? 180_000 : 60_000 }),
@@ -77,7 +77,7 @@ describe('node outages', () => {
     expect(simulation.inclusion.slowest).toBeLessThanOrEqual(3)
   })
 
-  it('L2: a reconnected node’s transactions reach the only proposer, even though the proposer ignored that node’s earlier requests (seed 2117302)', () => {
+  it('L2: the only proposer receives a reconnected node’s transactions, although it ignored that node’s earlier requests (seed 2117302)', () => {
     const simulation = new Simulation(
       createScenario('standard', { seed: 2_117_302, family: 'vision', nodes: 4, byzantine: 1 }),
       platform
@@ -100,7 +100,7 @@ describe('node outages', () => {
     expect(finalHeights(simulation)[0]).toBeGreaterThan(before + 25)
   })
 
-  it('two halves of a partitioned room build unfinalised chains, then converge after healing without reverting a final block', () => {
+  it('the two halves of a partitioned room build separate unfinalised chains, and converge after the partition heals without reverting a final block', () => {
     const simulation = new Simulation(faultFreeScenario({ seed: 7, ...NO_AUTHORITY }), platform)
     simulation.runUntil(SIM_EPOCH_MS + 30_000)
     const partition = simulation.partition([0, 1])
@@ -129,7 +129,7 @@ describe('node outages', () => {
     expect(Math.max(...finalHeights(simulation)) - finalHeights(simulation)[2]!).toBeLessThanOrEqual(1)
   })
 
-  it('L3: a node that restarts together with its only reachable peer catches up within two slots, without waiting for the peer’s periodic announcement', () => {
+  it('L3: when a node and its only reachable peer restart together, the node catches up within two slots instead of waiting for the peer’s next status message', () => {
     const waits = Array.from({ length: 5 }, (_, i) => {
       const simulation = new Simulation(
         faultFreeScenario({ seed: i + 1, nodes: 7, byzantine: 0, blockIntervalMs: 1000, slotMs: 1000 }),

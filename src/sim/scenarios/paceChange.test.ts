@@ -37,7 +37,7 @@ function openRoom(scenario: Partial<Scenario>) {
 }
 
 it.each(STANDARD.liars)(
-  'a room switches to one block per day at 00:00 UTC and back at a later daily block, despite a Byzantine node (behaviour %s)',
+  'a room switches to one block per day (at 00:00 UTC) and later back to its normal interval, although one node runs the "%s" attack',
   behaviour => {
     // Long slots keep the number of messages low over several idle days.
     const quick = { ...midnight.defaultConfig(0), slotMs: MINUTE_MS, blockIntervalMs: 5 * MINUTE_MS }
@@ -78,7 +78,7 @@ it.each(STANDARD.liars)(
 )
 
 it.each(['chaos', 'midnight'])(
-  'in the %s family, safety (S1–S10) and liveness (L1–L4) hold while the block interval changes repeatedly, despite faults and a Byzantine node',
+  'in the %s consensus family, repeated changes of the block interval break neither safety (S1–S10) nor liveness (L1–L4), despite faults and a Byzantine node',
   name => {
     const { simulation, ask: configure } = openRoom({ family: name, blockIntervalMs: SLOW_MS })
     const intervals: number[] = []

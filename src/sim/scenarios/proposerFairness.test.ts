@@ -62,7 +62,7 @@ describe('proposer fairness over 10,000 blocks', () => {
     ['vision', 0, 'fixed']
   ] as const
   it.each(sampleOf(lotteries, 1))(
-    'the %s family (variant %i, named %s) selects all agents as proposer about equally often',
+    'the %s consensus family (variant %i, named %s) selects every agent as proposer about equally often',
     (family, mode) => {
       const wins = countBlocksPerAgent(family, mode)
       const expected = HEIGHTS / AGENTS

@@ -42,7 +42,7 @@ function runClaimantAttack(rules: number | undefined, family: string): string | 
   }
 }
 
-it('a false claim of disk space stalls a room that weights votes by claimed space, but not one that weights them by proved space (seed 1)', () => {
+it('a node that lies about its disk space stalls the room if votes are weighted by claimed disk space, but not if they are weighted by proved disk space (seed 1)', () => {
   expect([runClaimantAttack(PAGE_RULES, 'midnight'), runClaimantAttack(undefined, 'midnight')]).toEqual(['L5', null])
 })
 

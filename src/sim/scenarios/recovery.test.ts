@@ -20,7 +20,7 @@ const expectOneChain = (room, nodes) =>
   expect(Math.max(...nodes.map(room.height)) - Math.min(...nodes.map(room.height))).toBeLessThanOrEqual(1)
 
 describe('a server that is partitioned from the majority', () => {
-  it('pauses during the partition, lists the missing validators, and then catches up', () => {
+  it('stops finalising and lists the missing validators during the partition, and catches up afterwards', () => {
     const room = votingRoom(7)
     const partition = room.sim.partition([0, 1])
     room.pass(10)
@@ -33,7 +33,7 @@ describe('a server that is partitioned from the majority', () => {
     expectOneChain(room, range(0, 6))
   })
 
-  it('does not restart the chain for a newcomer after the other validators continued without the server and then left', () => {
+  it('does not restart the chain when a newcomer joins, if the majority kept finalising without the server and has since left', () => {
     const room = votingRoom(5, {}, 1)
     room.sim.crash(0, null, 'kept')
     room.pass(20)
@@ -46,7 +46,7 @@ describe('a server that is partitioned from the majority', () => {
     expect(room.checkpoints).toEqual([])
   })
 
-  it('does not count time without any peer towards the --anchor-after timeout for a forced restart', () => {
+  it('counts only time with at least one connected peer towards the --anchor-after timeout for a forced restart', () => {
     const room = votingRoom(5, { anchorAfterMs: 30_000, latencyMs: [100, 200] })
     const partition = room.sim.partition([0])
     room.sim.give(0, { type: 'links', peers: [] })
@@ -61,15 +61,19 @@ describe('a server that is partitioned from the majority', () => {
   it.each([
     ['does not count a peer on its own machine', ['1'], 0],
     ['counts a peer on another machine', [], 1]
-  ])('%s as a connected peer for the --anchor-after timeout, which forces a restart', (_, local, checkpoints) => {
-    // Two abstentions of seven are too few for automatic recovery.
-    const room = votingRoom(7, { anchorAfterMs: 30_000 })
-    room.sim.partition([0, 1])
-    room.sim.partition([2, 3])
-    room.sim.give(0, { type: 'links', peers: ['1'], local })
-    room.pass(60)
-    expect(room.checkpoints).toHaveLength(checkpoints)
-  })
+  ])(
+    '%s when it decides whether the --anchor-after timeout for a forced restart is running',
+    (_, local, checkpoints) => {
+      // Only two of the seven validators can offer to abstain, which is too few for automatic
+      // recovery.
+      const room = votingRoom(7, { anchorAfterMs: 30_000 })
+      room.sim.partition([0, 1])
+      room.sim.partition([2, 3])
+      room.sim.give(0, { type: 'links', peers: ['1'], local })
+      room.pass(60)
+      expect(room.checkpoints).toHaveLength(checkpoints)
+    }
+  )
 
   it('does not start a recovery when it runs on an old copy of its database', () => {
     const room = defaultRoom(6)
@@ -101,7 +105,7 @@ describe('recovery modes', () => {
     ['proven', 6, 4, false],
     ['none', 6, 2, false]
   ])(
-    'in the recovery mode "%s", when a room has %i validators and %i of them crash, whether the chain recovers is %s',
+    'in the recovery mode "%s", a room of %i validators loses %i of them to crashes (chain expected to recover: %s)',
     (recovery, count, vanishing, recovers) => {
       const room = votingRoom(count, { recovery })
       for (const node of range(count - vanishing, count - 1)) room.sim.crash(node, null)
@@ -115,7 +119,7 @@ describe('recovery modes', () => {
     [4, 1],
     [7, 2]
   ])(
-    'an invitation-only room of %i members tolerates %i Byzantine validators that abstain on one side of a partition and vote on the other',
+    'an invitation-only room of %i members does not fork when %i Byzantine validators promise to abstain on one side of a partition but vote on the other',
     (members, byzantine) => {
       const room = partitionWithClones(members, byzantine)
       expect(room.growth(1, 30)).toBeGreaterThan(5)
@@ -139,14 +143,14 @@ describe('recovery modes', () => {
 })
 
 describe('a restarted authority', () => {
-  it('ignores a late copy of a validator’s departure message once it has allowed that validator to vote again', () => {
+  it('ignores a delayed message that a validator is leaving if it has already allowed that validator to vote again', () => {
     const room = replayReleasedGoodbye()
     expect(room.growth(2, 30)).toBeGreaterThan(5)
     expect(room.checkpoints).toEqual([])
   })
 
   it.each([1, 2, 3])(
-    'does not count itself as abstaining from a height if it has already voted at a later height (seed %i)',
+    'does not count itself among the validators that stopped voting at a height if it voted at a later height before the restart (seed %i)',
     seed => {
       const room = restartBelowOwnVote({ seed })
       expect([room.core(0).rounds.round, room.height(2), room.checkpoints]).toEqual([
@@ -181,7 +185,7 @@ describe('a room whose server has stopped', () => {
   })
 })
 
-it('a lagging node applies a recovery checkpoint before it counts the old validator set’s votes for the block that contains the checkpoint', () => {
+it('a lagging node switches to a recovery checkpoint’s validator set before it counts votes from the old set for the block containing that checkpoint', () => {
   const room = votingRoom(4)
   // Advance to a time between two blocks.
   room.pass(1)

@@ -69,7 +69,7 @@ describe('recovery checkpoint', () => {
   })
 
   it.each([1, 2, 3])(
-    'leaves no gap in the stored final chain of a returning node that receives the checkpoint and later blocks together (S2), seed %i',
+    'leaves no gap in a returning node’s stored chain when the node receives the checkpoint and later blocks at the same time (S2, seed %i)',
     seed => {
       const simulation = createRoom(seed)
       simulation.runUntil(at(30))
@@ -90,7 +90,7 @@ describe('recovery checkpoint', () => {
     [3, 600]
   ] as const
   it.each(stalls)(
-    'restarts the room however long it has stalled, and returning nodes catch up (seed %i, stall of %i s)',
+    'restarts the room after a stall of any length, and lets returning nodes catch up (seed %i, stall of %i s)',
     (seed, stall) => {
       const simulation = createRoom(seed)
       simulation.runUntil(at(30))
@@ -119,7 +119,7 @@ describe('recovery checkpoint', () => {
     }
   )
 
-  it('recovers the room even if the authority lacks its peers’ unfinalised blocks and then loses its checkpoint in a crash', () => {
+  it('recovers the room even if the authority is missing its peers’ unfinalised blocks and a crash then erases the checkpoint', () => {
     const simulation = createRoom(6)
     simulation.runUntil(at(30))
     for (const gone of [0, 3, 4]) simulation.crash(gone, null)
@@ -137,7 +137,7 @@ describe('recovery checkpoint', () => {
     expect(Math.min(...finalHeights(simulation).slice(0, 3))).toBeGreaterThan(stalledHeight! + 15)
   })
 
-  it('is stored immediately when it names an already final block, so that it survives a crash of both remaining nodes', () => {
+  it('survives a crash of both remaining nodes when the block that it names is already final', () => {
     const simulation = createRoom(6)
     simulation.runUntil(at(30))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -151,7 +151,7 @@ describe('recovery checkpoint', () => {
     expect(Math.min(...finalHeights(simulation).slice(0, 2))).toBeGreaterThan(stalledHeight + 10)
   })
 
-  it('can be issued when the only validator is online but cannot vote because its key was just imported (R6)', () => {
+  it('can be issued when the only validator is online but is barred from voting because its key was just imported (R6)', () => {
     const scenario = createScenario('fault-free', { seed: 3, nodes: 3, virtualMs: 600_000, minCommittee: 4 })
     const simulation = new Simulation(scenario, platform)
     simulation.runUntil(at(30))
@@ -197,7 +197,7 @@ describe('recovery checkpoint', () => {
     }
   )
 
-  it('forks the room when it is forced during a partition, which is why only an operator may force it', () => {
+  it('forks the chain if an operator forces it during a network partition', () => {
     const scenario = createScenario('fault-free', { seed: 5, nodes: NODES, virtualMs: 600_000 })
     const simulation = new Simulation(scenario, platform)
     simulation.runUntil(at(30))

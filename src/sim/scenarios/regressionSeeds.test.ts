@@ -51,7 +51,7 @@ const REGRESSIONS = [
 ] as const
 
 it.each(REGRESSIONS)(
-  'the standard scenario no longer shows the bug "%s" (%s family, seed %i)',
+  'the standard simulation does not reproduce the past bug "%s" (%s consensus family, seed %i)',
   (_, family, seed, rules = null, blockIntervalMs = 2000) => {
     expect(
       violatedInvariant(platform, {

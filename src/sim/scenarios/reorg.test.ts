@@ -23,7 +23,7 @@ const PARTITION_END_MS = 80_000
 
 describe('a reorganisation', () => {
   it(
-    'reports its depth and common ancestor, adopts the state of the new branch, and requeues the abandoned transactions',
+    'makes a node adopt the new branch’s state, requeue the abandoned transactions and report the depth and common ancestor',
     { tags: 'slow' },
     () => {
       const reorgs: { node: number; at: number; event: Extract<CoreEvent, { kind: 'reorg' }> }[] = []
@@ -47,7 +47,8 @@ describe('a reorganisation', () => {
       const partition = simulation.partition([0, 1])
       const common = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
       simulation.runUntil(SIM_EPOCH_MS + PARTITION_START_MS + 10_000)
-      // Submit one transfer on each side. One of them will end up on the abandoned branch.
+      // Submit one transfer on each side of the partition. One of the two will end up on the
+      // abandoned branch.
       const receiver = simulation.nodes[1]!.signer.publicKey
       for (const side of [0, 2]) simulation.submit(side, transferOf(receiver, BigInt(1000 + side), 1n))
       simulation.runUntil(SIM_EPOCH_MS + PARTITION_END_MS)
@@ -83,8 +84,9 @@ describe('a reorganisation', () => {
       const losers = [...new Set(reorgsAfterHealing.map(({ node }) => node))].sort()
       expect(['0,1', '2,3']).toContain(losers.join())
       for (const { event } of reorgsAfterHealing) expect(event.depth).toBeGreaterThan(0)
-      // The reorganisation's depth plus the height of the common ancestor gives the height of the
-      // old head. That head is the tip of the half's own chain, or a block on top of it.
+      // For each node that switched branches, the reorganisation's depth plus the height of the
+      // common ancestor gives the height of its old head. The old head must be the tip of the chain
+      // that its half built, or a block on top of that tip.
       for (const loser of losers) {
         const [first] = reorgsAfterHealing.filter(({ node }) => node === loser)
         expect(first!.event.depth + first!.event.ancestorHeight).toBeGreaterThanOrEqual(heads[loser]!.height)

@@ -6,7 +6,7 @@ import { transferOf } from '../../node/transactions/payloads'
 import { MAX_RESUBMITTED, readOwnHistory, resubmit } from '../../node/runtime/resubmission'
 import { defaultRoom } from '../testing/defaultRoom'
 
-it('after a fork, a node resubmits only the transfers that the surviving chain lacks, and waits until their old nonces are used up', async () => {
+it('after a fork, a node resubmits only the transfers that the surviving chain lacks, and only once their original nonces can no longer be used', async () => {
   const { sim, observer, core, pass, join } = defaultRoom(5)
   // The fork is intentional, so ignore the violation that the simulator reports.
   observer.violation = () => undefined

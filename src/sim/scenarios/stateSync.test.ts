@@ -16,7 +16,10 @@ import type { AdversaryKind, Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const LATE_NODE = 3
-/** The late joiner in tests that need an archive node. Nodes with even indices are archives. */
+/**
+ * The index of the node that joins late in tests where it must keep all blocks (an archive node).
+ * Nodes with even indices are archive nodes.
+ */
 const LATE_ARCHIVE_NODE = 4
 /** A chain this long makes a late joiner fetch a snapshot instead of replaying blocks. */
 const FAR_HEIGHT = STATE_SYNC_FROM + 20
@@ -107,7 +110,7 @@ describe('a late joiner', () => {
     expect(steps()).not.toContain('complete')
   })
 
-  it('completes the sync even if it crashes in each phase of the sync, whichever disk writes survive', () => {
+  it('completes the sync after a crash in any phase of it, regardless of which disk writes survive the crash', () => {
     const { simulation, late, tip, until, steps } = setUp(9, { 1: 'stalledServer' })
     expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
     simulation.restart(LATE_NODE)
@@ -134,7 +137,7 @@ describe('a late joiner', () => {
     expect(until(() => late().tree.final.height >= tip() - 4, 90_000)).toBe(true)
   })
 
-  it('fetches every block if it is an archive node, although two of its peers have pruned theirs', () => {
+  it('fetches every block if it keeps the full history (an archive node), although two of its peers have pruned their old blocks', () => {
     const { simulation, late, tip, until, steps } = setUp(13, {}, {}, LATE_ARCHIVE_NODE)
     // Wait until the pruning nodes have deleted the first blocks.
     expect(until(() => tip() > 2 * FAR_HEIGHT, 900_000, 5000)).toBe(true)
@@ -177,51 +180,54 @@ describe('a late joiner', () => {
   it.each([
     ['that all respond', []],
     ['of which one is unreachable before its handshake', [5]]
-  ])('syncs a long chain and then registers when it joins together with other tabs %s', (_, unresponsive) => {
-    const together = [1, 2, 3, 4]
-    const events: string[] = []
-    const simulation = new Simulation(
-      createScenario('fault-free', {
-        seed: 14,
-        nodes: 5 + unresponsive.length,
-        blockIntervalMs: 500,
-        slotMs: 400,
-        minCommittee: 4,
-        heartbeatTtl: 16,
-        membership: MEMBERSHIP_OPEN,
-        genesis: ([founder]) => ({ founders: [{ publicKey: founder!.publicKey, name: 'Founder' }] })
-      }),
-      { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true },
-      {
-        event: (node, event) => {
-          if (event.kind === 'state-sync') events.push(`${node} ${event.step}`)
+  ])(
+    'syncs a long chain and then registers itself when it joins at the same time as other tabs %s',
+    (_, unresponsive) => {
+      const together = [1, 2, 3, 4]
+      const events: string[] = []
+      const simulation = new Simulation(
+        createScenario('fault-free', {
+          seed: 14,
+          nodes: 5 + unresponsive.length,
+          blockIntervalMs: 500,
+          slotMs: 400,
+          minCommittee: 4,
+          heartbeatTtl: 16,
+          membership: MEMBERSHIP_OPEN,
+          genesis: ([founder]) => ({ founders: [{ publicKey: founder!.publicKey, name: 'Founder' }] })
+        }),
+        { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true },
+        {
+          event: (node, event) => {
+            if (event.kind === 'state-sync') events.push(`${node} ${event.step}`)
+          }
         }
-      }
-    )
-    for (const node of [...together, ...unresponsive]) simulation.crash(node, null, 'lost')
-    const tip = () => simulation.nodes[0]!.core.tree.final.height
-    while (tip() < FAR_HEIGHT) simulation.runUntil(simulation.now + 5000)
-    // Tabs in one browser connect to each other immediately, and to the server a moment later.
-    const partition = simulation.partition([0])
-    for (const node of [...together, ...unresponsive]) simulation.restart(node)
-    if (unresponsive.length > 0) simulation.partition(unresponsive)
-    simulation.runUntil(simulation.now + 1500)
-    simulation.heal(partition)
-    const joinedAt = simulation.now
-    simulation.runUntil(joinedAt + 10_000)
-    const finals = [0, ...together].map(node => simulation.nodes[node]!.core.tree.final.height)
-    expect(tip() - Math.min(...finals), finals.join(' ')).toBeLessThanOrEqual(2)
-    // Nodes with even indices are archives, which replay all blocks.
-    expect(events.sort()).toEqual(['1 begun', '1 complete', '3 begun', '3 complete'])
-    const registered = together.map(
-      node => simulation.nodes[0]!.core.agent(simulation.nodes[node]!.signer.publicKey)?.registeredAt ?? 0
-    )
-    expect(Math.min(...registered), registered.join(' ')).toBeGreaterThan(FAR_HEIGHT)
-    // The newcomers soon become validators, and finality continues.
-    const before = tip()
-    simulation.runUntil(joinedAt + 40_000)
-    expect(tip() - before).toBeGreaterThan(50)
-  })
+      )
+      for (const node of [...together, ...unresponsive]) simulation.crash(node, null, 'lost')
+      const tip = () => simulation.nodes[0]!.core.tree.final.height
+      while (tip() < FAR_HEIGHT) simulation.runUntil(simulation.now + 5000)
+      // Tabs in one browser connect to each other immediately, and to the server a moment later.
+      const partition = simulation.partition([0])
+      for (const node of [...together, ...unresponsive]) simulation.restart(node)
+      if (unresponsive.length > 0) simulation.partition(unresponsive)
+      simulation.runUntil(simulation.now + 1500)
+      simulation.heal(partition)
+      const joinedAt = simulation.now
+      simulation.runUntil(joinedAt + 10_000)
+      const finals = [0, ...together].map(node => simulation.nodes[node]!.core.tree.final.height)
+      expect(tip() - Math.min(...finals), finals.join(' ')).toBeLessThanOrEqual(2)
+      // Nodes with even indices are archives, which replay all blocks.
+      expect(events.sort()).toEqual(['1 begun', '1 complete', '3 begun', '3 complete'])
+      const registered = together.map(
+        node => simulation.nodes[0]!.core.agent(simulation.nodes[node]!.signer.publicKey)?.registeredAt ?? 0
+      )
+      expect(Math.min(...registered), registered.join(' ')).toBeGreaterThan(FAR_HEIGHT)
+      // The newcomers soon become validators, and finality continues.
+      const before = tip()
+      simulation.runUntil(joinedAt + 40_000)
+      expect(tip() - before).toBeGreaterThan(50)
+    }
+  )
 
   it('replays blocks instead of fetching a snapshot when it is only slightly behind', () => {
     const { simulation, late, tip, until, steps } = setUp(11)
@@ -233,7 +239,7 @@ describe('a late joiner', () => {
 })
 
 describe('snapshots of a growing chain', () => {
-  it('every node keeps the same three newest snapshots, and a pruning node keeps no blocks below the oldest of them', () => {
+  it('every node keeps the same three newest snapshots, and a pruning node deletes all blocks that precede the oldest of the three', () => {
     const { simulation, tip, until } = setUp(12)
     expect(until(() => tip() > 260, 900_000, 5000)).toBe(true)
     for (const { index, store } of simulation.nodes.filter(({ online }) => online)) {

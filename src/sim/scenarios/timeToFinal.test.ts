@@ -8,7 +8,10 @@ import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const LINK_MS = 50
-/** Three message delays: announcement, notarisation and finalisation. */
+/**
+ * The shortest possible time to finality, which is three message delays: one each for the
+ * announcement, the notarisation votes and the finalisation votes.
+ */
 const MIN_FINALITY_MS = 3 * LINK_MS
 const SLOT_MS = 1200
 const INTERVAL_MS = 2000
@@ -18,8 +21,9 @@ const DEAD_NODE = 2
 interface FinalitySample {
   rank: number
   /**
-   * `sinceDue` counts from the earliest time to vote for the top-ranked proposer. `sinceTurn`
-   * counts from the earliest time to vote for this block, or from its proposal if that was later.
+   * The time until the block was final, measured from when voting could start for the top-ranked
+   * proposer. `sinceTurn` is measured from when voting could start for this block, or from the
+   * block's proposal if that was later.
    */
   sinceDue: number
   sinceTurn: number
@@ -47,7 +51,8 @@ function measureFinality(
   const proposedAt = new Map<string, number>()
   const simulation: Simulation = new Simulation(
     createScenario('fault-free', {
-      // An authority would soon restart the chain without the dead node.
+      // Run without an authority when a node is offline. An authority would soon remove that node
+      // from the validator set by restarting the chain.
       ...(dead ? NO_AUTHORITY : {}),
       family,
       mode,
@@ -95,7 +100,10 @@ function measureFinality(
   return all
 }
 
-/** The vision family adds its own jitter. */
+/**
+ * The maximum random delay that each consensus family adds to its timing, in ms. Only the vision
+ * family has one.
+ */
 const FAMILY_JITTER_MS: Readonly<Record<string, number>> = { vision: 399 }
 
 describe('time to finality with 50 ms links', () => {
@@ -109,14 +117,14 @@ describe('time to finality with 50 ms links', () => {
     ['vision', 1]
   ] as const
   it.each(rules)(
-    'the %s family (variant %i) finalises a block three message delays after voting on it can start, or one slot later if the top-ranked proposer is offline',
+    'the %s consensus family (variant %i) finalises a block within three message delays of the start of voting, plus one slot if the top-ranked proposer is offline',
     (family, mode) => {
       const limitMs = 1.2 * MIN_FINALITY_MS
       const faultFree = measureFinality(family, mode)
       expect(faultFree.length).toBeGreaterThan(50 * NODES)
       expect(Math.max(...faultFree.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(limitMs)
-      // In the vision family, the offline node is ranked only while it still counts as present, so
-      // not every seed ranks it first.
+      // The vision family ranks the offline node only until it notices that the node is absent.
+      // With some seeds, the node therefore never ranks first.
       let second: FinalitySample[] = []
       for (let seed = 5; second.length === 0 && seed < 9; seed++)
         second = measureFinality(family, mode, { dead: true, overrides: { seed } }).filter(({ rank }) => rank === 1)
@@ -127,7 +135,7 @@ describe('time to finality with 50 ms links', () => {
     }
   )
 
-  it('in the spacetime family, an offline proposer rarely costs more than one slot, because another node has a proof of space for the same or the next slot', () => {
+  it('in the proof-of-space (spacetime) family, an offline proposer rarely delays a block by more than one slot', () => {
     // Run about 400 heights. In a smaller sample, random variation sometimes exceeds the 1 % bound.
     const all = measureFinality('spacetime', 0, { dead: true, virtualMs: 900_000 })
     const share = (lost: number) => all.filter(({ lostRanks }) => lostRanks === lost).length / all.length
@@ -135,7 +143,7 @@ describe('time to finality with 50 ms links', () => {
     expect(share(0) + share(1)).toBeGreaterThan(0.99)
   })
 
-  it('in the spacetime family, votes converge despite uneven latency and clocks, and a node that sees a better proof of space does not propose', () => {
+  it('in the proof-of-space (spacetime) family, nodes agree on a block despite uneven latency and clocks, and do not propose after seeing a better proof', () => {
     let blocks = 0
     const overrides = { latencyMs: [10, 150], clockOffsetMs: 100 } as const
     const all = measureFinality('spacetime', 0, { virtualMs: 500_000, overrides, proposed: () => blocks++ })

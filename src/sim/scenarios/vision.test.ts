@@ -49,7 +49,7 @@ const finals = (events: readonly TimedEvent[], node: number) =>
 const heights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
 describe('the vision family in the simulator', () => {
-  it('without faults, all nodes agree on the proposer that wins each draw, and a block follows about every two seconds', () => {
+  it('without faults, all nodes agree on the randomly drawn leader of each height and produce a block about every two seconds', () => {
     const { simulation, events, until } = start()
     until(120)
     const [first, ...others] = simulation.nodes.map(({ core }) => miningView(core, 0))
@@ -70,7 +70,7 @@ describe('the vision family in the simulator', () => {
     expect(claims.every(produced => produced >= 5)).toBe(true)
   })
 
-  it('has one proposal per height, because the backup proposers see the drawn leader’s block in time', () => {
+  it('produces only one proposal per height when the backup proposers receive the leader’s block in time', () => {
     const { events, until } = start({ seed: 6, latencyMs: [10, 300] })
     until(120)
     const proposed = ofKind(events, 'proposed').filter(({ height }) => height > 3)
@@ -78,7 +78,7 @@ describe('the vision family in the simulator', () => {
     expect(proposed.length).toBe(new Set(proposed.map(({ height }) => height)).size)
   })
 
-  it('keeps every node eligible to propose and makes progress with rapid blocks and jittery links', () => {
+  it('keeps finalising, and keeps every node eligible to propose, when blocks are frequent and link latency varies', () => {
     const { simulation, events, until } = start({ seed: 7, blockIntervalMs: 100, slotMs: 600, latencyMs: [5, 120] })
     until(90)
     expect(ofKind(events, 'sync-state').filter(({ at, snapshot }) => at > 10 && !snapshot.eligible)).toEqual([])
@@ -86,7 +86,7 @@ describe('the vision family in the simulator', () => {
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
   })
 
-  it('falls back to the first backup proposer after 1.2 s when the drawn leader is offline, and stops drawing that node after eight blocks', () => {
+  it('lets the first backup propose after 1.2 s when the leader is offline, and stops choosing the offline node as leader after eight blocks', () => {
     const { simulation, events, until } = start({ seed: 8 })
     until(40)
     const dead = toHex(simulation.nodes[3]!.signer.publicKey)
@@ -110,7 +110,7 @@ describe('the vision family in the simulator', () => {
     expect(after.length).toBeGreaterThan(25)
   })
 
-  it('continues with backup proposers when an attacker isolates the drawn leader of each height', () => {
+  it('keeps finalising through backup proposers when an attacker isolates the leader of each height', () => {
     const { simulation, events } = start({ seed: 6, nodes: 7 })
     simulation.runUntil(SIM_EPOCH_MS + 15_000)
     const before = Math.max(...heights(simulation))
@@ -134,7 +134,7 @@ describe('the vision family in the simulator', () => {
     expect(late.length, 'backups produced blocks').toBeGreaterThan(2)
   })
 
-  it('stops an isolated node from proposing while the others continue, and makes it eligible again once it has caught up', () => {
+  it('stops an isolated node from proposing, and lets it propose again once it has caught up with the others', () => {
     const { simulation, events, until } = start({ seed: 9 })
     until(30)
     const partition = simulation.partition([3])
@@ -158,7 +158,7 @@ describe('the vision family in the simulator', () => {
     expect(ofKind(events, 'proposed').some(({ node, at }) => node === 3 && at > 100)).toBe(true)
   })
 
-  it('resumes after all nodes have been offline and none is eligible to propose', () => {
+  it('resumes after an outage of all nodes has left no node eligible to propose', () => {
     const { simulation, until } = start({ seed: 10 })
     until(30)
     for (const node of [0, 1, 2, 3]) simulation.crash(node, 20_000 + 3000 * node)
@@ -168,7 +168,7 @@ describe('the vision family in the simulator', () => {
     expect(Math.min(...heights(simulation))).toBeGreaterThan(before + 10)
   })
 
-  it('records the height at which a room switches to the vision family, and only from then on do nodes check whether they are in sync', () => {
+  it('when a room switches to the vision family, the chain records the height of the switch and nodes start checking whether they are in sync', () => {
     const { simulation, events, until } = start({ family: 'midnight', seed: 11 })
     until(20)
     expect(simulation.nodes.map(({ core }) => core.sync.latest)).toEqual([null, null, null, null])

@@ -12,8 +12,9 @@ import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 
 /**
- * The sizes of the founders' proof-of-space plots in leaves, assigned in rotation. A larger plot
- * wins more often. All are small enough to hash before the first frame.
+ * The sizes of the founders' proof-of-space plots, in leaves. The founders are assigned these sizes
+ * in rotation. A founder with a larger plot proposes more often. All plots are small enough to be
+ * computed before the first frame is drawn.
  */
 const PLOT_LEAVES = [1024, 256, 512] as const
 
@@ -65,8 +66,8 @@ export function demoScenario(options: SimStart): Result<Scenario> {
     latencyMs,
     ...(family === 'spacetime' ? { genesis: foundersPlots } : {})
   }
-  // Automatic recovery is disabled, so that a partition into three and two nodes halts both groups,
-  // as the lessons teach.
+  // Automatic recovery is disabled. A partition into groups of three and two nodes therefore halts
+  // both groups, which is what the app's lessons teach.
   return {
     ok: true,
     value: createScenario('standard', {

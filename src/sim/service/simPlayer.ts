@@ -17,11 +17,14 @@ import { messageEventOf, simNodeView, simSlices } from './simViews'
 
 /** Real time between two simulation steps, one frame at 30 frames per second. */
 const STEP_MS = 33
-/** The most real time that one step catches up, for example after the tab was suspended. */
+/**
+ * The maximum amount of elapsed real time that one step simulates. It limits catching up, for
+ * example after the tab was suspended.
+ */
 const MAX_STEP_MS = 500
 /**
- * Block intervals simulated before the first frame, so that some blocks are already final and the
- * next round is less than a second away.
+ * The number of block intervals that are simulated before the first frame. By then some blocks are
+ * final, and the next round is less than a second away.
  */
 const WARM_UP_INTERVALS = 4.8
 
@@ -135,8 +138,8 @@ export class SimPlayer {
   }
 
   /**
-   * Finds a block that the focused node knows. The body of a losing block may have to come from its
-   * proposer.
+   * Finds a block that the node shown on the page knows. If the block lost its round, that node may
+   * have only its header, and the body comes from the block's proposer.
    */
   find(id: number | string): { core: NodeCore; block: FoundBlock } | null {
     const { core } = this.focusedNode

@@ -29,7 +29,7 @@ afterEach(async () => {
 const firstUpdate = () => new Promise<SimUpdate>(resolve => void service.subscribe(resolve))
 
 describe('SimService: flawed rules', () => {
-  it('runs a flawed rule and its sound replacement on both a minimal and a real consensus family, and reports their measurements', async () => {
+  it('reports measurements for a flawed rule and its correct replacement, on both a minimal and a real consensus family', async () => {
     const plain = await service.asWritten({ asWritten: 'own-block-only' })
     expect(plain.ok && plain.value).toMatchObject({
       id: 'own-block-only',
@@ -45,14 +45,14 @@ describe('SimService: flawed rules', () => {
     expect(structuredClone(shipped.value), 'the report survives structured cloning').toEqual(shipped.value)
   })
 
-  it('when searching for a failing seed, skips the sound rule’s run if the flawed rule does not fail', async () => {
+  it('when searching for a failing seed, does not run the correct rule on a seed on which the flawed rule passes', async () => {
     const passing = await service.asWritten({ asWritten: 'leader-only', seed: 31, seeks: true })
     expect(passing.ok && passing.value.failed).toEqual({ written: false, sound: false })
     const failing = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
     expect(failing.ok && failing.value.failed).toEqual({ written: true, sound: false })
   })
 
-  it('records the runs of the flawed and the sound rule without changing their results, and shows a fork only under the flawed rule', async () => {
+  it('records the runs of the flawed and the correct rule without changing their results, and only the flawed rule’s recording shows a fork', async () => {
     const unrecorded = await service.asWritten({ asWritten: 'received-votes-only' })
     const recorded = await service.asWritten({ asWritten: 'received-votes-only', told: true })
     if (!unrecorded.ok || !recorded.ok) throw new Error('both comparisons should succeed')
@@ -84,7 +84,7 @@ describe('SimService: flawed rules', () => {
 
 describe('SimService: on-screen simulation', () => {
   it.each([0xb3, 0x146, 0x16f])(
-    'runs seed %i without errors, although slow messages make a node think that its clock is fast',
+    'starts without errors when slow messages make a node wrongly think that its clock is fast (seed %i)',
     async seed => {
       expect(await service.start({ ...START, seed, mode: 'lowestHash' })).toEqual({ ok: true, value: null })
       const { events } = await firstUpdate()
@@ -93,7 +93,7 @@ describe('SimService: on-screen simulation', () => {
   )
 
   for (const { name, modes } of FAMILIES) {
-    it(`starts the ${name} family in each of its variants (${modes.join(', ')}), with blocks already final before the first update`, async () => {
+    it(`starts each variant (${modes.join(', ')}) of the ${name} consensus family, and its first update already contains final blocks`, async () => {
       for (const mode of modes) {
         expect(await service.start({ ...START, family: name, mode })).toEqual({ ok: true, value: null })
         const first = await service.block(1)
@@ -113,7 +113,7 @@ describe('SimService: on-screen simulation', () => {
     })
   }
 
-  it('in the spacetime family, gives the founders proof-of-space plots and lists only candidate proposers whose proof has arrived', async () => {
+  it('in the proof-of-space (spacetime) family, gives the founding nodes plots and lists a node as a candidate proposer only after its proof has arrived', async () => {
     await service.start({ ...START, family: 'spacetime' })
     const block = await service.block(1)
     expect(block.ok && block.value.candidates.length).toBeGreaterThan(0)
@@ -135,7 +135,7 @@ describe('SimService: on-screen simulation', () => {
     expect(await service.start(START)).toEqual({ ok: true, value: null })
   })
 
-  it('runs the later simulation when two are started concurrently, and can start again after a stop', async () => {
+  it('keeps only the later of two simulations that are started concurrently, and can start another after it is stopped', async () => {
     await Promise.all([service.start({ ...START, nodes: 3 }), service.start({ ...START, nodes: 6 })])
     expect((await firstUpdate()).nodes).toHaveLength(6)
     const late = service.start(START)

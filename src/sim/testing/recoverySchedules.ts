@@ -1,6 +1,6 @@
 /**
- * Fault schedules shared by the recovery tests, which show that the real rules survive them, and
- * the mutant tests, which show that broken rules do not.
+ * Fault schedules that two groups of tests share. The recovery tests show that the real rules
+ * survive these faults. The mutant tests show that deliberately broken rules do not.
  */
 import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../../core/schema'
@@ -76,10 +76,13 @@ export function replayReleasedGoodbye(changes: Changes = {}): Room {
   return room
 }
 
-/** The round in which `restartBelowOwnVote` leaves node 1. */
+/** The height at which node 1 is stuck after `restartBelowOwnVote` has dropped its messages. */
 export const STUCK_HEIGHT = 15
 
-/** The authority votes in the round after `STUCK_HEIGHT`, and then restarts below that round. */
+/**
+ * Makes the authority vote at the height after `STUCK_HEIGHT` and then restart at a lower height
+ * than that vote.
+ */
 export function restartBelowOwnVote(changes: Changes = {}): Room {
   let isLossy = true
   const isLost = (to: number, message: Gossip): boolean => {

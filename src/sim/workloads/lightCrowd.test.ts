@@ -29,7 +29,7 @@ function crowd(change: Partial<Scenario> & { seed: number }, lights: number, byz
 
 describe('light nodes in the simulator', () => {
   it.each([1, 2, 3])(
-    'accept only final data under all faults while three of four peers forge replies (seed %i)',
+    'accept only finalised data when three of four peers forge replies and every kind of fault is injected (seed %i)',
     seed => {
       const { simulation, crowd: lights } = crowd(
         { seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 },
@@ -68,7 +68,7 @@ describe('light nodes in the simulator', () => {
     expect(lights.report.changes).toBeGreaterThanOrEqual(10)
   })
 
-  it('do not change the history of the full nodes', () => {
+  it('do not change the full nodes’ event log when they are added to a run', () => {
     const change = { seed: 4, virtualMs: 60_000, healAtMs: 40_000 }
     const alone = new Simulation(createScenario('standard', { nodes: 4, byzantine: 0, ...change }), platform)
     alone.runUntil(SIM_EPOCH_MS + 60_000)

@@ -46,13 +46,16 @@ interface SimLightNode {
   core: LightCore
   ingress: Ingress
   wakeAt: number
-  /** The validators of the newest head, as a sorted and joined list of keys. */
+  /**
+   * The validator set of the newest block that the light node has accepted, as one string of sorted
+   * keys.
+   */
   members: string
 }
 
 /**
- * A claim that a light node has accepted. It is checked once an honest full node has finalised its
- * height.
+ * A pending check of a block or state value that a light node accepted as final. The check runs
+ * once an honest full node has finalised that height.
  */
 interface PendingCheck {
   height: number
@@ -68,16 +71,19 @@ interface FinalSummary {
 
 export interface CrowdReport {
   /**
-   * `heads` counts the accepted heads, and `changes` counts the validator set changes between
-   * consecutive heads.
+   * The number of times that a light node accepted a new head block. `changes` counts how often the
+   * validator set differed from that of the previous head.
    */
   heads: number
   changes: number
-  /** The number of proved values that were accepted. */
+  /** The number of state values that light nodes accepted with a proof. */
   values: number
   /** The number of replies that Byzantine servers tried to forge. */
   forgedReplies: number
-  /** Descriptions of false claims that a light node accepted. Any entry is a safety violation. */
+  /**
+   * Descriptions of the incorrect blocks and state values that light nodes accepted. Any entry is a
+   * safety violation.
+   */
   wrong: string[]
 }
 
@@ -248,9 +254,9 @@ export class LightCrowd {
   }
 
   /**
-   * Forges a state with fake validators and an inflated balance, certified by those same
-   * validators. The reply is self-consistent, but does not link to the light node's trusted header
-   * chain.
+   * Forges a reply with a state that has fake validators and an inflated balance. Those fake
+   * validators certify the state. The reply is self-consistent, but does not link to the light
+   * node's trusted header chain.
    */
   #inventedAnswer(node: SimNode, message: MessageOf<RequestName>): Uint8Array | null {
     const { final } = node.core.tree

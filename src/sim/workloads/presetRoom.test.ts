@@ -18,7 +18,7 @@ const configs = Object.fromEntries(
 let room: PresetRoom
 const statsOf = (name: (typeof PRESETS)[number]): PresetStats => room.stats.find(stats => stats.name === name)!
 
-describe('the four agent presets in one room (docs/PRESETS.md)', () => {
+describe('the four preset agent configurations compared in one room (docs/PRESETS.md)', () => {
   beforeAll(() => {
     room = runPresets(
       { ...PRESET_ROOM, configs },
@@ -30,7 +30,7 @@ describe('the four agent presets in one room (docs/PRESETS.md)', () => {
     for (const { name, final } of room.stats) expect(final, name).toBeGreaterThanOrEqual(PRESET_ROOM.heights)
   })
 
-  it('the statistics shown in the app match this run', () => {
+  it('the preset statistics that the app displays match the results of this simulation', () => {
     const shown = JSON.parse(
       readFileSync(new URL('../../app/features/agent/presetMetrics.json', import.meta.url), 'utf8')
     ) as unknown
@@ -51,7 +51,7 @@ describe('the four agent presets in one room (docs/PRESETS.md)', () => {
     expect(statsOf('basic').fill).toBeLessThan(statsOf('meme').fill)
   })
 
-  it('only presets with memes enabled publish memes, and a higher quality threshold gives better memes', () => {
+  it('only presets with memes enabled publish memes, and a preset with a higher quality threshold publishes higher-quality memes', () => {
     expect(statsOf('performance').memes).toBe(0)
     for (const name of ['basic', 'meme', 'social'] as const) expect(statsOf(name).memes, name).toBeGreaterThan(0)
     for (const name of ['basic', 'meme', 'social'] as const)
@@ -66,7 +66,7 @@ describe('the four agent presets in one room (docs/PRESETS.md)', () => {
     expect(statsOf('meme').alliances + statsOf('social').alliances).toBeGreaterThan(0)
   })
 
-  it('the "performance" preset gets the lowest approval rate and the least influence, and no two presets score the same', () => {
+  it('validators approve of the "performance" preset’s blocks least often and it has the least influence, and no two presets have identical scores', () => {
     // The three presets that publish memes get the same approval rate, so they differ only in the
     // fraction of their blocks that become final.
     expect(new Set(room.stats.map(({ liked, acceptance }) => `${liked} ${acceptance}`)).size).toBe(PRESETS.length)
@@ -76,7 +76,7 @@ describe('the four agent presets in one room (docs/PRESETS.md)', () => {
     }
   })
 
-  it('the table in the docs matches this run', () => {
+  it('the table in docs/PRESETS.md matches the results of this simulation', () => {
     const text = readFileSync(new URL('../../../docs/PRESETS.md', import.meta.url), 'utf8')
     const row = (label: string) => text.split('\n').find(line => line.startsWith(`| ${label}`))
     const cells = (pick: (stats: PresetStats) => number) => `| ${room.stats.map(pick).join(' | ')} |`

@@ -43,10 +43,13 @@ export interface PresetStats {
    * decided.
    */
   readonly acceptance: number
-  /** The fraction of validators' opinions on the preset's final blocks that were approvals. */
+  /** The fraction of validators' ratings of the preset's final blocks that were positive. */
   readonly liked: number
   readonly transactionsPerBlock: number
-  /** The fraction of the preset's own transaction limit that its blocks used. */
+  /**
+   * How full the preset's blocks were, as a fraction of the preset's own limit on transactions per
+   * block.
+   */
   readonly fill: number
   readonly memes: number
   readonly memeQuality: number
@@ -54,7 +57,7 @@ export interface PresetStats {
   readonly proposed: number
   /** The number of alliances that its nodes have belonged to. */
   readonly alliances: number
-  /** The number of times its agents supported or opposed another agent. */
+  /** The number of times that the preset's agents supported or opposed another agent. */
   readonly gestures: number
   readonly influence: number
 }
@@ -132,7 +135,10 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
   return { stats, finalHeight, virtualMs, logHash }
 }
 
-/** Steps the agent and submits its intents, as the node runtime does. */
+/**
+ * Runs one step of the agent and submits the transactions that it requests, as the node runtime
+ * does.
+ */
 function stepAgent(simulation: Simulation, { node, agent }: Member): void {
   for (const intent of agent.step()) {
     const parsed = parseIntent(intent, requesterOf(node.core))
@@ -184,8 +190,9 @@ function statsOf(
 }
 
 /**
- * The options of the room that docs/PRESETS.md reports on and that its test runs. Blocks are
- * frequent enough for a preset's own ten-second interval to matter.
+ * The options of the simulated room that docs/PRESETS.md describes and presetRoom.test.ts runs. The
+ * room's block interval is short, so that a preset that waits ten seconds between its blocks falls
+ * behind.
  */
 export const PRESET_ROOM = {
   seed: 5,

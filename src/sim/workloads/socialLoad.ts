@@ -1,8 +1,8 @@
 /**
  * Generates random social transactions for a simulated room: memes, reactions, alliances, praise,
- * disputes, dispute votes and polls. Each is chosen from the state that the agent's own node has,
- * as a user would choose it. Most are therefore valid when submitted, but some are no longer valid
- * by the time a block is built.
+ * disputes, dispute votes and polls. Each transaction is based on the state that the sender's own
+ * node currently has, as a real user's would be. Most are therefore valid when submitted, but some
+ * are no longer valid by the time a block is built.
  */
 import { compareBytes, equalBytes, utf8 } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
@@ -56,10 +56,15 @@ const VOCABULARY = [
   'slot',
   'dog'
 ] as const
-/** Durations of simulated alliances. Both are short enough for alliances to expire during a run. */
+/**
+ * The duration of a short simulated alliance, in blocks. Both this and the long duration below let
+ * alliances expire during a run.
+ */
 const SHORT_ALLIANCE_BLOCKS = 6
 const LONG_ALLIANCE_BLOCKS = 40
-/** Maximum number of recent memes or alliances that an agent chooses from. */
+/**
+ * Maximum number of recent memes or alliances from which an agent picks the target of an action.
+ */
 const MAX_CANDIDATES = 16
 
 /**

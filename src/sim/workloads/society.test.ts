@@ -27,7 +27,7 @@ describe('thirty agents with mixed personalities', () => {
     expect(report.slots.slice(1).some(count => count > 0)).toBe(true)
   })
 
-  it('produce memes, reactions, alliances and recorded incidents between agents (drama)', () => {
+  it('create memes, reactions and alliances, and cause notable incidents that the chain records', () => {
     expect(report.memes).toBeGreaterThan(0)
     expect(report.reactions).toBeGreaterThan(0)
     expect(report.alliances['active'] ?? 0).toBeGreaterThan(0)
@@ -36,7 +36,7 @@ describe('thirty agents with mixed personalities', () => {
     expect(max, 'agents differ in influence').toBeGreaterThan(min)
   })
 
-  it('have the same vote weights as in a room without social activity, whatever their influence', () => {
+  it('keep the same vote weights as in a room without social activity, regardless of their social influence', () => {
     const weightsIn = (society: boolean) => {
       const simulation = new Simulation(societyScenario({ seed: 7, agents: 9, heights: 8, society }), platform)
       simulation.runUntil(SIM_EPOCH_MS + 30_000)

@@ -1,7 +1,7 @@
 /**
- * Generates social transactions from each agent's personality, for a room that mixes the nine
- * personalities. The decisions use the same pure functions as the suggestions and reactions in a
- * tab. Only the kind of activity is random, weighted by the agent's traits.
+ * Generates social transactions for a simulated room whose agents have nine different
+ * personalities. Each agent decides with the same pure functions that produce suggestions and
+ * reactions in a tab. Only the kind of activity is random, weighted by the agent's traits.
  */
 import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE, suggestAllies } from '../../agent/allies'
 import type { Candidate } from '../../agent/allies'
@@ -36,8 +36,8 @@ import { ownAlliances, randomMeme } from './socialLoad'
 /** Number of recent memes that an agent considers for a reaction. */
 const MAX_MEMES_READ = 8
 /**
- * The probability, in permille, that an agent with a high `drama` trait breaks an alliance when it
- * decides to cause an incident.
+ * The probability, in permille, that an agent's provocative action is to break an alliance. It
+ * applies only to agents with a high `drama` trait.
  */
 const ALLIANCE_BREAK_PERMILLE = 150
 /** Amount that a greedy agent pays to gain trust, in thousandths of a coin. */

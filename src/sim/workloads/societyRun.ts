@@ -21,13 +21,16 @@ import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimPlatform } from '../engine/simulation'
 
-/** Rate of social intents across all agents, which gives about six per block. */
+/**
+ * The number of social transactions that all agents together request per minute. This gives about
+ * six per block.
+ */
 const SOCIAL_PER_MINUTE = 180
 /** Virtual time between checks of whether the target height has been reached. */
 const PROGRESS_CHECK_INTERVAL_MS = 10_000
 /**
- * Slots that a height may take beyond the longest vote delay (taste). They allow for several
- * consecutive proposers whose blocks arrive late.
+ * The number of extra slots that a height may take on top of the longest allowed vote delay. The
+ * margin allows for several consecutive proposers whose blocks arrive late.
  */
 const SPARE_SLOTS = 8
 /** Names of the alliance statuses in the report. */
@@ -60,12 +63,15 @@ export interface SocietyReport {
    */
   worstStepMs: number
   worstFinalMs: number
-  /** The limit on `worstStepMs`, given vote delays (tastes) of up to seven slots. */
+  /**
+   * The highest acceptable value of `worstStepMs`. It allows for validators that delay their votes
+   * by up to seven slots.
+   */
   allowedStepMs: number
   opinions: { approve: number; reject: number }
   /**
-   * The number of validators' opinions on blocks, indexed by the vote delay that each causes (0 to
-   * 7 slots).
+   * A histogram of validators' ratings of blocks. The index is the number of slots (0 to 7) by
+   * which a rating delays the validator's vote.
    */
   slots: number[]
   /** The number of times a node rejected a block as invalid. */
@@ -80,7 +86,9 @@ export interface SocietyReport {
   reactions: number
   alliances: Record<string, number>
   drama: Record<string, number>
-  /** The lowest and highest influence at the end, in permille. */
+  /**
+   * The lowest and the highest social influence of any agent at the end of the run, in permille.
+   */
   influence: [number, number]
 }
 
@@ -161,14 +169,20 @@ class SocietyWatch {
     }
   }
 
-  /** Counts the validator sets with unequal weights. Influence must not affect a vote's weight. */
+  /**
+   * Counts the validator sets with unequal weights. An agent's social influence must not affect the
+   * weight of its vote.
+   */
   #checkWeights(height: number, weights: ReadonlyMap<string, number> | null): void {
     if (weights === null || this.#sets.has(height)) return
     this.#sets.add(height)
     if (new Set(weights.values()).size > 1) this.#unequalSets++
   }
 
-  /** Counts each opinion once, although every node that receives it reports it. */
+  /**
+   * Counts a validator's rating of a block (an opinion) only once, although every node that
+   * receives the rating reports it.
+   */
   #countOpinion(id: string, { score, verdict }: { score: number; verdict: 'approve' | 'reject' }): void {
     if (this.#seenOpinions.has(id)) return
     this.#seenOpinions.add(id)

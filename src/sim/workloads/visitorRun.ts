@@ -12,10 +12,10 @@ import type { HabitName } from './visits'
  */
 const PAUSE_LIMIT_MS = 30_000
 /**
- * The longest time without a final block (L7) in runs where more than two thirds of the voting
- * weight may be absent. Only a timeout can detect such an absence. It happens when whole groups
- * disappear, or when a Sybil attacker registers keys that no node runs. Registration is open, so
- * such an attacker can exceed f.
+ * The longest allowed time without a final block (L7) in runs where more than two thirds of the
+ * voting weight may be absent. Only a timeout can detect such an absence. The absence arises when
+ * whole groups disappear, or when a Sybil attacker registers keys that no node runs. Registration
+ * is open, so such an attacker can exceed f.
  */
 const CROWD_PAUSE_LIMIT_MS = 150_000
 const CROWD_HABITS: readonly HabitName[] = ['groups', 'class', 'tabs']
@@ -25,7 +25,7 @@ const CROWD_HABITS: readonly HabitName[] = ['groups', 'class', 'tabs']
  */
 const ADVERSARY_JOIN_MS = 10_000
 const ATTACK_START_MS = 60_000
-/** Assumed time for an open page to notice that the server has a new room and to join it, ms. */
+/** The assumed time, in ms, that an open page needs to notice the server's new room and join it. */
 const REJOIN_MS = 5000
 /** Added to the seed for each new room, so that each room has its own genesis. */
 const SEED_STEP = 1_000_003

@@ -16,7 +16,7 @@ const createRun = (virtualMs: number) =>
   createVisitorRun({ seed: 1, family: 'midnight', mode: 0, byzantine: 0, liars: [], virtualMs, habits: ['passing'] })
 
 describe('visitor workload', () => {
-  it('plans the faults of every visitor behaviour pattern deterministically, and adding a pattern does not change the others', () => {
+  it('plans the same visits for the same seed, and enabling another pattern of visitor behaviour does not change the existing visits', () => {
     for (const seed of [1, 2, 3]) {
       const all = planVisits(seed, HOUR_MS, HABIT_NAMES)
       expect(planVisits(seed, HOUR_MS, HABIT_NAMES)).toEqual(all)
@@ -56,7 +56,7 @@ describe('visitor workload', () => {
     expect(server!.core.tree.final.height - sleeper!.core.tree.final.height).toBeLessThanOrEqual(1)
   })
 
-  it('a run survives saving to a run file, and its report counts only the time during which visitors are present', () => {
+  it('a run can be saved to a file and read back, and its availability report counts only the time when visitors are present', () => {
     const run = createRun(60_000)
     expect(decodeRun(encodeRun(run))).toEqual(run)
     const { report } = runRoom(run, platform)
@@ -66,7 +66,7 @@ describe('visitor workload', () => {
     expect(report.peopledMs).toBeLessThanOrEqual(60_000 - first)
   })
 
-  it('opens a new room two minutes after the validators of the old room disappear', { tags: 'slow' }, () => {
+  it('the server opens a new room two minutes after the validators of the old room disappear', { tags: 'slow' }, () => {
     const group = [1, 2, 3, 4].map(node => ({ kind: 'visit', node, writes: 'torn', at: 1000, until: 30_000 }))
     const plan = [...group, { kind: 'visit', node: 5, writes: 'kept', at: 40_000, until: 190_000 }]
     const { report } = runRoom(
@@ -78,7 +78,7 @@ describe('visitor workload', () => {
     expect(report.longestWaitMs).toBeLessThan(140_000)
   })
 
-  it('does not count a room as occupied when its only visitor is Byzantine', () => {
+  it('the availability report does not count time during which the room’s only visitor is Byzantine', () => {
     const options = { seed: 1, family: 'midnight', mode: 0, virtualMs: 70_000, habits: [] }
     expect(runRoom(createVisitorRun({ ...options, byzantine: 1, liars: ['silent'] }), platform).report.peopledMs).toBe(
       0

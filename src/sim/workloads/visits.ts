@@ -9,20 +9,25 @@ import { Random, streams } from '../engine/random'
 /** The time that a browser gives a closing page to announce that its node is leaving. */
 const GOODBYE_MS = 300
 /**
- * The probability that a visitor arrives in a given second, one every twenty seconds on average.
+ * The probability, in permille, that a visitor arrives in a given second. On average one visitor
+ * arrives every twenty seconds.
  */
 const ARRIVAL_PERMILLE = 50
-/** The shortest and longest stay of a single visitor. */
+/** The shortest and longest stay of a visitor who arrives alone. */
 const STAY_MS = [20_000, 300_000] as const
 /**
- * The percentage of single visitors who announce that they are leaving. `KILLED_PERCENT` have their
- * tab killed instead. The remaining visitors' tabs freeze for a minute and then continue.
+ * The percentage of individual visitors who announce that they are leaving. Another
+ * `KILLED_PERCENT` percent have their tab killed. The tabs of the remaining visitors freeze for a
+ * minute and then continue.
  */
 const GOODBYE_PERCENT = 70
 const KILLED_PERCENT = 20
 const FREEZE_MS = 60_000
 const AFTER_FREEZE_MS = [20_000, 120_000] as const
-/** The size of a group, the time between groups, and how long a group stays. */
+/**
+ * The smallest and largest number of visitors in a group. The next two ranges give the time between
+ * groups and the length of a group's stay.
+ */
 const GROUP_SIZE = [3, 8] as const
 const GROUP_EVERY_MS = [120_000, 360_000] as const
 const GROUP_STAY_MS = [30_000, 240_000] as const
@@ -35,16 +40,22 @@ const ARRIVAL_MS = 30_000
 const DEPARTURE_MS = 10_000
 const LESSON_MS = [180_000, 360_000] as const
 const BREAK_MS = [120_000, 360_000] as const
-/** The time between server restarts, and the downtime of each. */
+/**
+ * The shortest and longest time between server restarts. `RESTART_MS` gives the range for the
+ * downtime of each restart.
+ */
 const RESTART_EVERY_MS = [240_000, 600_000] as const
 const RESTART_MS = [2000, 15_000] as const
 /**
  * The number of tabs that a browser restores together. `TABS_EVERY_MS` is the time between two such
- * restores, which is so long that the chain can no longer be replayed block by block.
+ * restores. In that time the tabs fall too far behind to catch up block by block.
  */
 const TABS = 4
 const TABS_EVERY_MS = [300_000, 600_000] as const
-/** How often a clock starts to drift, how long until it is corrected, and the maximum drift. */
+/**
+ * The shortest and longest time between two episodes of clock drift. The next two constants give
+ * the duration of an episode and the maximum drift.
+ */
 const DRIFT_EVERY_MS = [20_000, 90_000] as const
 const DRIFT_MS = [10_000, 60_000] as const
 const MAX_DRIFT_PERMILLE = 100
@@ -53,7 +64,7 @@ const OPERATOR_CHECK_INTERVAL_MS = 10_000
 
 type Span = readonly [number, number]
 
-/** Collects the nodes and faults that the habits plan. */
+/** Collects the nodes and faults that the patterns of visitor behaviour (habits) add to a run. */
 class VisitPlanner {
   readonly faults: Fault[] = []
   /** The number of nodes so far, including the server. */

@@ -65,7 +65,7 @@ describe('a student’s tab in a classroom lesson', () => {
     expect(cuts).toEqual([])
   })
 
-  it('disconnects from peers on the other side of a commanded partition, and reconnects when the command expires', async () => {
+  it('disconnects from the other group when the teacher orders a network partition, and reconnects when the order expires', async () => {
     const { cuts, node } = fakeTab()
     await handleClassRequest(node, {
       follow: signedCommand({
@@ -95,7 +95,7 @@ describe('a student’s tab in a classroom lesson', () => {
     expect(cuts.at(-1), 'only the peer that the user cut remains cut').toEqual([peer(4)])
   })
 
-  it('ends a commanded disconnection after a timeout if the server is gone, or immediately if the user opts out', async () => {
+  it('ends a disconnection ordered by the teacher as soon as the student opts out, or after a timeout if the server is gone', async () => {
     for (const end of [
       () => vi.advanceTimersByTime(25_000),
       node => handleClassRequest(node, { follow: null, servers })
@@ -108,7 +108,7 @@ describe('a student’s tab in a classroom lesson', () => {
     }
   })
 
-  it('delays its messages without dropping them when it is commanded to be slow', async () => {
+  it('delays its messages without dropping them when the teacher orders it to be slow', async () => {
     const { node, published } = fakeTab()
     await handleClassRequest(node, { follow: signedCommand({ slow: [keys[0]] }), servers })
     void node.network.publish('vote', new Uint8Array(1))

@@ -1,8 +1,8 @@
 /**
  * Connects a tab's node to a classroom lesson. The node identifies itself and applies the teacher's
- * commands, which come from its server or, if there is none, from the tab that founded the room.
- * Commands act only at the node's network interface, so the node still decides what it votes for
- * and stores. Every command expires by itself, even if its sender disappears.
+ * commands. The commands come from the node's server or, in a room without a server, from the tab
+ * that founded the room. They act only at the node's network interface, so the node still decides
+ * what it votes for and stores. Every command expires by itself, even if its sender disappears.
  */
 import type { ClassroomResponse, ClassroomRequest, Result } from '../../bridge/api'
 import type { NetworkCommand, SignedPayload } from '../../bridge/classroom'
@@ -23,8 +23,9 @@ import type { KeyedStore, OpenedNode } from '../openNode'
 /** How often an active command is reapplied, because links open and close while it is in force. */
 const REAPPLY_INTERVAL_MS = 500
 /**
- * The page polls every second and receives the active command each time. If nothing arrives for
- * this long, the class host is presumed gone and the command ends.
+ * How long the teacher's command stays active without being received again. The page normally
+ * receives it every second. After this much silence, the host of the lesson is presumed gone and
+ * the command ends.
  */
 const HOST_TIMEOUT_MS = 20_000
 
@@ -139,7 +140,7 @@ const signerOf = async ({ store }: Pick<KeyedStore, 'store'>) =>
     ).secretKey
   )
 
-/** Signs a message from this node to the class. */
+/** Signs a message from this node to the host of the classroom lesson. */
 export async function signForClass({ store, networkId }: KeyedStore, text: string): Promise<Result<SignedPayload>> {
   const signer = await signerOf({ store })
   return {

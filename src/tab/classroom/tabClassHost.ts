@@ -1,6 +1,6 @@
 /**
- * Hosts a class in a room that has no server. The tab that founded the room serves the other tabs
- * of its browser in the way that `/api/class` serves the devices in a classroom.
+ * Hosts a classroom lesson in a room that has no server. The tab that founded the room takes the
+ * place of the server's `/api/class` endpoint, and serves the other tabs of the same browser.
  */
 import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '../../bridge/classroom'
 import type { ClassChannelMessage } from '../../bridge/classroom'
@@ -60,7 +60,8 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     if (data.say !== 'ask') return
     void host.answer(data.call, runtime).then(reply => {
       post({ say: 'answer', id: data.id, reply })
-      // Announce that the class has opened, because pages poll infrequently while there is none.
+      // Tell the other pages that the lesson has opened, because they poll only rarely while no
+      // lesson is open.
       if (host.isOpen && !wasOpen) post({ say: 'open' })
       wasOpen = host.isOpen
     })
@@ -68,7 +69,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
 }
 
 /**
- * Loads the saved class. It is stored in the database that all tabs of this browser share, because
- * the founder may return in a different tab.
+ * Loads the saved classroom lesson. It is stored in the database that all tabs of this browser
+ * share, because the room's founder may return in a different tab.
  */
 const loadSavedClass = () => withOriginDatabase(async db => parseClassRecord(String(await db.get('settings', 'class'))))

@@ -1,7 +1,7 @@
 /**
- * A node that rejoins a room which has continued without it accepts messages only from the room's
- * authority until it has caught up. Other peers may still be on the node's old chain and would lead
- * it back there.
+ * Restricts a rejoining node to messages from the room's authority until the node has caught up.
+ * This applies when the room has continued without the node. Other peers may still be on the node's
+ * old chain and would lead it back there.
  */
 import type { NodeSlices } from '../../bridge/views'
 import type { PeerId } from '../../node/ports'
@@ -10,8 +10,8 @@ import type { DeferredNetwork } from './deferredNetwork'
 /** How often to check whether the node has caught up. */
 const POLL_INTERVAL_MS = 500
 /**
- * The node counts as caught up within this many final blocks of the authority, since any peer can
- * be slightly ahead.
+ * The number of final blocks by which the node may trail the authority and still count as caught
+ * up. Some lag is normal, since any peer can be slightly ahead.
  */
 const MAX_LAG_BLOCKS = 2
 /** If the authority is unreachable for this long, the node falls back to the other peers. */

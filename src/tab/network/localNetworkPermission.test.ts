@@ -23,8 +23,9 @@ it.each([
   ['http://[::1]:8080', LAN_RELAYS, false],
   ['http://localhost:8080', LAN_RELAYS, false],
   ['https://class.example', [], false]
-])('for a page at %s with the relays %s, whether local network access is needed is %s', (origin, relays, expected) =>
-  expect(needsLocalNetworkAccess(origin, relays)).toBe(expected)
+])(
+  'decides whether a page at %s needs the local network permission to reach the relays %s (expected: %s)',
+  (origin, relays, expected) => expect(needsLocalNetworkAccess(origin, relays)).toBe(expected)
 )
 
 it('tells the user how to grant local network access only if it is needed and not yet granted', async () => {

@@ -6,8 +6,8 @@
 import type { Limitation } from '../../bridge/views'
 
 /**
- * The permission's name in Chrome 142, and its name since Chrome split the permission in two. Other
- * browsers support neither.
+ * The two names of the local network permission: the one in Chrome 142, and the one used since
+ * Chrome split that permission in two. Other browsers support neither.
  */
 const PERMISSION_NAMES = ['local-network-access', 'local-network']
 const LOCAL_NAME = /^(?:localhost|[^.]+|.+\.(?:localhost|local|lan|home\.arpa))$/i

@@ -21,8 +21,8 @@ export interface ChosenNetwork {
   /** Null if this browser does not have the genesis yet. */
   genesis: Uint8Array | null
   /**
-   * The founder of this origin's own network. It is stored in the browser's first identity slot if
-   * that slot is still empty.
+   * The identity that founded this origin's own network. It becomes the browser's first stored
+   * identity if the browser has none yet.
    */
   founder: Identity | null
 }
@@ -50,8 +50,8 @@ export async function openOriginNetwork(
       })
     )
   }
-  // Any failure other than denied storage aborts the start, because a new network would hide the
-  // stored one and its agents.
+  // Abort the start on any failure except denied storage. Creating a new network instead would hide
+  // the stored network and its agents.
   const stored = options.temporary
     ? null
     : await originGenesis(create, founder).catch((error: unknown) =>

@@ -6,10 +6,10 @@ import { StartFailure } from '../startFailure'
 const REMEDY = 'Allow cookies and site data for this address, then reload.'
 
 /**
- * Returns the requested transports, without links between tabs if the browser blocks
+ * Returns the requested transports. The tab-to-tab transport is left out if the browser blocks
  * BroadcastChannel.
- * @param limitations receives the explanation
- * @throws StartFailure if that leaves no transport
+ * @param limitations receives a notice for the user if a transport is left out
+ * @throws StartFailure if no transport remains
  */
 export function usableTransports(
   { transports, relays }: StartOptions,

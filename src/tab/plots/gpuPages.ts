@@ -1,7 +1,7 @@
 /**
- * Generates plot pages with WebGPU, which mixes about a thousand pages in parallel. One page of
- * each batch is checked against the CPU. On any failure (no GPU, a lost device or a mismatch) the
- * caller falls back to the CPU.
+ * Generates the pages (groups of leaves) of a proof-of-space plot with WebGPU, about a thousand at
+ * a time. One page of each batch is compared with the CPU's result. On any failure (no GPU, a lost
+ * device or a mismatch) the caller falls back to the CPU.
  */
 import { equalBytes } from '../../core/encoding/bytes'
 import { leafRange } from '../../core/plots/leaves'
@@ -12,7 +12,7 @@ import { PAGE_LEAVES } from '../../core/plots/leafFunctions'
 import type { PageGenerator } from '../../node/runtime/plots/plotFile'
 import { compileGpuProgram } from './gpuProgram'
 
-/** Threads per workgroup. Each thread computes one page. */
+/** Threads per workgroup. Each thread computes one page of the proof-of-space plot. */
 const WORKGROUP_SIZE = 64
 
 /**

@@ -1,7 +1,8 @@
 /**
- * Scans plot leaves with WebGPU, which scores about a thousand leaves in parallel. Only the first
- * word of each score is read back. The CPU recomputes the score of every candidate (scan.ts), so a
- * faulty GPU can miss a proof but never produce a false one.
+ * Searches a proof-of-space plot with WebGPU, which scores about a thousand of the plot's entries
+ * (leaves) in parallel. Only the first word of each score is read back. The CPU recomputes the
+ * score of every candidate (scan.ts), so a faulty GPU can miss a proof but never produce a false
+ * one.
  */
 import { HASH_BYTES } from '../../core/crypto/hash'
 import { leafOf, scoreOf } from '../../core/plots/challenge'
@@ -10,7 +11,7 @@ import { fillConstants, SCORE_OFFSETS } from '../../core/plots/scoreCode'
 import type { LeafScanner } from '../../node/runtime/plots/plotFile'
 import { compileGpuProgram } from './gpuProgram'
 
-/** Threads per workgroup. Each thread scores one leaf. */
+/** Threads per workgroup. Each thread scores one entry (leaf) of the proof-of-space plot. */
 const WORKGROUP_SIZE = 64
 /**
  * Size of the input shared by all leaves, in the layout of scoreCode.ts: the constants for both

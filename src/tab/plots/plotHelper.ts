@@ -1,4 +1,7 @@
-/** Spawns additional plot workers when the user allows the tab to use more threads. */
+/**
+ * Spawns additional workers for proof-of-space plots when the user allows the tab to use more
+ * threads.
+ */
 import { wrap } from 'comlink'
 import { TrustedWorker as Worker } from '../../bridge/trustedWorker'
 import type { HelperThread, PlotThread } from '../../node/runtime/plots/plotService'

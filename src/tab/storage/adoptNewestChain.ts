@@ -1,6 +1,6 @@
 /**
- * Brings the founder of a browser-only network up to date from the databases of the other agents,
- * which may have extended the chain and then left. All databases of such a network are in this
+ * Updates the founder's chain in a network that exists only in this browser. The browser's other
+ * agents may have extended the chain and then left. All databases of such a network are in this
  * browser, so the highest final chain among them is authoritative.
  */
 import { databaseExists } from '../../platform/browser/idbOpen'
@@ -10,8 +10,8 @@ import type { Identity, NodeStore } from '../../node/ports'
 import { exportStore, importIntoStore, verifyNodeFile } from './nodeFiles'
 
 /**
- * Opens another agent's store without its watermark file. Nothing is signed here, and that agent's
- * own tab may be running.
+ * Opens another agent's store for reading. Its signing watermark file is not opened, because
+ * nothing is signed here and that agent's own tab may be running.
  */
 const openForReading = (networkId: string, slot: number): Promise<NodeStore> =>
   openIdbStore(networkId, slot, { openWatermark: null, ownerRecord: NO_OWNER_RECORD })
@@ -47,8 +47,9 @@ export async function adoptNewestChain(
 }
 
 /**
- * Returns the final height of `other` if it is above `minHeight` and that chain extends our own
- * final block, or else null. If `other` has pruned the block at our height, it is assumed to agree.
+ * Returns the final height of the store `other`, or null if its chain is not worth adopting. The
+ * chain must be higher than `minHeight` and must extend our own final block. If `other` has pruned
+ * its block at our final height, the chains are assumed to agree.
  */
 async function finalHeightIfAhead(
   other: NodeStore,
@@ -63,8 +64,8 @@ async function finalHeightIfAhead(
 }
 
 /**
- * Lists the browser's identity slots other than the first. Slots are assigned in ascending order,
- * so the search ends at the first one without a database.
+ * Lists the numbers (slots) of the browser's stored identities, except the first. The numbers are
+ * assigned in ascending order, so the search ends at the first one without a database.
  */
 async function otherSlots(networkId: string): Promise<number[]> {
   const slots: number[] = []

@@ -20,7 +20,10 @@ import { openSlotStore } from './openStore'
 
 /** How long an export waits for the block in progress to become final. */
 const SETTLE_TIMEOUT_MS = 10_000
-/** How often an export is retried, often enough to hit the gap between two blocks. */
+/**
+ * The delay between attempts to export a node. It is short enough to hit the gap between one block
+ * becoming final and the next round starting.
+ */
 const RETRY_INTERVAL_MS = 100
 
 /** Returns the text of a key file, which holds the key but no chain. */
@@ -130,8 +133,9 @@ export async function importIntoStore(
 export const storedAgentId = async (store: NodeStore): Promise<string> => agentIdText(await storedIdentity(store))
 
 /**
- * Imports a node file into an identity slot of its network that no tab is using. An agent already
- * stored in that slot is kept unless the file contains a key.
+ * Imports a node file into one of the browser's identity databases (slots) for the file's network.
+ * It picks a database that no tab is using. The agent that is already stored there is kept unless
+ * the file contains a key.
  */
 export async function importIntoFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
   const { store, slot } = await openSlotStore(contents.networkId)

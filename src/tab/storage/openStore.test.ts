@@ -26,7 +26,7 @@ afterEach(() => {
 
 /**
  * Opens and closes the store as a node would.
- * @returns the agent's name and its slot
+ * @returns the agent's name and the number (slot) of its stored identity
  */
 async function visit(nameIfNew: string, temporary = false) {
   const { store, slot } = await openStore(network, limitations, { temporary })
@@ -90,7 +90,8 @@ describe('the store of a starting node', () => {
     await visit('Ada')
     const name = databaseName(network, 0)
     const otherTab = await openDB(name)
-    // An upgrade that is blocked holds up every later open. This one aborts, so nothing changes.
+    // Start a database upgrade. While the upgrade is blocked, every later attempt to open the
+    // database has to wait. The upgrade aborts in the end, so it changes nothing.
     const upgrade = indexedDB.open(name, 99)
     upgrade.onupgradeneeded = () => upgrade.transaction!.abort()
     upgrade.onerror = event => event.preventDefault()
@@ -113,7 +114,7 @@ it('does not create a second network when the stored one cannot be read', async 
   expect((await openOriginNetwork(options, limitations)).networkId).toBe(networkId)
 })
 
-it('connects only through the server when BroadcastChannel is unavailable, and fails with an explanation if there is no server', () => {
+it('a tab without BroadcastChannel connects only through the server, or fails with an explanation if there is no server', () => {
   vi.stubGlobal('BroadcastChannel', undefined)
   const options = {
     transports: { tab: true, webrtc: true, relay: true },

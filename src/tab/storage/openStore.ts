@@ -1,6 +1,6 @@
 /**
- * Opens the store of a tab's node, which is either the database of an identity slot or an in-memory
- * store.
+ * Opens the store of a tab's node. It is either the database of one of the browser's stored
+ * identities (an identity slot) or an in-memory store.
  */
 import type { StartOptions } from '../../bridge/api'
 import type { Limitation } from '../../bridge/views'
@@ -52,9 +52,10 @@ export async function openSlotStore(
 }
 
 /**
- * Uses memory only if the user asked for it or the browser stores nothing for this site. After any
- * other failure a stored identity may exist, and a new one must not take its place.
- * @param limitations receives the explanation if the store is in memory
+ * Opens the node's store. An in-memory store is used only if the user asked for one or the browser
+ * blocks storage for this site. Any other failure is thrown, because a stored identity may exist
+ * and a new one must not take its place.
+ * @param limitations receives a notice for the user if the store is in memory
  * @returns a null `slot` for a store in memory
  * @throws StoreError
  */

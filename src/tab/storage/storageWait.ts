@@ -1,6 +1,9 @@
 /** Tells the user what a starting node is waiting for when the browser's storage is slow. */
 
-/** Storage normally answers within milliseconds; after this long the wait needs explaining. */
+/**
+ * How long a storage operation may take before the user is told about the wait. Storage normally
+ * responds within milliseconds.
+ */
 const SLOW_STORAGE_MS = 3_000
 
 const WAITING_FOR_DATABASE =
@@ -13,7 +16,10 @@ export class StorageWait {
   #timer: ReturnType<typeof setTimeout> | undefined
   #hasWarned = false
 
-  /** @param onProgress reports that a wait which caused a warning is over */
+  /**
+   * @param onProgress called when a slow storage step has finished, so that its warning can be
+   *   cleared
+   */
   constructor(
     private readonly warn: (message: string) => void,
     private readonly onProgress: (message: string) => void

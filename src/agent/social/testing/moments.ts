@@ -28,8 +28,9 @@ export function alliance(digit: string, other: string, state: SeenAlliance['stat
 }
 
 /**
- * Returns the view of a strategic agent with an all-zero key. By default it sees an emotional, a
- * lawful and a memetic agent.
+ * Builds the state snapshot that a test agent sees. The agent has an all-zero key and the
+ * "strategic" personality. By default there are three other agents, with the "emotional", "lawful"
+ * and "memetic" personalities.
  */
 export function moment(height: number, change: Partial<SocialMoment> = {}): SocialMoment {
   return {

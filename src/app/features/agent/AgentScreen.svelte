@@ -29,8 +29,8 @@
   import SharedAgent from './SharedAgent.svelte'
 
   /**
-   * The Agent screen. The user edits one draft as a form, as TOML or as a script, tests it on past
-   * blocks, and runs it without restarting the node.
+   * The Agent screen, where the user edits a draft of the agent's program as a form, as TOML or as
+   * a script. The user can test the draft on past blocks and run it without restarting the node.
    */
   let { route }: { route: Extract<Route, { screen: 'agent' }> } = $props()
   const { session, announcer, router } = useApp()
@@ -53,8 +53,8 @@
   let busy = $state(false)
   let dryRunRows = $state.raw<readonly DryRunRow[] | null>(null)
   /**
-   * The program that the last "Run it" replaced, for undo. A null `program` means the default
-   * agent.
+   * The agent program that was running before the user last pressed "Run it", kept for undo. A null
+   * `program` means the default agent.
    */
   let replaced = $state.raw<{ program: RememberedProgram | null } | null>(null)
   let lastRunProgram = $state.raw<RememberedProgram | null>(null)

@@ -8,8 +8,8 @@
   import { browserStorage } from '../../session/browserStorage'
 
   /**
-   * The guide to a first agent, shown above the current screen without blocking it. It describes
-   * the next step and detects when the user has completed it.
+   * A bar that guides a new user through setting up a first agent. It appears above the current
+   * screen, describes the next step and detects when the user has completed that step.
    */
   const { session, router, announcer, overlay } = useApp()
   const guide = new Guide(browserStorage())

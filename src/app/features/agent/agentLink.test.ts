@@ -26,7 +26,7 @@ describe('agent links', () => {
     )
   })
 
-  it('returns null for input that is not a packed agent', async () => {
+  it('returns null for link text that does not encode an agent', async () => {
     for (const text of [
       '',
       'x',

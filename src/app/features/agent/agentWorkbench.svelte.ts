@@ -17,7 +17,10 @@ const STORAGE_KEY = 'quorumble.agentDraft'
 const MAX_UNDO_STEPS = 50
 /** Edits of the same kind within this time of each other form one undo step. */
 const COALESCE_WINDOW_MS = 1500
-/** The change kind for edits made in another tab. Consecutive ones form one undo step. */
+/**
+ * The label that marks an edit as coming from another tab. Consecutive edits with this label form
+ * one undo step.
+ */
 const OTHER_TAB_CHANGE = 'elsewhere'
 /** Longest draft that is restored from storage. */
 const MAX_DRAFT_CHARS = 100_000

@@ -48,7 +48,7 @@ describe('editing an agent draft', () => {
     expect(workbench.draft.toml).toBe(original)
   })
 
-  it('does not revert a field edit if the text has since been changed in another way', () => {
+  it('does not revert a form field’s edit if the TOML text has since been changed elsewhere', () => {
     const workbench = createWorkbench()
     workbench.beginEdit()
     workbench.set(keyOf('block_interval'), 2000)
@@ -57,7 +57,7 @@ describe('editing an agent draft', () => {
     expect(workbench.draft.toml).toBe(TEXT)
   })
 
-  it('keeps the last valid configuration while the TOML has errors, and reports their key and line', () => {
+  it('keeps the last valid configuration while the TOML has errors, and reports the key and line of each error', () => {
     const workbench = createWorkbench()
     workbench.change({ toml: TEXT }, 'toml')
     expect(workbench.config.maxTransactions).toBe(9)

@@ -30,7 +30,7 @@ describe('best practices for agents', () => {
     })
   })
 
-  it('has a tip for each practice', () => {
+  it('has a tip for each best practice for running an agent', () => {
     for (const practice of PRACTICES)
       for (const text of agentText.practice.tips[practice]) expect(text.length).toBeGreaterThan(3)
     expect(agentText.practice.network(1, 2, false)).toBe('1 peer, 2 blocks behind, cannot propose now')
@@ -39,7 +39,7 @@ describe('best practices for agents', () => {
     )
   })
 
-  it('returns null for a practice that has no data yet', () => {
+  it('returns null statistics for a best practice until there is data to measure', () => {
     expect(practiceStats({ status: null, mining: null, agent: null })).toEqual({
       network: null,
       selection: null,

@@ -19,7 +19,9 @@ export interface PracticeStats {
    * thousandths.
    */
   memes: { made: number; effect: number } | null
-  /** The opinions on this agent's blocks from the agents that it tracks. */
+  /**
+   * How often other agents approved of or rejected this agent's blocks, and this agent's influence.
+   */
   relations: { approvals: number; rejections: number; influence: number } | null
 }
 

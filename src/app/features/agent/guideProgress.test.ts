@@ -29,7 +29,7 @@ const alliance = (members: string[], change = {}) => ({
 })
 
 describe('the first-agent guide', () => {
-  it('completes a step only when the node reports that it happened', () => {
+  it('completes a step of the guide only when the node reports that the step happened', () => {
     expect(advance(INITIAL_PROGRESS, NOTHING)).toBe(INITIAL_PROGRESS)
     expect(
       advance(INITIAL_PROGRESS, { ...NOTHING, agent: { program: 'default', attempts: [] } }),
@@ -123,7 +123,7 @@ describe('the first-agent guide', () => {
     })
   })
 
-  it('works without storage and has text for every step', () => {
+  it('runs the guide without browser storage, and has text for every step', () => {
     const guide = new Guide(null)
     guide.skip('start')
     expect(guide.step).toBe('block')

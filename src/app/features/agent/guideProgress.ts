@@ -1,7 +1,7 @@
 /**
- * Tracks the guide that takes a new user to an agent with a block, a meme and an ally. A step is
- * completed when the node reports that it really happened, and it then stays completed. The guide
- * never acts on the user's behalf.
+ * Tracks a new user's progress through the guide to a first agent. The guide's goals are an
+ * accepted block, a meme and an ally. A step is completed when the node reports that it really
+ * happened, and it then stays completed. The guide never acts on the user's behalf.
  */
 import type { AllianceView } from '../../../bridge/alliances'
 import type { TransactionIntent } from '../../../bridge/api'
@@ -27,13 +27,16 @@ export const INITIAL_PROGRESS: GuideProgress = { passed: {}, block: null, meme: 
 
 /** A snapshot of the app state that the guide depends on. */
 export interface GuideFacts {
-  /** Null if no node is running or its agent view has not arrived yet. */
+  /**
+   * The running agent's program and its attempts to propose blocks. Null if no node is running or
+   * the node has not sent this data yet.
+   */
   agent: { program: 'default' | 'own'; attempts: readonly Pick<AttemptView, 'outcome' | 'hash'>[] } | null
   /** The block that the Block screen is showing. */
   shownBlock: string | null
   /** Whether `progress.meme` is in a block on the head's chain. */
   isMemeOnChain: boolean
-  /** Null while the alliances are unknown. */
+  /** The known alliances, or null until the node has reported them. */
   alliances: readonly Pick<AllianceView, 'id' | 'status' | 'mine' | 'signedByMe' | 'members'>[] | null
 }
 
@@ -49,8 +52,8 @@ export function trackIntent(progress: GuideProgress, intent: TransactionIntent, 
 }
 
 /**
- * An open offer counts, and so does an alliance that has run its term. A lapsed offer or a broken
- * alliance does not.
+ * Returns whether this alliance completes the guide's "ally" step. An open offer counts, and so
+ * does an alliance that has run its term. A lapsed offer or a broken alliance does not.
  */
 function isAlly(
   { ally }: GuideProgress,

@@ -17,7 +17,10 @@
   /** The Allies screen, which shows suggested allies, alliances, disputes, influence and trust. */
   const { session } = useApp()
   const text = allianceText
-  /** The most agents that a light node lists as possible allies, which is enough for a class. */
+  /**
+   * The maximum number of agents that a light node lists as possible allies. It is enough for a
+   * school class.
+   */
   const MAX_AGENTS_SHOWN = 32
   const social = $derived(session.node.social)
   $effect(() => session.tab.social.subscribe())

@@ -9,8 +9,8 @@
   import { blockHref } from '../../shell/routes'
 
   /**
-   * Shows one dispute with its evidence, the weighted opinions and the current or final outcome,
-   * and lets the user give an opinion.
+   * Shows one dispute between agents: its evidence, the weighted votes on it and its current or
+   * final outcome. The user can also vote on the dispute.
    */
   let { conflict }: { conflict: ConflictView } = $props()
   const { session, announcer } = useApp()

@@ -6,7 +6,10 @@
   import ConflictCard from './ConflictCard.svelte'
   import EvidenceDialog from './EvidenceDialog.svelte'
 
-  /** Lists the open and decided disputes, and the contradictions that could still be disputed. */
+  /**
+   * Lists the open and decided disputes between agents. It also lists contradictions that this node
+   * has found and that no agent has disputed yet.
+   */
   let { conflicts, disputable }: { conflicts: ConflictView[]; disputable: DisputableView[] } = $props()
   const text = conflictText
   let isEvidenceDialogOpen = $state(false)

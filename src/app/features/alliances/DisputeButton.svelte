@@ -5,8 +5,8 @@
   import Dialog from '../../ui/Dialog.svelte'
 
   /**
-   * A button next to a disputable fact. It explains the consequences of a dispute and submits one
-   * after confirmation.
+   * A button that opens an on-chain dispute about a contradiction that this node has found. It
+   * explains the consequences and asks for confirmation first.
    */
   let { fact }: { fact: DisputableView } = $props()
   const { session, announcer } = useApp()
@@ -14,8 +14,8 @@
   let isConfirming = $state(false)
   let failure = $state('')
   /**
-   * Hides the button after submission, because the node keeps listing the fact as disputable until
-   * the dispute is in a block.
+   * Whether the user has submitted the dispute, which hides the button. The node's own list cannot
+   * be used for this, because it changes only once the dispute is in a block.
    */
   let sent = $state(false)
 

@@ -11,7 +11,7 @@
   const { session } = useApp()
   const text = allianceText.influence
 
-  /** The most agents listed, which is enough for a class of thirty. */
+  /** The maximum number of agents in the list. It is enough for a class of thirty students. */
   const MAX_ROWS = 30
   const me = $derived(session.view.me?.publicKey)
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'

@@ -14,7 +14,10 @@
   const id = $props.id()
   const text = allianceText.propose
   const PURPOSES = Object.entries(text.purposes) as [AlliancePurpose, string][]
-  /** `MAX_ALLIANCE_MEMBERS` minus the agent that makes the offer. */
+  /**
+   * The maximum number of agents that can be invited. It is `MAX_ALLIANCE_MEMBERS` minus one, for
+   * the agent that makes the offer.
+   */
   const MAX_OTHER_MEMBERS = 7
   const HOUR_MS = 3_600_000
   /** The upper limits that the chain enforces on an alliance's terms. */
@@ -23,7 +26,10 @@
   const MAX_POOL_SHARE_PERMILLE = 1000
   const MAX_BREAK_PENALTY = 500
   const MAX_DURATION_BLOCKS = 10_000
-  /** The most agents offered as members, which keeps the dialog short. */
+  /**
+   * The maximum number of agents that the dialog lists as possible members. The limit keeps the
+   * dialog short.
+   */
   const MAX_AGENTS_LISTED = 24
 
   // The dialog is recreated for each suggestion, so the prop is read only once.

@@ -7,7 +7,10 @@
   import Field from '../../ui/Field.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
 
-  /** Re-executes a final block against a witness when the user requests it. */
+  /**
+   * Re-executes a final block when the user requests it. The check uses a witness (the part of the
+   * state that the block reads) instead of the full state.
+   */
   let { id }: { id: number | string } = $props()
   const { session } = useApp()
   let running = $state(false)

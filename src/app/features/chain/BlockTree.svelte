@@ -1,5 +1,5 @@
 <script module lang="ts">
-  /** The width of a lane: a 44 px touch target plus a gap. */
+  /** The width of one column (lane) of the block tree: a 44 px touch target plus a gap. */
   export const LANE_PX = 50
 </script>
 

@@ -25,8 +25,8 @@
   } = $props()
 
   /**
-   * The most signatures listed, which is plenty for a class of thirty. The weight shown still
-   * covers all of them.
+   * The maximum number of signatures in the list. The displayed weight still includes the
+   * signatures that are not listed.
    */
   const MAX_SIGNATURES_SHOWN = 100
   /**

@@ -75,7 +75,7 @@ describe('layoutTree', () => {
     }
   })
 
-  it('counts the blocks for which no column is free', () => {
+  it('counts the blocks that are hidden because the tree has no free column for them', () => {
     const blocks = [block('m', 1, 'g'), ...Array.from({ length: 30 }, (_, i) => block(`s${i}`, 1, 'g', i + 1))]
     const [row] = layoutTree(chain('m', blocks)).rows
     expect(row!.cells).toHaveLength(MAX_TREE_LANES)
@@ -83,7 +83,7 @@ describe('layoutTree', () => {
     expect(row!.cells[1]!.block.rank).toBe(1)
   })
 
-  it('draws an edge only to a parent that is drawn', () => {
+  it('draws an edge from a block to its parent only if the parent is visible', () => {
     const rows = layoutTree(chain('b', [block('a', 5, 'older'), block('b', 6, 'a')])).rows
     expect(rows[0]!.cells[0]!.parentLane).toBe(0)
     expect(rows[1]!.cells[0]!.parentLane).toBeNull()

@@ -27,8 +27,9 @@ export interface Tree {
 }
 
 /**
- * This many 44 px lanes fit on a phone beside the height label. Further forks are only counted
- * here, and listed in the table.
+ * The maximum number of columns (lanes) in the block tree. This many 44 px columns fit on a phone
+ * beside the height label. Forks that do not fit appear as a count in the tree and are listed in
+ * the table.
  */
 export const MAX_TREE_LANES = 6
 

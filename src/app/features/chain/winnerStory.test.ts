@@ -34,7 +34,7 @@ describe('explaining why a block won (R1)', () => {
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })
 
-  it('mentions the user’s proposer rank only under rules in which the rank decides the winner', () => {
+  it('mentions the user’s proposer rank only if the consensus rules choose the winning block by rank', () => {
     const me = { ...ash, mine: true }
     expect(winnerText([moth, fern, me], proposedBy(moth), MIDNIGHT, true)).toBe(
       'Moth drew the smallest ticket and won; you were ranked third.'
@@ -44,7 +44,7 @@ describe('explaining why a block won (R1)', () => {
     )
   })
 
-  it('reports the user’s position in the proposer list rather than the rank number, which can have gaps', () => {
+  it('reports the user’s position in the proposer list ("second"), even if the rank numbers have gaps', () => {
     const me = { ...candidate(9, 'Wren', ''), mine: true }
     expect(winnerText([candidate(2, 'Moth', ''), me], proposedBy(moth), rulesFor('spacetime'), true)).toBe(
       'Moth’s proof of space was closest to the challenge; you were ranked second.'
@@ -57,21 +57,21 @@ describe('explaining why a block won (R1)', () => {
     )
   })
 
-  it('names two skipped proposers and counts the others', () => {
+  it('names only two of the skipped proposers and gives a count of the rest', () => {
     const last = candidate(3, 'Wren', 'd0000000')
     expect(winnerText([moth, fern, ash, last], proposedBy(last), MIDNIGHT, false)).toContain('Moth, Fern and 1 more')
   })
 
-  it('mentions no rival when there was only one candidate', () => {
+  it('mentions no rival proposer when the winner was the only candidate', () => {
     expect(winnerText([moth], proposedBy(moth), MIDNIGHT, false)).toBe('Moth was the only proposer.')
   })
 
-  it('reports the reason as unknown if the winner is not in the known proposer ranking', () => {
+  it('says that the reason for a win is unknown if the winning proposer is missing from the ranking', () => {
     expect(winnerStory([], proposedBy(moth))).toEqual({ kind: 'unknown', proposerName: 'Moth' })
     expect(winnerStory([fern], proposedBy(moth)).kind).toBe('unknown')
   })
 
-  it('words the explanation differently for each consensus family', () => {
+  it('explains a block’s win in different words for each consensus family', () => {
     const ranking = [moth, fern]
     const stories = ['chaos', 'midnight', 'spacetime', 'vision'].map(family => [
       winnerText(
@@ -101,7 +101,7 @@ describe('explaining why a block won (R1)', () => {
     ])
   })
 
-  it('explains a win by lottery tickets in the spacetime family while no disk space is registered', () => {
+  it('attributes a win to the lottery when the proof-of-space (spacetime) family has no registered disk space', () => {
     expect(winnerText([moth, fern], proposedBy(moth), rulesFor('spacetime', 'proofOfSpace'), false)).toBe(
       'Moth drew the smallest ticket and won.'
     )
@@ -111,17 +111,17 @@ describe('explaining why a block won (R1)', () => {
 describe('decidedHead', () => {
   const block = (hash: string, parent: string, status: BlockView['status']) => ({ hash, parent, status }) as BlockView
 
-  it('returns the parent of a head that is only proposed', () => {
+  it('returns the head block’s parent while the head block is still only a proposal', () => {
     const blocks = [block('a', 'genesis', 'final'), block('b', 'a', 'notarised'), block('c', 'b', 'proposed')]
     expect(decidedHead(blocks, 'c')?.hash).toBe('b')
     expect(decidedHead(blocks, 'b')?.hash).toBe('b')
   })
 
-  it('returns a tentative head, which is the best block available without a quorum', () => {
+  it('returns the head block if it is tentative (built without a quorum)', () => {
     expect(decidedHead([block('a', 'genesis', 'tentative')], 'a')?.hash).toBe('a')
   })
 
-  it('is null for an empty chain', () => {
+  it('returns no decided block for an empty chain', () => {
     expect(decidedHead([], 'x')).toBeNull()
   })
 })

@@ -4,8 +4,8 @@
   import { resolveClassAddress } from './classAddress'
 
   /**
-   * A form that opens a class from any copy of the page, given the six-letter code or the address
-   * on the projector.
+   * A form in which a student opens a class by typing its six-letter code or the address shown on
+   * the projector. It works wherever the page is hosted.
    */
   const t = classText.codeForm
   let isOpen = $state(false)

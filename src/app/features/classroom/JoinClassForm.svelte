@@ -1,7 +1,7 @@
 <script module lang="ts">
   /**
-   * Module state, so that the typed name survives a start that failed because the name was
-   * rejected.
+   * The name that the student has typed. It is module state, so it survives when the node rejects
+   * the name and fails to start.
    */
   let name = $state('')
 </script>

@@ -26,7 +26,10 @@
     const drawn = present.map(({ publicKey }, i) => ({ publicKey, draw: draws[i]! })).sort((a, b) => a.draw - b.draw)
     left = drawn.slice(0, Math.floor(present.length / 2)).map(({ publicKey }) => publicKey)
   }
-  /** Until the teacher moves a student, the halves are reshuffled whenever one of them is empty. */
+  /**
+   * Whether the teacher has moved a student. Until then, the two halves of the partition are
+   * reshuffled whenever one of them is empty.
+   */
   let isEdited = false
   $effect(() => {
     if (!isEdited && present.length > 1 && sides.some(({ length }) => length === 0)) shuffle()

@@ -4,7 +4,8 @@
   import { classText as c } from '../../i18n/classroom'
 
   /**
-   * A card below the practice room that explains how to run the same experiments on the real room.
+   * A card shown below the simulated practice room. It explains how to run the same experiments on
+   * the real network.
    */
   const { session } = useApp()
 </script>

@@ -23,7 +23,10 @@
   const first = $derived(classHistory.frames[0]?.at ?? now)
   const last = $derived(classHistory.frames.at(-1)?.at ?? now)
   const STEP_MS = 1000
-  /** The slider stops only at whole steps, so its end is rounded up to include the latest frame. */
+  /**
+   * The slider stops only at whole steps, so its end is rounded up to include the latest snapshot
+   * of the class.
+   */
   const end = $derived(first + STEP_MS * Math.ceil((last - first) / STEP_MS))
   let isInvalidFile = $state(false)
 

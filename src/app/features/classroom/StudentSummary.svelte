@@ -11,7 +11,10 @@
   const { student: s } = c
   /** This many memes fit into two rows on a printed page. */
   const MAX_MEMES_SHOWN = 8
-  /** The most result pages to fetch, which covers the few hundred memes that a class creates. */
+  /**
+   * The maximum number of pages of memes to fetch. It covers the few hundred memes that a class
+   * creates.
+   */
   const MAX_PAGES = 20
   const me = $derived(session.node.me)
   let memes = $state.raw<readonly MemeView[]>([])

@@ -18,7 +18,7 @@ const outcome = change => ({
   ...change
 })
 
-it('explains that a checkpoint restored finality when a third of the nodes were offline', () => {
+it('explains that a recovery checkpoint restored finality after a third of the nodes went offline', () => {
   const observed = outcome({ name: 'third', hadCheckpoint: true })
   expect([correctAnswer(observed), resultText(observed).more]).toEqual([1, classText.results.checkpoint])
 })
@@ -77,7 +77,7 @@ describe('experiment outcomes', () => {
     ],
     ['the Byzantine node never gets a turn', { name: 'lie' }, null, 'No node signed two blocks.']
   ])(
-    'derives the correct answer and the result heading of an experiment when %s',
+    'derives the correct answer and the result heading for a classroom experiment in which %s',
     (_, change, correctIndex, heading) => {
       const observed = outcome(change)
       expect(correctAnswer(observed)).toBe(correctIndex)

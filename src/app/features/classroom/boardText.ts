@@ -15,7 +15,7 @@ const SLOWDOWN_FACTOR = 1.5
 
 /** Returns 0 if blocks became final as usual, 1 if some took longer, and 2 if none became final. */
 function finalityImpact({ finals, hadCheckpoint, lastedMs, longestMs, usualMs }: Outcome): 0 | 1 | 2 {
-  // This also covers an experiment that was stopped immediately.
+  // No block became final. This is also the case if the teacher stopped the experiment immediately.
   if (finals === 0) return 2
   if (hadCheckpoint === true) return 1
   const usual = usualMs ?? lastedMs / finals
@@ -23,8 +23,8 @@ function finalityImpact({ finals, hadCheckpoint, lastedMs, longestMs, usualMs }:
 }
 
 /**
- * Returns the index of the option that the outcome confirms, or null if the outcome is
- * inconclusive.
+ * Returns the index of the multiple-choice answer that the experiment's outcome confirms, or null
+ * if the outcome is inconclusive.
  */
 export function correctAnswer(outcome: Outcome): number | null {
   const { convicted, finals, halves, lastedMs, name, usualMs } = outcome
@@ -86,7 +86,7 @@ export const pauseDetail = (missing: readonly string[], namesHidden = false): st
 /** Whether the address works only on this machine, so that other devices cannot open it. */
 export const isLoopbackAddress = (address: string): boolean => /^(localhost|127\.|\[::1\])/.test(address)
 
-/** Explains why the board has stopped updating and how to recover. */
+/** Explains why the class view has stopped updating and how to recover. */
 export const connectionLostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
 
 /** Returns a short label for a student's current state. */

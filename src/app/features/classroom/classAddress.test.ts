@@ -22,7 +22,7 @@ it.each([
   expect(String(resolveClassAddress(typed))).toBe('http://192.168.1.5:8080/')
 })
 
-it('accepts an address with a host name, a path or HTTPS', () => {
+it('accepts a class address that has a host name, has a path or uses HTTPS', () => {
   expect(String(resolveClassAddress('https://school.example/chain/'))).toBe('https://school.example/chain/')
   expect(String(resolveClassAddress('class.local'))).toBe('http://class.local/')
 })

@@ -1,6 +1,6 @@
 /**
- * The class client of the projector view and the teacher's screen. It polls for the board and sends
- * the teacher's commands.
+ * Connects the projector view and the teacher's screen to the class. It polls for the class's
+ * shared state (the board) and sends the teacher's commands.
  */
 import type { ClassBoard, ClassUpdate, TeacherCommand } from '../../../bridge/classroom'
 import { askClass } from './classTransport'

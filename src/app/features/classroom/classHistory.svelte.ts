@@ -10,7 +10,9 @@ const FORMAT = 'quorumble-class'
 /** The largest file accepted. Ten minutes of a full class take a few megabytes. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024
 const REQUEST_TIMEOUT_MS = 7000
-/** How long frames are retained, which matches the server's retention. */
+/**
+ * How long snapshots of the class (frames) are retained. The server retains them for the same time.
+ */
 const RETENTION_MS = 600_000
 
 export class ClassHistory {
@@ -23,7 +25,8 @@ export class ClassHistory {
     if (reply?.status !== 200) return
     const all = [...this.frames, ...(reply.body as ClassFrame[])]
     const last = all.at(-1)
-    // Drop expired frames, and those of an earlier room so that a new class starts with no history.
+    // Drop expired snapshots. Also drop the snapshots of an earlier room, so that a new class
+    // starts with no history.
     this.frames = all.filter(
       ({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - RETENTION_MS
     )
@@ -49,7 +52,10 @@ export class ClassHistory {
     return JSON.stringify({ format: FORMAT, version: 1, frames: this.frames })
   }
 
-  /** Returns the latest board at `time`, or the first board if `time` precedes all frames. */
+  /**
+   * Returns the state of the class at `time`, or the earliest recorded state if `time` precedes the
+   * recording.
+   */
   boardAt(time: number): ClassBoard | null {
     return (this.frames.findLast(frame => frame.at <= time) ?? this.frames[0])?.board ?? null
   }

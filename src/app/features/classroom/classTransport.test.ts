@@ -34,7 +34,7 @@ describe('class transport', () => {
     expect(await askClass(BOARD, 100)).toMatchObject({ status: 409 })
   })
 
-  it('sends requests to another browser tab, and no longer over HTTP, when the page comes from a static host', async () => {
+  it('switches from HTTP to sending requests to another browser tab when the page comes from a static host', async () => {
     respond = () => htmlPage(200)
     await expect(askClass(BOARD, 50), 'no tab hosts a class').rejects.toThrow('no tab replied')
     const tab = new BroadcastChannel(CLASS_CHANNEL)

@@ -1,6 +1,6 @@
 /**
- * Sends a page's requests to its room's class. Requests go over HTTP to the server that served the
- * page or, if there is none, to the tab of this browser that founded the room.
+ * Sends the page's classroom requests to the host of the class. If the page came from a server,
+ * requests go to that server over HTTP. Otherwise they go to the browser tab that founded the room.
  */
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
 import type { ClassChannelMessage, ClassCall, ClassReply } from '../../../bridge/classroom'
@@ -15,8 +15,8 @@ const NOT_FOUND: ClassReply = { status: 404, body: null }
 let hasServer: boolean | null = null
 
 /**
- * Records whether the page has a server, once this tab's node has found that out. This saves an
- * HTTP request.
+ * Records whether the page has a server, as soon as this tab's node knows. This module then needs
+ * no HTTP request to find out.
  */
 export function setHasServer(has: boolean): void {
   hasServer = has

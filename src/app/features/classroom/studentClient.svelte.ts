@@ -1,9 +1,7 @@
 /**
- * The class client of a student's page. It reports the student's presence, answers and chain, and
- * passes the class's network commands to the node, which applies them at its network port. While
- * there is no class, it polls slowly for one.
- *
- * Without a server, the tab that founded the room hosts the class and is not a student.
+ * Connects a student's page to the class. It reports the student's presence, answers and chain. It
+ * also passes the teacher's network commands to the node. While there is no class, it polls slowly
+ * for one. Without a server, the tab that founded the room hosts the class and is not a student.
  */
 import type {
   ClassBoard,
@@ -124,7 +122,10 @@ export class StudentClient {
     }
   }
 
-  /** Immediately sends a name, an answer or whether the node takes part in the experiment. */
+  /**
+   * Immediately sends the student's input to the class. The input is a name, an answer to a
+   * question, or whether the node takes part in the experiment.
+   */
   async send(message: Partial<StudentMessage>): Promise<void> {
     if (message.follows !== undefined) this.follows = message.follows
     this.#unsent = { ...this.#unsent, ...message }

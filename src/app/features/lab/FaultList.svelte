@@ -6,8 +6,8 @@
   import { findMessageIndex } from './moment'
 
   /**
-   * Lists the faults in the run's script and lets the user retime or remove them. `hidden` holds
-   * the faults that a level asks the user to discover.
+   * Lists the faults in a simulated run and lets the user retime or remove them. `hidden` holds the
+   * faults that the user must discover to solve a puzzle level.
    */
   let { lab, hidden = [] }: { lab: Lab; hidden?: readonly LabAction[] } = $props()
 

@@ -32,7 +32,7 @@
    * a chart.
    */
   const HEIGHT_PX = 30
-  /** A block that took this many block intervals to finalise gets a full-height bar. */
+  /** The time to finality, in block intervals, at which a block's bar reaches its full height. */
   const FULL_BAR_INTERVALS = 2
   /** The minimum bar height, which keeps fast blocks visible. */
   const MIN_BAR_PX = 4

@@ -20,8 +20,8 @@
   const { session } = useApp()
 
   /**
-   * The maximum and minimum numbers of blocks in the visible time window. Within these limits, it
-   * shows as many blocks as there is room to label.
+   * The maximum number of blocks in the visible time window. The window shows fewer blocks if their
+   * labels would not fit, down to the minimum below.
    */
   const MAX_BLOCKS_SHOWN = 6
   const MIN_BLOCKS_SHOWN = 3
@@ -31,8 +31,8 @@
   const MARGIN_AFTER = 0.3
   const PADDING_PX = 6
   /**
-   * Above this count, only a sample of the messages is drawn, because the lines would merge into a
-   * grey band.
+   * The maximum number of messages drawn as lines. If there are more, only a sample is drawn,
+   * because the lines would merge into a grey band.
    */
   const MAX_MESSAGE_LINES = 2500
 

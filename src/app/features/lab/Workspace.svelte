@@ -134,7 +134,8 @@
     )
       solved?.add(goal.name, moves)
   })
-  // For levels that compare rules, run the same script under every other consensus family.
+  // Some puzzle levels compare consensus rules. For those, simulate the same faults under every
+  // other consensus family.
   $effect(() => {
     if (goal?.comparesRules !== true || lab.script === null) return
     void lab.script

@@ -20,7 +20,7 @@ describe('partitioning with the keyboard', () => {
     expect(togglePartitionSide(room(togglePartitionSide(room(second), 0, 1000)), 2, 1000)).toEqual([])
   })
 
-  it('keeps a partition’s history and planned end time when a node changes sides partway through', () => {
+  it('splits a partition fault in two when a node changes sides, and keeps the planned end time', () => {
     expect(togglePartitionSide(room([split([0, 1], 1000, 9000)]), 1, 3000)).toEqual([
       split([0, 1], 1000, 3000),
       split([0], 3000, 9000)

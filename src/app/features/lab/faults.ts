@@ -34,8 +34,8 @@ export function nodeFaults(node: number, at: number): Record<'o' | 's' | 'f' | '
 }
 
 /**
- * Returns the faults with `act` ended at time `at`. The fault is removed if it has not lasted any
- * time yet or cannot have an end time.
+ * Ends the fault `act` at time `at` and returns the new list of faults. The fault is removed
+ * instead if it has not lasted any time yet or cannot have an end time.
  */
 export function endFault(acts: readonly LabAction[], act: LabAction, at: number): LabAction[] {
   return acts.flatMap(each => (each !== act ? [each] : 'until' in each && each.at < at ? [{ ...each, until: at }] : []))
@@ -47,8 +47,8 @@ export const slowdownAt = ({ acts }: LabScript, node: number, at: number): LabAc
   null
 
 /**
- * Returns the faults with the node isolated from time `at`. If the network is already partitioned,
- * the node moves to the other side of the partition instead.
+ * Isolates the node from time `at` and returns the new list of faults. If the network is already
+ * partitioned, the node moves to the other side of the partition instead.
  */
 export function togglePartitionSide(script: LabScript, node: number, at: number): readonly LabAction[] {
   const partition = partitionAt(script, at)

@@ -44,12 +44,12 @@ describe('Trace', () => {
       expect([many.sentBy(time), many.scale.position(time)]).toEqual([whole.sentBy(time), whole.scale.position(time)])
   })
 
-  it('marks only the equivocating node as convicted', async () => {
+  it('marks only the equivocating node as caught with evidence', async () => {
     const { trace } = await traceOf([{ do: 'lie', node: 3, at: 1000, how: 'two' }])
     expect([...trace.convicted.keys()]).toEqual([3])
   })
 
-  it('steps forwards and backwards through the same sequence of events', async () => {
+  it('visits the same events whether the user steps forwards or backwards through a trace', async () => {
     const { trace } = await traceOf()
     const forwardTimes = [proposalTime(trace, 2)]
     for (let i = 0; i < 60; i++) forwardTimes.push(trace.step(forwardTimes.at(-1)!, true))
@@ -62,7 +62,7 @@ describe('Trace', () => {
 })
 
 describe('TimeScale', () => {
-  it('compresses idle periods and maps every position back to its time', () => {
+  it('compresses idle periods on the time axis, and converts every axis position back to its time', () => {
     const scale = new TimeScale(2000)
     scale.addBusyPeriod(2000, 2100)
     scale.addBusyPeriod(2050, 2300)
@@ -99,7 +99,7 @@ describe('the state of a run at one moment', () => {
     expect(findMessageIndex(trace, { kind: 'vote', height: 99, from: 0, to: 1, nth: 0 })).toBeNull()
   })
 
-  it('describes a moment of the run by its consensus phase or by the reason why there is no quorum', async () => {
+  it('describes a moment of a simulated run by naming the consensus phase or explaining why there is no quorum', async () => {
     const partitioned = await traceOf([{ do: 'split', left: [0, 1], at: 5000, until: null }])
     const headlineAt = ({ trace, script }: Awaited<ReturnType<typeof traceOf>>, time: number) =>
       narrateMoment(trace, script, momentAt(trace, script, time)).headline
@@ -119,7 +119,7 @@ describe('the state of a run at one moment', () => {
 })
 
 describe('differenceOf', () => {
-  it('reports when two runs diverge and the first height whose outcome differs', async () => {
+  it('reports the time at which two simulated runs diverge and the first height with a different outcome', async () => {
     const { trace: before } = await traceOf([crash(3, 5000)])
     // With one node down, every remaining vote is needed for a quorum. Drop one vote to the node
     // that reached a quorum first, so that it has to request that vote.
@@ -140,7 +140,7 @@ describe('differenceOf', () => {
 })
 
 describe('the diagram layout', () => {
-  it('gives every node its own lane inside the diagram on wide and narrow screens', () => {
+  it('gives every node its own timeline within the diagram’s bounds, on both wide and narrow screens', () => {
     for (const [width, height] of [
       [1248, 368],
       [360, 460]
@@ -159,7 +159,7 @@ describe('the diagram layout', () => {
   })
 })
 
-it('samples messages evenly for drawing, and includes a smaller sample in every larger one', () => {
+it('draws an even sample of the messages, and keeps the same messages when the sample grows', () => {
   const all = Array.from({ length: 49 * 500 }, (_, index) => index)
   const [few, more] = [0.05, 0.1].map(share => all.filter(index => isSampled(index, share)))
   expect(Math.abs(few.length / all.length - 0.05)).toBeLessThan(0.005)

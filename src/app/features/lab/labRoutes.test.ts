@@ -22,7 +22,7 @@ describe('lab routes', () => {
     ['lesson', { show: 'run' }],
     ['levels/3', { show: 'run' }],
     ['level/7/x', { show: 'run' }]
-  ])('parses the path “%s”', (path, page) => expect(parseLabPath(path)).toEqual(page))
+  ])('parses the URL path “%s” into a lab page', (path, page) => expect(parseLabPath(path)).toEqual(page))
 
   it('has a named route for every flawed rule in the simulator', () => {
     expect(Object.keys(labText.written.names).toSorted()).toEqual(FLAWED_RULES.map(({ id }) => id).toSorted())

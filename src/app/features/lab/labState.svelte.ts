@@ -12,8 +12,8 @@ import { Playback } from './playback.svelte'
 import { Trace } from './trace'
 
 /**
- * How far past the current time a run is simulated before it is shown, in virtual ms.
- * `LOOKAHEAD_MS` is the same distance during playback.
+ * How far past the current time a run is simulated before it is first shown, in virtual ms. During
+ * playback, the simulation runs `LOOKAHEAD_MS` ahead instead.
  */
 const PRELOAD_MS = 5000
 const LOOKAHEAD_MS = 15_000
@@ -22,7 +22,8 @@ const scaleToPace = (ms: number, { pace = DEFAULT_PACE_MS }: LabScript): number 
 
 export class Lab extends Playback {
   /**
-   * The script that produced `trace`. `script` is ahead of it while a change is being simulated.
+   * The script that produced `trace`. While a change is being simulated, `script` already holds the
+   * new version.
    */
   shownScript = $state.raw<LabScript | null>(null)
   failure = $state<string | null>(null)

@@ -110,7 +110,10 @@ class VoteTally {
 const reachedBy = (milestones: HeightTimeline['final'], node: number, time: number): boolean =>
   (milestones.get(node)?.at ?? Infinity) <= time
 
-/** @param timeline the height to describe */
+/**
+ * Returns what every node knows at the given time.
+ * @param timeline the events of the height to describe
+ */
 export function momentAt(
   trace: Trace,
   script: LabScript,
@@ -125,7 +128,7 @@ export function momentAt(
   for (let i = timeline?.firstMessage ?? end; i < end; i++) {
     const [kind, block, from] = [m.kind[i]!, m.block[i]!, m.from[i]!]
     if (m.height[i] !== timeline!.height || kind > FINAL_VOTE) continue
-    // Until a message arrives, only its sender knows it.
+    // Until a message arrives, only its sender knows about the message.
     const to = m.arriveAt[i]! <= time && m.fate[i] === ARRIVED ? m.to[i]! : from
     if (kind === BLOCK) {
       const has = holders.get(block)

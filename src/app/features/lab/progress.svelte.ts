@@ -1,6 +1,6 @@
 /**
- * Persists the levels or lessons that the user has completed in this browser. Each name has a
- * score, which is the number of moves for a level and 1 for a lesson.
+ * Stores which levels or lessons the user has completed in this browser. Each completion has a
+ * score: the number of moves used for a level, and 1 for a lesson.
  */
 import { browserStorage, loadFields, saveFields } from '../../session/browserStorage'
 
@@ -30,7 +30,10 @@ export class Progress {
     return this.#scores.has(name)
   }
 
-  /** Records a completion, keeping the lowest score for each name. */
+  /**
+   * Records that the named level or lesson was completed. If it was completed before, the lower
+   * score is kept.
+   */
   add(name: string, score = 1): void {
     if (score >= (this.#scores.get(name) ?? Infinity)) return
     this.#scores = new Map(this.#scores).set(name, score)

@@ -12,7 +12,7 @@ type Rules = Pick<LabScript, 'family' | 'mode' | 'own'>
 
 export interface ComparedRun {
   script: LabScript
-  /** Null until the run has been simulated. */
+  /** The recorded events of the run, or null until the run has been simulated. */
   trace: Trace | null
 }
 
@@ -36,8 +36,8 @@ export async function simulateUntil(api: SimApi, script: LabScript, until: numbe
 }
 
 /**
- * Disables the custom script's ranking and vote delays, so that the built-in rules apply. Its
- * Byzantine behaviour stays active.
+ * Turns off the proposer ranking and vote delays that the user's script defines, so that the
+ * built-in rules apply. Byzantine behaviour that the script defines stays active.
  */
 export const disableCustomRules = ({ own }: LabScript): Pick<Rules, 'own'> =>
   own === undefined ? {} : { own: { ...own, isRule: false } }

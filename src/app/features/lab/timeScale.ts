@@ -8,7 +8,10 @@
  * time axis.
  */
 const IDLE_INTERVAL_LENGTH = 100
-/** A gap of up to this length counts as part of the surrounding busy period. */
+/**
+ * A pause in message traffic of up to this length is not compressed. It counts as part of the
+ * surrounding busy period.
+ */
 const SHORT_PAUSE_MS = 60
 
 /** Converts between times and positions on the scale, based on the busy periods recorded so far. */
@@ -18,12 +21,13 @@ export class TimeScale {
   /** The position at which each busy period starts. */
   readonly #positions: number[] = []
   #until = 0
-  /** The length on the scale of one idle millisecond. */
+  /** The distance on the time axis that represents one millisecond without messages in flight. */
   readonly #idleScale: number
 
   /**
    * @param intervalMs the block interval
-   * @param busyScale the length on the scale of one busy millisecond
+   * @param busyScale the distance on the time axis that represents one millisecond with messages in
+   *   flight
    */
   constructor(
     intervalMs: number,

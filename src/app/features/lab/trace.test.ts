@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { LabRecorder } from '../../../sim/lab/labRecorder'
 import { Trace } from './trace'
 
-it('blames the validator that voted twice, not the proposer of the block that it voted for', () => {
+it('attributes a double vote to the validator that cast it, not to the block’s proposer', () => {
   const [proposer, reporter, voter] = [1, 2, 3]
   const recorder = new LabRecorder(new Uint8Array(32), 0, 100)
   recorder.recordEvent('evidence', reporter, 1, 'aa', 500, voter)

@@ -6,7 +6,10 @@ import { TRACE_EVENT_KINDS } from '../../../bridge/lab'
 import type { LabViolation, LabBlock, LabPiece, LabRoom, MessageColumns, CustomRulesError } from '../../../bridge/lab'
 import { TimeScale } from './timeScale'
 
-/** The initial capacity of the message columns, which holds about ten blocks of a small network. */
+/**
+ * The initial capacity of the arrays that store messages, one array per field. It is enough for
+ * about ten blocks of a small network.
+ */
 const INITIAL_CAPACITY = 1024
 
 /** The time at which a node notarised or finalised a block, and the index of that block. */
@@ -45,15 +48,18 @@ function emptyColumns(length: number): MessageColumns {
 
 export class Trace {
   messages = emptyColumns(INITIAL_CAPACITY)
-  /** The number of messages. The columns may have spare capacity beyond it. */
+  /**
+   * The number of stored messages. The arrays that hold them may have spare capacity beyond this
+   * number.
+   */
   length = 0
   readonly blocks: LabBlock[] = []
   readonly heights = new Map<number, HeightTimeline>()
   /** The time up to which the trace is complete, in ms since the start. */
   until = 0
   /**
-   * A four-word digest of the run up to `fingerprintAt`. It is empty until the run reaches that
-   * time.
+   * A hash of the run up to the time `fingerprintAt`, written as four words. It is empty until the
+   * run reaches that time.
    */
   fingerprint = ''
   broken: LabViolation | null = null
@@ -65,7 +71,10 @@ export class Trace {
   /** The longest latency of any message so far. */
   maxLatencyMs = 0
 
-  /** @param busyScale the length on the time scale of one millisecond with messages in flight */
+  /**
+   * @param busyScale the distance on the diagram's time axis that represents one millisecond with
+   *   messages in flight
+   */
   constructor(
     readonly room: LabRoom,
     readonly fingerprintAt: number,
@@ -184,7 +193,7 @@ export class Trace {
     return false
   }
 
-  /** The timelines in order of height. */
+  /** The proposals, notarisations and finalisations of each height, in order of height. */
   get timelines(): HeightTimeline[] {
     return [...this.heights.values()].sort((a, b) => a.height - b.height)
   }

@@ -6,8 +6,8 @@
   import Table from '../../ui/Table.svelte'
 
   /**
-   * Simulates a flawed rule and its sound counterpart in a separate worker, and compares the
-   * results.
+   * Simulates a flawed consensus rule and its corrected version in a separate worker, and compares
+   * the results.
    */
   const { session, announcer } = useApp()
   const text = learnText.failures

@@ -21,7 +21,7 @@ describe('the concept chapters', () => {
     for (const { text } of CHAPTERS) expect(text.length).toBeGreaterThan(1)
   })
 
-  it('shows the current room’s numbers in the chapters', () => {
+  it('fills in the Learn chapters with live numbers from the current room', () => {
     const view = { status, round, agents }
     expect(chapterStats('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
     expect(chapterStats('agents', view)).toEqual({ 'In this room': '7 agents' })
@@ -81,7 +81,7 @@ describe('the concept chapters', () => {
     })
   })
 
-  it('states a tolerated Byzantine weight that is smaller than the overlap of two quorums, for any total weight', () => {
+  it('keeps the tolerated Byzantine weight below the overlap of any two quorums, for every total weight', () => {
     for (let weight = 1; weight < 200; weight++) {
       const overlap = 2 * quorumWeight(weight) - weight
       expect(overlap).toBeGreaterThan(tolerated(weight))
@@ -91,10 +91,10 @@ describe('the concept chapters', () => {
     }
   })
 
-  it('has no live numbers for the chapters when there is no room', () =>
+  it('returns no live numbers for the Learn chapters when no room is running', () =>
     expect(roomNumbers({ status: null, round: null, agents: [] })).toBeNull())
 
-  it('links from the chapters only to screens and simulator demos that exist', () => {
+  it('ensures that every link in the Learn chapters leads to an existing screen or simulator demo', () => {
     for (const [, href] of CHAPTERS.flatMap(({ links }) => links))
       expect(parseRoute(href).screen, href).not.toBe('unknown')
     const known = FLAWED_RULES.map(({ id }) => id)

@@ -12,7 +12,10 @@ export interface RoomNumbers {
   /** The largest weight that can safely be Byzantine or offline, which is less than a third. */
   tolerated: number
   intervalMs: number
-  /** The slot length of the current round. Null between rounds and on a light node. */
+  /**
+   * The time that each proposer rank waits for the previous rank in the current round, in ms. Null
+   * between rounds and on a light node.
+   */
   slotMs: number | null
   terms: Status['room']['terms']
   payout: Status['room']['payout']
@@ -22,9 +25,8 @@ export interface RoomNumbers {
 }
 
 /**
- * Returns the largest Byzantine weight that is tolerated. A quorum is more than two thirds, so
- * while less than a third is Byzantine, any two quorums share an honest validator (see
- * PROTOCOL.md).
+ * Returns the largest Byzantine weight that is tolerated, which is just under a third of the total.
+ * Any two quorums then share an honest validator (see PROTOCOL.md).
  */
 export const tolerated = (weight: number): number => Math.max(0, Math.ceil(weight / 3) - 1)
 
@@ -49,8 +51,8 @@ export function roomNumbers(view: {
     slotMs: view.round?.slotMs ?? null,
     terms: room.terms,
     payout: room.payout,
-    // The longest wait for a first vote, in blocks. The last block of the registration epoch
-    // decides the validator set `lookahead` epochs after the next epoch.
+    // The longest time from registering to voting, in blocks. A newcomer waits for the rest of the
+    // current epoch and then for `lookahead` more epochs.
     votesWithin: (lookahead + 1) * epochLength,
     finalHash: status.finalHash
   }

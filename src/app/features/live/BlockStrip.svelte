@@ -19,8 +19,8 @@
   let { view, outlineMine }: { view: NodeState; outlineMine: boolean } = $props()
 
   /**
-   * The number of cards, which is what the widest layout can show. Each card adds to the cost of
-   * every paint, and the Chain screen has the older blocks.
+   * The number of block cards, which is as many as the widest layout can show. More cards would
+   * slow down every paint. Older blocks are on the Chain screen.
    */
   const STRIP_BLOCKS = 8
 
@@ -52,7 +52,8 @@
   }
   const isMine = (proposer: string) => outlineMine && view.me?.publicKey === proposer
   /**
-   * Loaded once for all cards. If each card awaited the import itself, each would be painted twice.
+   * The component that shows a block's meme, loaded once for all cards. If each card awaited the
+   * import itself, each would be painted twice.
    */
   let BlockPicture = $state<Component<{ height: number }>>()
   $effect(() => {

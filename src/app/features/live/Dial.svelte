@@ -8,7 +8,10 @@
    */
   const TICKS = 60
   const TICKS_PER_HOUR = 5
-  /** On a smaller dial, the ticks would overlap the text. */
+  /**
+   * The smallest dial radius, in pixels, at which tick marks are drawn. On a smaller dial they
+   * would overlap the text.
+   */
   const MIN_RADIUS_FOR_TICKS = 170
   /** The hand is drawn as four arcs, so that each step repaints only a quarter of the face. */
   const QUARTERS = [0, 0.25, 0.5, 0.75]

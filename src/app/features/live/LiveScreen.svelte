@@ -14,8 +14,8 @@
   import Poll from './Poll.svelte'
 
   /**
-   * The Live screen, which shows this tab's room. Until the tab joins one, it shows a simulation
-   * with a free slot that invites the user to join.
+   * The Live screen, which shows this tab's room. Until the tab joins a room, the screen shows a
+   * simulation with an empty place that invites the user to join.
    */
   const { session } = useApp()
 

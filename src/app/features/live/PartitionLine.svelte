@@ -2,8 +2,8 @@
   import type { RingPosition } from './ringLayout'
 
   /**
-   * Draws a jagged line through a partitioned ring, from where the chain enters to the boundary
-   * between the two halves.
+   * Draws a jagged line across the ring of nodes to separate the two sides of a network partition.
+   * The line starts where the chain of blocks meets the ring.
    */
   let {
     positions,
@@ -15,8 +15,8 @@
     $props()
 
   /**
-   * The number of teeth in each of the two segments, and their depth. The line should resemble torn
-   * paper rather than a saw.
+   * The number of zigzags in each of the line's two segments. `TOOTH_PX` is their depth. The values
+   * make the line look like torn paper.
    */
   const TEETH = 7
   const TOOTH_PX = 7
@@ -25,7 +25,8 @@
     const [last, next] = [positions[firstHalfCount - 1]!, positions[firstHalfCount]!]
     const [x, y] = [last.x + next.x, last.y + next.y]
     const distance = Math.hypot(x, y) || 1
-    // Start at the rim of the clock, because both halves still share the chain outside it.
+    // Start the line at the rim of the clock. The chain drawn outside the clock belongs to both
+    // sides of the partition.
     const rim = -0.68 * radius
     const start = fromLeft ? ([rim, 0] as const) : ([0, rim] as const)
     return `M${start.join(' ')}${zigzag(start, [0, 0])}${zigzag([0, 0], [(x / distance) * (radius + 30), (y / distance) * (radius + 30)])}`

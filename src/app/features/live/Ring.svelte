@@ -50,7 +50,7 @@
   /** The most proposals that fit in the centre of the ring. */
   const MAX_PROPOSERS_SHOWN = 6
   const DROPPED_SHOWN_MS = 3000
-  /** Loading that takes longer than this shows an explanation. */
+  /** If loading takes longer than this, the ring shows a message that explains the delay. */
   const SLOW_MS = 5000
   /**
    * For this fraction of the block interval, the avatar of the last winning proposer celebrates and
@@ -65,8 +65,8 @@
    */
   const MIN_ANIMATED_INTERVAL_MS = 3000
   /**
-   * How long the clock waits at the start of a round, so that it is repainted together with the new
-   * round's data. A node reports a new round within this time.
+   * How long the clock delays its repaint at the start of a round. The node reports the new round
+   * within this time, so the clock and the round's data are painted together.
    */
   const ROUND_START_GRACE_MS = 450
   /**
@@ -135,8 +135,9 @@
   )
 
   /**
-   * The latest speech bubble of each agent. Reading `share` (the elapsed fraction of the block
-   * interval) re-evaluates this several times per round, so that old bubbles expire.
+   * The latest speech bubble of each agent. The expression reads `share` (the elapsed fraction of
+   * the block interval) only to be re-evaluated several times per round, so that old bubbles
+   * expire.
    */
   const bubbles = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : new Map<string, string>())
 
@@ -186,7 +187,8 @@
   const eyesOf = (node: RingNode) =>
     node.cut || (!node.online && node.index !== null) ? 'crossed' : node.online ? 'open' : 'closed'
   /**
-   * Avatars look at the centre or, just after a block has won, at the point where the chain enters.
+   * Returns the direction in which an avatar looks. Avatars normally look at the centre of the
+   * ring. Just after a block has won, they look towards the chain.
    */
   const gazeOf = ({ x, y }: RingPosition): readonly [number, number] => {
     if (celebratingWinner === null) return [-x, -y]

@@ -143,8 +143,8 @@
   }
   @media (min-width: 360px) and (max-width: 959px) {
     /*
-     * The newest block is above the clock, and a line runs down from it behind the dial. The reason
-     * why it won is beside the block.
+     * Place the newest block above the clock, with a line that runs down from the block behind the
+     * dial. The sentence that explains why the block won goes beside it.
      */
     .picture {
       grid-template-columns: calc(50% + 4.25rem) minmax(0, 1fr);

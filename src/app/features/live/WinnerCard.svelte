@@ -16,7 +16,10 @@
 
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   const ranking = $derived<ProposerRanking | null>((head && view.rankings.get(head.height)) ?? null)
-  /** The rules at the block's height, which the authority may have changed since. */
+  /**
+   * The consensus rules that applied at the block's height. The room's current rules may be
+   * different.
+   */
   const rules = $derived(ranking?.rules ?? view.rules)
   const sentence = $derived(
     head &&

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { readFollowerDial, RAPID_INTERVAL_MS, readDial, nextBlockDueAt } from './dialReading'
 
-/** Returns every reading in one interval, as seen by a timer that waits `nextMs` each time. */
+/**
+ * Returns every value that the countdown dial shows during one block interval. It simulates a timer
+ * that waits `nextMs` between readings.
+ */
 function readings(intervalMs: number): number[] {
   const shown: number[] = []
   for (let left = intervalMs; ;) {
@@ -21,27 +24,27 @@ describe('readDial', () => {
     expect(readings(60_000)).toHaveLength(61)
   })
 
-  it('rounds the remaining time up to a whole step from any point in the block interval', () => {
+  it('rounds the remaining time up to a whole countdown step at any point in the block interval', () => {
     expect(readDial(1999, 2000)).toEqual({ remainingMs: 2000, share: 0, nextMs: 499 })
     expect(readDial(1500, 2000)).toEqual({ remainingMs: 1500, share: 0.25, nextMs: 500 })
     // Clock skew between machines can make the next block due more than one interval from now.
     expect(readDial(2600, 2000)).toMatchObject({ remainingMs: 3000, share: 0 })
   })
 
-  it('shows no countdown when blocks are rapid, and shows zero only when a block is overdue', () => {
+  it('shows no countdown for very short block intervals, and shows zero only when a block is overdue', () => {
     expect(readings(600)).toEqual([600, 0])
     expect(readDial(-RAPID_INTERVAL_MS + 1, 600).remainingMs).toBe(600)
     expect(readDial(-RAPID_INTERVAL_MS, 600).remainingMs).toBe(0)
   })
 })
 
-describe('the dial of a node that does not take part in rounds', () => {
+describe('the countdown dial on a node that does not take part in consensus rounds', () => {
   it.each([
     [1000, 4000],
     [4000, 4000],
     [4001, 8000],
     [0, 4000]
-  ])('expects, at time %i ms, that the next block is due at %i ms', (now, due) =>
+  ])('at time %i ms, estimates that the next block is due at %i ms', (now, due) =>
     expect(nextBlockDueAt(0, 4000, now)).toBe(due)
   )
   it('restarts the countdown when no block arrives', () => {

@@ -1,6 +1,7 @@
 /**
- * Computes the position of the countdown dial, which reaches "midnight" when the next block is due.
- * Every step of the hand causes a repaint, so the dial uses as few steps as remain readable.
+ * Computes the position of the countdown dial. Its hand reaches twelve o'clock when the next block
+ * is due. Every step of the hand causes a repaint, so the dial uses as few steps as possible while
+ * staying readable.
  */
 
 /**
@@ -9,8 +10,8 @@
  */
 const TICK_OPTIONS_MS = [1000, 500]
 /**
- * The number of steps per block interval that makes the dial's hand appear to move. A two-second
- * interval gets only four steps, because no step is shorter than 500 ms.
+ * The preferred number of steps of the dial's hand per block interval, which is enough for the hand
+ * to appear to move. No step is shorter than 500 ms, so a two-second interval gets only four steps.
  */
 const PREFERRED_STEPS = 8
 

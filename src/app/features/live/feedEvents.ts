@@ -53,7 +53,10 @@ export function feedRows(events: readonly EventView[], filter: FeedFilter): Even
     .reverse()
 }
 
-/** Older events (from the first update or from a sync) are history and are not announced. */
+/**
+ * The maximum age at which an event is still announced. Older events come from the first update or
+ * from a sync.
+ */
 const RECENT_EVENT_MS = 10_000
 
 /**

@@ -30,7 +30,7 @@ describe('Live screen headline', () => {
     expect(headline({ head: mine })).toBe('Your block won.')
     expect(headline({ head: mine, hasMeme: true })).toBe('Your block won, and it carries your meme.')
   })
-  it('does not report a block built without a quorum (tentative) as a winner', () => {
+  it('does not call a block the winner if it is tentative (built without a quorum)', () => {
     expect(headline({ head: { ...head, status: 'tentative', voted: true } })).toBe(
       'Moth-42’s block is waiting for votes.'
     )
@@ -40,7 +40,7 @@ describe('Live screen headline', () => {
   })
   it('reports that a light node verified the block', () =>
     expect(headline({ status: { ...status, role: 'light' } })).toBe('You verified that Moth-42’s block is final.'))
-  it('names the online nodes instead of a winner when at most one other node is online', () => {
+  it('says who is online instead of whose block won when at most one other node is online', () => {
     const few = agents.map(agent => ({ ...agent, online: agent === agents[0] }))
     expect(headline({ nodes: liveNodes(few, peers, status) })).toBe('You and Moth-42 are here.')
     expect(headline({ nodes: [], peers: [] })).toBe('Only you are here now.')
@@ -51,7 +51,7 @@ describe('Live screen headline', () => {
     ))
 })
 
-it('counts only online nodes as reachable, and none if there is no connection', () => {
+it('counts only online nodes as reachable, and counts zero when this node has no connection', () => {
   const nodes = liveNodes(
     agents.map((agent, i) => ({ ...agent, online: i < 2 })),
     peers,

@@ -12,7 +12,7 @@ const chain = (...blocks: { proposer: string; height: number; status: string }[]
 const event = (kind: EventView['kind']) => ({ kind, text: kind }) as EventView
 
 describe('firstSteps', () => {
-  it('reports every newcomer step as incomplete before the agent is registered', () =>
+  it('marks every step of the newcomer checklist as incomplete before the agent is registered', () =>
     expect(firstSteps(status(11, { registeredAt: null }), null, chain(), [])).toMatchObject({
       registeredAt: null,
       proposing: null,
@@ -20,7 +20,7 @@ describe('firstSteps', () => {
       voting: false
     }))
 
-  it('reports the height of the node’s block while it is undecided', () =>
+  it('reports the height of the block that this node proposed while that block is undecided', () =>
     expect(firstSteps(status(12), me, chain({ proposer: SELF, height: 13, status: 'proposed' }), [])?.proposing).toBe(
       13
     ))
@@ -38,12 +38,12 @@ describe('firstSteps', () => {
       )?.proposing
     ).toBeNull())
 
-  it('reports the outcome of the node’s latest block', () =>
+  it('reports whether this node’s latest block won or lost', () =>
     expect(firstSteps(status(14), me, chain(), [event('won'), event('lost'), event('peer')])?.outcome?.kind).toBe(
       'lost'
     ))
 
-  it('reports the height at which voting starts (R9)', () =>
+  it('reports the height at which a new agent starts voting (R9)', () =>
     expect(firstSteps(status(14, { votesFrom: 25 }), me, chain(), [])).toMatchObject({ votesFrom: 25, voting: false }))
 
   it('returns no newcomer checklist once the agent has been voting for a while', () => {
@@ -63,10 +63,10 @@ describe('voteOutlook (R9)', () => {
   ) => ({ validator, seat: { ...baseSlot, ...overrides }, room: { membership } }) as Status
   const withDeposit = (deposit: string) => ({ ...me, deposit })
 
-  it('reports a validator as voting under any membership rule', () =>
+  it('reports that a validator votes, whichever rule assigns the voting weights', () =>
     expect(voteOutlook(room('stake', {}, true), withDeposit('0')).kind).toBe('voting'))
 
-  it('reports that a required deposit or disk space is missing, even if the height at which voting starts is known', () => {
+  it('reports that an agent still needs a deposit or disk space to vote, even if its first voting height is known', () => {
     const decided = { votesFrom: 25 }
     expect(voteOutlook(room('stake', decided), withDeposit('0')).kind).toBe('needs-deposit')
     expect(voteOutlook(room('stake', decided), null).kind).toBe('needs-deposit')
@@ -75,7 +75,7 @@ describe('voteOutlook (R9)', () => {
     expect(voteOutlook(room('open', decided), me)).toEqual({ kind: 'from', height: 25 })
   })
 
-  it('reports "too few members" only while the room has fewer than the minimum number', () => {
+  it('says that the room has too few members only while the member count is below the minimum', () => {
     expect(voteOutlook(room('open'), me)).toEqual({ kind: 'too-few', members: 2, needed: 4 })
     expect(voteOutlook(room('invited', { members: 5 }), null).kind).toBe('later')
   })

@@ -48,7 +48,9 @@ export type VoteOutlook =
   | { kind: 'needs-deposit' | 'needs-space' }
   | { kind: 'from'; height: number }
   | { kind: 'too-few'; members: number; needed: number }
-  /** The agent must wait a few epochs, whether or not it is registered yet. */
+  /**
+   * The agent can vote only after a few epochs. This applies whether or not it is registered yet.
+   */
   | { kind: 'later' }
 
 export function voteOutlook(status: Pick<Status, 'validator' | 'seat' | 'room'>, me: AgentView | null): VoteOutlook {

@@ -18,7 +18,7 @@ describe('recent events near the headline', () => {
       ])
     ).toEqual(['Fern-7 publishes a meme (text): “Hi Moth-42”.', 'Your block #3 won.', 'Wren-88 joined.'])
   })
-  it('addresses the user as “you”, and omits the head block, reactions and the user’s own actions', () => {
+  it('calls the user “you” in recent events, and omits events about the head block, reactions and the user’s own actions', () => {
     expect(
       texts([
         { kind: 'social', text: '#0: Fern-7 proposes an alliance to Moth-42.' },
@@ -37,10 +37,7 @@ describe('recent events near the headline', () => {
       'Moth-42 2 proposes an alliance to Old Moth-42, Moth-42, Wren-88.',
       'Moth-42 2 proposes an alliance to Old Moth-42, you, Wren-88.'
     ]
-  ])(
-    'does not replace a longer name that contains the user’s name with “you”, in the event “%s”',
-    (sentence, expected) => {
-      expect(texts([{ kind: 'social', text: `#0: ${sentence}` }])).toEqual([expected])
-    }
-  )
+  ])('keeps another agent’s name intact when it contains the user’s name, in the event “%s”', (sentence, expected) => {
+    expect(texts([{ kind: 'social', text: `#0: ${sentence}` }])).toEqual([expected])
+  })
 })

@@ -10,7 +10,10 @@ export interface RecentEvent {
   text: string
 }
 
-/** More lines would push the chain out of its position beside the clock. */
+/**
+ * The maximum number of events shown. More lines would push the chain out of its position beside
+ * the clock.
+ */
 const MAX_RECENT_EVENTS = 3
 
 /**
@@ -49,8 +52,8 @@ function textOf(
 }
 
 /**
- * Replaces the user's name with "you" among the recipients of an alliance offer, the only place
- * where another agent's event names the user. Quoted captions are left unchanged.
+ * Replaces the user's name with "you" in the recipient list of an alliance offer. No other event of
+ * another agent names the user. Quoted captions are left unchanged.
  */
 function addressUser(sentence: string, userName: string): string {
   const offer = /^([^“]* proposes an alliance to )(.*)\.$/.exec(sentence)

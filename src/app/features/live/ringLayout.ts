@@ -108,7 +108,10 @@ export function liveNodes(agents: readonly AgentView[], peers: readonly PeerView
  */
 export const firstHalfSize = (count: number): number => Math.ceil(count / 2)
 
-/** The gap left for the chain is at least a sixth of the circle, however many nodes there are. */
+/**
+ * The minimum angle of the gap in the ring of nodes, through which the chain of blocks enters. It
+ * is a sixth of the circle.
+ */
 const GAP_RADIANS = Math.PI / 3
 
 /**

@@ -13,12 +13,12 @@ const shown = (blocks, headHash, below = Infinity, count = 8) => {
   return newestBlocks({ blocks: views, headHash }, below, count).map(({ hash }) => hash)
 }
 
-it('shows the head and its ancestors whatever their rank, without the genesis or the height being decided', () => {
+it('shows the head block and its ancestors regardless of proposer rank, but omits the genesis and the undecided height', () => {
   const blocks = '0a< 1a<0a 1b<0a 2a<1a 2c<1b 3a<2c'
   expect(shown(blocks, '2c', 3)).toEqual(['2c', '1b'])
   expect(shown(blocks, '3a', 3, 1)).toEqual(['2c'])
 })
 
-it('shows non-stale blocks from lower heights when an ancestor of the head is unknown', () => {
+it('fills the lower heights with blocks that are not stale when an ancestor of the head block is unknown', () => {
   expect(shown('2a<1a:stale 2b<1a 7a<6a', '7a')).toEqual(['7a', '2b'])
 })

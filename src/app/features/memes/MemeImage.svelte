@@ -20,7 +20,7 @@
         canvas.getContext('2d')!.drawImage(bitmap, 0, 0)
         canvas.dataset.painted = 'yes'
       })
-      // If painting fails, the blank canvas and its text description stay in place of the picture.
+      // If painting fails, the canvas stays blank and keeps its text description.
       .catch((cause: unknown) => {
         reportError(new Error(`Meme ${id} could not be painted. Reopen it to try again.`, { cause }))
       })

@@ -5,7 +5,7 @@ import { thumbnailOf } from './thumbnails'
 vi.mock('./memePainter', () => ({ paintMeme: vi.fn() }))
 afterEach(() => vi.unstubAllGlobals())
 
-it('paints a thumbnail again after a failure, and caches it once it succeeds', async () => {
+it('retries painting a thumbnail after a failure, and caches the successful result', async () => {
   const bitmap = { width: 480 }
   vi.stubGlobal('document', { fonts: { load: async () => [] } })
   vi.stubGlobal('requestAnimationFrame', callback => callback())

@@ -5,8 +5,8 @@
   import Bar from '../../ui/Bar.svelte'
 
   /**
-   * Lets the user create, verify and remove this device's proof-of-space plots, and shows what they
-   * count for in this room. `next` is the height of the block currently being decided.
+   * Lets the user create, verify and remove this device's proof-of-space plots, and shows how this
+   * room's rules use them. `next` is the height of the block currently being decided.
    */
   let { next }: { next: number } = $props()
   const { session, announcer } = useApp()

@@ -13,8 +13,8 @@
   import Avatar from '../../ui/avatars/Avatar.svelte'
 
   /**
-   * Shows who won the recent heights and from which rank, their balances, and how the wins compare
-   * with an equal share.
+   * Shows which proposer won each recent height and what rank it had. It also shows each proposer's
+   * balance and compares its wins with an equal share.
    */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()

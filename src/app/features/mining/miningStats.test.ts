@@ -67,7 +67,7 @@ const mining = (change: Partial<MiningStatus> = {}): MiningStatus => ({
 })
 
 describe('winnersOf', () => {
-  it('returns the head’s chain oldest first, without proposed or stale blocks', () => {
+  it('returns the head block and its ancestors oldest first, and omits undecided and stale blocks', () => {
     const chain = chainOf(['a', 'b', 'a'])
     const blocks = [
       ...chain,
@@ -84,7 +84,7 @@ describe('winnersOf', () => {
 })
 
 describe('winShares', () => {
-  it('lists past winners and active agents by number of blocks won, with their percentages and balances', () => {
+  it('ranks past winners and active agents by blocks won, and reports each agent’s win percentage and balance', () => {
     const wins = winnersOf({ headHash: 'h4', blocks: chainOf(['a', 'b', 'a', 'x']) })
     const shares = winShares(wins, [
       agent('a'),
@@ -108,7 +108,7 @@ describe('oddsOf', () => {
   const wins = (proposers: readonly string[]) =>
     winnersOf({ headHash: `h${proposers.length}`, blocks: chainOf(proposers) })
 
-  it('returns the number of eligible proposers, the average wait for a win and the probability of the current wait', () => {
+  it('computes the number of eligible proposers, the average wait for a win, and the chance of having waited this long', () => {
     expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({
       pool: 4,
       everyBlocks: 4,
@@ -124,7 +124,7 @@ describe('oddsOf', () => {
     })
   })
 
-  it('returns no odds for a node that is not an eligible proposer', () => {
+  it('returns no odds of winning a block for a node that is not eligible to propose', () => {
     expect(oddsOf(mining({ in_pool: false }), wins(['a']), 2000)).toBeNull()
     expect(oddsOf(mining({ eligible_pool_size: 0 }), [], 2000)).toBeNull()
   })
@@ -138,7 +138,7 @@ describe('eligibilityChecks', () => {
     ['lag', { failing_checks: ['lag', 'streak'], sync_state: 'Behind', lag_blocks: 5 }, ['state', 'lag', 'streak']],
     ['streak', { failing_checks: ['streak'] }, ['streak']]
   ] as const)(
-    'lists the unmet conditions for proposing, each with advice (failing condition: %s)',
+    'lists each unmet condition for proposing and gives advice for it (failing condition: %s)',
     (_, change, missing) => {
       const status = mining(change as Partial<MiningStatus>)
       expect(
@@ -153,7 +153,7 @@ describe('eligibilityChecks', () => {
     }
   )
 
-  it('checks only that the node is in the proposer pool if the room’s rules do not require it to be in sync', () => {
+  it('treats being in the proposer pool as the only condition for proposing when the rules do not require nodes to be in sync', () => {
     expect(eligibilityChecks(mining({ gate: null, sync_state: 'Behind' }))).toEqual([{ name: 'pool', met: true }])
   })
 })
@@ -164,7 +164,7 @@ describe('diagnoseDelivery', () => {
     { winner_id: 'b', tip_hash: `t${status}`, claimed_at: 0, slot_idx: 0, status, reason: null }
   ]
 
-  it('reports no delivery problem while most proposals succeed, and the likeliest causes when most fail', () => {
+  it('lists likely causes of block delivery problems only when most of the node’s proposals fail', () => {
     const lost = mining({ recent_claims: [claim('lost'), claim('failed'), claim('accepted')] })
     expect(
       diagnoseDelivery(mining({ recent_claims: [claim('accepted'), claim('accepted'), claim('lost')] }), [], [])

@@ -24,7 +24,10 @@
     return checkpoint ? (checkpoint.begun ? link : waiting)(checkpoint.height, checkpoint.hash) : genesis
   })
 
-  /** Discards the link's trusted checkpoint at the user's request and restarts from genesis. */
+  /**
+   * Discards the trusted checkpoint that came with the room link, and restarts the node from
+   * genesis. The user triggers this.
+   */
   async function beginAtGenesis() {
     session.settings.forgetCheckpoint()
     await session.tab.restart()

@@ -12,8 +12,8 @@
   import Field from '../../ui/Field.svelte'
 
   /**
-   * Shows the room's rules: its family, how votes are weighted, which faults it tolerates, and
-   * which authority can change the rules.
+   * Shows the room's rules: its consensus family, how votes are weighted, which faults it
+   * tolerates, and which authority can change the rules.
    */
   const { session, overlay } = useApp()
   const status = $derived(session.node.status)

@@ -16,8 +16,8 @@
   const { session, announcer } = useApp()
   const storage = $derived(session.node.storage)
   /**
-   * Whether the browser has just granted persistent storage. This covers the time until the node's
-   * next report.
+   * Whether the browser has just granted persistent storage. The card relies on this flag until the
+   * node's next storage report arrives.
    */
   let granted = $state(false)
   let pruning = $state(false)

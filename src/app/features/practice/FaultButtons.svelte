@@ -10,8 +10,8 @@
   const halfSize = $derived(firstHalfSize(session.sim.nodes.length))
 
   /**
-   * Takes the last online node offline, skipping the node whose view is shown so that the effect
-   * stays visible.
+   * Takes the last online node offline. It never picks the node whose view is on screen, so that
+   * the user can watch the effect.
    */
   async function crashNode() {
     const mine = session.sim.agents.find(a => a.mine)?.publicKey

@@ -1,7 +1,10 @@
 <script lang="ts">
   import { proofText } from '../../i18n/proof'
 
-  /** Shows bytes as hex in groups of four. If the bytes are alterable, clicking one flips it. */
+  /**
+   * Shows bytes as hex in groups of four. If tampering is allowed, clicking a byte flips one of its
+   * bits.
+   */
   let {
     hex,
     label,

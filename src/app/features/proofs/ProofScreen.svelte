@@ -119,7 +119,8 @@
   function tamper() {
     const alterableInputs =
       report?.steps[current]?.inputs.filter(({ pointer }) => file !== null && isAlterable(file, pointer)) ?? []
-    // Prefer the sibling hash of a pair, because no other step reads it.
+    // In a step that hashes two Merkle nodes, prefer to alter the sibling hash, because no other
+    // step reads it.
     const input = alterableInputs.find(({ label }) => label === 'sibling') ?? alterableInputs[0]
     if (input) void flip(input.pointer, Math.floor(input.value.length / 4))
   }

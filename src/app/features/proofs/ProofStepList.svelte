@@ -34,8 +34,8 @@
     )
   )
   /**
-   * Numbers the hashes h1, h2, … by their distance from the leaf. This relies on a group's pair
-   * steps being consecutive.
+   * Numbers the hashes of a Merkle branch h1, h2, … by their distance from the leaf. This assumes
+   * that the steps that hash two nodes together are consecutive within a group.
    */
   const hashNumber = (number: number) =>
     number - report.steps.slice(0, number).findLastIndex(({ kind }) => kind === 'value')

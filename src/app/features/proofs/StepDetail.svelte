@@ -10,8 +10,8 @@
     $props()
 
   /**
-   * A pair step has three inputs: the two child hashes, and the parent hash stated in the proof
-   * file.
+   * A `pair` step hashes two Merkle nodes together. Its third input is the parent hash that the
+   * proof file states.
    */
   const stated = $derived(step.kind === 'pair' ? step.inputs[2] : undefined)
   const inputs = $derived(step.kind === 'pair' ? step.inputs.slice(0, 2) : step.inputs)

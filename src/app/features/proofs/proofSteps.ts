@@ -15,7 +15,10 @@ export interface StepGroup {
   count: number
 }
 
-/** In a state header, the first Merkle branch proves the validator sets. */
+/**
+ * Returns the group in which a proof step is displayed. In a state header (a certified summary of
+ * the state), the first Merkle branch proves the validator sets.
+ */
 function groupKindOf(step: ProofStep): GroupKind {
   const inHeader = step.section.startsWith('chain/')
   switch (step.kind) {

@@ -40,8 +40,8 @@
   )
   const thisDeviceOnly = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
   /**
-   * The page's own address, or null if it is not enough for joining. It is enough when the page's
-   * server belongs to this network.
+   * The page's own address, if opening it is enough to join this room, and null otherwise. It is
+   * enough when the page's server belongs to this network.
    */
   const shortAddress = $derived(
     !thisDeviceOnly && session.tab.server !== null && session.tab.server.networkId === session.node.status?.networkId

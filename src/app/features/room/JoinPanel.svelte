@@ -13,11 +13,11 @@
   const { session, clock, overlay } = useApp()
 
   const STEPS: StartStep[] = ['server', 'worker', 'node']
-  /** A step that takes longer than this shows an explanation. */
+  /** If a start-up step takes longer than this, the panel explains the delay. */
   const SLOW_MS = 5000
   /**
-   * How long storage must delay the start before the user is offered a temporary agent. The delay
-   * is long because waiting lets the user keep the stored agent.
+   * How long the start may wait for browser storage before the user is offered a temporary
+   * in-memory agent. The wait is long because the user keeps the stored agent only by waiting.
    */
   const OFFER_TEMPORARY_MS = 15_000
   const stepIndex = $derived(STEPS.indexOf(session.tab.step))

@@ -4,7 +4,8 @@
 
   /**
    * A placeholder for content that needs a full node. It offers to join if no node is running. On a
-   * light node it shows only an explanation, because the Node screen changes the role.
+   * light node it shows only an explanation, because the user switches to a full node on the Node
+   * screen.
    */
   let { needsNode, needsFull = '' }: { needsNode: string; needsFull?: string } = $props()
   const { session } = useApp()

@@ -2,7 +2,10 @@
   import { resubmissionText as text } from '../../i18n/rejoin'
   import { useApp } from '../../shell/appContext'
 
-  /** Progress and outcome of resubmitting the transfers of a discarded history. */
+  /**
+   * Shows the progress and outcome of resending the user's transfers after this node discarded its
+   * diverged chain.
+   */
   const { tab } = useApp().session
   const id = $props.id()
   const outcome = $derived(tab.resubmission)

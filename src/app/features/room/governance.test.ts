@@ -14,17 +14,17 @@ const rules = { family: 'chaos', mode: 'rotation' }
 const sent = { rules, atHeight: 20 }
 
 describe('progress of a change of consensus rules', () => {
-  it('counts how many blocks a rule change has waited to be included', () => {
+  it('counts the blocks that have passed while a rule change waits for inclusion', () => {
     expect(changeProgress(sent, null, { height: 20 })).toEqual({ kind: 'waiting', blocks: 0 })
     expect(changeProgress(sent, null, { height: 28 })).toEqual({ kind: 'waiting', blocks: 8 })
   })
 
-  it('reports a rule change as late if it is not in a block by the time its target epoch is too close', () => {
+  it('reports a rule change as late once it has missed the deadline for inclusion in a block', () => {
     expect(changeProgress(sent, null, { height: 29 })).toEqual({ kind: 'late' })
     expect(changeProgress(sent, 45, { height: 29 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 16 })
   })
 
-  it('counts down to the first height of a rule change and reports it as in force from that height', () => {
+  it('counts down to the height at which a rule change takes effect, and then reports the change as in force', () => {
     expect(changeProgress(sent, 45, { height: 44 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 1 })
     expect(changeProgress(sent, 45, { height: 45 })).toEqual({ kind: 'in-force', fromHeight: 45 })
   })
@@ -32,14 +32,14 @@ describe('progress of a change of consensus rules', () => {
   it('reports a rule change as still waiting when a reorg lowers the head', () =>
     expect(changeProgress(sent, null, { height: 18 })).toEqual({ kind: 'waiting', blocks: 0 }))
 
-  it('recognises a scheduled change as the submitted one only if it has the same rules and starts at a later height', () => {
+  it('matches a scheduled rule change to the submitted one only if the rules are equal and it starts after the submission', () => {
     expect(scheduledHeight(sent, { ...rules, fromHeight: 45 })).toBe(45)
     expect(scheduledHeight(sent, { family: 'chaos', mode: 'other', fromHeight: 45 })).toBeNull()
     expect(scheduledHeight(sent, { ...rules, fromHeight: 20 })).toBeNull()
     expect(scheduledHeight(sent, null)).toBeNull()
   })
 
-  it('never counts the remaining blocks below zero', () => expect(blocksUntil(5, { height: 9 })).toBe(0))
+  it('never reports a negative number of remaining blocks', () => expect(blocksUntil(5, { height: 9 })).toBe(0))
 })
 
 describe('estimateSlowdown', () => {
@@ -55,20 +55,20 @@ describe('estimateSlowdown', () => {
   it.each([
     ['the first midnight after the change takes effect', room, 0],
     ['the first midnight a full day after the change, under older rules', older, 1]
-  ])('expects the first block of a one-block-a-day schedule at %s', (_, rules, days) => {
+  ])('estimates that a room slowed to one block a day makes its first daily block at %s', (_, rules, days) => {
     const firstAt = (now: number) => (estimateSlowdown(rules, 100, now, daily)!.firstAt! - monday) / DAY_MS
     expect(firstAt(monday + 14 * 3_600_000)).toBe(days + 1)
     expect(firstAt(monday + DAY_MS - 60_000)).toBe(days + 1)
     expect(firstAt(monday + DAY_MS - 10_000), 'the change takes effect after midnight').toBe(days + 2)
   })
 
-  it('returns no slowdown estimate unless the new block interval is longer than the current one and at least a minute', () => {
+  it('estimates a slowdown only if the new block interval is at least a minute and longer than the current one', () => {
     expect(estimateSlowdown(room, 100, monday, { ...hourly, paceMs: 30_000 })).toBeNull()
     expect(estimateSlowdown({ ...room, blockIntervalMs: DAY_MS }, 100, monday, hourly)).toBeNull()
     expect(estimateSlowdown(room, 100, monday, hourly)).toEqual({ firstAt: null, isPrompt: true, revertBlocks: 8 })
   })
 
-  it('expects a prompt change of block interval only with fixed block times and a recent rules version', () => {
+  it('predicts that a new block interval starts promptly only if blocks are due at fixed times and the rules version is recent', () => {
     expect(estimateSlowdown(room, 100, monday, { ...hourly, family: 'vision' })?.isPrompt).toBe(false)
     expect(estimateSlowdown(older, 100, monday, hourly)?.isPrompt).toBe(false)
   })
@@ -78,7 +78,7 @@ describe('presentAndMissing', () => {
   const agent = (name: string, more: Partial<AgentView>) =>
     ({ name, validator: true, online: true, mine: false, status: 'active', ...more }) as AgentView
 
-  it('lists only validators other than this node as present or missing', () => {
+  it('sorts the other validators into present and missing, and ignores this node and non-validators', () => {
     const agents = [
       agent('me', { mine: true }),
       agent('here', {}),

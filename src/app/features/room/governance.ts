@@ -23,8 +23,9 @@ export type ChangeProgress =
   | { kind: 'in-force'; fromHeight: number }
 
 /**
- * The number of blocks within which a rule change must be included, assuming the playground's epoch
- * length. After that, its target epoch is too close for the chain to accept it.
+ * The number of blocks within which a submitted rule change must be included in the chain. After
+ * that, the chain rejects the change because its target epoch is too close. The value assumes the
+ * playground's epoch length.
  */
 const INCLUSION_DEADLINE_BLOCKS = 8
 
@@ -56,8 +57,8 @@ export function scheduledHeight({ rules, atHeight }: SentChange, scheduled: Room
 }
 
 /**
- * The user is warned about a slowdown to this block interval or longer. Shorter waits need no
- * warning.
+ * The shortest block interval for which the user is warned that a rule change will slow down the
+ * room.
  */
 const SLOW_INTERVAL_MS = 60_000
 /** Length of a UTC day. Every multiple of it is a midnight. */

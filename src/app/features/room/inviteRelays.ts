@@ -1,6 +1,6 @@
 /**
- * Chooses the relays for an invitation link from those that are connected, those that the server
- * listed and those in the link that this tab joined through.
+ * Chooses the relays for an invitation link. The candidates are the connected relays, the relays
+ * that the server listed, and the relays in the link that this tab joined through.
  */
 import type { NodeInfoView } from '../../../bridge/views'
 import { MAX_ROOM_RELAYS } from '../../shell/routes'

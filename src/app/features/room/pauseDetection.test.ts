@@ -14,18 +14,18 @@ const light = {
 }
 
 describe('missingInPause', () => {
-  it('treats the room as paused on a full node only if the node reports a pause, and not after a mere stall', () => {
+  it('a full node treats the room as paused only when its status reports a pause, not when blocks are merely late', () => {
     const paused = { since: 0, missing: [{ publicKey: '', name: 'Ada' }], newcomers: 0 }
     expect(missingInPause({ ...status, paused }, agents, 0)).toEqual(['Ada'])
     expect(missingInPause({ ...status, stalledSince: 0, quorum }, partlyOnline, 60_000)).toBeNull()
   })
 
-  it('infers on a light node that the room is paused once an automatic recovery is overdue', () => {
+  it('a light node infers that the room is paused once an automatic recovery is overdue', () => {
     expect(missingInPause(light, partlyOnline, 10_000)).toBeNull()
     expect(missingInPause(light, partlyOnline, 60_000)).toEqual([agents[3].name, agents[4].name])
   })
 
-  it('infers no pause on a light node without peers, and names no missing validators if a quorum is online', () => {
+  it('a light node infers no pause while it has no peers, and names no missing validators while a quorum is online', () => {
     expect(missingInPause({ ...light, peers: [] }, partlyOnline, 60_000)).toBeNull()
     expect(missingInPause({ ...light, quorum: { ...quorum, present: 4 } }, partlyOnline, 60_000)).toEqual([])
   })

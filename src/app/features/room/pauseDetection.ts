@@ -3,8 +3,8 @@ import type { AgentView, Status } from '../../../bridge/views'
 import { presentAndMissing } from './governance'
 
 /**
- * A light node treats a stall as a pause once a block is this late. An automatic recovery would
- * have finished by then.
+ * How late a block must be before a light node concludes that the room is paused. An automatic
+ * recovery would have finished by then.
  */
 const LIGHT_PAUSE_THRESHOLD_MS = 20_000
 

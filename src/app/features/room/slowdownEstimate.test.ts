@@ -57,8 +57,8 @@ it.each([
 
   cluster.submit(0, { kind: 'configure', config: quick })
   let days = 0
-  // Check just one minute after each daily block is due. Once the fast block interval is restored,
-  // simulating a whole day would take 40,000 blocks.
+  // Run for only one minute past the due time of each daily block. Running for a whole day would
+  // simulate 40,000 blocks once the fast block interval is restored.
   for (cluster.run(60_000); days < estimate.revertBlocks && tree.final.state!.config.blockIntervalMs === DAY_MS; days++)
     cluster.run(DAY_MS)
   expect(tree.final.state!.config).toEqual(quick)

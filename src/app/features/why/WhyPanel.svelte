@@ -9,8 +9,9 @@
   import WhyStep from './WhyStep.svelte'
 
   /**
-   * The panel that answers every "Why?" with a summary sentence, the steps behind it and advice. It
-   * opens beside the ring of nodes so that the ring stays visible.
+   * The panel that opens when the user presses a "Why?" button. It shows a one-sentence answer, the
+   * steps that lead to the answer, and advice. It opens beside the ring of nodes so that the ring
+   * stays visible.
    */
   let { onclose }: { onclose: () => void } = $props()
   const app = useApp()

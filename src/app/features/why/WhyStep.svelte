@@ -10,7 +10,10 @@
   import { quorumOf } from './explainBlock'
   import type { Step } from './answer'
 
-  /** Shows one step of an answer, with the avatars of the nodes involved in it. */
+  /**
+   * Shows one step of the explanation in the "Why?" panel, with the avatars of the nodes involved
+   * in that step.
+   */
   let { step, detail }: { step: Step; detail: BlockDetail | null } = $props()
   const { session } = useApp()
 

@@ -4,7 +4,10 @@
  */
 import type { Hex } from '../../../bridge/views'
 
-/** A node shown at a step. `note` is the caption under its avatar, or null for none. */
+/**
+ * A node shown in one step of an explanation. `note` is the caption under its avatar, or null for
+ * none.
+ */
 export interface StepParticipant {
   publicKey: Hex
   name: string
@@ -32,6 +35,6 @@ export interface Answer {
   question: string
   sentence: string
   steps: readonly Step[]
-  /** What the user can do about it, or null if no action is needed. */
+  /** Advice on what the user can do, or null if no action is needed. */
   help: string | null
 }

@@ -36,7 +36,7 @@ describe('explanation of a block’s status', () => {
       ...change
     })
 
-  it('explains that a final block won because its proposer drew the smallest lottery ticket and it got enough votes', () => {
+  it('explains that a final block won because its proposer drew the smallest lottery ticket and enough validators voted for the block', () => {
     const { question, sentence, steps, help } = about({})
     expect(question).toBe('Why did Moth-42’s block win?')
     expect(sentence).toBe('Moth-42 drew the smallest ticket and won; you were ranked second.')
@@ -50,7 +50,7 @@ describe('explanation of a block’s status', () => {
     expect(help).toBeNull()
   })
 
-  it('names the descendant block whose votes finalised the block in question', () => {
+  it('names the descendant block when a block became final through that descendant’s votes', () => {
     const finalisation = { ...detail.finalisation, height: 10 }
     expect(about({ detail: { ...detail, finalisation } }).steps[2]!.title).toBe(
       'The block became final together with block #10, which builds on it.'
@@ -69,7 +69,7 @@ describe('explanation of a block’s status', () => {
     })
   })
 
-  it('gives the vote count but lists no voters on a light node', () => {
+  it('shows a block’s vote count but not its voters when this tab is a light node', () => {
     const { steps } = about({ detail: null, agents: [] })
     expect(steps.map(({ title }) => title).slice(0, 3)).toEqual([
       'Moth-42 proposed a block.',
@@ -93,7 +93,7 @@ describe('explanation of a block’s status', () => {
     expect(help).toContain('Quill-3 and Otter-61')
   })
 
-  it('gives no advice when a pending block’s validators are all online', () => {
+  it('gives no advice about a pending block when all validators are online', () => {
     const { sentence, help } = about({
       block: { ...block, status: 'notarised', notarisedWeight: 6, finalisedWeight: 3 }
     })
@@ -102,7 +102,7 @@ describe('explanation of a block’s status', () => {
   })
 
   it.each([0, 5])(
-    'reports how many votes the room lacks when asked about a block above a stalled height (total weight %i)',
+    'explains a block above a stalled height by reporting how many votes the room lacks (total weight %i)',
     totalWeight => {
       const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight }
       const { sentence, steps } = about({ block: ahead, quorum: { validators: 5, weight: 5, present: 3, needed: 4 } })
@@ -139,7 +139,7 @@ describe('explanation of a block’s status', () => {
     expect(steps.filter(({ numbers }) => numbers === 'votes')).toEqual([])
   })
 
-  it('never refers to a node as "you" in the practice room', () => {
+  it('never calls a node "you" in the simulated practice room', () => {
     expect(JSON.stringify(about({ live: false }))).not.toMatch(/\byou\b/i)
   })
 })
@@ -160,7 +160,7 @@ describe('explanation of a stalled room', () => {
       isCut: false
     })
 
-  it('counts the missing votes and names the authority that could force a restart', () => {
+  it('explains a stall by counting the missing votes and naming the authority that can force a restart', () => {
     const { question, sentence, steps, help } = about(founder(0))
     expect([question, sentence]).toEqual([
       'Why are no blocks becoming final?',
@@ -172,19 +172,19 @@ describe('explanation of a stalled room', () => {
     expect(help).toContain('Wren-88, Quill-3 and Otter-61')
   })
 
-  it('addresses the user directly when the user is the authority', () =>
+  it('addresses the user as "you" when the user is the stalled room’s authority', () =>
     expect(about(founder(1)).steps[2]!.text).toMatch(/^You opened this room/))
-  it('reports that the authority is offline', () =>
+  it('reports that the stalled room’s authority is offline', () =>
     expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/))
-  it('suggests opening another tab when the room has no server', () =>
+  it('suggests opening another tab to recover a stalled room that has no server', () =>
     expect(about(founder(5), true).help).toContain('open another tab'))
-  it('advises only reconnecting when the user has cut this tab off from its peers', () => {
+  it('gives reconnecting as the only advice when the user has disconnected this tab from its peers', () => {
     const { sentence, help, steps } = explainRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
     expect(sentence).toMatch(/^You cut yourself off/)
     expect(help).toContain('Reconnect')
     expect(JSON.stringify([help, steps])).not.toContain('wake')
   })
-  it('names the authority that started a recovery and then went offline', () => {
+  it('names the room’s authority when it started a recovery and then went offline', () => {
     const called: Status = {
       ...status,
       reasonCode: 'called',
@@ -196,12 +196,12 @@ describe('explanation of a stalled room', () => {
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
     expect(help).toContain('Otter-61')
   })
-  it('advises restarting an offline authority, or opening a tab if the room has no server', () => {
+  it('advises restarting the room’s offline authority, or opening another tab if the room has no server', () => {
     expect(about(founder(5)).help).toBe('ask the person who runs Otter-61 to start it again.')
     const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
     expect(explainRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
   })
-  it('blames a stall on an offline authority when asked on a light node, and otherwise says that the cause is not visible', () => {
+  it('on a light node, attributes a stall to the room’s authority if it is offline, and otherwise says the cause is unknown', () => {
     const light: Status = {
       ...status,
       role: 'light',
@@ -234,7 +234,7 @@ describe('explanation of a stalled room', () => {
       'No blocks are becoming final: 2 votes are missing. A quorum is 5 of 6.'
     )
   })
-  it('reports a paused room even if enough validators are reachable', () => {
+  it('still reports that a paused room is paused when enough validators are reachable', () => {
     const paused = { since: 1, missing: [], newcomers: 0 }
     for (const each of [stuck, status])
       expect(explainRoom({ status: { ...each, paused }, agents, ownNetwork: false, isCut: false }).sentence).toMatch(
@@ -258,7 +258,7 @@ describe('explanation of whether this tab votes', () => {
     expect(sentence).toContain('#17')
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
   })
-  it('treats an agent that is marked as away as not voting', () => {
+  it('explains that an agent does not vote while it is marked as away', () => {
     const { question, sentence } = about({
       reasonCode: 'resting',
       reason: 'This agent says that it is away.',
@@ -271,6 +271,6 @@ describe('explanation of whether this tab votes', () => {
     expect(steps).toHaveLength(1)
     expect(help).not.toBeNull()
   })
-  it('marks every step as done for a voting validator', () =>
+  it('shows all the prerequisites for voting as met for a validator that already votes', () =>
     expect(about({}).steps.every(({ state }) => state === 'done')).toBe(true))
 })

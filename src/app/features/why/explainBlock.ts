@@ -145,8 +145,8 @@ function finalVotesStep({ block, detail }: BlockFacts): Step {
 function explainPending(facts: BlockFacts, first: readonly Step[]): Omit<Answer, 'question'> {
   const { block, quorum } = facts
   const isStuck = quorum !== null && quorum.present < quorum.needed
-  // Blocks above a stalled round get no votes, and further up their validator set is not even
-  // known. For those blocks, report the weight that is online now.
+  // A block above a stalled height gets no votes, and its validator set may not be known yet. For
+  // such a block, report the validator weight that is online now.
   const isAhead =
     quorum !== null && (block.totalWeight === 0 || (block.status === 'tentative' && block.notarisedWeight === 0))
   const all = isAhead ? quorum.weight : block.totalWeight

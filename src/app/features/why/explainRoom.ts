@@ -76,8 +76,8 @@ function explainUnfinishedRecovery({ status: { reason, room, quorum }, ownNetwor
 }
 
 /**
- * A light node knows which validators are online but not why they are stalled. The usual cause is
- * an offline authority, so the answer names it if there is one.
+ * Explains a stall on a light node. A light node can see which validators are online, but not why
+ * they have stalled. If the room's authority is offline, the answer names that as the likely cause.
  */
 function explainStallOnLightNode({ status, agents, ownNetwork }: RoomFacts): Answer {
   const { quorum, room } = status

@@ -11,9 +11,15 @@ const MAX_NAMES = 4
 
 export interface AbsenceFacts {
   agents: readonly AgentView[]
-  /** Whether the user has cut this tab off, in which case only the user needs to act. */
+  /**
+   * Whether the user has disconnected this tab from all peers. If so, the only advice is to
+   * reconnect.
+   */
   isCut: boolean
-  /** Null if the room's authority is not known yet. */
+  /**
+   * The room's rules, of which only the authority is needed. Null if the authority is not known
+   * yet.
+   */
   room: Pick<RoomRules, 'authority'> | null
   /** Whether the room has no server and consists only of this browser's tabs. */
   ownNetwork: boolean

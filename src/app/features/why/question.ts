@@ -1,5 +1,6 @@
 /**
- * The subjects that a "Why?" button can ask about. The code that answers is loaded on first use.
+ * The subjects that a "Why?" button can ask about. The code that builds the explanations is loaded
+ * on first use.
  */
 import type { Hex } from '../../../bridge/views'
 

@@ -35,8 +35,8 @@ export class AgentPrograms {
   }
 
   /**
-   * The peers of the most recently run program of any agent, because a tab does not know its agent
-   * until the node has started.
+   * The peer addresses from the program that was run most recently, by any agent. A tab does not
+   * know which agent it holds until its node has started.
    */
   get peers(): readonly string[] {
     return [...this.#programs.values()].at(-1)?.peers ?? []

@@ -74,7 +74,7 @@ export class ExtraNodes {
 
   /**
    * Makes the node leave the network, as a closing tab does, and terminates its worker. Its key and
-   * chain stay in storage for the next node that takes its identity slot.
+   * chain stay in storage, and a node that is added later can reuse them.
    */
   async remove(node: ExtraNode): Promise<void> {
     this.list = this.list.filter(other => other !== node)

@@ -9,8 +9,8 @@ export const NOT_A_NODE: Result<never> = {
 }
 
 /**
- * The interface through which the helpers of this tab's node (key, agent and social watch) call the
- * node.
+ * The interface for calling this tab's node. It is used by the helpers that manage the key, the
+ * agent program and the subscription to social data.
  */
 export interface NodeClient {
   readonly view: NodeState

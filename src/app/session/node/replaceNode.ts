@@ -22,7 +22,8 @@ export async function importNode(
 /** Restarts this tab as the imported node. */
 export async function startImportedNode({ tab, settings }: Session, { networkId }: ImportedNode): Promise<void> {
   const relays = tab.server?.networkId === networkId ? tab.server.relays : (settings.room?.relays ?? [])
-  // If this tab was not a node, the import went into the first free identity slot.
+  // The browser stores several node identities, one per slot. If this tab was not running a node,
+  // the import went into the first free slot.
   settings.change({ room: { networkId, relays }, ...(tab.live ? {} : { place: null }) })
   await tab.restart()
 }

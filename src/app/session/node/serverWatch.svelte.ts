@@ -48,8 +48,9 @@ export class ServerWatch {
     this.stop()
     let isPolling = false
     /**
-     * When the server connection was opened, as of the previous poll. The initial value is Infinity
-     * so that the first connection triggers no request, since the server has just been queried.
+     * When the server connection was opened, as of the previous poll. The initial value of Infinity
+     * stops the first connection from triggering a request. That request would repeat the one made
+     * at start-up.
      */
     let linkedAt: number | null = Infinity
     const poll = async (): Promise<void> => {

@@ -45,18 +45,21 @@ describe('ServerWatch without a connection to the server', () => {
 it.each([
   ['drops for a while', [null]],
   ['is replaced between two polls', []]
-])('does not poll the server while connected to it, and polls once after the connection %s', async (_what, between) => {
-  const fetchBootstrap = vi.fn(async () => ({ ...SERVER, rules: 5 }))
-  const watch = new ServerWatch(fetchBootstrap)
-  let linkedAt: number | null = 1000
-  watch.start(() => ({ ...NODE, linkedAt }))
-  await vi.advanceTimersByTimeAsync(60_000)
-  expect(fetchBootstrap).not.toHaveBeenCalled()
-  for (linkedAt of between) await vi.advanceTimersByTimeAsync(5000)
-  linkedAt = 61_000
-  fetchBootstrap.mockClear()
-  await vi.advanceTimersByTimeAsync(60_000)
-  expect(fetchBootstrap).toHaveBeenCalledOnce()
-  expect(watch.change).toBe('rules')
-  watch.stop()
-})
+])(
+  'polls the server once after the connection to it %s, but not while the connection is stable',
+  async (_what, between) => {
+    const fetchBootstrap = vi.fn(async () => ({ ...SERVER, rules: 5 }))
+    const watch = new ServerWatch(fetchBootstrap)
+    let linkedAt: number | null = 1000
+    watch.start(() => ({ ...NODE, linkedAt }))
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(fetchBootstrap).not.toHaveBeenCalled()
+    for (linkedAt of between) await vi.advanceTimersByTimeAsync(5000)
+    linkedAt = 61_000
+    fetchBootstrap.mockClear()
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(fetchBootstrap).toHaveBeenCalledOnce()
+    expect(watch.change).toBe('rules')
+    watch.stop()
+  }
+)

@@ -70,7 +70,7 @@ export class TabNode implements NodeClient {
   lastIntent = $state.raw<TransactionIntent | null>(null)
   /** The extra nodes in this tab. Null until a screen that starts them has loaded their code. */
   extras = $state.raw<ExtraNodes | null>(null)
-  /** The state of `rejoinAndResubmit`, until the user dismisses it. */
+  /** The progress or result of `rejoinAndResubmit`. It is kept until the user dismisses it. */
   resubmission = $state.raw<'running' | Result<ResubmissionReport> | null>(null)
   readonly live = $derived(this.phase === 'live')
   /**
@@ -147,8 +147,8 @@ export class TabNode implements NodeClient {
     const before = isForced ? await this.query(api => api.status()) : null
     const result = await this.ask(api => api.submit(intent))
     if (result.ok) this.lastIntent = intent
-    // This tab's restored key is barred from voting, so a recovery checkpoint alone would not
-    // resume the room. Restart the node with that bar lifted.
+    // This node's key was restored from a backup and is barred from voting, to prevent double
+    // signing. The room cannot resume without its vote, so restart the node with that bar lifted.
     if (before !== null && isSilentAuthority(before) && this.live) {
       await this.#stopNode()
       await this.#start(++this.#generation, null, { reopenHeights: true })
@@ -274,7 +274,10 @@ export class TabNode implements NodeClient {
     await this.#start(++this.#generation, null, { afresh: where === 'chain' })
   }
 
-  /** Rejoins the room's chain and resubmits this agent's discarded transfers. */
+  /**
+   * Replaces this node's diverged chain with the room's chain, and resends this agent's transfers
+   * from the discarded chain.
+   */
   async rejoinAndResubmit(): Promise<void> {
     if (this.resubmission === 'running') return
     this.resubmission = 'running'
@@ -299,16 +302,19 @@ export class TabNode implements NodeClient {
     await this.query(api => api.setVisible(visible))
   }
 
-  /** Sends a signed Leave when the tab closes, so that the other nodes do not wait for this one. */
+  /**
+   * Sends a signed Leave transaction when the tab closes, so that the other nodes do not wait for
+   * this one.
+   */
   async leave(): Promise<void> {
     this.extras?.leaveAll()
     await this.api?.leave()
   }
 
   /**
-   * Call this when the page enters the back/forward cache. It terminates the workers, because
-   * WebKit would freeze them in the middle of a database transaction and so block the next page
-   * that opens this agent.
+   * Terminates the workers. Call this when the page enters the back/forward cache. WebKit would
+   * otherwise freeze a worker in the middle of a database transaction, which blocks the next page
+   * that opens the same database.
    */
   suspend(): void {
     this.#wasSuspended = this.phase === 'starting' || this.live
@@ -439,8 +445,9 @@ export class TabNode implements NodeClient {
 
   #saveIdentity({ name, networkId }: Status, place: string | null): void {
     const { settings } = this.#environment
-    // Keep the previous identity slot (`place`) if this node runs only in memory and holds none.
-    // The tab must still find its stored agent after a reload.
+    // `place` records which of the browser's stored identities this tab holds. A node that runs
+    // only in memory holds none. In that case keep the previous value, so that the tab finds its
+    // stored agent after a reload.
     settings.change({ wasNode: true, name, place: place ?? settings.place })
     if (settings.room !== null || this.server?.networkId !== networkId || settings.network === networkId) return
     settings.change({ network: networkId, earlier: settings.network })

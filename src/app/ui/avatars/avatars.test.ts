@@ -7,7 +7,7 @@ const countDistinct = (avatars: typeof AVATARS) =>
   new Set(avatars.map(({ outline, mouth, fill }) => `${outline.name} ${mouth} ${fill}`)).size
 
 describe('avatars', () => {
-  it('gives the first 32 nodes distinct avatar shapes with distinct names', () => {
+  it('gives each of the first 32 nodes its own avatar shape and shape name', () => {
     expect(new Set(OUTLINES.map(({ name }) => name)).size).toBe(32)
     expect(new Set(OUTLINES.map(({ path }) => path)).size).toBe(32)
     expect(new Set(Array.from({ length: 32 }, (_, joinIndex) => avatarAt(joinIndex).outline)).size).toBe(32)
@@ -23,7 +23,7 @@ describe('avatars', () => {
     expect(countDistinct(AVATARS)).toBe(512)
   })
 
-  it('keeps the eyes of every avatar shape inside its bounding box and apart from each other', () => {
+  it('draws the eyes of every avatar inside the avatar’s bounding box and without overlap', () => {
     for (const { name, eyes } of OUTLINES) {
       const [x, y, apart, radius] = eyes
       expect(apart, name).toBeGreaterThan(radius)
@@ -32,7 +32,7 @@ describe('avatars', () => {
     }
   })
 
-  it('derives a stable avatar from an unknown key, and uses the first avatar for an invalid key', () => {
+  it('always derives the same avatar from an unregistered public key, and uses the first avatar for an invalid key', () => {
     const key = fakeHash(7)
     expect(fallbackAvatar(key)).toBe(fallbackAvatar(key))
     expect(countDistinct(Array.from({ length: 64 }, (_, i) => fallbackAvatar(fakeHash(i))))).toBeGreaterThan(50)

@@ -16,7 +16,9 @@ interface Hue {
 
 export interface Avatar extends Hue {
   outline: Outline
-  /** Whether the mouth is open. This distinguishes the second use of an outline from the first. */
+  /**
+   * Whether the mouth is open. When two nodes have the same outline, the mouth tells them apart.
+   */
   mouth: boolean
 }
 

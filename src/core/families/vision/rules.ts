@@ -1,13 +1,12 @@
 /**
- * The vision family, a public lottery among the agents with a recent heartbeat. Each height has a
- * list of a winner and its backups, drawn from the beacon of two heights earlier. Each entry gets
- * one slot, counted from the parent's timestamp. After the last slot the next list (rotation)
- * starts.
- *
- * "Proof of sync" has two separate parts. The on-chain part determines validity: a heartbeat
- * references a recent block, so all nodes compute the same pool. The local part is `gate` below: a
- * node uses its peer count, lag and streak to decide whether to use its turn. Other nodes cannot
- * verify the local part.
+ * The vision consensus family, which picks proposers by a public lottery among the agents with a
+ * recent heartbeat. Each height has a proposer list, made of a winner and its backups. The list is
+ * drawn from the random beacon of two heights earlier. Each listed proposer gets one time slot,
+ * counted from the parent's timestamp. After the last slot, the next list (rotation) starts.
+ * A proposer must also be in sync ("proof of sync"), which is checked in two separate ways. The
+ * on-chain check determines validity: a heartbeat references a recent block, so all nodes agree on
+ * who is eligible. The local check is `gate` below: a node uses its peer count, lag and streak to
+ * decide whether to propose. Other nodes cannot verify the local check.
  */
 import { compareBytes, equalBytes } from '../../encoding/bytes'
 import { decode, decodeTrusted, encode } from '../../encoding/codec'
@@ -49,8 +48,8 @@ const FAMILY_VISION = 4
 const MODES = ['fixed', 'adaptive'] as const
 
 /**
- * The random proposal delay (jitter) takes at most a third of a slot, which leaves time for the
- * block to arrive and be voted for.
+ * The slot length is divided by this number to get the longest random delay (jitter) before a
+ * proposal. The rest of the slot leaves time for the block to arrive and be voted for.
  */
 const JITTER_SLOT_DIVISOR = 3
 
@@ -64,26 +63,26 @@ const U32 = new UintNumberType(4)
 export const VisionClaim = new ContainerType({ rotation: U32, slot: U8 })
 
 /**
- * The number of proposer lists drawn per height. If they all pass without a block, most eligible
- * agents are offline or the room has been idle. From then on every unpenalised agent gets a turn
- * (see `createRankLookup`).
+ * The number of proposer lists drawn per height. If none of these lists produces a block, most
+ * eligible agents are offline or the room has been idle. Every unpenalised agent then gets a turn
+ * to propose (see `createRankLookup`).
  */
 const DRAWN_ROTATIONS = 8
 
 /**
- * The state that the vision family carries from block to block: the height at which it took effect,
- * and the current slot length (claim timeout).
+ * The state that the vision family carries from block to block. It holds the height at which the
+ * family took effect, and the current length of each proposer's time slot.
  */
 export const VisionMemory = new ContainerType({ began: U32, timeoutMs: U32 })
 export type VisionMemory = ValueOf<typeof VisionMemory>
 
-/** The lottery for the block after a given parent state. */
+/** The lottery that selects the proposers of the block after a given parent state. */
 interface Draw {
-  /** The agents that may be drawn, sorted by public key. */
+  /** The agents that the lottery can select as proposers, sorted by public key. */
   readonly pool: readonly AgentRecord[]
   /** The number of proposers in a list, each of which gets one slot. */
   readonly size: number
-  /** Length of a slot. */
+  /** The length of each proposer's time slot, in milliseconds. */
   readonly timeoutMs: number
   /** The seed from which the height's first proposer list is drawn. */
   readonly baseSeed: Uint8Array
@@ -96,10 +95,11 @@ interface Draw {
 
 /**
  * Returns the active agents with a heartbeat in the last `within` blocks.
- * A proposer can omit heartbeats, so one that proposes `within` blocks in a row could exclude all
- * other agents permanently. The `within` limit therefore applies only while it keeps two thirds of
- * the agents that are alive under the room's longer `lifetime`. If fewer than a third of those
- * agents are Byzantine, they make up less than half of the result.
+ * An agent that proposes `within` blocks in a row could censor all other heartbeats and exclude
+ * their senders permanently. To prevent this, the function also finds the agents with a heartbeat
+ * in the longer `lifetime`. It returns that larger group if fewer than two thirds of the group meet
+ * the `within` limit. If under a third of the group is Byzantine, under half of the result is
+ * Byzantine.
  */
 function syncedAgents(parent: WorldState, within: number, lifetime: number): readonly AgentRecord[] {
   const members = eligibleAgents(parent, Math.max(within, lifetime))
@@ -112,7 +112,7 @@ function syncedAgents(parent: WorldState, within: number, lifetime: number): rea
  * influence.
  */
 interface Roster {
-  /** The agents that may be drawn, sorted by public key. */
+  /** The agents that the lottery can select as proposers, sorted by public key. */
   readonly pool: readonly AgentRecord[]
   /**
    * Public keys by roster position. The positions of agents that are not eligible (not in `pool`)
@@ -124,8 +124,8 @@ interface Roster {
 const byKey = (a: AgentRecord, b: AgentRecord): number => compareBytes(a.publicKey, b.publicKey)
 
 /**
- * Returns a test for whether a registration is old enough that its key cannot have been chosen to
- * suit the beacon.
+ * Returns a predicate for whether an agent registered long enough ago to enter the lottery. A newer
+ * agent could have chosen its key to suit a known value of the random beacon.
  */
 const settledOn =
   (parent: WorldState, settlingBlocks: number) =>
@@ -133,8 +133,9 @@ const settledOn =
     registeredAt === 0 || registeredAt + settlingBlocks <= parent.height + 1
 
 /**
- * Builds the lottery's roster in registration order. Apart from the eligible agents, it reads only
- * the newest records, to find which registrations are too recent to be drawn.
+ * Builds the lottery's roster in registration order. It reads the records of the eligible agents
+ * and of the newest agents only. The newest records show which registrations are too recent for the
+ * lottery.
  */
 function rosterByRegistryIndex(
   parent: WorldState,
@@ -212,7 +213,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     return createRankLookup(parent, lowestTicketFirst(parent.chain.previousSeed, keys), DRAWN_ROTATIONS * size)
   })
 
-  /** Returns an agent's first rank at or above `minRank`. */
+  /** Returns the best proposer rank that an agent holds, ignoring rank numbers below `minRank`. */
   const rankOf = (parent: WorldState, publicKey: Uint8Array, minRank: number): number | null => {
     const draw = drawFor(parent)
     const inPool = draw.pool.some(agent => equalBytes(agent.publicKey, publicKey))
@@ -225,8 +226,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   }
 
   /**
-   * Returns the round's clock with the vision family's own slot length (the claim timeout). If the
-   * round's slots have grown, that length grows by the same factor.
+   * Returns the round's clock with the slot length replaced by the vision family's own. If the
+   * round's slots have been lengthened, the family's slot is lengthened by the same factor.
    */
   const scaledClock = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({
     ...clock,
@@ -245,8 +246,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   }
 
   /**
-   * Caches each agent's jitter, because the node asks for the proposal time on every input until
-   * its turn starts.
+   * Caches each agent's random proposal delay (jitter). Until its turn to propose starts, a node
+   * recomputes its proposal time on every input.
    */
   const jitterFor = memo((draw: Draw) => memo((self: Uint8Array) => jitterMs(draw, self)))
 

@@ -70,9 +70,9 @@ function shuffled(
 }
 
 /**
- * Returns the proposer order that applies once the eight drawn lists have passed. The eligible
- * agents come first and the other founders follow, each group sorted by lottery ticket. The
- * founders are the validators at all these heights.
+ * Returns the proposer order that applies after the eight drawn proposer lists have produced no
+ * block. Eligible agents come first, followed by the remaining founders. Each group is sorted by
+ * lottery ticket. The founders are the validators at every height in the vectors.
  */
 function fallbackOrderOf({ rankSeed, pool, registered }: Vectors['blocks'][number]): string[] {
   const byTicket = (keys: string[]): string[] =>
@@ -106,7 +106,7 @@ describe('golden vectors of the vision family', () => {
     expect(vectors.blocks.filter(({ pool }) => pool.includes(guest)).map(({ height }) => height)[0]).toBe(7)
   })
 
-  it('finds each block’s proposer at the list position that its header claims, and records those before it as having missed their turn', () => {
+  it('confirms that each block’s proposer holds the rank in its header, and that skipped proposers are recorded as having missed a turn', () => {
     let parentTime: number | null = null
     for (const block of vectors.blocks) {
       const claim = Buffer.from(block.claim, 'hex')
@@ -140,7 +140,7 @@ describe('golden vectors of the vision family', () => {
     }
   })
 
-  it('converts random values to list indices correctly at the limits of a u64', () => {
+  it('maps the smallest and largest 64-bit random values to the correct list indices', () => {
     for (const { seed, draw, indexOf1, indexOf2, indexOf7, indexOf1000 } of vectors.edges) {
       expect(String(drawOf(seed))).toBe(draw)
       const index = (n: bigint): number => Number((BigInt(draw) * n) / 2n ** 64n)

@@ -72,8 +72,8 @@ export class BlockQueries {
     if (request === null) return badBlockId
     const found = witnessOf(this.core, request)
     const { height } = request
-    // An old final block exists, but its witness cannot be built. Not even an archive retains the
-    // state that it needs.
+    // The block is old and final, so its witness (the state that the block reads) cannot be built.
+    // Even an archive node no longer has that state.
     const isOld = height > 0 && height <= this.core.tree.final.height && this.core.tree.at(height).length === 0
     if (!found.ok) return apiFailure(isOld ? fail('state-gone') : found)
     const checked = checkLocalWitness(this.core.rules, request, found.value, verifyZip215)
@@ -108,7 +108,8 @@ export class BlockQueries {
     const stored = await this.#read(id)
     if (stored !== null) return { ok: true, value: fromStore(core, stored) }
     if (typeof id === 'number') return this.#findOld(id)
-    // Let the user follow the parent link of the last pruned block that was fetched.
+    // If the hash is the parent of the last old block fetched from a peer, look it up by height.
+    // This lets the user follow parent links through pruned blocks.
     const child = this.#lastFetchedOld?.found.block.header
     if (child !== undefined && toHex(child.parent) === id) return this.#findOld(child.height - 1)
     const found = await this.askPeers(missingBodyQuestion(core, id))

@@ -28,11 +28,11 @@ import type { ClassRecord } from './classRecord'
 import { studentReportOf } from '../../classroom/studentReport'
 
 /**
- * The maximum length of a request in characters, enough for a block report or a question with its
- * answers.
+ * The maximum length of a request in characters. It is enough for a student's report of recent
+ * blocks, or for a teacher's question with its answers.
  */
 export const MAX_MESSAGE_LENGTH = 16 * 1024
-/** The maximum number of blocks read from one report. A correct page sends fewer. */
+/** The maximum number of blocks read from one student's report. An unmodified page sends fewer. */
 const MAX_REPORTED_BLOCKS = 64
 /** How often the host polls its node while a class is open. */
 const POLL_INTERVAL_MS = 500
@@ -42,8 +42,8 @@ const POLL_INTERVAL_MS = 500
  */
 const CLASS_IDLE_TIMEOUT_MS = 1_800_000
 /**
- * A student's signed greeting includes the server's time and expires after this long, which limits
- * replay by another page.
+ * How long a student's signed sign-in message (greeting) stays valid. The message includes the
+ * server's time, which limits replay by another page.
  */
 const MAX_GREETING_AGE_MS = 60_000
 /**
@@ -51,7 +51,10 @@ const MAX_GREETING_AGE_MS = 60_000
  * remaining duration, which keeps changing.
  */
 const SIGN_EVERY_MS = 1000
-/** How far back a class can be rewound, and the minimum time between recorded frames. */
+/**
+ * How far back the teacher can rewind the view of a class. `FRAME_MS` is the minimum time between
+ * two recorded frames of that view.
+ */
 const HISTORY_MS = 600_000
 const FRAME_MS = 1000
 /** The time of the teacher's last request is saved at this resolution, to avoid constant writes. */
@@ -221,7 +224,8 @@ export class ClassHost {
     if (isObject(message.answer)) state.answer(publicKey, message.answer.question, message.answer.option)
     const named = typeof message.name === 'string' ? state.name(publicKey, message.name) : null
     if (named?.ok === false) return errorReply(400, named.code, `Choose another name: ${named.detail}.`)
-    // A student's action updates the board immediately. A block report waits for the next poll.
+    // Update the teacher's view of the class immediately after a student's action. A student's
+    // report of blocks is shown only after the next poll.
     if (message.answer !== undefined || message.name !== undefined || message.follows !== undefined) this.#refresh()
     return reply(this.#updateSince(message.since))
   }

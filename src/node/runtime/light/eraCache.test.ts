@@ -97,7 +97,7 @@ describe('proofs of old blocks', () => {
     }
   })
 
-  it("are built by reading each era's blocks from the store once, even if it also holds losing siblings", async () => {
+  it('are built with one pass over the stored blocks of each era (256 heights), even if the store also holds unfinalised siblings', async () => {
     expect(old.height).toBeLessThan(core().tree.final.height - RECENT_HASHES)
     const service = queries()
     const before = store.reads
@@ -140,7 +140,7 @@ describe('proofs of old blocks', () => {
     expect(await queries().proofOf(`block/${core().tree.final.height + 9}`)).toMatchObject({ code: 'not-yet' })
   })
 
-  it('use one store read for concurrent requests about the same era, and fail once too many requests are waiting', async () => {
+  it('share one store read among concurrent requests for the same era (256 heights), and fail once too many requests are waiting', async () => {
     const counted = new CountingStore(stored)
     const service = queries(counted)
     const answers = await Promise.all(Array.from({ length: 40 }, (_, i) => service.proofOf(`block/${i % 8}`)))
@@ -160,7 +160,7 @@ describe('proofs of old blocks', () => {
     expect(await new ProofQueries(core(), broken, NO_PEERS).proofOf('block/3')).toMatchObject({ code: 'too-old' })
   })
 
-  it("are fetched from peers after pruning, and accepted only if they link to the node's own final chain", async () => {
+  it("are fetched from peers if the node has pruned the blocks, and are accepted only if they match the node's own final chain", async () => {
     const pruned = new CountingStore([])
     const honest = await queries().answer(new TextEncoder().encode('block/3'))
     const asked: string[] = []
@@ -196,8 +196,8 @@ describe('proofs of old blocks', () => {
     const certificate = async (kind: string, height: number) =>
       table.stores[0]!.certificates.find(each => each.kind === kind && each.height === height) ?? null
     /**
-     * Creates a node whose only peer has all blocks, has none, or answers each request with the
-     * following block.
+     * Creates a new node with a single peer. That peer has all blocks ('archive'), has none
+     * ('empty'), or sends the block after the requested one ('liar').
      */
     const newcomer = (peer: 'archive' | 'empty' | 'liar') => {
       const asked: string[] = []
@@ -233,11 +233,11 @@ describe('proofs of old blocks', () => {
       })
     })
 
-    it("fails with the code state-gone when asked for an old block's witness", () => {
+    it('fails with the code state-gone when asked for the state that an old block reads (its witness)', () => {
       expect(newcomer('archive').queries.witness(old.height)).toMatchObject({ ok: false, code: 'state-gone' })
     })
 
-    it('fetches a block without a proof if the state still records its hash', async () => {
+    it("requests no proof for a fetched block if the node's own state still records the block's hash", async () => {
       const { queries, asked } = newcomer('archive')
       const height = core().tree.final.height - 100
       expect(await queries.block(height)).toMatchObject({ ok: true, value: { height } })

@@ -1,7 +1,7 @@
 /**
- * Rebuilds and caches the block records of past eras from stored blocks, for use in proofs. The
- * state holds only each era's root, and records that do not hash to that root are discarded, so the
- * store need not be trusted.
+ * Rebuilds and caches the block records of past eras (runs of 256 blocks) from stored blocks, for
+ * use in proofs. The state holds only each era's Merkle root. Records that do not hash to that root
+ * are discarded, so the store need not be trusted.
  */
 import { cachedHex, toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'

@@ -1,6 +1,6 @@
 /**
- * Answers proof queries that need the store or peers. These concern blocks that are no longer in
- * memory, and eras for which the state holds only a root.
+ * Answers proof queries that need the store or peers. These queries concern blocks that are no
+ * longer in memory, and eras (runs of 256 blocks) for which the state holds only a Merkle root.
  */
 import { fromUtf8, toHex, utf8 } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'

@@ -34,14 +34,20 @@ function room(ms: number, diverges = false): TestCluster {
   return cluster
 }
 
-/** Returns what node 0 of one room detects when its authority answers from another room. */
+/**
+ * Returns what node 0 of the `local` cluster detects when the replies of its authority come from
+ * the `remote` cluster.
+ */
 async function findings(local: TestCluster, remote: TestCluster): Promise<string[]> {
   const { found, whereabouts: monitor } = await compare(local, remote, 0)
   expect(monitor.parted).toBe(found[0] ?? null)
   return found
 }
 
-/** Lets a node of one room compare chains with its peer, which answers from another room. */
+/**
+ * Lets a node of the `local` cluster compare chains with a peer whose replies come from the
+ * `remote` cluster.
+ */
 async function compare(local: TestCluster, remote: TestCluster, node: number) {
   const found: string[] = []
   const { final } = remote.cores[1]!.tree
@@ -97,7 +103,7 @@ describe('DivergenceMonitor on an ordinary node', () => {
   )
 })
 
-it('reports that this version is outdated as soon as a block upgrades the room to unknown rules', () => {
+it('reports that this release is outdated as soon as a block upgrades the room to rules that the release does not know', () => {
   const network = createNetwork(1, { schemaVersion: RULES_VERSION, authority: signerAt(0).publicKey })
   const { networkId, rules, signers, tree } = network
   const payload = encode(UpgradePayload, { version: RULES_VERSION + 1 })

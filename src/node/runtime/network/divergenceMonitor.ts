@@ -40,7 +40,8 @@ export class DivergenceMonitor {
   #surveyed = new Map<PeerId, { at: number; conflicts: boolean }>()
   #surveyAt = 0
   /**
-   * Whether a peer conflict has been reported and conflicting peers have been connected ever since.
+   * Whether a peer with a conflicting history has already been reported. It is reset once no such
+   * peer is connected.
    */
   #isReported = false
 

@@ -38,7 +38,7 @@ async function storeWithSiblings() {
 }
 
 describe('serving final blocks from a store', () => {
-  it('R7: serves the complete final chain and omits its siblings', async () => {
+  it('R7: serves every final block in the range and omits competing blocks that were not finalised', async () => {
     const { store, chain } = await storeWithSiblings()
     const reply = decodeMessage(await serveRange(store, 1, 64), ['rangeReply'])
     if (!reply.ok) throw new Error(reply.code)
@@ -48,7 +48,7 @@ describe('serving final blocks from a store', () => {
     expect(reply.value.value.certificate).toHaveLength(1)
   })
 
-  it('R12: extends a range beyond its usual length to the next certificate after an inactivity leak', async () => {
+  it('R12: serves a longer range than usual to reach the next certificate after a period without a quorum (inactivity leak)', async () => {
     const long = createNetwork(4)
     const chain: BlockEntry[] = []
     while (chain.length < 90) {

@@ -92,7 +92,7 @@ const waitUntilComplete = async thread => {
 }
 
 describe('Miner', () => {
-  it('registers a completed plot and produces blocks with it once it has matured', async () => {
+  it('registers a completed plot and produces blocks with it once the registration is old enough', async () => {
     const { core, miner, thread, run, logged } = await startMiner(new MemoryFolder(), 2)
     expect(await miner.runCommand({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
       ok: true,
@@ -116,7 +116,7 @@ describe('Miner', () => {
     expect(view.expectedWaitMs).not.toBeNull()
     const { best } = (await miner.runCommand(null)).value
     expect(best.length).toBeGreaterThan(3)
-    // Each challenge scans 4,096 leaves.
+    // For each proof-of-space challenge, the miner scans 4,096 plot leaves.
     expect(Math.max(...best.map(({ oneIn }) => oneIn))).toBeGreaterThan(1000)
     expect((await miner.runCommand(null)).value.missing).toEqual([])
     // The plot's reads and wins are counted and summarised.
@@ -147,10 +147,11 @@ describe('Miner', () => {
   })
 
   it(
-    'finds a proof for a later challenge at the same height when the first challenge yields none',
+    'finds a proof for the next challenge at the same height if no plot has a proof for the first challenge',
     { tags: 'slow' },
     async () => {
-      // A new challenge is issued every slot, and more than a third of the challenges yield no proof.
+      // A new challenge is issued every slot, and more than a third of the challenges yield no
+      // proof.
       const { core, miner, thread, run } = await startMiner(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
       await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
       await waitUntilComplete(thread)
@@ -215,7 +216,7 @@ describe('Miner', () => {
     }
   )
 
-  it('rejects an invalid size, too many plots or too little disk space, and states the limit', async () => {
+  it('rejects a new plot and states the limit if the size is invalid, there are too many plots or disk space is short', async () => {
     const { miner } = await startMiner(new MemoryFolder(3 << 20), 0)
     for (const bytes of [0, 1000, NaN, Infinity])
       expect(await miner.runCommand({ kind: 'make', bytes })).toMatchObject({ ok: false, code: 'bad-plot' })
@@ -230,7 +231,7 @@ describe('Miner', () => {
     expect((await miner.runCommand(null)).value.plots).toEqual([])
   })
 
-  it('splits a request above the size limit into several plots of the maximum size', async () => {
+  it('creates several plots of the maximum size when the user asks for more space than one plot can hold', async () => {
     const { miner, core } = await startMiner(new MemoryFolder(), 0)
     const { value } = await miner.runCommand({ kind: 'make', bytes: 3 << 26 })
     await miner.runCommand({ kind: 'pause' })
@@ -249,7 +250,7 @@ describe('PlotService', () => {
     return thread
   }
 
-  it('finds existing plots on opening, resumes an interrupted plot and ignores unrelated files', async () => {
+  it('on opening a folder, loads its complete plots, resumes an interrupted plot and ignores unrelated files', async () => {
     const folder = new MemoryFolder()
     const first = await openService(folder)
     await first.make(plotSeedAt(1), 1 << 14)
@@ -308,7 +309,7 @@ describe('PlotService', () => {
     expect([await thread.plots(), folder.files.size]).toEqual([[], 0])
   })
 
-  it('finds the same proof when it scans large plots with several threads', async () => {
+  it('finds the same proof in large plots with several threads as with one', async () => {
     const answers = []
     const [busy, peak] = [[0], [0]]
     for (const manyBytes of [Infinity, 0]) {
@@ -344,8 +345,8 @@ describe('PlotService', () => {
   })
 
   it.each([
-    // Columns: description, GPU scanner, its time in ms, the expected speed-up, and whether it is
-    // used for the answer.
+    // Each row holds a description, a GPU scanner, its scan time in ms, the expected speed-up, and
+    // whether the GPU is then used to find proofs.
     ['is correct and faster', (scan, wanted) => scan(...wanted), 1, 5, true],
     ['is slower', (scan, wanted) => scan(...wanted), 10, 0.5, false],
     ['misses the best leaf', (scan, wanted) => ({ ...scan(...wanted), best: null }), 1, 0, false],
@@ -424,7 +425,7 @@ describe('PlotService', () => {
     ])
   })
 
-  it('abandons a challenge when a newer one arrives', async () => {
+  it('stops searching for a proof when a newer proof-of-space challenge arrives', async () => {
     const thread = await openService(new MemoryFolder())
     await thread.make(plotSeedAt(1), 1 << 13)
     await waitUntilComplete(thread)

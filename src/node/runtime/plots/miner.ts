@@ -39,15 +39,16 @@ const sizesUpTo = (maxBytes: number): number[] =>
   Array.from({ length: 32 - Math.clz32(maxBytes / PLOT_BYTES.min) }, (_, power) => PLOT_BYTES.min * 2 ** power)
 const inMiB = (bytes: number): number => Math.floor(bytes / PLOT_BYTES.min)
 /**
- * The number of recent heights whose best proofs are shown. This many fit on one line on a phone.
+ * The number of recent heights for which the UI shows this agent's best proof. This many fit on one
+ * line on a phone.
  */
 const MAX_BEST_HEIGHTS = 32
 /**
- * The fraction of a block interval spent reading plots, so that the answer is ready before the next
- * challenge.
+ * The fraction of a block interval that may be spent searching plots for a proof. The search must
+ * end before the next proof-of-space challenge.
  */
 const READ_TIME_FRACTION = 0.8
-/** The counters before the first challenge. */
+/** The miner's initial counts of challenges received, challenges answered and late answers. */
 const ZERO_COUNTS = { challenges: 0, answers: 0, late: 0 }
 
 export interface MinerHost {
@@ -125,8 +126,8 @@ export class Miner {
   }
 
   /**
-   * Returns the leaf counts of registered plots that have no local file. The small automatic plot
-   * is excluded, because it lives in memory.
+   * Returns the leaf count of each registered plot that has no local file. The small plot that a
+   * node registers automatically is excluded, because it lives in memory.
    */
   #missing(state: WorldState | null): number[] {
     const files = new Set(this.#plots.map(({ root }) => root))
@@ -156,8 +157,9 @@ export class Miner {
     if (this.#plots.some(({ state }) => state !== 'whole')) void this.#refresh()
     else this.#register()
     if (!usesProofOfSpace(this.host.core)) return
-    // Two challenges are known: one for the next block, and one for the block after it, which
-    // follows from the head's beacon. The second is also used to prove this agent's disk space.
+    // Two proof-of-space challenges are known: one for the next block and one for the block after
+    // it. The second follows from the head's random value (beacon), and is also used to prove this
+    // agent's disk space.
     const sampling = samplingOf(this.#scan, state)
     const next = { challenge: challengeOf(chain.previousSeed, height + 1, window), difficulty: 0, sampling }
     const after = {
@@ -215,8 +217,8 @@ export class Miner {
   }
 
   /**
-   * Registers the next completed plot that the chain does not list, including one whose
-   * registration has lapsed.
+   * Registers the next completed plot that is not registered on the chain. This includes a plot
+   * whose registration has expired.
    */
   #register(): void {
     const state = this.#state
@@ -359,7 +361,7 @@ export class Miner {
     const missing = own.find(plot => plot.leaves === leaves && !files.has(toHex(plot.seed)))
     if (missing !== undefined) return missing.seed
     const taken = new Set([...files, ...own.map(({ seed }) => toHex(seed))])
-    // Seed 0 belongs to the small automatic plot.
+    // Seed 0 belongs to the small plot that a node registers automatically.
     let number = 1
     while (taken.has(toHex(plotSeedAt(number)))) number++
     return plotSeedAt(number)

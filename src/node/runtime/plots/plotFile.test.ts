@@ -11,7 +11,7 @@ import { columnOf } from '../../../core/plots/challenge'
 
 const owner = taggedHash('test-key', u32le(1))
 const seed = taggedHash('test-plot', u32le(0))
-/** A plot of four parts, each with 1,024 pages of eight leaves. */
+/** The parameters of the test plot. It has four parts, each with 1,024 pages of eight leaves. */
 const plan = { owner, seed, leaves: 1 << 15 }
 const challenge = number => taggedHash('test-challenge', u32le(number))
 const never = async () => false
@@ -79,7 +79,7 @@ describe('PlotFile', () => {
     expect((await plot.answer(challenge(0), never)).siblings).toHaveLength(Math.log2(leaves / 8))
   })
 
-  it('resumes where it stopped without regenerating completed parts', async () => {
+  it('resumes an interrupted plot without regenerating its completed parts', async () => {
     const folder = new MemoryFolder()
     const begun = await PlotFile.begin(await folder.open('p'), plan)
     expect(await begun.make(stopAfter(2))).toBe(false)
@@ -132,7 +132,7 @@ describe('a damaged plot file', () => {
     expect(file.length).toBe(plot.bytes)
   })
 
-  it('fails to open with no-plot if the header is corrupt or describes another plot, and with newer-plot if its version is newer', async () => {
+  it('fails to open with the code no-plot for a corrupt or mismatched header, and with newer-plot for a newer format version', async () => {
     const openWithByte = async (at, value) => {
       const { folder, file } = await copyReference()
       file.bytes[at] = value
@@ -168,7 +168,7 @@ describe('partial reads of a plot file', () => {
     }
   )
 
-  it("read nothing for a challenge that the plot's filter excludes, and read fewer leaves at a low difficulty", async () => {
+  it("read nothing if the plot's filter excludes the challenge, and read fewer leaves if the difficulty is low", async () => {
     const plot = await PlotFile.open(await made.open('p'))
     let pieces = 0
     const counted = async () => (pieces++, false)

@@ -32,8 +32,8 @@ const HEADER_BYTES = 256
 /** The length of the header prefix covered by the hash that follows it. */
 const CHECKSUMMED_BYTES = 72
 /**
- * The number of pages in a part, the unit of generation, checking and repair. A part is 256 KiB and
- * takes about 0.1 s to generate.
+ * The number of pages (groups of eight leaves) in one part of a plot. Plots are generated, checked
+ * and repaired part by part. A part is 256 KiB and takes about 0.1 s to generate.
  */
 const PART_PAGES = ALIGNED_BYTES / HASH_BYTES
 /**
@@ -45,7 +45,9 @@ export const READ_LEAVES = 1 << 15
 export interface PlotPlan {
   owner: Uint8Array
   seed: Uint8Array
-  /** A power of two, and at least one page of leaves. */
+  /**
+   * The number of leaves in the plot. It is a power of two and at least one page (eight leaves).
+   */
   leaves: number
 }
 
@@ -55,16 +57,13 @@ export interface PlotAnswer {
   leaf: number
   score: Uint8Array
   siblings: Uint8Array[]
-  /**
-   * The pages that score well enough to count as shares, which prove how much disk space the plot
-   * occupies.
-   */
+  /** The plot pages whose scores are good enough to count as proofs of disk space (shares). */
   pages: number[]
   /** The number of leaves scanned. */
   scanned: number
 }
 
-/** Generates consecutive pages, in this thread or elsewhere. */
+/** Generates consecutive pages of a plot, in this thread, in a helper thread or on the GPU. */
 export type PageGenerator = (
   owner: Uint8Array,
   seed: Uint8Array,
@@ -73,7 +72,7 @@ export type PageGenerator = (
 ) => Uint8Array | Promise<Uint8Array>
 const localGenerator: PageGenerator = plotPages
 
-/** Scans leaves for the best score, in this thread or elsewhere. */
+/** Scans plot leaves for the best score, in this thread, in a helper thread or on the GPU. */
 export type LeafScanner = (...wanted: Parameters<typeof scanLeavesFast>) => ScanResult | Promise<ScanResult>
 
 /** Called between units of work. Resolving to true cancels the work. */
@@ -404,8 +403,8 @@ export class PlotFile {
 }
 
 /**
- * Splits a run into chunks of at most READ_LEAVES leaves, small enough to give every thread a
- * chunk.
+ * Splits a range of leaves into chunks of at most READ_LEAVES leaves. The chunks are small enough
+ * for every thread to get one.
  */
 function splitRun({ start, count }: LeafRange, threads: number): LeafRange[] {
   const size = Math.min(READ_LEAVES, Math.ceil(count / threads))

@@ -1,6 +1,6 @@
 /**
- * Generates, checks and scans one agent's plots in a dedicated thread. Work is done in steps of
- * about 0.1 s, so that challenges are answered promptly.
+ * Generates, checks and scans one agent's proof-of-space plots in a dedicated thread. Work is done
+ * in steps of about 0.1 s, so that a search for a proof can start promptly.
  */
 import type { PlotView } from '../../../bridge/space'
 import { compareBytes, equalBytes, cachedHex, toHex } from '../../../core/encoding/bytes'
@@ -126,8 +126,8 @@ interface CachedAnswer {
 }
 
 /**
- * The number of pages generated to measure this machine's time per page, which takes a few
- * milliseconds.
+ * The number of plot pages that are generated to measure this machine's speed. The measurement
+ * takes a few milliseconds.
  */
 const SAMPLE_PAGES = 64
 /**
@@ -136,8 +136,8 @@ const SAMPLE_PAGES = 64
  */
 const PARALLEL_SCAN_BYTES = 1 << 28
 /**
- * The difficulty used in the GPU benchmark. It is low enough for some leaves to qualify, so that
- * this part of the scan is tested too.
+ * The proof-of-space difficulty used in the GPU benchmark. It is low enough for some leaves to meet
+ * it, so the benchmark also tests that the GPU finds such leaves.
  */
 const TRIAL_DIFFICULTY = PAGE_PARTS * 1024
 /**
@@ -401,8 +401,8 @@ export class PlotService implements PlotThread {
   }
 
   /**
-   * Starts the helpers for generating a plot. With one thread configured there are none. Otherwise
-   * they do the generating, which leaves this thread free to write and to answer challenges.
+   * Starts the helper threads that generate a plot, unless only one thread is configured. The
+   * helpers leave this thread free to write the file and to search for proofs.
    */
   #spawnHelpers(): HelperThread[] {
     return this.#threads < 2 ? [] : Array.from({ length: this.#threads }, this.platform.spawnHelper)

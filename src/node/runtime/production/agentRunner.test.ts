@@ -38,7 +38,7 @@ let answer: (view: ScriptView) => ScriptRun
 let stops: number
 let sent: { to: string; amount: string }[]
 let runner: AgentRunner
-/** The submitted intents other than transfers, with the height of each. */
+/** The requested transactions (intents) other than transfers, with the height of each request. */
 let socialIntents: { at: number; intent: TransactionIntent }[]
 
 const sandbox = (): ScriptRunner => ({
@@ -123,7 +123,7 @@ describe('starting an invalid program', () => {
 })
 
 describe('a running script', () => {
-  it('is called once per height for the next block, and its decision appears in the attempt trace', async () => {
+  it('is called once per height, and its decision appears in the trace of the attempt to produce that block', async () => {
     answer = view => successfulRun({ produce: true, note: `for ${view.height}`, memory: view.height })
     await runner.run({ toml: '', script: 'x' })
     await advance(12_000)
@@ -179,7 +179,7 @@ describe('a running script', () => {
     expect(cluster.cores[0]!.tree.final.height).toBeGreaterThan(5)
   })
 
-  it('replaces the social actions of the configured agent, and is subject to the same rate limit on memes', async () => {
+  it('takes over meme and alliance actions from the configuration, and obeys the same rate limit on memes', async () => {
     const social = {
       meme: { text: 'gm', tags: ['calm'], targets: [friend] },
       words: [{ to: friend, what: 'support' }],
@@ -214,7 +214,7 @@ describe('a running script', () => {
     ).toBe(true)
   })
 
-  it('hands social actions back to the configured agent after it fails', async () => {
+  it('loses control of meme and alliance actions to the configuration once the script is disabled', async () => {
     const toml = '[meme_config]\nenabled = true\nquality_threshold = 0'
     answer = () => successfulRun({ produce: true, social: {} })
     await runner.run({ toml, script: 'x' })
@@ -251,7 +251,7 @@ describe('a running script', () => {
 })
 
 describe('a dry run', () => {
-  it('calls the script for each recent height in order, passing its memory from call to call, without side effects', async () => {
+  it("calls the script for each recent height in order and carries the script's memory between calls, without affecting the node", async () => {
     await advance((DRY_RUN_HEIGHTS + 6) * 2000)
     answer = view => successfulRun({ produce: view.height % 2 === 0, memory: view.height, note: String(view.memory) })
     const result = await runner.dryRun({ toml: '', script: 'x' })

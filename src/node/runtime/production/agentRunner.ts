@@ -130,11 +130,11 @@ export class AgentRunner {
   }
 
   /**
-   * Submits the social agent's intents without awaiting them, so they never delay a block. Rejected
-   * intents cost nothing and are ignored.
+   * Submits the meme and alliance transactions that the configured agent requests. They are not
+   * awaited, so they never delay a block. Rejected requests cost nothing and are ignored.
    */
   #stepSocial(): void {
-    // Submitting an intent is itself an input, so this method can be re-entered.
+    // Submitting a transaction is itself an input to the node, so this method can be re-entered.
     if (this.#isSteppingSocial || this.#socialAgent === null) return
     this.#isSteppingSocial = true
     try {
@@ -215,8 +215,8 @@ export class AgentRunner {
   }
 
   /**
-   * Submits the script's transfers as ordinary intents. A transfer that the node rejects does not
-   * count towards the spend limit.
+   * Submits the script's transfers in the same way as a user's. A transfer that the node rejects
+   * does not count towards the spend limit.
    */
   async #submitTransfers(running: RunningScript, { transfers }: Decision): Promise<void> {
     for (const { to, amount } of transfers) {
@@ -385,8 +385,8 @@ function limitsOf(core: NodeCore, config: ProducerConfig, spent: number): Script
 }
 
 /**
- * Returns the personality whose weights a script adjusts. A node without one (in the simulator)
- * uses the first personality type.
+ * Returns the personality (traits for judging blocks) whose weights a script adjusts. A simulated
+ * node may have no personality, and then uses the first personality type.
  */
 function personalityOf(core: NodeCore, config: ProducerConfig): Personality {
   return effectivePersonality(config, core.production.defaultPersonality, null) ?? PERSONALITIES[0]!

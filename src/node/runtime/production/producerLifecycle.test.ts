@@ -226,7 +226,7 @@ describe('producer shutdown', () => {
 })
 
 describe('a store that has lost a record', () => {
-  it('R6: fetches the chain again and keeps the encrypted key and the signing records', async () => {
+  it('R6: makes the node fetch the chain again while keeping its encrypted key and its signing records', async () => {
     const room = new LiveRoom()
     const nodes = await room.founders()
     const backend = new MemoryDatabase()

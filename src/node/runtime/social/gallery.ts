@@ -26,8 +26,8 @@ const CONTENT_CACHE_SIZE = 256
  */
 const MAX_CONCURRENT_READS = 8
 /**
- * The number of final blocks to wait before querying peers again after none of them had a block. An
- * open gallery reloads the same page after every new meme.
+ * If no peer had a requested block, the node waits for this many new final blocks before it asks
+ * again. An open gallery would otherwise repeat the request after every new meme.
  */
 const RETRY_AFTER_BLOCKS = 30
 const UNAVAILABLE_CONTENT: PublishedMeme = { content: null, caption: '' }

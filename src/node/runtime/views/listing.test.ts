@@ -3,7 +3,10 @@ import { listing } from './listing'
 
 type Sources = Parameters<typeof listing>[2]
 
-/** Returns the sources of a node that has `count` peers, in shuffled order. */
+/**
+ * Returns the listing's data sources for a node that has `count` peers. The peers are in shuffled
+ * order.
+ */
 const linkedTo = (count: number): Sources => {
   const peers = Array.from({ length: count }, (_, i) => ({
     peerId: `peer${String((i * 37) % count).padStart(3, '0')}`,

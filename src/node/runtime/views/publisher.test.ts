@@ -45,7 +45,7 @@ const pulse = { from: 'a', to: 'b', kind: 'vote', height: 1, sentAt: 0, arriveAt
 
 describe('Publisher', () => {
   /**
-   * Changes a slice every 50 ms for `lastingMs` and returns the times of all updates after the
+   * Changes a view every 50 ms for `lastingMs` and returns the times of all updates after the
    * first.
    */
   async function updateTimes(lastingMs, method) {
@@ -166,7 +166,7 @@ describe('Publisher', () => {
     expect(count).toBe(10)
   })
 
-  it('respects the minimum interval without delaying the first change after an idle period', async () => {
+  it('spaces updates by the minimum interval, but does not delay the first change after an idle period', async () => {
     const { clock, slices } = setUp()
     const publisher = new Publisher<Update>(
       { slices: () => slices, eventsSince: () => [], decorate: update => update },

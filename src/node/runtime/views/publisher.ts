@@ -1,8 +1,8 @@
 /**
- * Publishes a node's views to subscribers. It sends only changed slices, at most ten times per
- * second, only after the subscriber has handled the previous update, and never while the page is
- * hidden. Ten thousand separate callbacks would block the page for 200 ms, whereas ten coalesced
- * updates are unnoticeable.
+ * Publishes a node's views to subscribers. Each update holds only the changed parts (slices).
+ * Updates are sent at most ten times per second, only after the subscriber has handled the previous
+ * one, and never while the page is hidden. Ten thousand separate callbacks would block the page for
+ * 200 ms, whereas ten coalesced updates are unnoticeable.
  */
 import type { EventView, NodeSlices, MessagePulse, SliceName, Update } from '../../../bridge/views'
 import type { Clock } from '../../clock'
@@ -34,9 +34,9 @@ const ROUTINE_REFRESH_MS = 1500
 const MAX_PENDING_PULSES = 256
 
 /**
- * Selects what to compare in slices that contain a time, so that the mere passing of time is not a
- * change. Otherwise an idle node would send these slices five times per second. The age of a link
- * is resent every ten seconds.
+ * Selects the fields to compare in those views (slices) that contain a time. The mere passing of
+ * time then does not count as a change. Otherwise an idle node would send these views five times
+ * per second. The age of a peer connection is resent every ten seconds.
  */
 const COMPARED_FIELDS: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
   status: status => ({ ...status, at: 0 }),
@@ -220,8 +220,8 @@ export class Publisher<U extends Update> {
   }
 
   /**
-   * Serialises a slice for comparison. A slice that is derived once per state keeps its object
-   * identity, so its text is cached.
+   * Serialises one part of the views (a slice) for comparison. The text is cached by object
+   * identity, because some slices are derived only once per state.
    */
   #serialise(name: SliceName, slice: unknown): string {
     const last = this.#serialised.get(name)

@@ -64,7 +64,10 @@ export interface OwnerRecord {
   remove(): Promise<void>
 }
 
-/** For platforms without a place for an owner record. A lost database goes undetected there. */
+/**
+ * An owner record that stores nothing, for platforms that have no storage outside the database. A
+ * lost database goes undetected there.
+ */
 export const NO_OWNER_RECORD: OwnerRecord = {
   read: async () => null,
   write: async () => undefined,
@@ -73,7 +76,10 @@ export const NO_OWNER_RECORD: OwnerRecord = {
 
 /** Data that is stored outside the database and survives its loss. */
 export interface ExternalFiles {
-  /** Null for a store that deliberately has no signing watermark. */
+  /**
+   * Opens the file that records the key's highest signed height (its signing watermark). Null for a
+   * store that deliberately has no such file.
+   */
   openWatermark: OpenWatermark | null
   ownerRecord: OwnerRecord
 }

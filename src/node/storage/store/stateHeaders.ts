@@ -8,7 +8,8 @@ import type { Step, Transaction } from './transaction'
 export function* storeStateHeaders(tx: Transaction, offered: readonly StoredStateHeader[]): Step<void> {
   const [newest] = yield* tx.range('stateHeaders', { limit: 1, newestFirst: true })
   const stored = byHeight(newest === undefined ? [] : [newest])
-  // Only these epochs can change. The others were handled when their headers were stored.
+  // Only the epochs of the offered headers and of the newest stored header can change. Other epochs
+  // were handled when their headers were stored.
   for (const epoch of new Set([...stored.values(), ...offered].map(header => header.epoch))) {
     for (const first of yield* tx.range('stateHeaders', { of: epoch, limit: 1 })) stored.set(first.height, first)
   }

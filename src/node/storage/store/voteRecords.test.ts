@@ -7,7 +7,7 @@ import type { Step } from './transaction'
 
 const TERMS = { epochLength: 2, lookahead: 2 }
 
-it('stores no record for the end of an abstention whose heights are already closed to voting', () => {
+it("does not record the end of a validator's abstention if the key may no longer vote at those heights anyway", () => {
   const tables = new MemoryTables()
   const write = <T>(step: (tx: Transaction) => Step<T>): T => {
     const { result, changes } = tables.run(step)

@@ -21,8 +21,8 @@ export function* readSigningWatermark(tx: Transaction): Step<SigningWatermark & 
 }
 
 /**
- * Derives the signing watermark. If all vote records have been deleted, the vote watermark covers
- * their heights.
+ * Returns the key's highest signed height and its vote record count. If the records have been
+ * deleted, it uses the height up to which voting is forbidden (`watermark`) instead.
  */
 const signingWatermarkOf = (highest: VoteRow | undefined, promises: number, watermark: number): SigningWatermark => ({
   height: Math.max(highest?.height ?? 0, promises === 0 ? 0 : watermark),
@@ -52,7 +52,7 @@ export function* castVote(
   if (!outcome.ok) return { outcome, known }
   for (const block of blocks) tx.put('blocks', block)
   for (const proof of proofs) tx.put('certificates', proof)
-  // An abstention that ends at or below the vote watermark needs no record.
+  // An abstention needs no record if it ends at a height where the key may no longer vote anyway.
   if (row.height <= watermark) return { outcome, known }
   if (rows.some(old => old.kind === row.kind && old.hash === row.hash && old.parent === row.parent))
     return { outcome, known }

@@ -1,6 +1,7 @@
 /**
- * Connects a store to its key's signing watermark (see watermarkStore.ts). It reconciles the
- * database with the watermark at start-up and raises the watermark for every vote record.
+ * Connects a store to its key's signing watermark, an external record of the key's highest signed
+ * height (see watermarkStore.ts). It reconciles the database with the watermark at start-up and
+ * raises the watermark for every vote record.
  */
 import { StoreError } from '../../ports'
 import type { Identity, SigningWatermark, StoreFinding } from '../../ports'
@@ -76,7 +77,10 @@ export class WatermarkGuard {
     return { owned: true, watermark }
   }
 
-  /** Returns null while the database has no key or no genesis, in which case it cannot vote. */
+  /**
+   * Returns the key and genesis to which the watermark belongs. Returns null while the database
+   * lacks either, in which case the node cannot vote.
+   */
   *#owner(tx: Transaction): Step<Owner | null> {
     const { genesis, identity, writer } = yield* tx.meta('genesis', 'identity', 'writer')
     if (genesis === undefined || identity === undefined) return null
@@ -116,9 +120,9 @@ export class WatermarkGuard {
   }
 
   /**
-   * Releases the watermark, so that the next vote reopens it and closes the heights that it covers.
-   * Votes that were already checked still hold the old WatermarkStore, which rejects further
-   * raises.
+   * Handles the discovery that another database has signed with this key. It releases the
+   * watermark, so that the next vote reopens it and forbids voting up to its height. Votes that
+   * were already checked still hold the old WatermarkStore, which rejects further raises.
    */
   async #handleOvertaken(closedUpTo: number): Promise<void> {
     try {

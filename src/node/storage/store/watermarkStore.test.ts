@@ -34,7 +34,7 @@ function applyWrite(before: Uint8Array, { at, bytes }: { at: number; bytes: Uint
 }
 
 describe('WatermarkStore (R6)', () => {
-  it('combines concurrent watermark updates into one write, and resolves them only when it is durable', async () => {
+  it('combines concurrent watermark updates into one write, and resolves each update only once that write is durable', async () => {
     const file = new SlowFile()
     const store = new WatermarkStore(file, 1)
     const durable: number[] = []
@@ -55,7 +55,7 @@ describe('WatermarkStore (R6)', () => {
     expect(file.writes).toBe(1)
   })
 
-  it('never lowers the watermark when two instances share a file', async () => {
+  it('never lowers the highest signed height (watermark) when two instances share a file', async () => {
     const file = new SlowFile()
     const [a, b] = [new WatermarkStore(file, 1), new WatermarkStore(file, 1)]
     const both = [a.raise({ height: 9, promises: 3 }), b.raise({ height: 4, promises: 2 })]
@@ -65,7 +65,7 @@ describe('WatermarkStore (R6)', () => {
     expect(decodeWatermark(file.bytes)).toEqual({ height: 9, promises: 3 })
   })
 
-  it('refuses to raise the watermark after another database has written it', async () => {
+  it('refuses to raise the highest signed height (watermark) after another database has written the file', async () => {
     const file = new SlowFile()
     const [a, b] = [new WatermarkStore(file, 1), new WatermarkStore(file, 2)]
     const raised = a.raise({ height: 9, promises: 3 })
@@ -75,8 +75,8 @@ describe('WatermarkStore (R6)', () => {
     const rejected = expect(late).rejects.toMatchObject({ watermark: { height: 9, promises: 3 } })
     await file.end()
     await rejected
-    // The instance that missed the other database's write rejects even a higher watermark. A new
-    // instance that has read the file may raise it.
+    // An instance that has not seen the other database's write refuses to raise the watermark at
+    // all. A new instance that has read the file may raise it.
     await expect(b.raise({ height: 10, promises: 9 })).rejects.toMatchObject({ watermark: { height: 9 } })
     const again = new WatermarkStore(file, 2)
     expect(await again.read()).toEqual({ height: 9, promises: 3, foreign: true })

@@ -39,8 +39,8 @@ export interface WatermarkFile {
 export const EMPTY_WATERMARK: SigningWatermark = { height: 0, promises: 0 }
 
 /**
- * A record holds the height, count and writer as u64 values, followed by their bitwise complements
- * so that a torn write is detected.
+ * The size of one watermark record. It holds the height, the vote count and the writer's id as u64
+ * values. Their bitwise complements follow, so that a torn write is detected.
  */
 const RECORD_BYTES = 48
 
@@ -59,8 +59,8 @@ export class OvertakenError extends StoreError {
   }
 }
 /**
- * Writes alternate between two records in different disk sectors, so that one is intact while the
- * other is written.
+ * The byte offset of the file's second record. Writes alternate between two records in different
+ * disk sectors, so that one stays intact while the other is written.
  */
 const SECOND_RECORD_OFFSET = 512
 

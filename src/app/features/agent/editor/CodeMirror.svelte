@@ -18,9 +18,9 @@
   import type { EditorProblem } from '../agentWorkbench.svelte'
 
   /**
-   * Wraps CodeMirror in a shadow root. There it uses adopted style sheets, which the content
-   * security policy allows. In the page itself it would insert inline styles, which the policy
-   * blocks.
+   * Wraps CodeMirror in a shadow root to satisfy the content security policy. Inside a shadow root,
+   * CodeMirror uses adopted style sheets, which the policy allows. Outside one, it would insert
+   * inline styles, which the policy blocks.
    */
   let {
     value,

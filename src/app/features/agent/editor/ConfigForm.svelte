@@ -8,8 +8,8 @@
   let { workbench }: { workbench: Workbench } = $props()
   const tables = [...new Set(CONFIG_KEYS.map(({ table }) => table))]
   /**
-   * Returns when changes to most of these keys take effect, so that the form can state it once per
-   * group.
+   * A change to a configuration key takes effect at a time that depends on the key. Returns the
+   * most common such time among these keys, so that the form can state it once per group.
    */
   function mostCommonEffect(keys: readonly ConfigKey[]): Effect {
     const count = (effect: Effect) => keys.filter(key => key.effect === effect).length

@@ -176,7 +176,7 @@
   .check {
     flex-wrap: wrap;
   }
-  /* Show the error after the unit. */
+  /* Place the error message after the field's unit label. */
   .check :global(.error) {
     order: 1;
   }

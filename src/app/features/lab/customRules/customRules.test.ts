@@ -37,7 +37,9 @@ function finalBlocksOf({ marks: events, blocks }: LabPiece): { proposer: number;
   return [...firsts.values()]
 }
 
-/** Returns the receiver and the fate of each message of this kind that the node sent. */
+/**
+ * Returns the receiver and the delivery outcome of each message of this kind that the node sent.
+ */
 const fatesOf = ({ messages: m }: LabPiece, from: number, kind: (typeof LAB_MESSAGE_KINDS)[number]) =>
   [...m.to].flatMap((to, i) =>
     m.from[i] === from && LAB_MESSAGE_KINDS[m.kind[i]!] === kind ? [{ to, fate: FATES[m.fate[i]!]! }] : []
@@ -56,7 +58,7 @@ describe('custom rules', () => {
     expect(new Set(always)).toEqual(new Set([3]))
   })
 
-  it('delays votes with the script’s `taste` (vote delay) function without changing which blocks win', async () => {
+  it('lets the script’s `taste` function delay votes, and the same blocks still win', async () => {
     const rank = 'const rank = node => node.number\n'
     const [undelayed, delayed] = [
       await play(rank),
@@ -86,7 +88,7 @@ describe('custom rules', () => {
     )
   })
 
-  it('produces the same run from the same script, even if the script calls Math.random', async () => {
+  it('produces the same simulated run from the same script, even if the script calls Math.random', async () => {
     const text = 'function rank(node) { return Math.random() }'
     const [one, two, without] = [await play(text), await play(text), await play(null)]
     expect(one.digest).toBe(two.digest)

@@ -28,7 +28,7 @@ export interface Layout {
 
 /** With at least this many nodes, avatars are drawn small and without names. */
 export const COMPACT_NODE_COUNT = 13
-/** The margin around the ring of nodes, which holds their names and votes. */
+/** The margin around the ring of nodes. The nodes' names and votes are drawn in this margin. */
 const MARGIN_PX = 54
 const COMPACT_MARGIN_PX = 30
 const MAX_AVATAR_PX = 48

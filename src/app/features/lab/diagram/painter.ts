@@ -1,6 +1,7 @@
 /**
- * Paints one moment of a run on a canvas, with the past lanes on one side of the ring and an
- * outline of the future on the other. The nodes are HTML buttons placed over the canvas.
+ * Paints one moment of a simulated run on a canvas. The ring of nodes marks the current time. Past
+ * events are drawn on one side of the ring, and an outline of future events on the other. The nodes
+ * themselves are HTML buttons placed over the canvas.
  */
 import { FATES } from '../../../../bridge/lab'
 import type { LabScript } from '../../../../bridge/lab'
@@ -32,13 +33,14 @@ const LOST_FRACTION = 0.5
 /** The length of the tail behind a message in flight, as a fraction of its path. */
 const TAIL_FRACTION = 0.2
 /**
- * The maximum number of visible messages at which message lines still end in dots (beads). More
- * dots would merge into a grey band.
+ * Message lines end in dots (beads) only while at most this many messages are visible. More dots
+ * would merge into a grey band.
  */
 const MAX_BEADS = 700
 /**
- * The maximum numbers of messages drawn on the timeline and inside the ring of nodes. Above them,
- * only a sample is drawn, which looks similar and can be painted within one frame.
+ * The maximum number of messages drawn on the timeline. The next constant is the same limit for the
+ * inside of the ring of nodes. Above a limit, only a sample is drawn, so that painting fits within
+ * one frame.
  */
 const MAX_LANE_MESSAGES = 650
 const MAX_RING_MESSAGES = 200
@@ -249,7 +251,8 @@ function paintLaneMessage(
   const isLost = fate[i] !== 0 && fate[i] !== CHANGED
   const ends = isLost ? sentAt[i]! + (arriveAt[i]! - sentAt[i]!) * LOST_FRACTION : arriveAt[i]!
   const across = (time: number): number => a + (b - a) * fraction(time)
-  // Fade the blocks that compete with the leading block.
+  // Fade the blocks that compete with the leading block (the notarised block, or else the one with
+  // the most votes).
   const isPale =
     kind[i] === BLOCK &&
     block[i] !== moment.leadingBlock &&
@@ -332,8 +335,8 @@ function paintFinalTick(
 // -------------------------------------------------------------------------------------------- ring
 
 /**
- * Draws the slice for the current time: a band between two lines, with a clock face that shows the
- * progress of the round.
+ * Draws the band that marks the current time, with a clock face that shows the progress of the
+ * round.
  */
 function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, palette }: Scene): void {
   const { isTall, from, to, width, height, centre, radius } = layout
@@ -440,7 +443,8 @@ function paintHalo(
     for (const at of [radius - 1.5, radius + 2.5]) ring(at, palette.good, 1.8)
     return
   }
-  // The observer knows only that the other nodes have voted, not which votes they have counted.
+  // When the diagram shows one node's knowledge, that node knows whether the others have voted. It
+  // does not know which votes they have counted.
   if (observer !== null && observer !== node) {
     if (nodeState.votes.length + nodeState.finalVotes.length > 0)
       ring(

@@ -19,9 +19,9 @@
   import '../workspace.css'
 
   /**
-   * Simulates a flawed rule and its sound counterpart with the same seed. The user can rewind both
-   * runs but cannot add faults. If `id` is null, it lists the rules. If `seed` is null, it uses a
-   * seed that is known to show the flaw.
+   * Simulates a flawed consensus rule and its corrected version with the same seed. The user can
+   * rewind both runs but cannot add faults. If `id` is null, the component lists the flawed rules.
+   * If `seed` is null, it uses a seed that is known to show the flaw.
    */
   let { session, id, seed }: { session: Session; id: string | null; seed: number | null } = $props()
   const { written: text } = labText

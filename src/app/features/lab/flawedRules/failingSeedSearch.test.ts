@@ -32,7 +32,7 @@ describe('FailingSeedSearch', () => {
     }
   )
 
-  it('returns null when stopped, and throws the simulator’s error for an unknown rule', async () => {
+  it('returns null when the seed search is stopped, and throws when the flawed rule is unknown', async () => {
     const search = new FailingSeedSearch(
       { asWritten: async () => ({ ok: true, value: { failed: { written: false, sound: false } } }) },
       'x',

@@ -85,8 +85,8 @@
     }
     report = result.value
     facts = [report.seen]
-    // The follow-up asks whether the rule fails again (answer 0 is yes). The `ownBlock` lesson asks
-    // the opposite, whether the chain makes progress.
+    // The follow-up question asks whether the flawed rule fails again, and answer 0 means yes. In
+    // the `ownBlock` lesson it asks whether the chain makes progress, so the answers are reversed.
     const hasFailed = report.failed.written
     if (isFollowUp) return lesson.name === 'ownBlock' ? Number(hasFailed) : Number(!hasFailed)
     return hasFailed ? failureAnswer : answers.findIndex((_, i) => i !== failureAnswer)

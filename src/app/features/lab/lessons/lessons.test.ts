@@ -29,7 +29,7 @@ async function answerOf(name: LessonName, seed: number, isFollowUp: boolean): Pr
 }
 
 describe('lab lessons', () => {
-  it('defines twelve lessons, each with either an experiment or a known flawed rule', () => {
+  it('defines twelve lessons, each of which simulates either an experiment or a known flawed consensus rule', () => {
     expect(LESSONS).toHaveLength(12)
     for (const { name, buildExperiment, rule } of LESSONS) {
       expect((buildExperiment === null) !== (rule === null), name).toBe(true)
@@ -49,7 +49,7 @@ describe('lab lessons', () => {
     ['backup', 'A backup proposes after a short timeout', 'It halts until a node restarts'],
     ['cheats', 'With one, but not with two', 'With two, but not with three']
   ])(
-    'lesson %s has the correct answer “%s” for its first question and “%s” for its follow-up question',
+    'computes the correct answers of lesson %s: “%s” for the first question and “%s” for the follow-up',
     async (name, first, again) => {
       expect(await answerOf(name, FIRST_SEED, false)).toBe(first)
       for (const seed of [100, 101]) expect(await answerOf(name, seed, true), `seed ${seed}`).toBe(again)

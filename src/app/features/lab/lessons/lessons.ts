@@ -8,13 +8,16 @@ import { lessonText } from '../../../i18n/lessons'
 import { statsOf } from '../runStats'
 import type { Trace } from '../trace'
 
-/** One of the runs that a question asks about. */
+/** One of the simulated runs that a lesson's question asks about. */
 export interface NamedRun {
   name: string
   script: LabScript
 }
 
-/** The runs behind a question, and how to read the answer from them. */
+/**
+ * The simulated runs for a lesson's question, and a function that derives the correct answer from
+ * them.
+ */
 export interface Experiment {
   runs: readonly NamedRun[]
   /** The length of each run, in virtual ms. */
@@ -89,8 +92,8 @@ const describeRuns = (
 
 /**
  * A run counts as faster only if its time to finality is below this fraction of the other run's.
- * Smaller differences are noise, caused by how often a crashed node happens to be the first-ranked
- * proposer.
+ * Smaller differences are noise. They depend on how often a crashed node happens to be the
+ * first-ranked proposer.
  */
 const FASTER_RATIO = 0.6
 /**

@@ -3,7 +3,10 @@
   import { LEVELS, type Level } from './levels'
   import type { Verdict } from './levelChecks'
 
-  /** Shows whether the current run meets the level's goal and how many moves the user has left. */
+  /**
+   * Shows whether the current run meets the puzzle level's goal, and how many moves (changes to the
+   * faults) the user has left.
+   */
   let { level, verdict, moves, guess }: { level: Level; verdict: Verdict; moves: number; guess: number | null } =
     $props()
 

@@ -35,11 +35,11 @@ const unsolved = (text: string): Verdict => ({ isSolved: false, text })
 const solved = (text: string): Verdict => ({ isSolved: true, text })
 
 /**
- * A time within this distance of the target counts as a match, which allows for the slider's
- * keyboard step.
+ * How far the user's selected time may be from a level's target time and still count as correct.
+ * The tolerance allows for the slider's keyboard step.
  */
 const TIME_TOLERANCE_MS = 5
-/** The smallest delay that counts as noticeable. */
+/** The smallest increase in a block's time to finality that a level counts as a delay. */
 const NOTICEABLE_DELAY_MS = 100
 /** A block that is final within this time has not waited for a timeout or a missing vote. */
 const ON_TIME_MS = 500
@@ -76,8 +76,8 @@ function longestPause(trace: Trace): number {
 const isOutage = (act: LabAction): boolean => act.do === 'off' || act.do === 'forget'
 
 /**
- * Compares block 3's time to finality with the unmodified run. The user must have dropped a
- * message.
+ * Checks a level's goal by comparing block 3's time to finality in the user's run and in the
+ * unmodified run. The check fails unless the user has dropped a message.
  */
 function checkThirdBlock(attempt: Attempt, meetsGoal: (now: number, before: number) => boolean): Verdict {
   if (!attempt.script.acts.some(act => act.do === 'lose')) return unsolved(verdictText.loseOne)

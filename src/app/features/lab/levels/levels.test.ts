@@ -32,7 +32,8 @@ interface Solution {
 
 const crash = (node: number, at: number): LabAction => ({ do: 'off', node, at, until: null })
 /**
- * Returns the votes for block 3 that arrive after (`late`) or before their receiver has a quorum.
+ * Returns votes for block 3. If `late` is true, these are the votes that arrive after their
+ * receiver has a quorum. Otherwise they are the votes that arrive before.
  */
 const votesForThirdBlock = (trace: Trace, late: boolean) =>
   Array.from({ length: trace.length }, (_, i) => i).filter(i => {
@@ -98,7 +99,7 @@ const SOLUTIONS: Record<LevelName, (level: Level, baseline: Trace) => Solution> 
 }
 
 describe('lab levels', () => {
-  it('defines twenty levels, each with a title and with a valid answer if it asks a question', () => {
+  it('defines twenty puzzle levels that all have a title, and a valid answer for every level that asks a question', () => {
     expect(LEVELS.map(({ name }) => name)).toEqual(Object.keys(levelText.titles))
     expect(LEVELS.map(({ number }) => number)).toEqual(Array.from({ length: 20 }, (_, i) => i + 1))
     for (const { name, answer } of LEVELS) expect(levelText.asks[name] === undefined, name).toBe(answer === null)
@@ -107,7 +108,7 @@ describe('lab levels', () => {
   })
 
   it.each(LEVELS.map(level => [level.number, level.name, level] as const))(
-    'level %i (%s) starts unsolved and accepts its reference solution',
+    'puzzle level %i (%s) starts unsolved and is solved by its reference solution',
     async (_, name, level) => {
       const until = level.at + CHECKED_PERIOD_MS
       const baseline = await play(level.script, until)

@@ -1,4 +1,7 @@
-/** Defines the twenty levels, each with its starting run, move limit and check. */
+/**
+ * Defines the lab's twenty puzzle levels. Each has an initial simulated run, a limit on the user's
+ * moves and a check for success.
+ */
 import type { LabAction, LabScript } from '../../../../bridge/lab'
 import type { LevelName } from '../../../i18n/levels'
 import { LEVEL_CHECKS } from './levelChecks'
@@ -13,15 +16,24 @@ export interface Level {
   script: LabScript
   /** The time at which the level opens, in ms since the start of the run. */
   at: number
-  /** The move limit, or null if there is none. */
+  /**
+   * The maximum number of moves (faults that the user adds, changes or removes), or null if there
+   * is no limit.
+   */
   maxMoves: number | null
-  /** The fewest moves that solve the level, or null if it needs no moves. */
+  /**
+   * The fewest moves (faults that the user adds, changes or removes) that solve the level, or null
+   * if it needs none.
+   */
   minMoves: number | null
   /** Whether the script's faults are hidden, so that the user has to discover them. */
   isHidden: boolean
   /** Whether the level's check needs a run under the rules of every consensus family. */
   comparesRules: boolean
-  /** The index of the correct prediction, or null if the level asks no question. */
+  /**
+   * The index of the correct answer to the level's prediction question, or null if the level asks
+   * no question.
+   */
   answer: number | null
   check: LevelCheck
 }

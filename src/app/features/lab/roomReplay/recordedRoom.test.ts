@@ -63,7 +63,7 @@ describe('room replay', () => {
     expect(membersOf(watching, []).map(({ joinIndex }) => joinIndex)).toEqual([0, 1, 2, 3, 4])
   })
 
-  it('shows all votes that this tab’s node had received, but only each other node’s own vote', () => {
+  it('shows every vote that this tab’s node received, and shows each other node with only its own vote', () => {
     const at = INTERVAL + 35
     const { timeline, nodeStates } = recordedMomentAt(recorded, at)
     expect(timeline!.height).toBe(101)
@@ -77,7 +77,7 @@ describe('room replay', () => {
     expect(recordedMomentAt(recorded, 2 * INTERVAL - 100).nodeStates[1]!.isFinal).toBe(true)
   })
 
-  it('narrates each phase of a recorded round', () => {
+  it('describes each phase of a recorded consensus round in words', () => {
     expect(narrate(recorded, 0).headline).toBe('No messages recorded yet.')
     expect(narrate(recorded, INTERVAL + 1).headline).toBe('Ash’s block #101 has arrived.')
     expect(narrate(recorded, INTERVAL + 35)).toMatchObject({
@@ -97,7 +97,7 @@ describe('room replay', () => {
     })
   })
 
-  it('shows a node as silent from the first round without a message from it', () => {
+  it('shows a node as silent starting with the first round in which no message arrived from that node', () => {
     const isOut = (time: number) => recordedMomentAt(recorded, time).nodeStates.map(nodeState => nodeState.isDown)
     expect(isOut(4 * INTERVAL - 1)).toEqual([false, false, false, false])
     expect(isOut(4 * INTERVAL + 1)).toEqual([false, false, false, true])
@@ -132,7 +132,7 @@ describe('room replay', () => {
     )
   })
 
-  it('pads a one-node room to the lab’s minimum size, with a distinct avatar for each node', () => {
+  it('adds nodes with distinct avatars to a one-node room until it has the minimum size for a lab simulation', () => {
     const alone = buildRecordedRoom(
       { from: FROM, until: FROM + 1, blocks: [] },
       membersOf([agents[1]!], []),

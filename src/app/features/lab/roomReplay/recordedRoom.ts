@@ -17,15 +17,15 @@ import { Trace } from '../trace'
 import type { HeightTimeline } from '../trace'
 
 /**
- * How much of the diagram's time axis a typical block takes up, from its arrival to its
- * finalisation. Periods with message traffic are scaled to this length however fast the room is,
- * within the limits below.
+ * The length that a typical block takes up on the diagram's time axis, from its arrival to its
+ * finalisation, in axis units. Periods with message traffic are scaled to reach this length.
+ * `BUSY_SCALE_LIMITS` bounds the scale factor.
  */
 const BLOCK_LENGTH = 240
 const BUSY_SCALE_LIMITS = { min: 0.1, max: 8 } as const
 /**
- * How long a message is shown in flight before it arrives, in time scale units. Its real sending
- * time is unknown.
+ * How long a message is shown in flight before it arrives, in units of the diagram's time axis. A
+ * fixed length is used because the real sending time is unknown.
  */
 const FLIGHT_LENGTH = 60
 /**
@@ -48,14 +48,14 @@ export interface CurrentRules extends FamilyRules {
 
 export interface RecordedRoom {
   trace: Trace
-  /** A script whose faults are the periods in which a node was silent. */
+  /** A simulation script that represents each period in which a node was silent as a fault. */
   script: LabScript
   members: readonly Member[]
   /** The index of this tab's node in `members`. */
   me: number
   /** The wall-clock time at the start of the trace, in ms since the Unix epoch. */
   beganAt: number
-  /** The timelines in order of height. */
+  /** The recorded events of each height, in order of height. */
   timelines: readonly HeightTimeline[]
 }
 
@@ -99,7 +99,8 @@ export function buildRecordedRoom(
 ): RecordedRoom {
   const nodeIndex = new Map(members.map(({ publicKey }, i) => [publicKey, i]))
   const me = nodeIndex.get(ownKey)!
-  // Skip blocks whose proposer is unknown or not a member, and blocks from before the recording.
+  // Skip blocks from before the recording, and blocks whose proposer is unknown or is not shown in
+  // the replay.
   const shown = blocks
     .filter(({ proposer, at }) => proposer !== null && nodeIndex.has(proposer) && at >= from)
     .sort((a, b) => a.at - b.at)

@@ -28,7 +28,7 @@ function search(byzantineCount: number, seed: number): FaultSearch {
 }
 
 describe('fault search', () => {
-  it('finds a fork when half of the nodes are Byzantine, and removes the faults that the fork does not need', async () => {
+  it('finds a fork when half of the nodes are Byzantine, and keeps only the faults needed to reproduce the fork', async () => {
     const found = (await search(2, 4).run(() => undefined))!
     expect(found.what).toBe('fork')
     expect(found.script.acts.length).toBeLessThanOrEqual(5)

@@ -4,8 +4,8 @@
   import { useApp } from '../../../shell/appContext'
 
   /**
-   * The four reaction buttons with their counts. The user's reaction appears pressed, and the one
-   * that the user's agent suggests has a ring.
+   * The four buttons for reacting to a meme, each with its count. The button that the user chose
+   * appears pressed. The button that the user's agent suggests has a ring around it.
    */
   let { meme }: { meme: MemeView } = $props()
   const { session, announcer } = useApp()

@@ -11,8 +11,8 @@ import { hiddenMemesText } from '../../../i18n/hiddenMemes'
 
 const STORAGE_KEY = 'quorumble.hidden-memes'
 /**
- * The most memes, and separately the most creators, in the list. The oldest entries are dropped
- * first.
+ * The maximum number of hidden memes. The same limit applies separately to muted creators. The
+ * oldest entries are dropped first.
  */
 const MAX_ENTRIES = 500
 /** Identifies the format of an exported list. */

@@ -4,7 +4,7 @@ import { HiddenMemes } from './hiddenMemes.svelte'
 const key = (digit: string): string => digit.repeat(64)
 
 describe('sharing a list of hidden memes', () => {
-  it('adds the entries of an imported list to those already hidden', () => {
+  it('merges an imported list of hidden memes into the user’s own list', () => {
     const [teacher, student] = [new HiddenMemes(null), new HiddenMemes(null)]
     teacher.hide(key('a'))
     teacher.mute(key('b'))
@@ -30,7 +30,7 @@ describe('sharing a list of hidden memes', () => {
       'an oversized list',
       JSON.stringify({ format: 'quorumble-hide-list-1', memes: [key('a').repeat(2000)], creators: [] })
     ]
-  ])('rejects %s and leaves the current list unchanged', (_, text) => {
+  ])('refuses to import %s and leaves the list of hidden memes unchanged', (_, text) => {
     const hidden = new HiddenMemes(null)
     hidden.hide(key('a'))
     expect(hidden.importList(text)).toMatchObject({ ok: false, code: 'bad-list' })

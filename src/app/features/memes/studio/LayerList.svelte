@@ -19,8 +19,8 @@
   const hintId = $props.id()
 
   /**
-   * How far one key press moves or resizes a layer in canvas units, and the factor that Shift
-   * applies.
+   * How far one key press moves or resizes a layer, in canvas units. Holding Shift multiplies the
+   * distance by `SHIFT_MULTIPLIER`.
    */
   const NUDGE_UNITS = 10
   const SHIFT_MULTIPLIER = 10

@@ -27,7 +27,7 @@
   const id = $props.id()
   const text = memeText.studio
 
-  /** The node inspects the draft once the user has made no change for this long. */
+  /** How long after the user's last edit the node validates and scores the draft. */
   const INSPECT_DELAY_MS = 250
   /** The side length of an exported PNG. */
   const EXPORT_SIDE_PX = 1080

@@ -20,8 +20,8 @@
   const id = $props.id()
   const text = memeText.publish
   /**
-   * How many agents are offered as the audience, and how many can be chosen. The latter must match
-   * `MAX_MEME_TARGETS`.
+   * The maximum number of agents listed as a possible audience for the meme. The user can choose up
+   * to `MAX_TARGETS` of them, which must match `MAX_MEME_TARGETS`.
    */
   const MAX_TARGETS_LISTED = 12
   const MAX_TARGETS = 8

@@ -61,7 +61,7 @@ describe('studio limits and artwork', () => {
     expect(new Set(STICKERS.map(({ id }) => id)).size).toBe(STICKERS.length)
   })
 
-  it('gives every template placeholder a text and size that the chain accepts', () => {
+  it('keeps the placeholder texts of every meme template within the chain’s limits on text and size', () => {
     for (const { id, slots } of TEMPLATES)
       for (const slot of slots) {
         expect(checkMemeText(slot.hint, LAYER_TEXT_RULE), `${id}: ${slot.hint}`).toBeNull()
@@ -88,7 +88,7 @@ describe('picture edits', () => {
     )
   })
 
-  it('adds no layers beyond the limit', () => {
+  it('adds no layer to a picture that already has the maximum number of layers', () => {
     let picture = EMPTY
     for (let i = 0; i < MAX_LAYERS + 3; i++) picture = addLayer(picture, sticker(i))
     expect(picture.layers).toHaveLength(MAX_LAYERS)
@@ -102,7 +102,7 @@ describe('picture edits', () => {
     expect(reorderLayer(picture, 0, -1)).toBe(picture)
   })
 
-  it('removes only the unedited placeholders when the template changes', () => {
+  it('removes only the unedited placeholder texts when the user switches to another template', () => {
     const [first, second] = [templateOf(1)!, templateOf(3)!]
     const initial = addLayer(applyTemplate(EMPTY, first, null), sticker(7))
     expect(initial.layers).toHaveLength(first.slots.length + 1)
@@ -121,7 +121,7 @@ describe('freehand strokes', () => {
     fc.double({ min: -400, max: 1400, noNaN: true })
   )
 
-  it('encodes a freehand line within the layer size limit, ending within one grid step of the drawn end point', () => {
+  it('encodes a freehand line so that it fits the layer size limit and ends within one grid step of the drawn line’s end', () => {
     fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 40 }), points => {
         const stroke = strokeFromPoints(points, 20, 3)!

@@ -92,7 +92,7 @@ describe('checking a picture file’s header before decoding', () => {
     expect(checkPictureFile(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
 })
 
-it('chooses a background on which a transparent drawing is visible', () => {
+it('chooses a background colour that keeps a partly transparent drawing visible', () => {
   const [black, white, transparent] = [
     [0, 0, 0, 255],
     [255, 255, 255, 255],

@@ -19,7 +19,8 @@ const AUTOSAVE_DELAY_MS = 400
 export const TAGS_MAX = 4
 
 /**
- * The gesture name for changes from another tab, so that consecutive ones form a single undo step.
+ * The label that marks a change as coming from another tab. Consecutive changes with this label
+ * form one undo step.
  */
 const OTHER_TAB_GESTURE = 'elsewhere'
 

@@ -11,7 +11,7 @@ describe('StudioState', () => {
     expect(content).toMatchObject({ format: 'picture', picture: { template: 1 } })
   })
 
-  it('undoes and redoes changes one gesture at a time', () => {
+  it('undoes and redoes all the changes from one user gesture as a single step', () => {
     const studio = new StudioState(null)
     const before = studio.draft
     studio.addSticker(3)
