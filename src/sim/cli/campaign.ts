@@ -12,6 +12,11 @@ import { createVisitorRun } from '../workloads/visitorRun'
 import { reject } from './flags'
 import type { Options } from './flags'
 
+/** The flags whose value can be printed back as the user typed it. */
+type PrintableFlag = {
+  [K in keyof Options]: Options[K] extends string | number | boolean | readonly string[] | undefined ? K : never
+}[keyof Options]
+
 /** Identifies one run of a campaign. */
 interface Job {
   family: string
@@ -103,7 +108,7 @@ export function planCampaign(options: Options): Campaign {
     return { scenario, plan: planFaults(scenario) }
   }
 
-  const formatFlags = (...names: (keyof Options)[]): string[] =>
+  const formatFlags = (...names: ('mutant' | PrintableFlag)[]): string[] =>
     names.flatMap(name => {
       const value = name === 'mutant' ? mutant?.name : options[name]
       if (value === undefined || value === false) return []

@@ -35,9 +35,9 @@ describe('PlotService.make', () => {
   it('keeps an existing file that it cannot read', async () => {
     const { folder, name } = await folderWithUnreadablePlot()
     const service = await openService(folder)
-    const error = await service.make(SEED, LEAVES).catch(each => each)
+    const error = await service.make(SEED, LEAVES).catch((each: unknown) => each)
     expect(folder.files.get(name)?.bytes).toEqual(Uint8Array.of(1, 2, 3))
-    expect(error.code).toBe('no-plot')
+    expect(error).toMatchObject({ code: 'no-plot' })
     expect(await service.plots()).toMatchObject([{ name, state: 'unreadable' }])
   })
 
