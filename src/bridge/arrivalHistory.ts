@@ -17,20 +17,20 @@ export interface ReceivedBlock {
   rank: number
   /** When the node first learned of the block, either from the block or from an earlier vote. */
   at: number
-  /** In order of arrival, including this node's own vote. */
+  /** The votes for this block in order of arrival, including this node's own vote. */
   votes: ReceivedVote[]
   finalVotes: ReceivedVote[]
   /**
-   * When this node learned that the block was notarised (`provedAt`) and final (`finalAt`). Null if
-   * it has not.
+   * `provedAt` is when this node learned that the block was notarised. `finalAt` is when it learned
+   * that the block was final. Each is null until then.
    */
   provedAt: number | null
   finalAt: number | null
 }
 
 /**
- * Covers only this node's view. It cannot see messages between other nodes or know when a message
- * was sent.
+ * The recent blocks and votes that this node has received. The history omits messages between other
+ * nodes, and it has no send times.
  */
 export interface ArrivalHistory {
   /** The start of the recorded period. */

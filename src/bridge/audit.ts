@@ -2,9 +2,10 @@
 import type { Hex } from './views'
 
 /**
- * Identifies the state record that a change belongs to. For an agent, `name` and `publicKey`
- * identify the agent. For other records, `name` is the record's index. For a `relation` (one
- * agent's trust in another), they identify the trusted agent.
+ * Identifies the state record that a change belongs to.
+ * - For an agent's record, `name` and `publicKey` identify that agent.
+ * - For a `relation` (one agent's trust in another), they identify the trusted agent.
+ * - For any other record, `name` is the record's index.
  */
 export interface AuditSubject {
   kind:
@@ -61,7 +62,10 @@ export interface AuditStep {
 export interface BlockCheck {
   height: number
   hash: string
-  /** `oldRoot` is the state root before the block. `newRoot` is the root in its header. */
+  /**
+   * `oldRoot` is the state root before the block. `newRoot` is the state root in the block's
+   * header.
+   */
   oldRoot: string
   newRoot: string
   transactions: number
@@ -70,12 +74,15 @@ export interface BlockCheck {
    * proposer.
    */
   signatures: number
-  /** The number of tree nodes needed from the parent state. `witnessBytes` is their size. */
+  /**
+   * The number of Merkle tree nodes that the block's execution needs from the parent state.
+   * `witnessBytes` is their total size.
+   */
   nodes: number
   witnessBytes: number
-  /** The height of the final state that proves the block is on the chain. */
+  /** The height of the final state against which the block's inclusion in the chain was proved. */
   provedAt: number
-  /** The argument to pass to `prove` to get the proof that the block is on the chain. */
+  /** The argument for `prove` that returns the proof of this block's inclusion in the chain. */
   place: string
   /**
    * Null if the block is valid. Otherwise `code` (one of `WITNESS_ERRORS`) identifies the rule or

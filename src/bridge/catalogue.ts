@@ -16,7 +16,7 @@ export const CATALOGUE_GROUPS = [
 ] as const
 export type CatalogueGroup = (typeof CATALOGUE_GROUPS)[number]
 
-/** A field of an entry. Fields are listed in encoding order. */
+/** One field of a data type in the catalogue. Fields are listed in encoding order. */
 export interface CatalogueField {
   name: string
   /**
@@ -31,7 +31,10 @@ export interface CatalogueField {
   min: number
   max: number
   depth: number
-  /** The catalogue entry that explains the type, or null if it needs no explanation. */
+  /**
+   * The name of the catalogue entry that explains this field's type. Null if the type needs no
+   * explanation.
+   */
   entry: string | null
 }
 
@@ -41,7 +44,7 @@ export interface CatalogueSpan {
   path: string
   type: string
   size: number
-  /** Lower-case hex. A long span is truncated to its first bytes. */
+  /** The bytes of this range in lower-case hex. A long range is truncated to its first bytes. */
   hex: string
 }
 
@@ -49,7 +52,10 @@ export interface CatalogueEntry {
   /** A unique name, which is also the last segment of the entry's URL. */
   name: string
   group: CatalogueGroup
-  /** The kind byte of a message or the kind number of a transaction. Null for other entries. */
+  /**
+   * The number that identifies this kind of message or transaction in its encoding. Null for other
+   * entries.
+   */
   number: number | null
   /** The gossip topic, or null if the entry is not gossiped. */
   topic: string | null
@@ -57,7 +63,7 @@ export interface CatalogueEntry {
   what: string
   /** Who sends this kind of data, and when. */
   who: string
-  /** The rules of docs/PROTOCOL.md that the entry supports. */
+  /** The rules in docs/PROTOCOL.md that relate to this kind of data. */
   rules: readonly string[]
   /**
    * The minimum and maximum encoded size in bytes that the schema allows, without the kind byte.
@@ -66,7 +72,7 @@ export interface CatalogueEntry {
   max: number
   /** The maximum size accepted from a peer, or null if the value is never sent on its own. */
   cap: number | null
-  /** Empty if the entry encodes to zero bytes. */
+  /** The fields of this data type. The list is empty if the type encodes to zero bytes. */
   fields: readonly CatalogueField[]
   /**
    * An example value that was really signed, executed and accepted under this build's rules. Null

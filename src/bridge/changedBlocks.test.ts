@@ -5,7 +5,7 @@ import type { BlockView, Update } from './views'
 const block = (hash: string, more: Partial<BlockView> = {}) =>
   ({ hash, status: 'tentative', notarisedWeight: 0, ...more }) as BlockView
 
-describe('chain delta encoding', () => {
+describe('sending only the changed blocks from a worker to the page', () => {
   const transferred: Update[] = []
   const received: Update[] = []
   const receive = decodeChainDeltas((update: Update) => void received.push(update))

@@ -9,8 +9,9 @@ import type { BlockView, Update } from './views'
 type Listener = (update: Update) => void | Promise<void>
 
 /**
- * For each block of the chain, `previousIndexes` holds its index in the previous update, or −1 to
- * take the next of the blocks sent in this update.
+ * An update that carries only the changed blocks. `previousIndexes` has one entry for each block of
+ * the full list. The entry is the block's index in the previous update, or −1 if the block is sent
+ * in this update.
  */
 interface DeltaUpdate extends Update {
   previousIndexes?: number[]

@@ -1,8 +1,7 @@
 /**
- * The JSON protocol between a class and its server: the shared class state (the board), the
- * messages from students' pages and the teacher's commands. None of this is part of consensus. When
- * the teacher orders a network fault, each tab applies it in its own network layer, without the
- * chain's rules being involved.
+ * The JSON protocol between a class and its server. It defines the shared class state (the board),
+ * the messages from students' pages and the teacher's commands. None of this is part of consensus.
+ * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
 import type { Hex } from './hex'
 
@@ -17,15 +16,18 @@ export interface ClassStudent {
   /** The display name, set by the student or the teacher. It is unique within the class. */
   name: string
   /**
-   * The student's position in the order of joining the room. It selects the student's avatar, which
-   * is therefore the same on every screen.
+   * The student's position in the order of joining the room. This number selects the student's
+   * avatar, so every screen shows the same avatar.
    */
   place: number
   state: 'here' | 'asleep' | 'gone'
   votes: boolean
-  /** Whether the student has answered the open question. */
+  /** Whether the student has answered the teacher's current question. */
   answered: boolean
-  /** The role of the student's node in the current experiment. */
+  /**
+   * How the teacher's current fault experiment affects the student's node, or null if the node is
+   * unaffected.
+   */
   part: 'left' | 'right' | 'out' | 'slow' | 'liar' | null
 }
 
@@ -42,8 +44,8 @@ export interface PartitionSide {
   /** The number of validators on this side. */
   voters: number
   /**
-   * The blocks produced since the partition began, oldest first. `finals` counts those that became
-   * final.
+   * The blocks that this side has produced since the partition began, oldest first. `finals` is the
+   * number of them that became final.
    */
   blocks: ClassBlock[]
   finals: number
@@ -59,11 +61,17 @@ export interface Experiment {
   /** Unix time in ms by the server's clock. */
   since: number
   until: number
-  /** The two sides of a partition, left first. Null in other experiments. */
+  /**
+   * The two sides of the network partition, left side first. Null if the experiment is not a
+   * partition.
+   */
   halves: [PartitionSide, PartitionSide] | null
 }
 
-/** The observed result of an experiment, read from the chains that the nodes hold. */
+/**
+ * The observed result of a classroom fault experiment, such as a partition. It is read from the
+ * nodes' chains.
+ */
 export interface Outcome {
   name: ExperimentName
   halves: [PartitionSide, PartitionSide] | null
@@ -73,8 +81,8 @@ export interface Outcome {
   finals: number
   lastedMs: number
   /**
-   * The typical gap between final blocks before the experiment. `longestMs` is the longest gap
-   * during it.
+   * `usualMs` is the typical time between final blocks before the experiment. `longestMs` is the
+   * longest such time during the experiment.
    */
   usualMs: number | null
   longestMs: number
@@ -84,7 +92,7 @@ export interface Outcome {
   afterMs: number | null
   /** The number of Byzantine nodes that the chain has penalised. */
   convicted: number
-  /** Whether a checkpoint replaced the validators during the experiment. */
+  /** Whether a recovery checkpoint replaced the validator set during the experiment. */
   hadCheckpoint?: boolean
   voters: number
   needed: number
@@ -93,25 +101,30 @@ export interface Outcome {
 export interface ClassQuestion {
   id: number
   /**
-   * The experiment that a built-in question is about, or null if the teacher wrote the question.
+   * The fault experiment that this quiz question asks about. Null if the teacher wrote the
+   * question.
    */
   about: ExperimentName | null
   text: string
   options: string[]
   answers: number
-  /** The number of answers for each option, or null until the teacher reveals them. */
+  /**
+   * The number of students who chose each answer option. Null until the teacher reveals the
+   * results.
+   */
   counts: number[] | null
 }
 
 export interface ClassBoard {
   networkId: Hex
-  /** The board's version number, which increases with every change. */
+  /** The version number of the shared class state. It increases with every change. */
   serial: number
   /** The time of the last change, by the server's clock. */
   at: number
   /**
-   * The code that students type to join. A code without vowels encodes the server's address, so it
-   * works wherever the page is hosted. Other codes only distinguish one room from another.
+   * The code that students type to join the class. A code without vowels encodes the server's
+   * address, so it works wherever the page is hosted. A code with vowels contains no address and
+   * only identifies the room.
    */
   letters: string
   /** The address of the page, in the form that a user would type. */
@@ -122,7 +135,8 @@ export interface ClassBoard {
   /** The server's own node, which proposes blocks like any other node. */
   server: Pick<ClassStudent, 'publicKey' | 'name' | 'place'>
   /**
-   * The number of validators in the room. `needed` is the number of votes that finalises a block.
+   * `voters` is the number of validators in the room. `needed` is the number of votes required to
+   * finalise a block.
    */
   voters: number
   needed: number
@@ -131,8 +145,8 @@ export interface ClassBoard {
   /** The latest final blocks, oldest first. */
   blocks: ClassBlock[]
   /**
-   * Set while the room is paused, with the names of the missing validators. Older saved classes
-   * lack it.
+   * The names of the missing validators while the room is paused for lack of a quorum. Classes
+   * saved by older versions do not have this field.
    */
   paused?: { missing: string[] } | null
   experiment: Experiment | null
@@ -142,21 +156,26 @@ export interface ClassBoard {
   hidden: Hex[]
   studioLocked: boolean
   namesHidden: boolean
-  /** Whether the class has ended, in which case each student sees a summary of their activity. */
+  /**
+   * Whether the class has ended. After the end, each student sees a summary of their own activity.
+   */
   isOver: boolean
-  /** The past moment shown on the projector, by the server's clock, or null for the present. */
+  /**
+   * The time to which the teacher has rewound the projector view, by the server's clock. Null if
+   * the projector shows the present.
+   */
   woundTo: number | null
 }
 
-/** A snapshot of the board at time `at`, by the server's clock. */
+/** A snapshot of the shared class state at time `at`, by the server's clock. */
 export interface ClassFrame {
   at: number
   board: ClassBoard
 }
 
 /**
- * A text with its author's signature. A student signs one to join the class, and the server signs
- * one for each network command.
+ * A text with its author's signature. Students sign their join requests, and the server signs its
+ * commands to inject network faults.
  */
 export interface SignedPayload {
   text: string
@@ -172,7 +191,10 @@ export interface NetworkCommand {
   networkId: Hex
   serial: number
   forMs: number
-  /** A partition: each node receives messages only from its own group. Empty if there is none. */
+  /**
+   * The groups of a network partition. Each node receives messages only from its own group. Empty
+   * if there is no partition.
+   */
   groups: Hex[][]
   /** Nodes that neither send nor receive messages. */
   out: Hex[]
@@ -192,15 +214,18 @@ export interface StudentReport {
   blocks: ClassBlock[]
 }
 
-/** A message from a student's page, authenticated by the token from the server's first reply. */
+/**
+ * A message from a student's page to the class server. It is authenticated by the token that the
+ * server sent in its first reply.
+ */
 export interface StudentMessage {
   token: string
-  /** The version number (`serial`) of the board that the page already has. */
+  /** The version number (`serial`) of the shared class state that the page already has. */
   since: number
   report?: StudentReport
   name?: string
   answer?: { question: number; option: number }
-  /** Whether the student's node takes part in the current experiment. */
+  /** Whether the student's node takes part in the teacher's current fault experiment. */
   follows?: boolean
 }
 
@@ -224,25 +249,33 @@ export type TeacherCommand =
 export interface ClassUpdate {
   /** The current time by the server's clock. */
   now: number
-  /** Null if the client already has the latest board. */
+  /** The shared class state, or null if the client already has its latest version. */
   board: ClassBoard | null
-  /** The signed network command in force, or null if there is none. */
+  /**
+   * The server's signed command that lists the network faults to apply now. Null if no command is
+   * in force.
+   */
   wish: SignedPayload | null
-  /** Sent only in reply to a student's first message. */
+  /**
+   * The token that authenticates the student's later messages. The server sends it only in reply to
+   * the student's first message.
+   */
   token?: string
 }
 
-/** A request from a page to the class, independent of the transport. */
+/**
+ * A request from a page to the host of the class. The request has the same form on every transport.
+ */
 export type ClassCall =
   | { ask: 'board'; since: number; wall: boolean }
   | { ask: 'past'; after: number }
   /**
-   * `text` is JSON: a `SignedPayload` or `StudentMessage` from a student's page, or the teacher's
-   * secret with a `TeacherCommand`.
+   * `text` is JSON. A student's page sends a `SignedPayload` or a `StudentMessage`. The teacher's
+   * page sends the teacher's secret and a `TeacherCommand`.
    */
   | { ask: 'words'; text: string }
 
-/** The channel over which pages in one browser reach the tab that founded their room. */
+/** The name of the channel that a browser's tabs use to reach the tab that created their room. */
 export const CLASS_CHANNEL = 'quorumble.class'
 /**
  * Stands in for the teacher's secret when the whole class runs in one browser. No real secret is
@@ -257,8 +290,8 @@ export type ClassChannelMessage =
   | { say: 'open' | 'next' }
 
 /**
- * A reply with an HTTP status. Below 300, the body is a `ClassUpdate` or a list of `ClassFrame`.
- * Otherwise it has an error code and a message.
+ * The reply to a class request, with an HTTP status. If the status is below 300, the body is a
+ * `ClassUpdate` or a list of `ClassFrame`. Otherwise the body holds an error code and a message.
  */
 export interface ClassReply {
   status: number

@@ -75,8 +75,8 @@ const workers: Backend = {
 }
 
 /**
- * Without WebAssembly no worker can load, so none is started and every request fails with the
- * reason.
+ * Returns a backend for browsers without WebAssembly, where no worker can load. It starts no
+ * workers and fails every request with `message`.
  */
 function unavailable(message: string): Backend {
   const failed = <Api>(): Connection<Api> => ({
@@ -135,7 +135,8 @@ function connection<Api>(worker: RetryingWorker): Connection<Api> {
     onFailure(handler) {
       const fail = (event: Event): void => {
         const { message } = event as ErrorEvent
-        // An error thrown by a running worker has a message. A load failure does not.
+        // An error event without a message means that the worker failed to load. Errors from a
+        // running worker always have a message.
         if (!message) dispatchEvent(new Event(LOAD_FAILURE_EVENT))
         handler(message || 'its code could not be loaded')
       }

@@ -1,15 +1,21 @@
-/** View types for conflicts between agents and for contradictions that could be disputed. */
+/**
+ * View types for conflicts. A conflict is an on-chain dispute about an agent that has contradicted
+ * itself, and it is decided by votes. The types also cover contradictions that no agent has
+ * disputed yet.
+ */
 import type { Hex } from './hex'
 
 /**
- * The kinds of conflict:
+ * The kinds of contradiction for which an agent can be disputed on the chain:
  * - `divergent`: two transactions have the same sender and nonce.
  * - `inconsistent`: a proof contradicts an agent's signed claim about its own record.
  * - `clash`: a member is in two mutually exclusive alliances.
  */
 export type ConflictKind = 'divergent' | 'inconsistent' | 'clash'
 export type ConflictChoice = 'keepFirst' | 'keepSecond' | 'void'
-/** How votes on a conflict are weighted. The room's genesis selects the strategy. */
+/**
+ * How the votes in a dispute between agents are weighted. The room's genesis selects the strategy.
+ */
 export type ConflictStrategy = 'majority' | 'personality' | 'social'
 
 export interface NamedAgent {
@@ -18,9 +24,9 @@ export interface NamedAgent {
 }
 
 /**
- * One of the two contradicting items in a conflict. If the item is an alliance that still exists,
- * `label` is the alliance's label, or its members' names if it has none. For any other item,
- * `label` is null.
+ * One of the two items that contradict each other in a dispute, such as a transaction or an
+ * alliance. `label` is set only for an alliance that still exists. It holds the alliance's label
+ * or, failing that, its members' names.
  */
 export interface DisputedView {
   id: Hex
@@ -38,7 +44,8 @@ export interface OpinionOnConflict extends NamedAgent {
 export interface ConflictView {
   id: Hex
   /**
-   * The index of the conflict's record, which can be proved as `state/social/conflicts/<place>`.
+   * The index of this dispute's record in the state. The path for a proof of the record is
+   * `state/social/conflicts/<place>`.
    */
   place: number
   kind: ConflictKind
@@ -46,27 +53,37 @@ export interface ConflictView {
   subject: NamedAgent
   openedBy: NamedAgent
   openedAt: number
-  /** The conflict is decided at the start of this height. */
+  /**
+   * The height at which voting on the dispute closes. The dispute is decided at the start of that
+   * block.
+   */
   closesAt: number
-  /** The number of blocks left in which a vote on this conflict can be included. */
+  /** The number of remaining blocks that can still include a vote on this dispute. */
   blocksLeft: number
   /**
-   * The reputation, out of 1000, that the accused agent may lose. Null if the penalty is instead
-   * the cost of breaking an alliance.
+   * The reputation points, out of 1000, that the accused agent may lose. Null if the agent would
+   * pay the penalty for breaking an alliance instead.
    */
   stake: number | null
   first: DisputedView
   second: DisputedView
   opinions: OpinionOnConflict[]
-  /** The total weight for each choice, or null if the weights are no longer known. */
+  /**
+   * The total weight of the votes for each possible outcome of the dispute. Null if the weights are
+   * no longer known.
+   */
   tally: Record<ConflictChoice, number> | null
   /**
-   * The number of validators, counted at the decision if the conflict is decided. `voicesNeeded` is
-   * the number of votes required. Both are null if no longer known.
+   * The number of validators. For a decided dispute, this is their number at the time of the
+   * decision. `voicesNeeded` is the number of votes that a decision requires. Both are null if they
+   * are no longer known.
    */
   validators: number | null
   voicesNeeded: number | null
-  /** The outcome if the conflict is decided, otherwise the outcome if voting closed now. */
+  /**
+   * The outcome of the dispute. While voting is open, this is the outcome that the votes so far
+   * would give.
+   */
   standing: ConflictChoice
   decided: boolean
   /**

@@ -1,6 +1,9 @@
 /** Decodes text files saved by any editor, for both the page and the command line. */
 
-/** The number of leading bytes checked for the zero bytes that indicate UTF-16. */
+/**
+ * The number of bytes at the start of a file that are searched for zero bytes. Zero bytes indicate
+ * UTF-16.
+ */
 const SAMPLE_BYTES = 64
 
 /**

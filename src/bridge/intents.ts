@@ -1,4 +1,7 @@
-/** The transaction requests that a node accepts, as a type and as help text for the console. */
+/**
+ * Defines the requests (intents) with which a user or script asks a node to send a transaction. It
+ * also holds the console's help text for these requests.
+ */
 import type { AlliancePurpose, AllianceTermsView } from './alliances'
 import type { MemeDraft, ReactionName } from './memes'
 import type { Hex } from './views'
@@ -23,16 +26,20 @@ export type TransactionIntent =
   | { kind: 'leave' }
   | { kind: 'heartbeat' }
   /**
-   * Sets whether this agent wants to propose blocks. It matters only in consensus families that
-   * require proposers to opt in.
+   * Sets whether this agent wants to propose blocks. The setting matters only under consensus rules
+   * that require proposers to opt in.
    */
   | { kind: 'produce'; on: boolean }
   | { kind: 'deposit' | 'withdraw'; amount: string }
-  /** Authority only. Adds a member to an invitation-only network. */
+  /**
+   * Adds a member to an invitation-only network. Only the room's authority (its administrator key)
+   * may request this.
+   */
   | { kind: 'invite'; publicKey: Hex; name: string }
   /**
-   * Changes the room's consensus family or its mode (variant) from the earliest possible epoch.
-   * Only the room's authority may request it. Omitted settings take the family's defaults.
+   * Changes the room's consensus family (its rule for ranking proposers) or the family's variant
+   * (mode). The change applies from the earliest possible epoch. Only the room's authority may
+   * request it. Omitted settings take the family's defaults.
    */
   | {
       kind: 'configure'
@@ -43,9 +50,9 @@ export type TransactionIntent =
       parameters?: Record<string, number>
     }
   /**
-   * Restarts a room that has lost its quorum. Only the room's authority may request it. It signs a
-   * recovery checkpoint on this node's chain and makes the nodes that are present the new
-   * validators.
+   * Restarts a room that has lost its quorum. Only the room's authority may request this. The
+   * authority signs a recovery checkpoint on this node's chain, and the nodes that are present
+   * become the new validators.
    */
   | { kind: 'reanchor' }
   /** Updates this agent's profile. Omitted fields are unchanged. */
@@ -55,30 +62,39 @@ export type TransactionIntent =
    * in thousandths of a unit.
    */
   | { kind: 'interact'; to: Hex; what: 'support' | 'oppose' | 'offer'; amount?: string }
-  /** Presents evidence that a member is in two mutually exclusive alliances. */
+  /** Opens a dispute against an agent that is a member of two mutually exclusive alliances. */
   | { kind: 'dispute'; member: Hex; first: Hex; second: Hex }
-  /** Presents two hex-encoded signed transactions that have the same sender and nonce. */
+  /**
+   * Opens a dispute against an agent that signed two different transactions with the same nonce.
+   * Both transactions are hex-encoded.
+   */
   | { kind: 'dispute-divergent'; first: Hex; second: Hex }
   /**
-   * Disputes an agent's hex-encoded signed claim about its own record. The node attaches the actual
-   * record and its proof.
+   * Opens a dispute against an agent that signed a false claim about its own state record. `claim`
+   * is hex-encoded. The node attaches the actual record and its proof.
    */
   | { kind: 'dispute-claim'; claim: Hex }
-  /** Votes on an open conflict. */
+  /** Votes on the outcome of an open dispute about an agent's contradiction. */
   | { kind: 'judge'; conflict: Hex; choice: 'keepFirst' | 'keepSecond' | 'void' }
-  /** `poll` puts a question to the room and `answer` answers it. Options are numbered from 0. */
+  /**
+   * `poll` asks the room a multiple-choice question, and `answer` replies to such a poll. Options
+   * are numbered from 0.
+   */
   | { kind: 'poll'; question: string; options: string[] }
   | { kind: 'answer'; option: number }
   /**
-   * Publishes a meme. With `attach`, the meme is held for this agent's next block instead of being
-   * gossiped.
+   * Publishes a meme. If `attach` is true, the node does not gossip the meme but includes it in the
+   * next block that this agent proposes.
    */
   | { kind: 'meme'; draft: MemeDraft; attach: boolean }
   | { kind: 'react'; meme: Hex; reaction: ReactionName }
   | { kind: 'propose-alliance'; members: Hex[]; purpose: AlliancePurpose; label: string; terms: AllianceTermsView }
   | { kind: 'accept-alliance' | 'decline-alliance' | 'break-alliance'; alliance: Hex }
 
-/** The `submit` section of `quorumble.help()`. A test checks that it lists every kind and field. */
+/**
+ * The `submit` section of `quorumble.help()`. A test checks that this text lists every kind of
+ * transaction request with all its fields.
+ */
 export const SUBMIT_HELP = `quorumble.submit({ kind: 'transfer', to: '<public key>', amount: '5000' })
                               amounts are in thousandths, so this sends 5;
                               also { kind: 'register', name, personality }, { kind: 'leave' }, { kind: 'heartbeat' }, { kind: 'produce', on },

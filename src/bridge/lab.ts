@@ -1,6 +1,6 @@
 /**
- * Types and limits for the lab: a rewindable simulation run, the faults that the user injects into
- * it and the trace that it produces.
+ * Types and limits for the lab, the screen on which the user can rewind a simulation run and inject
+ * faults. The types cover the run, its faults and its trace.
  */
 import type { FamilyRules, Hex, RoomRules } from './views'
 
@@ -10,7 +10,7 @@ export type LabMessageKind = (typeof LAB_MESSAGE_KINDS)[number]
 
 /**
  * Identifies a simulated message. A message has the same id in all runs with the same seed,
- * whichever faults the user injects. `nth` numbers retransmissions, starting at 0.
+ * regardless of the injected faults. `nth` counts how often the message was sent before.
  */
 export interface LabMessageId {
   kind: LabMessageKind
@@ -31,7 +31,7 @@ export type ByzantineBehaviour = (typeof BYZANTINE_BEHAVIOURS)[number]
 export type LabAction =
   | { do: 'lose' | 'twice' | 'change'; message: LabMessageId }
   | { do: 'late'; message: LabMessageId; ms: number }
-  /** Takes the node offline. With `forget`, its storage is empty when it returns. */
+  /** Takes the node offline. With `forget`, the node also loses all its stored data. */
   | { do: 'off' | 'forget'; node: number; at: number; until: number | null }
   /** Delays all messages to and from the node by `ms`. */
   | { do: 'slow'; node: number; at: number; until: number | null; ms: number }
@@ -40,17 +40,21 @@ export type LabAction =
   | { do: 'split'; left: readonly number[]; at: number; until: number | null }
 
 /**
- * Rules written by the user as a script. It defines at least one of the functions `rank` (proposer
- * order), `taste` (vote delay) and `lie` (Byzantine behaviour).
+ * A script in which the user defines custom consensus rules. It defines at least one of three
+ * functions: `rank` for the proposer order, `taste` for the vote delay, and `lie` for Byzantine
+ * behaviour.
  */
 export interface CustomRules {
   text: string
   /**
-   * Whether the script replaces the consensus family's rules. If false, only its `lie` function
-   * (Byzantine behaviour) is used.
+   * Whether the user's script replaces the built-in consensus rules. If false, the script controls
+   * only Byzantine behaviour, through its `lie` function.
    */
   isRule: boolean
-  /** The node names that the script sees. Defaults to the lab's names. */
+  /**
+   * The node names that are passed to the user's script. If omitted, the lab's default names are
+   * used.
+   */
   names?: readonly string[]
 }
 
@@ -61,7 +65,7 @@ export interface CustomRulesError {
   text: string
 }
 
-/** The complete input of a run. The same script always produces the same run. */
+/** The complete input of a simulation run. The same input always produces the same run. */
 export interface LabScript {
   family: string
   /** The variant (mode) of the consensus family. Null selects the family's first mode. */
@@ -75,8 +79,8 @@ export interface LabScript {
 }
 
 /**
- * How the nodes are displayed: their names, and their positions in the joining order, which select
- * their avatars. The simulation itself does not use this.
+ * The display names and avatars of the simulated nodes. Each avatar is selected by the node's
+ * position in the joining order. The simulation itself does not use this data.
  */
 export interface Cast {
   names: readonly string[]
@@ -94,14 +98,17 @@ export const MIN_LAB_NODES = 3
  */
 export const MAX_LAB_NODES = 50
 /**
- * Bounds on the block interval. Messages need time to arrive, and users will not wait more than a
- * minute for the next block.
+ * The minimum and maximum block interval. The minimum gives messages time to arrive. The maximum is
+ * a minute, because users will not wait longer for a block.
  */
 export const MIN_PACE_MS = 1000
 export const MAX_PACE_MS = 60_000
 /** The maximum length of a custom rules script. A longer one would not fit in a shareable link. */
 export const MAX_CUSTOM_RULES_LENGTH = 4000
-/** The maximum number of injected faults in a run. More would not fit in a 2 kB link. */
+/**
+ * The maximum number of faults that the user can inject into a run. A run with more faults would
+ * not fit in a shareable link of 2 kB.
+ */
 export const MAX_LAB_ACTIONS = 60
 
 /** Whether a message arrived and, if not, the reason. */
@@ -127,8 +134,8 @@ export interface MessageColumns {
 }
 
 /**
- * What a node can observe about a block: it is notarised (`proved`), it is final, or there is
- * evidence of equivocation.
+ * The kinds of event that a node records in a trace: a block is notarised (`proved`), a block is
+ * final, or the node has evidence of equivocation.
  */
 export const TRACE_EVENT_KINDS = ['proved', 'final', 'evidence'] as const
 export interface TraceEventColumns {
@@ -160,7 +167,10 @@ export interface LabPiece {
   marks: TraceEventColumns
   /** The blocks that did not appear in an earlier piece. */
   blocks: LabBlock[]
-  /** A four-word digest of the run so far. Equal digests mean identical runs, on any device. */
+  /**
+   * A hash of the run so far, written as four words. Runs with equal digests are identical, even on
+   * different devices.
+   */
   digest: string
   /** The first invariant violation, if any. The run may end at that point. */
   broken: LabViolation | null
@@ -174,25 +184,29 @@ export interface LabPiece {
 export interface LabViolation {
   at: number
   /**
-   * True if two blocks are final at the same height. Other violations are described only by `text`.
+   * True if the violation is a fork, meaning that two blocks are final at the same height. For
+   * other violations, see `text`.
    */
   isFork: boolean
   text: string
 }
 
 /**
- * The virtual time that one piece of a trace covers. A run's digest also covers at least this much
- * time after the last injected fault.
+ * The length of one piece of a run's trace, in virtual ms. The run's digest (the hash that
+ * identifies it) also covers at least this long after the last injected fault.
  */
 export const PIECE_MS = 6000
 /** The lab's default block interval, which is also the time until the first block is due. */
 export const DEFAULT_PACE_MS = 2000
-/** The minimum number of blocks that a run's digest covers, however long the block interval is. */
+/**
+ * The minimum number of blocks that go into a run's digest (the hash that identifies the run),
+ * however long the block interval is.
+ */
 const MIN_DIGEST_BLOCKS = 5
 
 /**
- * Returns the virtual time up to which a run's digest is computed. It depends only on the script,
- * so all users see the same digest whichever moment they are viewing.
+ * Returns the virtual time up to which a run is hashed for its digest. This time depends only on
+ * the run's input. All users therefore see the same digest, whichever moment they are viewing.
  */
 export function digestHorizonMs({ acts, pace }: LabScript): number {
   const ends = acts.map(action =>
@@ -208,11 +222,11 @@ export function digestHorizonMs({ acts, pace }: LabScript): number {
 /** The properties of a run that never change. */
 export interface LabRoom {
   rules: FamilyRules
-  /** All available families. */
+  /** All available consensus families (rules for ranking proposers). */
   families: RoomRules['families']
   /** The node names, by node index. */
   names: string[]
-  /** The number of votes that a block needs. */
+  /** The number of votes that form a quorum. */
   quorum: number
   /** The block interval. `wayMs` is the maximum message latency without injected faults. */
   intervalMs: number

@@ -19,7 +19,7 @@ const ACTIONS: LabAction[] = [
 const SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 0x5c1, nodes: 5, acts: ACTIONS }
 
 describe('lab links', () => {
-  it('encodes a lab run as a link and parses it back, with or without its optional mode and injected faults', () => {
+  it('encodes a simulation run as a link and parses it back, whether or not the run has a consensus mode or injected faults', () => {
     for (const script of [
       SCRIPT,
       { ...SCRIPT, mode: null, acts: [] },
@@ -31,7 +31,7 @@ describe('lab links', () => {
     }
   })
 
-  it('keeps node names in any alphabet, but omits them if the link would be too long', () => {
+  it('preserves node names in any alphabet in a link, but omits the names if the link would be too long', () => {
     const cast = { names: ['Mira K.', 'Жук', '', '50% _-é~!', 'Otter'], places: [3, 0, 61, 7, 12] }
     const link = { script: { ...SCRIPT, pace: 10_000 }, at: 5121, cast }
     const query = formatLabLink(link)!

@@ -10,9 +10,9 @@ export const MAX_LINK_LENGTH = 2000
 
 export interface LabLink {
   script: LabScript
-  /** The moment to show, in virtual ms since the start. */
+  /** The moment of the run that the link opens at, in virtual ms since the start. */
   at: number
-  /** The nodes' names and avatars. Defaults to the lab's own. */
+  /** The nodes' names and avatars. If omitted, the lab's default names and avatars are used. */
   cast?: Cast
 }
 
@@ -50,8 +50,8 @@ const escapeText = (text: string): string =>
     .replaceAll('%', '-')
 
 /**
- * Encodes a run as a URL query. If the query is too long, node names are dropped, unless custom
- * rules might refer to them.
+ * Encodes a simulation run as a URL query. If the query is too long, the node names are dropped.
+ * The names are kept if the run has custom rules that might refer to them.
  * @returns null if the run does not fit in a link
  */
 export function formatLabLink({ script, at, cast }: LabLink): string | null {
@@ -147,7 +147,8 @@ function parseCast(text: string | undefined, nodes: number): Cast | null {
 }
 
 /**
- * Checks only the syntax. The simulator decides whether the run itself is valid.
+ * Parses a simulation run from a URL query. It checks only the syntax; the simulator decides
+ * whether the run itself is valid.
  * @returns null if the query does not describe a run
  */
 export function parseLabLink(query: string): LabLink | null {
@@ -181,8 +182,8 @@ export function parseLabLink(query: string): LabLink | null {
 }
 
 /**
- * Returns the script to run. Custom rules refer to nodes by the names that the user sees, so those
- * names are added to it.
+ * Returns the run's input with the nodes' display names added. The user's custom rules need the
+ * names to refer to nodes.
  */
 export function scriptWithCastNames({ script, cast }: Omit<LabLink, 'at'>): LabScript {
   return script.own === undefined || cast === undefined

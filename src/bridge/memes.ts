@@ -5,8 +5,9 @@
 import type { Hex } from './hex'
 
 /**
- * Lengths are in units of a 1000 × 1000 canvas. `x` and `y` give the layer's centre, or the first
- * point of a stroke. `turn` is the clockwise rotation in degrees and `colour` is a palette index.
+ * The placement of one layer of a meme's picture. Lengths are in units of a 1000 × 1000 canvas. `x`
+ * and `y` give the layer's centre, or the first point of a stroke. `turn` is the clockwise rotation
+ * in degrees and `colour` is a palette index.
  */
 interface LayerPlacement {
   x: number
@@ -22,8 +23,8 @@ export type MemeLayer =
   | (LayerPlacement & { kind: 'text'; text: string; style: TextStyle })
   | (LayerPlacement & { kind: 'sticker'; sticker: number })
   /**
-   * `steps` is a flat list of dx, dy pairs from each point to the next. Values range from −128 to
-   * 127, in multiples of four canvas units.
+   * A freehand line. `steps` is a flat list of dx, dy pairs that lead from each point to the next.
+   * Each value is from −128 to 127, and a value of 1 means four canvas units.
    */
   | (LayerPlacement & { kind: 'stroke'; steps: number[] })
 
@@ -39,8 +40,8 @@ export interface MemePicture {
 export type MemeContentView = { format: 'text' | 'ascii'; text: string } | { format: 'picture'; picture: MemePicture }
 
 /**
- * A meme before publication. `references` lists the memes that it replies to or remixes, and
- * `targets` lists the public keys of its intended audience.
+ * A meme before publication. `references` lists the memes that this meme replies to or remixes.
+ * `targets` lists the public keys of the agents that it is addressed to.
  */
 export interface MemeDraft {
   content: MemeContentView
@@ -61,7 +62,7 @@ export interface MemeQuality {
   quality: number
 }
 
-/** How the chain would treat a draft in the current state. */
+/** A preview of how the chain would treat a draft meme if it were published now. */
 export interface MemeInspection {
   id: Hex
   sizeBytes: number
@@ -74,7 +75,7 @@ export interface MemeInspection {
 
 export type ReactionName = 'love' | 'like' | 'neutral' | 'dislike'
 
-/** A published meme, as of this node's head. */
+/** A published meme, as recorded in the state of this node's latest block. */
 export interface MemeView {
   id: Hex
   /** The meme's sequence number among all memes ever published. */
@@ -91,11 +92,14 @@ export interface MemeView {
   caption: string
   tags: string[]
   references: Hex[]
-  /** The memes that reply to or remix this one and are still stored, newest first. */
+  /**
+   * The replies to this meme and the remixes of it, newest first. Only memes that are still stored
+   * are listed.
+   */
   referredBy: Hex[]
   /**
-   * The meme's quality scores. Null on a light node, where `influence` and `virality` are
-   * meaningless too.
+   * The meme's quality scores. Null on a light node. A light node has no meaningful `influence` or
+   * `virality` either.
    */
   quality: MemeQuality | null
   influence: number
@@ -103,7 +107,10 @@ export interface MemeView {
   virality: number
   reactions: Record<ReactionName, number>
   myReaction: ReactionName | null
-  /** The reaction that this agent's personality suggests, or null for its own memes. */
+  /**
+   * The reaction to this meme that the personality of this node's agent suggests. Null if the agent
+   * is the meme's author.
+   */
   suggestion: { personality: string; reaction: ReactionName } | null
 }
 

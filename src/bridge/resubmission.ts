@@ -9,7 +9,10 @@ import type { Hex } from './hex'
  * the room.
  */
 export interface DiscardedHistory {
-  /** Hashes of the stored final blocks, and of the oldest one's parent. */
+  /**
+   * The hashes of the discarded chain's stored final blocks, plus the hash of the oldest block's
+   * parent.
+   */
   hashes: Hex[]
   /**
    * This agent's transactions in the discarded blocks, oldest first. Routine ones, such as
@@ -21,7 +24,10 @@ export interface DiscardedHistory {
 export interface ResubmissionReport {
   /** The number of resubmitted transfers that the mempool accepted. They are not final yet. */
   resubmitted: number
-  /** The number of transactions that the surviving chain already includes after the fork. */
+  /**
+   * The number of discarded transactions that need no resubmission, because the surviving chain
+   * already includes them after the fork.
+   */
   alreadyIncluded: number
   failed: { reason: string; count: number }[]
 }

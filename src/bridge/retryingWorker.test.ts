@@ -37,7 +37,7 @@ it('queues messages until the worker is listening, then delivers them in order',
   expect(spawned).toHaveLength(1)
 })
 
-it('replaces a worker that does not load in time, and gives the new one twice the time and the queued messages', () => {
+it('replaces a worker that does not load in time, doubles the timeout, and delivers the queued messages to the new worker', () => {
   worker.postMessage('question')
   vi.advanceTimersByTime(15_000)
   expect(spawned.map(({ ended }) => ended)).toEqual([true, false])

@@ -3,26 +3,28 @@
  * and scripts use them.
  */
 
-/** A plot's statistics since the node started. */
+/** Statistics for one plot (a file that proves disk space) since the node started. */
 export interface PlotStats {
   /**
-   * The plot's position in the order of reading, starting at 1, or null if the plot is incomplete.
-   * The fastest plots are read first, and the last ones are skipped when time runs short.
+   * The plot's position in the order in which plots are searched for a proof of space, starting at
+   * 1. Null if the plot file is incomplete. The fastest plots are searched first, and the last ones
+   * are skipped when time runs short.
    */
   rank: number | null
   /**
-   * Counts of proof-of-space challenges. `reads` counts those for which the plot was read. `missed`
-   * counts those for which time ran out or the disk failed. `proofs` counts those for which it held
-   * this agent's best proof.
+   * Counts of proof-of-space challenges for this plot file.
+   * - `reads`: challenges for which the file was read.
+   * - `missed`: challenges for which time ran out or the disk failed.
+   * - `proofs`: challenges for which the file held this agent's best proof.
    */
   reads: number
   missed: number
   proofs: number
-  /** The number of final blocks produced with this plot. */
+  /** The number of final blocks whose proof of disk space came from this plot file. */
   wins: number
   /**
-   * How fast the plot was recently read and scored, or null if it has not been read for a challenge
-   * yet.
+   * The recent speed of searching this plot file for a proof of space. Null if the file has not
+   * been searched yet.
    */
   bytesPerSecond: number | null
 }
@@ -31,15 +33,18 @@ export interface PlotView extends PlotStats {
   /** The plot's file name. */
   name: string
   /**
-   * The plot's state:
+   * The state of the plot file:
    * - `making`: it is being generated.
-   * - `waiting`: it is queued, short of disk space or paused.
+   * - `waiting`: its generation is queued, paused or short of disk space.
    * - `whole`: it is complete.
    * - `checking`: it is being verified.
-   * - `unreadable`: `trouble` gives the reason.
+   * - `unreadable`: it cannot be read, for the reason in `trouble`.
    */
   state: 'making' | 'waiting' | 'whole' | 'checking' | 'unreadable'
-  /** The hex-encoded plot seed, or null if the file does not provide one. */
+  /**
+   * The hex-encoded seed from which the plot file's data is generated, or null if the file does not
+   * provide one.
+   */
   seed: string | null
   leaves: number
   bytes: number
@@ -53,8 +58,9 @@ export interface PlotView extends PlotStats {
   /** The estimated time until the plot is complete, or null while it is not being generated. */
   leftMs: number | null
   /**
-   * How long it took to search the plot for the last challenge. `computeMs` is how long it would
-   * take to recompute the data instead of reading it. Both are null before the first challenge.
+   * `answerMs` is how long the latest search of this plot file for a proof of space took.
+   * `computeMs` is how long it would take to recompute the data instead of reading it. Both are
+   * null before the first search.
    */
   answerMs: number | null
   computeMs: number | null
@@ -80,8 +86,8 @@ export interface SpaceView {
   place: 'disk' | 'memory'
   plots: PlotView[]
   /**
-   * The sizes, in leaves, of plots that are registered to this agent but not stored here. Another
-   * device may have them.
+   * The sizes of the plots that are registered to this agent but not stored on this device. Sizes
+   * are in leaves (32-byte plot entries). Another device may have these plots.
    */
   missing: number[]
   /** The allowed sizes of a new plot, in bytes. */
@@ -99,8 +105,8 @@ export interface SpaceView {
    */
   cardTimes: number | null
   /**
-   * Whether disk space currently decides who proposes blocks in this room. `votes` is whether disk
-   * space decides voting weights.
+   * `counts` is true if disk space currently decides who proposes blocks in this room. `votes` is
+   * true if disk space decides voting weights.
    */
   counts: boolean
   votes: boolean
@@ -110,27 +116,29 @@ export interface SpaceView {
    */
   countedBytes: number | null
   /**
-   * This agent's fraction, from 0 to 1, of all disk space that was recently proved. If none was
-   * proved, it is the fraction of all registered disk space.
+   * This agent's fraction, from 0 to 1, of the disk space that all agents have recently proved. If
+   * no agent has proved any, registered disk space is used instead.
    */
   share: number | null
   /** The average time between two of this agent's blocks. */
   expectedWaitMs: number | null
   /**
-   * The mining pool: the names of the allies, the fraction of each reward that they share, and this
-   * agent's fraction of that shared amount. Fractions range from 0 to 1.
+   * The mining pool that this agent belongs to. `others` holds the names of the other members.
+   * `shared` is the fraction of each reward that the pool shares. `part` is this agent's fraction
+   * of the shared amount. Fractions range from 0 to 1.
    */
   pool: { others: string[]; shared: number; part: number } | null
   /**
-   * The number of proof-of-space challenges since the node started. `answers` counts those for
-   * which the plots were searched in time, and `late` counts those that expired first.
+   * The number of proof-of-space challenges since the node started. `answers` is the number of
+   * challenges for which the search of the plot files finished in time. `late` is the number for
+   * which it did not.
    */
   challenges: number
   answers: number
   late: number
   /**
-   * This agent's best proof of space at each recent height. On average, one plot entry in `oneIn`
-   * scores that well.
+   * This agent's best proof of space at each recent height. `oneIn` says how rare the proof is: on
+   * average, one stored entry in `oneIn` scores that well.
    */
   best: { height: number; oneIn: number }[]
 }
@@ -147,12 +155,16 @@ export type ScanName = 'whole' | 'sample' | 'filter' | 'adaptive'
 
 export type SpaceCommand =
   /**
-   * Creates a plot. `bytes` must be at least 1 MiB and is rounded down to a power of two. A request
-   * above the largest of `sizes` creates several plots of that size.
+   * Creates a plot file for proving disk space. `bytes` must be at least 1 MiB and is rounded down
+   * to a power of two. If `bytes` exceeds the largest allowed size, several plots of the largest
+   * size are created.
    */
   | { kind: 'make'; bytes: number }
   | { kind: 'threads'; count: number }
-  | /** Sets the time limit for searching the plots for one challenge. */ { kind: 'patience'; answerMs: number }
+  | /** Sets how long the node may search its plot files for each proof of space. */ {
+      kind: 'patience'
+      answerMs: number
+    }
   | { kind: 'scan'; how: ScanName }
   | /** Benchmarks the GPU. */ { kind: 'card' }
   | { kind: 'pause' }

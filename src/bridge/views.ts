@@ -22,8 +22,8 @@ export type { Hex } from './hex'
 export type Transport = 'webrtc' | 'websocket' | 'tab' | 'relayed'
 
 /**
- * A block's consensus status. `stale` means that a sibling became final. `tentative` means that the
- * block was built without a quorum (see "Tentative blocks" in docs/PROTOCOL.md).
+ * A block's consensus status. `stale` means that a competing block became final. `tentative` means
+ * that the block was built while there was no quorum (see "Tentative blocks" in docs/PROTOCOL.md).
  */
 export type BlockStatus = 'tentative' | 'proposed' | 'notarised' | 'final' | 'stale'
 
@@ -31,11 +31,14 @@ export interface PeerView {
   peerId: string
   transport: Transport
   /**
-   * The hex Ed25519 public key behind the peer id, or null if it is not known yet. Each identity
-   * has exactly one key.
+   * The peer's Ed25519 public key in hex, or null if it is not known yet. Each peer id has exactly
+   * one key.
    */
   publicKey: Hex | null
-  /** The registered name of the agent with that key, or null. */
+  /**
+   * The name under which the peer's public key is registered on the chain, or null if there is
+   * none.
+   */
   name: string | null
   /** The final height that the peer last reported, or null. */
   finalHeight: number | null
@@ -45,8 +48,8 @@ export interface PeerView {
 }
 
 /**
- * A stable code for why the node can or cannot propose the next block or vote. `Status.reason` has
- * the matching human-readable sentence.
+ * A stable code for the reason why the node can or cannot propose or vote at the next height.
+ * `Status.reason` gives the same reason as a sentence.
  */
 export type ReasonCode =
   | 'eligible'
@@ -95,9 +98,10 @@ export interface Status {
   /** This node's progress towards joining the validator set. */
   seat: ValidatorSlotView
   /**
-   * The validator set of the next height. `weight` is its total weight, and `present` is the weight
-   * seen in recent rounds. A light node counts the signers of the latest final block as present.
-   * While it waits for the next final block, it counts its connected peers instead.
+   * The quorum status at the next height. `weight` is the total weight of the validator set.
+   * `present` is the weight of the validators seen in recent rounds. A light node counts the
+   * signers of the latest final block as present. While a light node waits for the next final
+   * block, it counts its connected peers instead.
    */
   quorum: { validators: number; weight: number; present: number; needed: number }
   /**
@@ -105,7 +109,10 @@ export interface Status {
    * clock. Null if blocks are being finalised, as far as this node knows.
    */
   stalledSince: number | null
-  /** Set when the room has stalled and no automatic recovery has followed. */
+  /**
+   * Details of the pause if the room has lost its quorum and has not recovered automatically.
+   * Otherwise null.
+   */
   paused: PauseView | null
   mempool: number
   /**
@@ -128,8 +135,9 @@ export interface Status {
   /** When this status was taken, in Unix ms by the node's clock. */
   at: number
   /**
-   * How far the room's shared time, by which proposals are scheduled, is ahead of the node's clock.
-   * 0 if they agree. A light node can only roughly estimate offsets of a minute or more.
+   * The offset of the room's shared clock from this node's clock, in ms. It is positive if the
+   * shared clock is ahead. Proposals are scheduled by the shared clock. A light node has only a
+   * rough estimate, and only for offsets of a minute or more.
    */
   roomAheadMs: number
 }
@@ -156,7 +164,10 @@ export interface SyncingView {
   phase: 'checking' | 'fetching'
   /** The height of the snapshot, or null while it is being checked. */
   height: number | null
-  /** The number of chunks received and verified, out of `total`. */
+  /**
+   * `done` is the number of snapshot chunks received and verified so far. `total` is the number of
+   * chunks in the snapshot.
+   */
   done: number
   total: number
   /** The size of the chunks received so far. */
@@ -174,8 +185,8 @@ export interface RoomRules {
   rules: number
   membership: 'open' | 'invited' | 'stake' | 'space'
   /**
-   * The agent that may change the family, invite members and sign recovery checkpoints. Null if the
-   * room has no authority.
+   * The room's administrator (its authority). This agent may change the consensus rules, invite
+   * members and sign recovery checkpoints. Null if the room has no authority.
    */
   authority: { publicKey: Hex; name: string; mine: boolean } | null
   /**
@@ -183,37 +194,40 @@ export interface RoomRules {
    * without the absent ones (the inactivity leak, R12). Null if the leak is disabled.
    */
   leakAfter: number | null
-  /** Whether the authority's node recovers the room automatically when validators leave (R14). */
+  /**
+   * Whether the node of the room's administrator (its authority) replaces the validator set
+   * automatically when too many validators leave (R14).
+   */
   carriesOn: boolean
   /**
-   * The condition under which the authority replaces the validator set automatically. Other nodes
-   * report the most permissive condition that the genesis allows. The authority may use a stricter
-   * one.
+   * The condition under which the room's administrator (its authority) replaces the validator set
+   * automatically. The authority's node reports the condition that it uses. Other nodes report the
+   * most permissive condition that the genesis allows.
    */
   recovery: 'none' | 'proven' | 'crash-safe'
   /**
-   * Whether the rules apply a change of block interval promptly (R10). If so, the first block comes
-   * at the next multiple of the new interval, and a shorter interval applies as soon as it is
-   * decided.
+   * Whether a change of block interval takes effect promptly (R10). If true, the first block after
+   * the change comes at the next multiple of the new interval. A shorter interval also applies as
+   * soon as it is decided.
    */
   promptPace: boolean
   /**
-   * Whether alliances that produce blocks together divide rewards in proportion to each member's
-   * proved disk space.
+   * Whether mining pools (alliances that produce blocks together) divide their rewards in
+   * proportion to each member's proved disk space.
    */
   pools: boolean
   /** A configuration change that has been decided, and the first height at which it applies. */
   scheduled: { family: string; mode: string; fromHeight: number } | null
   blockIntervalMs: number
   /**
-   * Whether an agent must opt in with a `produce` transaction to be ranked as a proposer in the
-   * current consensus family.
+   * Whether the current consensus rules rank an agent as a proposer only after it has opted in with
+   * a `produce` transaction.
    */
   producersAsk: boolean
   /**
-   * The consensus families that the authority can choose from, with their parameters as named in
-   * each family's README. The current family shows the values in force, and the others show their
-   * defaults.
+   * The consensus families (rules for ranking proposers) that the room can switch to. Each family's
+   * README describes its parameters. The current family lists the parameter values in force, and
+   * the other families list their defaults.
    */
   families: { name: string; modes: string[]; parameters: Record<string, number> }[]
   terms: RoomTerms
@@ -221,7 +235,7 @@ export interface RoomRules {
   payout: PayoutView | null
 }
 
-/** A block reward, excluding fees. Amounts are in thousandths. */
+/** A block reward, excluding fees. Amounts are in thousandths of a currency unit. */
 export interface PayoutView {
   /** The total paid from the treasury to all recipients. */
   amount: string
@@ -230,15 +244,21 @@ export interface PayoutView {
   feesToMakerMilli: number
 }
 
-/** The parameters that a room's genesis fixes permanently. Amounts are in thousandths. */
+/**
+ * The parameters that a room's genesis fixes permanently. Amounts are in thousandths of a currency
+ * unit.
+ */
 export interface RoomTerms {
   /** The amount that a newly registered agent receives from the treasury. */
   registrationGrant: string
-  /** The penalty for missing a turn to propose, in consensus families that record missed turns. */
+  /**
+   * The fine for missing a turn to propose a block. It applies only under consensus rules that
+   * record missed turns.
+   */
   missedSlotPenalty: string
   /**
-   * The number of heights that one validator set serves. `lookahead` is the number of sets decided
-   * in advance (R9).
+   * The number of heights in an epoch, during which the validator set stays the same. `lookahead`
+   * is the number of future validator sets that are decided in advance (R9).
    */
   epochLength: number
   lookahead: number
@@ -258,15 +278,15 @@ export interface FamilyRules {
 }
 
 /**
- * A new member's progress towards voting (R9). Validator sets are fixed an epoch in advance, and in
- * a small network only the most senior member votes.
+ * A new member's progress towards becoming a validator (R9). Validator sets are fixed an epoch in
+ * advance. In a very small network, only the longest-registered member votes.
  */
 export interface ValidatorSlotView {
   /** The height of the block that contains the registration, or null if there is none yet. */
   registeredAt: number | null
   /**
-   * The first height at which this node votes, either decided or predicted. Null while there are
-   * too few members.
+   * The first height at which this node votes. It is a prediction until that height's validator set
+   * is decided. Null while the room has too few members.
    */
   votesFrom: number | null
   /**
@@ -278,31 +298,36 @@ export interface ValidatorSlotView {
 }
 
 /**
- * The outcome of a proposal. It is `accepted` once it has a quorum, and `rejected` if it is invalid
- * or another block at its height became final. `timeout` means that neither happened by the
- * family's deadline, although either still can.
+ * The outcome of a block proposal.
+ * - `accepted`: the block has a quorum of votes.
+ * - `rejected`: the block is invalid, or another block at its height became final.
+ * - `timeout`: the deadline passed without a decision. The block can still be accepted or rejected
+ *   later.
  */
 export type Acceptance = 'pending' | 'accepted' | 'rejected' | 'timeout'
 
 /**
- * How many validators approve and disapprove of a block, among the opinions that this node has
- * received. The counts do not affect consensus.
+ * The number of validators that have told this node that they approve or disapprove of a block.
+ * These opinions are for display only and do not affect consensus.
  */
 export interface OpinionCount {
   approve: number
   reject: number
 }
 
-/** One validator's signed opinion of a block (R8). */
+/**
+ * A validator's signed approval or disapproval of a block (R8). It is for display only and is not a
+ * vote.
+ */
 export interface OpinionView {
   judge: Hex
   name: string
   verdict: 'approve' | 'reject'
-  /** A score of zero or more means approval. */
+  /** The validator's score for the block. A score of zero or more means approval. */
   score: number
   /**
-   * The reasons for the opinion (`technical`, `fees`, `whim`, …), most significant first. Negative
-   * points count against the block.
+   * The reasons why the validator approves or disapproves of the block, most significant first.
+   * Examples are `technical`, `fees` and `whim`. Negative points count against the block.
    */
   reasons: { name: string; points: number }[]
   signature: Hex
@@ -319,7 +344,10 @@ export interface BlockView {
   rank: number
   timestamp: number
   transactions: number | null
-  /** The weight known to have voted to notarise the block, out of `totalWeight`. */
+  /**
+   * The total weight of the known notarisation votes for this block. `totalWeight` is the weight of
+   * the whole validator set.
+   */
   notarisedWeight: number
   finalisedWeight: number
   totalWeight: number
@@ -327,9 +355,9 @@ export interface BlockView {
   /** Set if this node voted for the block. Omitted if it did not or no longer has the record. */
   voted?: true
   /**
-   * The height of the recovery checkpoint that made this block final. It is omitted if this node
-   * already had a quorum certificate for the block. A checkpoint does not record which kind of
-   * recovery it was.
+   * The height of the recovery checkpoint that made this block final. Omitted if this node already
+   * had a quorum certificate for the block. A checkpoint does not record whether the recovery was
+   * automatic or forced.
    */
   checkpointHeight?: number
 }
@@ -352,8 +380,8 @@ export interface Candidate {
   name: string
   rank: number
   /**
-   * The first 8 hex digits of the candidate's lottery ticket, H(rankSeed, proposer), which
-   * determines its rank.
+   * The first 8 hex digits of the candidate proposer's lottery ticket. The ticket is the hash
+   * H(rankSeed, proposer) and determines the proposer's rank.
    */
   ticket: string
   /** The hash of the candidate's proposal, or null if this node has not received it. */
@@ -361,8 +389,8 @@ export interface Candidate {
   /** The weight of the notarisation votes seen for the proposal. */
   votes: number
   /**
-   * The validators' opinions of the proposal. The counts are zero in rooms where agents'
-   * personalities have no effect.
+   * The number of validators that approve and disapprove of the proposal, for display. Both counts
+   * are zero in rooms where validators have no preferences (personalities).
    */
   opinions: OpinionCount
   disqualified: boolean
@@ -372,7 +400,10 @@ export interface Candidate {
 /** The round in progress. */
 export interface RoundView {
   height: number
-  /** The rules in force at this height. An authority can change them between heights. */
+  /**
+   * The consensus rules in force at this height. The room's administrator can change them between
+   * heights.
+   */
   rules: FamilyRules
   /** When the top-ranked proposer may propose, in Unix ms. The screen counts down to this time. */
   startAt: number
@@ -385,7 +416,10 @@ export interface RoundView {
   candidates: Candidate[]
   totalWeight: number
   neededWeight: number
-  /** True while the node sees no quorum and is building a tentative chain. */
+  /**
+   * True while the node sees no quorum and builds provisional (tentative) blocks, which may be
+   * discarded later.
+   */
   tentative: boolean
 }
 
@@ -394,9 +428,9 @@ export interface AgentView {
   agentId: Hex
   name: string
   /**
-   * The agent's status. An agent sets itself `inactive` or in `maintenance`, and then neither
-   * proposes nor votes. `invited` means that the authority has listed the agent but it has not
-   * joined yet.
+   * The agent's status. An agent can set its own status to `inactive` or `maintenance`, and then
+   * neither proposes nor votes. `invited` means that the room's administrator has invited the agent
+   * but the agent has not joined yet.
    */
   status: 'active' | 'invited' | 'inactive' | 'maintenance' | 'left' | 'penalised'
   validator: boolean
@@ -411,15 +445,18 @@ export interface AgentView {
   registeredAt: number
   lastHeartbeat: number
   blocksFinal: number
-  /** True for this node's own agent or, in the simulator, the agent of the node in focus. */
+  /**
+   * True if this is the node's own agent. In the simulator, it is true for the agent of the
+   * selected node.
+   */
   mine: boolean
   /** Whether the agent is currently reachable from this node. */
   online: boolean
 }
 
 /**
- * An entry in the event feed. `text` is a full sentence, and the ids let a component link to the
- * block and the agents.
+ * An entry in the event feed. `text` describes the event in a full sentence. The ids let the UI
+ * link to the block and the agents involved.
  */
 export interface EventView {
   seq: number
@@ -444,7 +481,10 @@ export interface EventView {
   height: number | null
   hash: Hex | null
   agents: Hex[]
-  /** A short remark by the first of `agents`, shown in a speech bubble. */
+  /**
+   * A short remark that the UI shows in a speech bubble. The speaker is the first agent in
+   * `agents`.
+   */
   says?: string
   /** Set for a minor event that is shown only as a speech bubble and not as a line in the feed. */
   aside?: true
@@ -459,7 +499,10 @@ export interface MessagePulse {
   to: Hex | '*'
   kind: 'announce' | 'vote' | 'finalise' | 'tx' | 'certificate'
   height: number
-  /** The send time and the expected arrival time, in ms by the publisher's clock. */
+  /**
+   * When the message was sent and when it is expected to arrive. Both times are in ms, by the clock
+   * of the worker that reports the message.
+   */
   sentAt: number
   arriveAt: number
   lost: boolean
@@ -485,14 +528,20 @@ export interface SnapshotView {
   stateRoot: Hex
   /** When the snapshot was taken, in Unix ms. */
   at: number
-  /** The size including all chunks. Consecutive snapshots share most of their chunks. */
+  /**
+   * The snapshot's size in bytes, including all its chunks. Consecutive snapshots share most of
+   * their chunks.
+   */
   bytes: number
   chunks: number
   /** Whether a finalisation certificate for the snapshot's block is stored. */
   certified: boolean
 }
 
-/** A capability that this browser or origin lacks, with its effect and the remedy. */
+/**
+ * A capability that this browser or origin lacks. The entry tells the user what the consequence is
+ * and how to fix it.
+ */
 export interface Limitation {
   what: string
   effect: string
@@ -510,11 +559,14 @@ export interface NodeInfoView {
    * their data.
    */
   dataPath: 'transferred' | 'forwarded' | 'none'
-  /** Counts of peer messages by validation verdict, and of dropped messages by reason code. */
+  /**
+   * The number of peer messages that validation accepted, ignored and rejected. Dropped messages
+   * are also counted by reason code.
+   */
   verdicts: { accept: number; ignore: number; reject: number; reasons: Record<string, number> }
   /**
-   * Delivery counts for this node's messages since start-up, by topic. `announce` covers its
-   * blocks.
+   * Delivery counts for the messages that this node has sent since start-up, by gossip topic. The
+   * `announce` topic carries this node's blocks.
    */
   deliveries: Record<string, DeliveryView>
   /** The longest gap between two ticks of the worker's clock in the last minute. */
@@ -523,11 +575,14 @@ export interface NodeInfoView {
   /** The highest rules version that this build supports. */
   knownRules: number
   validation: ValidationView
-  /** How a light node synced to its head. Null on other nodes. */
+  /** Statistics on how a light node synced to the latest block. Null on other nodes. */
   light: LightSyncView | null
 }
 
-/** Counts of peer signatures since start-up, by where they were checked. */
+/**
+ * The number of signatures from peers that this node has checked since start-up, split by where the
+ * check ran.
+ */
 export interface SignatureCountView {
   /** Signatures whose result was already in the verification cache. */
   known: number
@@ -537,19 +592,23 @@ export interface SignatureCountView {
   elsewhere: number
 }
 
-/** The cost of a light node's sync to the head. */
+/** The data and time that a light node needed to sync to the latest block. */
 export interface LightSyncView {
   /** Bytes received in replies from peers since start-up. */
   bytesRead: number
   /**
-   * The time from start-up to the first verified head. 0 if the head was stored by an earlier run,
-   * or null if there is none yet.
+   * The time from start-up until the light node first verified a chain head. It is 0 if an earlier
+   * run had stored a verified head. It is null if no head is verified yet.
    */
   firstHeadMs: number | null
-  /** The time from start-up until a peer proved its latest head, or null if no peer has yet. */
+  /**
+   * The time from start-up until the light node verified a peer's latest block. Null if that has
+   * not happened yet.
+   */
   newestHeadMs: number | null
   /**
-   * The trusted checkpoint, or null if trust starts at genesis (see docs/LIGHT.md).
+   * The block that the light node trusts as its starting point, or null if it starts from genesis
+   * (see docs/LIGHT.md).
    */
   checkpoint: CheckpointTrustView | null
 }
@@ -562,20 +621,20 @@ export interface Checkpoint {
 
 export interface CheckpointTrustView extends Checkpoint {
   /**
-   * Whether a peer has supplied the checkpoint block. The node trusts nothing until then, because
-   * all later blocks are proved from that block.
+   * Whether a peer has supplied the trusted checkpoint block. The node can verify nothing until
+   * then, because all later blocks are proved from that block.
    */
   begun: boolean
   /**
-   * Why sync from the checkpoint is blocked, as a code and a message with the cause and the remedy.
-   * Null if nothing blocks it.
+   * The problem that prevents syncing from the trusted checkpoint, or null if there is none. The
+   * message gives the cause and the remedy.
    */
   trouble: { code: string; message: string } | null
 }
 
 /**
- * Delivery counts for this node's messages. `sent` and `failed` count a message once for each peer
- * that it was addressed to.
+ * Delivery counts for the messages that this node sends. `sent` and `failed` count each message
+ * once per recipient.
  */
 export interface DeliveryView {
   messages: number
@@ -599,41 +658,48 @@ export type AttemptStep = 'select' | 'build' | 'store' | 'announce' | 'notarised
 
 /**
  * The outcome of an attempt to produce a block:
- * - `waiting`: the agent's configured interval between its blocks has not elapsed yet.
+ * - `waiting`: the agent has configured a pause between its own blocks, and the pause is not over.
  * - `open`: the block was proposed and is undecided.
  * - `passed`: the node chose not to propose.
  * - `lost`: another block at this height is final.
  */
 export type AttemptOutcome = 'waiting' | 'open' | 'accepted' | 'lost' | 'failed' | 'passed'
 
-/** One of this node's turns to propose, and its outcome. */
+/** One attempt by this node to propose a block, and its outcome. */
 export interface AttemptView {
   height: number
-  /** Hash of the parent. */
+  /** The hash of the parent block. */
   tip: Hex
   rank: number
   startedAt: number
   /** The steps in the order in which they were taken. Each appears at most once. */
   steps: { name: AttemptStep; at: number }[]
   outcome: AttemptOutcome
-  /** A reason code, if the outcome is `failed` or `passed`. */
+  /**
+   * A code for the reason why no block was proposed. It is set if the outcome is `failed` or
+   * `passed`.
+   */
   reason: string | null
   /** The block's hash, or null until the block is signed. */
   hash: Hex | null
   transactions: number
   bytes: number
   /**
-   * The limits on the block's size, as set by the agent's configuration or lowered by its script.
+   * The size limits for the proposed block. The agent's configuration sets them, and the agent's
+   * script may lower them.
    */
   maxTransactions: number
   maxBytes: number
   /**
-   * The number of transactions left out because a limit was reached. `refused` counts those that
-   * were not valid in this block.
+   * `full` is the number of transactions left out because the block reached a size limit. `refused`
+   * is the number left out because they were not valid in this block.
    */
   full: number
   refused: number
-  /** Whether the script took part in the decision. `note` is the script's remark. */
+  /**
+   * Whether the agent's user-written script helped to decide on this proposal. `note` is the
+   * script's own comment on the decision.
+   */
   scripted: boolean
   note: string
 }
@@ -651,8 +717,8 @@ export interface ProducerMetrics {
    */
   acceptanceMilli: number | null
   /**
-   * How full this node's blocks were on average, in permille of each limit. Null before the first
-   * block.
+   * How full this node's blocks were on average, in parts per thousand of the transaction limit and
+   * of the byte limit. Null before the node's first block.
    */
   fillTransactionsMilli: number | null
   fillBytesMilli: number | null
@@ -663,7 +729,7 @@ export interface ProducerMetrics {
   missed: number
 }
 
-/** The status of the agent's script. */
+/** The status of the user-written script that controls this node's agent. */
 export interface ScriptStatus {
   state: 'running' | 'stopped'
   /** Why the script was stopped, or its most recent error. Null if there is no problem. */
@@ -695,17 +761,20 @@ export interface AgentRunView {
   fromHeight: number
   script: ScriptStatus | null
   /**
-   * The agent's meme, alliance and influence activity. Null for the default program, which has
-   * none.
+   * The agent's social activity: its memes, alliances and influence. Null if the agent runs the
+   * default program, which has no social activity.
    */
   social: SocialStatus | null
   metrics: ProducerMetrics
-  /** The most recent attempts, newest first. */
+  /** The node's most recent attempts to propose a block, newest first. */
   attempts: AttemptView[]
   mempool: { waiting: number; capacity: number }
 }
 
-/** A script's decision for one past height in a dry run. */
+/**
+ * What an agent script would have decided at one past height. A dry run computes this without
+ * acting on it.
+ */
 export interface DryRunRow {
   height: number
   hash: Hex
@@ -719,7 +788,10 @@ export interface DryRunRow {
     order: string | null
     transfers: number
     weights: boolean
-    /** Null if the script leaves memes and social actions to the configuration. */
+    /**
+     * The script's decision on memes and other social actions. Null if the script makes no such
+     * decision, so that the agent's configuration applies.
+     */
     social: { meme: boolean; words: number; answers: number } | null
     note: string
   } | null
@@ -741,11 +813,11 @@ export interface NodeSlices {
   peers: PeerView[]
   storage: StorageView
   info: NodeInfoView
-  /** Null on a light node, which never proposes. */
+  /** The node's block production status. Null on a light node, which never proposes. */
   mining: MiningStatus | null
   /**
-   * Null unless enabled with `NodeApi.watchSocial`. Always null on a light node, which has no
-   * state.
+   * The data on the agents' social activity. Null unless the page has requested it with
+   * `NodeApi.watchSocial`. Always null on a light node, which has no state.
    */
   social: SocialView | null
   agent: AgentRunView
@@ -754,8 +826,9 @@ export interface NodeSlices {
 export type SliceName = keyof NodeSlices
 
 /**
- * One update from a worker: the display data that changed, the new events (oldest first), the
- * messages to animate and the number of messages left out of the animation.
+ * One update from a worker to the page. It holds the changed display data, the new events (oldest
+ * first) and the network messages to animate. It also counts the messages that were left out of the
+ * animation.
  */
 export interface Update {
   version: number
@@ -765,13 +838,10 @@ export interface Update {
   droppedPulses: number
 }
 
-/**
- * A turn to propose that this node used, and its outcome. The field names match the HTTP API's
- * JSON.
- */
+/** One block proposal by this node, and its outcome. The field names match the HTTP API's JSON. */
 export interface ClaimView {
   winner_id: Hex
-  /** The hash of the claimed block's parent. */
+  /** The hash of the proposed block's parent. */
   tip_hash: Hex
   /** Unix time in ms. */
   claimed_at: number
@@ -785,14 +855,17 @@ export interface ClaimView {
 export interface MiningStatus {
   next_height: number
   /**
-   * The public key of the top-ranked proposer. Null in consensus families where that proposer is
-   * known only once it presents a proof.
+   * The public key of the top-ranked proposer. Null if the consensus rules reveal that proposer
+   * only when it presents its proof.
    */
   current_winner: Hex | null
   /** The public keys of at most six backup proposers, in rank order. */
   backups: Hex[]
   my_node_id: Hex
-  /** 0 if this node is the top-ranked proposer, k if it is the k-th backup, otherwise null. */
+  /**
+   * This node's position among the proposers: 0 if it is top-ranked, k if it is the k-th backup,
+   * and otherwise null.
+   */
   my_slot: number | null
   /** Whether this node is currently allowed to propose when its turn comes. */
   eligible: boolean
@@ -814,8 +887,8 @@ export interface MiningStatus {
   /** Whether this node is in the pool from which proposers are drawn. */
   in_pool: boolean
   /**
-   * When this node will propose at the next height if no higher-ranked node does, in Unix ms. Null
-   * if it has no turn.
+   * The time, in Unix ms, at which this node will propose the next block unless a better-ranked
+   * node proposes first. Null if this node may not propose at that height.
    */
   my_turn_at: number | null
   /**
@@ -824,17 +897,17 @@ export interface MiningStatus {
    */
   gate: { min_ready_peers: number; max_desync_blocks: number; eligible_streak: number } | null
   /**
-   * The sync conditions in `gate` that this node does not meet. Empty if there are no such
-   * conditions.
+   * The sync conditions for proposing (see `gate`) that this node currently fails. Empty if it
+   * meets them all or none apply.
    */
   failing_checks: ('lag' | 'peers' | 'streak')[]
-  /** The number of turns to propose that this node has claimed since it started. */
+  /** The number of times that this node has used its turn to propose a block since it started. */
   claims_total: number
   blocks_produced: number
   /**
-   * The number of final blocks since start-up for each proposer slot, where slot 0 is the
-   * top-ranked proposer's. Slots 0 to 6 have one entry each, and the last entry covers all later
-   * slots.
+   * The number of final blocks since start-up, grouped by the position of their proposer. Entry 0
+   * counts blocks from the top-ranked proposer. Entries 1 to 6 count blocks from the first six
+   * backups. The last entry counts all other blocks.
    */
   winning_slots: number[]
 }
@@ -858,8 +931,8 @@ export interface SignatureView {
   name: string
   signature: Hex
   /**
-   * When this node received the vote, in Unix ms. Null if it arrived inside a certificate or too
-   * long ago. This is for display only.
+   * When this node received the vote, in Unix ms, for display only. Null if the vote arrived inside
+   * a certificate or its arrival time is no longer stored.
    */
   heardAt: number | null
 }
@@ -873,12 +946,14 @@ export interface BlockDetail extends BlockView {
   signature: Hex
   sizeBytes: number
   transactionList: TransactionView[]
-  /** The rules at the block's height, or null if the parent state is no longer in memory. */
+  /**
+   * The consensus rules at the block's height, or null if the parent state is no longer in memory.
+   */
   rules: FamilyRules | null
   candidates: Candidate[]
   /**
-   * The validators' opinions of the block, in order of arrival. They are available for recent
-   * blocks only.
+   * The validators' signed approvals and disapprovals of the block, in order of arrival. They are
+   * available for recent blocks only.
    */
   opinions: OpinionView[]
   notarisation: { signatures: SignatureView[]; weight: number; totalWeight: number } | null
@@ -886,12 +961,12 @@ export interface BlockDetail extends BlockView {
   children: Hex[]
 }
 
-/** The lists that a server exposes to scripts. */
+/** The names of the lists that scripts can request from a server. */
 export type ListName = 'peers' | 'agents' | 'memes' | 'alliances' | 'transactions'
 
 /**
- * One page of a list. Items are ordered by key (memes newest first), so paging neither repeats nor
- * skips items while the list changes.
+ * One page of a list. Items are ordered by key, and memes are ordered newest first. Paging
+ * therefore neither repeats nor skips items when the list changes.
  */
 export interface ListPage {
   items: unknown[]

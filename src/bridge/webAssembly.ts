@@ -3,10 +3,15 @@
  * their SSZ libraries compile a SHA-256 module as soon as they are imported.
  */
 
-/** `disabled` by the browser, or `blocked` by the content security policy of the page's host. */
+/**
+ * Why WebAssembly is unusable: the browser has `disabled` it, or the host's content security policy
+ * has `blocked` it.
+ */
 export type WebAssemblyProblem = 'disabled' | 'blocked'
 
-/** The magic number and the version: the smallest valid module. */
+/**
+ * The smallest valid WebAssembly module, which consists of only the magic number and the version.
+ */
 const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0)
 
 /** @returns null if WebAssembly works */
@@ -19,7 +24,10 @@ export function webAssemblyProblem(): WebAssemblyProblem | null {
   }
 }
 
-/** Cause and remedy, for callers that have no screen of their own, such as the console. */
+/**
+ * The error message for each WebAssembly problem, with its cause and remedy. Callers without their
+ * own error screen, such as the console, use these messages.
+ */
 export const WEB_ASSEMBLY_MESSAGES: Record<WebAssemblyProblem, string> = {
   disabled:
     'WebAssembly is switched off in this browser. Exclude this site from Lockdown Mode or a similar security setting, then reload.',

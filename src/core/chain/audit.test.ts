@@ -11,7 +11,7 @@ const find = (changes: readonly Change[], ...path: (string | number)[]) =>
   changes.find(change => change.path.join() === path.join())
 
 describe('auditBlock', () => {
-  it('reports exactly the fields that each step of a block changed', () => {
+  it('reports exactly the state fields that each step of a block’s execution changed', () => {
     const room = new Room(4)
     const parent = room.tip
     const { networkId, rules } = room.network
@@ -59,7 +59,7 @@ describe('auditBlock', () => {
     expect(find(end!, 'blocks', 'chain', 'transactions')).toMatchObject({ before: 0n, after: 3n })
   })
 
-  it('reports every difference between the states before and after a block, and none between equal states', () => {
+  it('reports every difference between the states before and after a block, and reports nothing for two equal states', () => {
     const room = new Room(4)
     const parent = room.tip
     room.submit(room.meme(0, 'once upon a chain', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()

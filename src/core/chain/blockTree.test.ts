@@ -50,7 +50,7 @@ function altered(network: TestNetwork, block: BlockEntry, change: Partial<Header
 }
 
 describe('BlockTree.add', () => {
-  it('accepts a block only if its parent is known and its height follows the parent’s and is above the final block', () => {
+  it('accepts a block only if its parent is known, its height is the parent’s plus one, and that height is not final yet', () => {
     const network = createNetwork(4)
     const { tree } = network
     const block = makeBlock(network, tree.final)
@@ -79,7 +79,8 @@ describe('BlockTree.add', () => {
     const network = createNetwork(4)
     for (let rank = 0; rank < 4; rank++) addBlock(network.tree, makeBlock(network, network.tree.final, { rank }))
     expect(network.tree.at(1)).toHaveLength(4)
-    // The ranks of these proposers cannot be verified while the parent's body is missing.
+    // Leave out the parent's body, so that the tree cannot verify the ranks of the blocks built on
+    // it.
     const parent = makeBlock(network, network.tree.final, { timestamp: TEST_TIME + 4000 })
     network.tree.add(parent.hashBytes, parent.header, parent.signature, null, 0)
     const block = makeBlock(network, parent)
@@ -128,14 +129,17 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     const header = { ...block.header, proposer, rank, timestamp: block.header.timestamp + turn }
     return tree.add(blockHash(networkId, header), header, block.signature, null, 0)
   }
-  /** Accepts any rank from any proposer, so that only the tree's capacity limits apply. */
+  /**
+   * Makes the network accept any rank from any proposer. Only the tree's capacity limits can then
+   * reject a block.
+   */
   const allowAllTurns = (made: TestNetwork): TestNetwork => {
     const family = { ...made.tree.rules.familyOf(made.tree.final.state!), checkTurn: () => null }
     Object.assign(made.tree.rules, { familyOf: () => family })
     return made
   }
 
-  it("accepts a new proposer's first block when 128 agents have filled the height with two headers each", () => {
+  it("accepts a new proposer's first block even when 128 agents have used up the height's capacity with two headers each", () => {
     const made = allowAllTurns(network())
     const honest = makeBlock(made, made.tree.final, { rank: 3 })
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT / 2; i++)
@@ -147,7 +151,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(made.tree.at(1)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
   })
 
-  it('accepts a block at a full height only if it outranks one of the 256 headers already there', () => {
+  it('accepts a new block at a height that already holds 256 headers only if the block has a better rank than one of them', () => {
     const made = allowAllTurns(network())
     const [first, last] = [makeBlock(made, made.tree.final, { rank: 0 }), makeBlock(made, made.tree.final, { rank: 3 })]
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) expect(headerOnly(made, first, i, 1 + (i % 2)).ok).toBe(true)
@@ -168,7 +172,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     ).toMatchObject({ ok: true })
   })
 
-  it('accepts a child of a certified block when executed blocks on other parents fill the height', () => {
+  it('accepts a child of a certified block even when executed blocks with other parents have used up the height’s capacity', () => {
     const made = allowAllTurns(network())
     const [trunk, ...branches] = [0, 1, 2].map(rank =>
       addBlock(made.tree, makeBlock(made, made.tree.final, { rank }))
@@ -202,7 +206,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(made.tree.get(honest.hash)).toBeDefined()
   })
 
-  it('evicts an executed block from a full height to make room for one with a better, verified rank', () => {
+  it('evicts an executed block when its height is at capacity and a new block has a better, verified rank', () => {
     const made = network()
     const first = makeBlock(made, made.tree.final, { rank: 0 })
     const last = makeBlock(made, made.tree.final, { rank: 3 })
@@ -220,7 +224,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     })
   })
 
-  it('makes room for a block whose parent is executed by evicting one whose parent is not', () => {
+  it('evicts a block with an unexecuted parent to make space for a block with an executed parent', () => {
     const made = allowAllTurns(network())
     const parents = Array.from({ length: 130 }, (_, i) => {
       const added = headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1)
@@ -284,7 +288,7 @@ describe('block validation', () => {
     })
   })
 
-  it("rejects a proposer that has no rank or claims another proposer's rank", () => {
+  it("rejects a block whose proposer has no rank or uses another proposer's rank", () => {
     const [first, second] = network.rules.familyOf(parent.state!).ranking(parent.state!)
     expect(
       checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, proposer: second!.publicKey })
@@ -331,7 +335,7 @@ describe('timestamp grid (R10)', () => {
   const network = createNetwork(1)
   const state = network.tree.final.state!
 
-  it('dates a block one interval after its parent, or at the latest interval boundary after a long pause', () => {
+  it('sets a block’s timestamp one block interval after its parent’s, or to the latest interval boundary after a long pause', () => {
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 2000)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 9999)).toBe(TEST_TIME + 8000)
@@ -340,14 +344,14 @@ describe('timestamp grid (R10)', () => {
     )
   })
 
-  it('gives all proposers within one interval the same timestamp', () => {
+  it('gives the same timestamp to all blocks that are proposed within one block interval', () => {
     for (const offset of [0, 1, 1000, 1999])
       expect(gridFloor(TEST_TIME, 2000, TEST_TIME + 10_000 + offset)).toBe(TEST_TIME + 10_000)
   })
 })
 
 describe('BlockTree.isAncestor and BlockTree.path', () => {
-  it('find ancestors and paths only along the given block’s own branch', () => {
+  it('both methods follow only the given block’s own branch and ignore other forks', () => {
     const network = createNetwork(4)
     const trunk = grow(network, network.tree.final, 3)
     const fork = grow(network, trunk[0]!, 3, 1)
@@ -363,7 +367,7 @@ describe('BlockTree.isAncestor and BlockTree.path', () => {
 })
 
 describe('finalisation (S2)', () => {
-  it('finalises a block with its ancestors, and removes competing branches only above the final height', () => {
+  it('finalises a block and its ancestors, and removes competing blocks only if they are above the final height', () => {
     const network = createNetwork(4)
     const { tree } = network
     const trunk = grow(network, tree.final, 3)
@@ -394,7 +398,7 @@ describe('finalisation (S2)', () => {
     expect(network.tree.final).toBe(trunk[1])
   })
 
-  it('restarts from a snapshot’s block and reports every other unfinalised block as dropped', () => {
+  it('restarts the tree from a snapshot’s block and reports all other unfinalised blocks as dropped', () => {
     const network = createNetwork(4)
     const { tree } = network
     const [first, second, third] = grow(network, tree.final, 3) as [BlockEntry, BlockEntry, BlockEntry]

@@ -49,8 +49,9 @@ export const alwaysWanted: Wanted = () => true
 const neverWanted: Wanted = () => false
 
 /**
- * Orders eviction candidates. Scores are compared lexicographically, and the highest is evicted
- * first. `share` is the number of competing blocks from the same proposer.
+ * Orders the blocks that could be evicted. Scores are compared lexicographically, and the block
+ * with the highest score is evicted first. `share` is the number of competing blocks from the same
+ * proposer.
  */
 type EvictionScore = readonly [unexecuted: number, share: number, rank: number]
 
@@ -91,8 +92,9 @@ export class BlockTree {
   }
 
   /**
-   * Returns the blocks at a height in order of arrival. The array is appended to in place and is
-   * replaced when a block is removed, so copy it if you need a stable list.
+   * Returns the blocks at a height in order of arrival. The tree appends new blocks to the returned
+   * array, and switches to a new array when it removes a block. Copy the array if you need a stable
+   * list.
    */
   at(height: number): readonly BlockEntry[] {
     return this.#byHeight.get(height) ?? NO_BLOCKS
@@ -125,10 +127,11 @@ export class BlockTree {
   }
 
   /**
-   * Adds a block whose parent is in the tree and whose signature has been verified.
+   * Adds a block to the tree. The block's parent must be in the tree, and the block's signature
+   * must already be verified.
    * @param isWanted Returns whether a quorum or this node has voted for a block. Such a block is
-   *   exempt from the per-proposer and per-height limits and is never evicted. Its children, like
-   *   those of the final block, do not compete for capacity with blocks on other parents.
+   *   exempt from the per-proposer and per-height limits and is never evicted. The children of such
+   *   a block, or of the final block, do not compete for capacity with blocks on other parents.
    * @returns The new or already existing entry, or the failure `unknown-parent`, `below-final`,
    *   `bad-height`, `height-full` or `equivocator`.
    */
@@ -296,7 +299,8 @@ export class BlockTree {
   }
 
   /**
-   * Attaches the state computed while building this node's own block, to avoid executing it again.
+   * Stores the state that this node computed while it built its own block. The block then need not
+   * be executed again.
    */
   adoptState(entry: BlockEntry, state: WorldState): void {
     assert(equalBytes(state.root, entry.header.stateRoot), 'an adopted state must match the state root in the header')
@@ -392,7 +396,7 @@ export class BlockTree {
   }
 }
 
-/** Creates the entry that a tree starts from. It carries its own state and needs no parent. */
+/** Creates the root entry of a block tree. The entry holds its own state and needs no parent. */
 export function rootEntry(
   hashBytes: Uint8Array,
   header: Header,

@@ -9,16 +9,19 @@ import { MAX_BLOCK_TRANSACTIONS, MAX_PAYLOAD_BYTES } from '../limits'
 import { TransactionList, UnsignedTransaction } from '../schema'
 import type { Transaction } from '../schema'
 
-/** Size of one SSZ Merkle leaf (a chunk) and of two adjacent chunks. */
+/** The size of one SSZ Merkle leaf (a chunk), and the size of a pair of leaves. */
 const CHUNK_BYTES = 32
 const PAIR_BYTES = 2 * CHUNK_BYTES
 /**
- * The depths of two Merkle trees: the one over a payload's chunks, and the one over a block's
- * transactions.
+ * The depth of the Merkle tree of one transaction's payload, and the depth of the Merkle tree of a
+ * block's transactions.
  */
 const PAYLOAD_LEVELS = 32 - Math.clz32(MAX_PAYLOAD_BYTES / CHUNK_BYTES - 1)
 const LIST_LEVELS = 32 - Math.clz32(MAX_BLOCK_TRANSACTIONS - 1)
-/** Bodies with fewer transactions are hashed by the SSZ library instead of in batches. */
+/**
+ * The minimum number of transactions for which batch hashing is used. The SSZ library hashes
+ * smaller block bodies.
+ */
 const MIN_BATCH_SIZE = 8
 
 /** Roots of all-zero subtrees, indexed by subtree height. */
@@ -72,8 +75,8 @@ function payloadRoots(transactions: readonly Transaction[]): Uint8Array {
 }
 
 /**
- * Returns the concatenated SSZ roots of the transactions. Each has six fields in a tree of eight
- * leaves.
+ * Returns the concatenated SSZ roots of the transactions. A transaction has six fields, which are
+ * padded to a tree of eight leaves.
  */
 function transactionRoots(transactions: readonly Transaction[]): Uint8Array {
   const signatures = new Uint8Array(transactions.length * PAIR_BYTES)

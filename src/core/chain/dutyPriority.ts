@@ -14,21 +14,21 @@ import { CHAIN_LIMITS, OFFSET_BYTES } from './execute'
 import type { BodyLimits } from './execute'
 
 /**
- * The kinds of duty. A duty is a transaction, such as a heartbeat, that keeps the validator sets
- * accurate and pays no fee.
+ * The transaction kinds that count as duties. A duty is a free transaction, such as a heartbeat,
+ * that keeps the validator sets accurate.
  */
 const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
 
 const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 
 /**
- * Returns the public keys (hex) of the senders whose duties, such as heartbeats, have priority.
- * These are the members of all decided validator sets, and absent agents that would qualify if they
- * sent a heartbeat.
- * Absent agents must be able to return, or a fee-paying attacker could outlast the validators one
- * by one. Two groups of them are included. The earliest registered are included because a flood of
- * new keys cannot displace them. The most recently active are included in case the earliest have
- * left.
+ * Returns the public keys (hex) of the senders whose heartbeats and other membership transactions
+ * (duties) have priority. These senders are the members of all decided validator sets, plus some
+ * absent agents that would qualify if they sent a heartbeat.
+ * Absent agents must be able to return. Otherwise an attacker who pays fees could push out the
+ * validators one by one. The earliest registered absent agents are included, because a flood of new
+ * keys cannot displace them. The most recently active ones are included too, in case the earliest
+ * have left permanently.
  * @param state The state of a final block or of a block to build on.
  */
 export function prioritySenders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {
@@ -99,10 +99,10 @@ export function prioritiseDuties(
 const sizeOf = (transaction: Transaction): number => Transaction.value_serializedSize(transaction) + OFFSET_BYTES
 
 /**
- * Returns one sender's transactions in nonce order, up to the last duty (such as a heartbeat) that
- * fits in the sender's part of the block. The earlier transactions are included because the duty's
- * nonce depends on them. A duty that has the sender's next nonce is included however small that
- * part is.
+ * Returns one sender's transactions in nonce order, ending with a duty (a membership transaction
+ * such as a heartbeat). The list ends at the last duty that fits in the block space reserved for
+ * this sender. Earlier transactions are included because the duty's nonce depends on them. A duty
+ * with the sender's next nonce is always included, even if it exceeds the reserved space.
  */
 function upToDuties(transactions: readonly Transaction[], share: { bytes: number; count: number }): Transaction[] {
   const byNonce = [...transactions].sort((a, b) => a.nonce - b.nonce).slice(0, share.count)

@@ -21,7 +21,7 @@ const build = (candidates: Transaction[], limits?: Partial<BodyLimits>) => {
     ...limits
   })
 }
-/** Four transfers of equal size, each from a different founder. */
+/** Four transfers of equal size, each from a different genesis member. */
 const small = signers
   .slice(0, 4)
   .map((signer, i) => compose.transfer(networkId, signer, 0, signers[(i + 1) % 4]!.publicKey, 1n))
@@ -49,7 +49,7 @@ describe('buildBlock transaction selection', () => {
     expect(built.transactions).toEqual([small[0], shorter])
   })
 
-  it('reports the body’s encoded size and stays within the byte and count limits for any candidate transactions', () => {
+  it('reports the block body’s encoded size and respects the byte and count limits, whichever transactions are pending', () => {
     const pool = [...small, shorter, compose.transfer(networkId, signers[0]!, 1, signers[1]!.publicKey, 1n)]
     fc.assert(
       fc.property(fc.shuffledSubarray(pool), fc.nat(1000), fc.nat(7), (candidates, maxBytes, maxTransactions) => {
@@ -68,7 +68,7 @@ describe('buildBlock transaction selection', () => {
     expect(built.transactions).toEqual(small)
   })
 
-  it('gives a different state root for different transactions, and a different transaction root for a different order', () => {
+  it('changes the state root when the transactions differ, and changes the transaction root when only their order differs', () => {
     expect(build(small).header.stateRoot).not.toEqual(build([...small.slice(0, 2)]).header.stateRoot)
     expect(build(small).header.txRoot).not.toEqual(build([...small].reverse()).header.txRoot)
   })

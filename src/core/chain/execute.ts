@@ -26,8 +26,8 @@ import { activeAlliances } from '../state/trust'
 import type { StateEdit, WorldState } from '../state/worldState'
 
 /**
- * A gap of this many block intervals between two blocks is recorded as a healed partition, because
- * the chain must have lacked a quorum or been isolated.
+ * The minimum gap between two blocks, in block intervals, that the state records as a healed
+ * partition. Such a long gap means that the chain lacked a quorum or was isolated.
  */
 const SILENT_INTERVALS = 15
 
@@ -44,8 +44,8 @@ export interface ChainRules {
   /** Overrides the transaction rules. The simulator uses this to inject deliberate bugs. */
   readonly transactions?: TransactionRules
   /**
-   * Execution results shared between nodes that run in one process. They can be keyed by block
-   * hash, because the hash covers every input of the execution.
+   * A cache of block execution results that all nodes in one process share. The block hash is a
+   * safe key, because it covers every input of the execution.
    */
   readonly executions?: ExecutionCache
 }
@@ -68,8 +68,8 @@ export interface ExecutionCache {
   get(hash: string): Result<WorldState> | undefined
   set(hash: string, result: Result<WorldState>): void
   /**
-   * Reports the state that the proposer computed while building this block. It must not be used as
-   * the validation result for other nodes.
+   * Reports the state that the proposer computed while building this block. Other nodes must not
+   * use this state in place of validating the block themselves.
    */
   made(hash: string, state: WorldState): void
 }
@@ -97,8 +97,9 @@ function nextSeed(parent: WorldState, output: Uint8Array): Uint8Array {
 }
 
 /**
- * Pays out fees and the block reward as the family specifies. The reward comes from the treasury
- * and undistributed fees go into it, so the total supply is constant (S6).
+ * Pays out the fees and the block reward as the consensus rules specify. The reward comes from the
+ * treasury, and undistributed fees go to the treasury. The total supply therefore stays constant
+ * (S6).
  */
 function payRewards(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader, fees: bigint): void {
   const before = edit.treasury
@@ -117,8 +118,8 @@ function payRewards(edit: StateEdit, rules: ChainRules, parent: WorldState, head
 }
 
 /**
- * Distributes part of the proposer's payout to the other members of its alliance. If it is in
- * several alliances, the one that shares the largest part of rewards applies.
+ * Distributes part of the proposer's payout to the other members of its alliance. If the proposer
+ * is in several alliances, the alliance with the highest reward-sharing rate applies.
  * @returns The total amount distributed.
  */
 function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bigint {
@@ -140,8 +141,8 @@ function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bi
 }
 
 /**
- * Fines each proposer that missed its turn, up to its balance, and resets the missed-turn count of
- * this block's proposer.
+ * Fines each agent that missed its turn to propose before this block. A fine never exceeds the
+ * agent's balance. Also resets the missed-turn count of this block's proposer.
  */
 function settleTurns(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader): void {
   const missed = rules.familyOf(parent).missed(parent, header)
@@ -173,9 +174,9 @@ function closeEpoch(edit: StateEdit, rules: ChainRules, height: number): void {
 }
 
 /**
- * Updates the data that the consensus family carries from block to block (its memory). If a
- * scheduled configuration starts with the next epoch, activates it and initialises the new family's
- * memory instead.
+ * Updates the data that the consensus family (the rule for ranking proposers) keeps from block to
+ * block. If a configuration change is due with the next epoch, this activates the change and
+ * initialises the new family's data instead.
  */
 function updateFamilyMemory(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PendingHeader): void {
   const { scheduled } = edit
@@ -232,8 +233,8 @@ export interface BuiltBlock {
   /** The encoded size of the transaction list. */
   bytes: number
   /**
-   * The number of candidates left out because a limit was reached (`full`) or because they are
-   * invalid in this block (`rejected`).
+   * The number of candidate transactions left out of the block. `full` counts those that exceeded a
+   * limit, and `rejected` counts those that are invalid in this block.
    */
   skipped: { full: number; rejected: number }
   state: WorldState
@@ -256,11 +257,11 @@ export const CHAIN_LIMITS: BodyLimits = {
 export const OFFSET_BYTES = 4
 
 /**
- * Builds a block on `parent` from the candidates, in the given order. A candidate that is invalid
- * or does not fit is skipped, and later ones are still considered. A candidate with a nonce gap is
- * retried after the others.
- * @param turn The turn that the family assigned to this author on `parent`.
- * @param timestamp The timestamp of that turn (see `Family.timestamp`).
+ * Builds a block on `parent` from the candidate transactions, in the given order. A candidate that
+ * is invalid or does not fit is skipped, and later ones are still considered. A candidate with a
+ * nonce gap is retried after the others.
+ * @param turn The author's right to propose on `parent`, as assigned by the consensus rules.
+ * @param timestamp The block timestamp that belongs to `turn` (see `Family.timestamp`).
  */
 export function buildBlock(
   rules: ChainRules,
@@ -299,7 +300,10 @@ export function buildBlock(
   return { header: { ...placed, stateRoot: state.root }, transactions, bytes, skipped, state }
 }
 
-/** Applies, in order, the candidates that are valid and fit within the limits. */
+/**
+ * Applies the candidate transactions in order, skipping those that are invalid or exceed the
+ * block's limits.
+ */
 function selectTransactions(
   context: TransactionContext,
   { check, apply }: TransactionRules,
@@ -351,8 +355,8 @@ export function checkHeader(
 }
 
 /**
- * Returns the context for validating a transaction for the child of the block with this state and
- * hash.
+ * Returns the context in which transactions for the next block are validated, given the parent
+ * block's state and hash.
  */
 export function nextContext(
   { genesis, networkId }: ChainRules,

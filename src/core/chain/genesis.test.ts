@@ -84,7 +84,7 @@ describe('genesis validation', () => {
     ).toBe('ok')
   })
 
-  it('decodes an encoded genesis unchanged, and accepts one with the maximum number of founders', () => {
+  it('round-trips a genesis through its encoding, and accepts a genesis with the maximum number of initial members', () => {
     const decoded = decodeGenesis(encode(Genesis, genesis))
     expect(decoded).toEqual({ ok: true, value: genesis })
     const founders = Array.from({ length: MAX_GENESIS_AGENTS }, (_, i) => ({
@@ -129,7 +129,7 @@ describe('genesis state', () => {
     expect(new Set(ids).size).toBe(ids.length)
   })
 
-  it('makes only the first founder a validator unless there are enough founders for the minimum committee size', () => {
+  it('makes only the first genesis member a validator if there are too few members for the minimum committee size', () => {
     expect(genesisState(genesis, new StateIndex()).currentSet.total).toBe(4)
     for (const founders of [1, 2, 3]) expect(createNetwork(founders).tree.final.state!.currentSet.total).toBe(1)
     expect(createNetwork(2, { minCommittee: 1 }).tree.final.state!.currentSet.total).toBe(2)

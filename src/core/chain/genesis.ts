@@ -30,17 +30,18 @@ const DEFAULT_GRANT = 100_000n
 const DEFAULT_REWARD = 1_000n
 const DEFAULT_PENALTY = 100n
 /**
- * The block interval of a playground room. The ten seconds that consensus families use by default
- * are too slow to watch.
+ * The block interval of a playground room, in ms. The usual default of ten seconds is too slow for
+ * users who are watching.
  */
 const PLAYGROUND_INTERVAL_MS = 2000
 
 /** Parameters of networks that were opened under version 3 of the rules. */
 export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
 /**
- * Parameters of a network whose authority issues a recovery checkpoint when validators leave. Such
- * a network can decide its validator sets only a short time ahead. A newcomer therefore votes four
- * to six blocks after it registers.
+ * Parameters of a network that recovers automatically when validators leave. Its administrator (the
+ * authority) then replaces the validator set with a recovery checkpoint. Such a network can decide
+ * its validator sets only a short time ahead. A newcomer therefore votes four to six blocks after
+ * it registers.
  */
 export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
 
@@ -67,14 +68,14 @@ export interface Founder {
 }
 
 /**
- * The consensus family of a new room unless another is chosen. The midnight family is the simplest
- * to explain.
+ * The default consensus family (rule for ranking proposers) of a new room. The family named
+ * midnight is the simplest to explain.
  */
 const DEFAULT_FAMILY = 'midnight'
 
 /**
- * Returns `config` with the playground's block interval. Without `config`, it uses the default
- * consensus family in its first mode.
+ * Returns `config` with the playground's block interval. If `config` is omitted, the default
+ * consensus configuration is used.
  */
 export function playgroundConfig(config?: ChainConfig): ChainConfig {
   const first = FAMILIES.find(({ name }) => name === DEFAULT_FAMILY)
@@ -165,9 +166,9 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
 }
 
 /**
- * Returns the smallest allowed `leakAfter`, the number of heights without finality before an
- * inactivity leak starts (R12). It is long enough for a silent member to drop out of all validator
- * sets of a branch.
+ * Returns the smallest allowed value of `leakAfter`. That parameter is the number of heights
+ * without finality before an inactivity leak starts (R12). The minimum gives a silent member enough
+ * time to drop out of all validator sets of a branch.
  */
 export function minLeakHeights({
   heartbeatTtl,
@@ -181,8 +182,9 @@ function checkLeak(genesis: Genesis): string | null {
   const { leakAfter, minCommittee, authority } = genesis
   if (leakAfter === 0) return null
   if (!isZeroKey(authority)) return 'a room can have an authority or a leak, but not both'
-  // A leak requires a minimum committee size of 1. With a higher minimum, the set could shrink to
-  // its longest-registered member while the other members still form a quorum of their own.
+  // An inactivity leak requires a minimum committee size of 1. With a higher minimum, the validator
+  // set could shrink to its longest-registered member while the other members still form their own
+  // quorum.
   if (minCommittee !== 1) return `a room with a leak needs a minimum committee size of 1 (got ${minCommittee})`
   const minHeights = minLeakHeights(genesis)
   return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS
@@ -195,21 +197,24 @@ export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {
   return decoded.ok ? checkGenesis(decoded.value) : decoded
 }
 
-/** Returns whether the key is all zeros, which means that the network has no authority. */
+/**
+ * Returns whether the key is all zeros. A zero key in the genesis means that the network has no
+ * administrator (authority).
+ */
 export function isZeroKey(key: Uint8Array): boolean {
   return key.every(byte => byte === 0)
 }
 
 /**
- * Caches the state tree per genesis object, which is never modified. All nodes in a process, and
- * all components of a node, therefore start from one shared tree. The cache holds the immutable
- * root node because a view of it would be mutable.
+ * Caches the state tree of each genesis object, so that all nodes in a process start from one
+ * shared tree. Genesis objects are never modified. The cache holds the tree's immutable root node
+ * instead of a mutable view.
  */
 const genesisTrees = new WeakMap<Genesis, StateView['node']>()
 
 /**
- * Returns the state at height 0. The founders are alive and, if there are enough of them, form the
- * first validator set.
+ * Returns the state at height 0. All genesis members count as online. If there are enough of them,
+ * they form the first validator set.
  */
 export function genesisState(genesis: Genesis, index: StateIndex): WorldState {
   const tree = genesisTrees.get(genesis)

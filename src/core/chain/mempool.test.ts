@@ -80,7 +80,7 @@ describe('Mempool admission', () => {
     expect(pool.has(idOf(make(1, 0, 5n)))).toBe(false)
   })
 
-  it('enforces the per-sender limit but still allows replacements (S10)', () => {
+  it('limits the number of pending transactions per sender, but lets a sender at the limit replace a transaction (S10)', () => {
     const pool = filled(Array.from({ length: MAX_MEMPOOL_PER_SENDER }, (_, nonce) => make(1, nonce)))
     expect(pool.add(make(1, MAX_MEMPOOL_PER_SENDER))).toMatchObject({ code: 'mempool-sender-full' })
     expect(pool.add(make(1, 3, 9n))).toBeNull()
@@ -88,7 +88,7 @@ describe('Mempool admission', () => {
     expect(pool.add(make(2, 0))).toBeNull()
   })
 
-  it('when full, evicts the lowest-paying transaction for a better one and rejects a worse one (S10)', () => {
+  it('a full mempool evicts its lowest-paying transaction for one that pays more, and rejects one that pays less (S10)', () => {
     const pool = filled(
       Array.from({ length: MAX_MEMPOOL_TRANSACTIONS }, (_, i) => make(Math.floor(i / 50), i % 50, BigInt(i + 1000)))
     )
@@ -149,7 +149,7 @@ describe('Mempool indexes', () => {
     )
   })
 
-  it('returns the first unused nonce as the next nonce', () => {
+  it('returns a sender’s first unused nonce as that sender’s next nonce', () => {
     const pool = filled([make(1, 4), make(1, 5), make(1, 7)])
     expect(pool.nextNonce(sender(1), 4)).toBe(6)
     expect(pool.nextNonce(sender(1), 7)).toBe(8)

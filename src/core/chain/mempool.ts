@@ -36,8 +36,8 @@ function compareEntries(a: MempoolEntry, b: MempoolEntry): number {
 }
 
 /**
- * The smallest capacity that a proposer may configure. It always leaves space for all transactions
- * of one sender, such as the node itself.
+ * The smallest mempool capacity that a proposer may configure, in transactions. It equals the
+ * per-sender limit, so the node's own transactions always fit.
  */
 export const MIN_MEMPOOL_TRANSACTIONS = MAX_MEMPOOL_PER_SENDER
 
@@ -61,8 +61,8 @@ export class Mempool {
   readonly #members: () => ReadonlySet<string>
 
   /**
-   * @param members Returns the public keys (hex) of the senders that have a reserved quota. It is
-   *   called only when transactions may have to be evicted.
+   * @param members Returns the public keys (hex) of the senders for which mempool space is
+   *   reserved. The mempool calls it only when it may have to evict transactions.
    */
   constructor(
     readonly limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
@@ -170,15 +170,18 @@ export class Mempool {
     return this.#bySender.get(sender) ?? NO_ENTRIES
   }
 
-  /** Removes the transactions that `isDead` reports can never be included. */
+  /**
+   * Removes every transaction for which `isDead` returns true, meaning that no block can ever
+   * include it.
+   */
   prune(isDead: (transaction: Transaction) => boolean): void {
     for (const entry of [...this.#byId.values()]) if (isDead(entry.transaction)) this.remove(entry.id)
   }
 
   /**
-   * Returns whether the sender is a member within its quota (R9). Each member has an equal quota in
-   * the pool regardless of fees. Without quotas, an attacker who pays fees could crowd out the free
-   * heartbeats that maintain membership.
+   * Returns whether the sender is a member that has not exceeded its reserved mempool space (R9).
+   * Each member gets an equal quota of that space, regardless of fees. Without quotas, an attacker
+   * who pays fees could crowd out the free heartbeats that maintain membership.
    * @param extra Additional transactions of this sender to count on top of its pending ones.
    */
   #isWithinQuota(sender: string, members: ReadonlySet<string>, extra = 0): boolean {
@@ -189,9 +192,9 @@ export class Mempool {
   }
 
   /**
-   * Makes room for `entry` by evicting the lowest-paying transaction that no member's quota
-   * protects. It does so only if `entry` sorts before that transaction or is itself protected by a
-   * quota.
+   * Makes space for `entry` by evicting the lowest-paying transaction outside the members' reserved
+   * quotas. The eviction happens only if `entry` has a higher priority than that transaction or
+   * falls within a quota itself.
    * @returns Whether a transaction was evicted.
    */
   #evictFor(entry: MempoolEntry): boolean {

@@ -7,7 +7,7 @@ import { HOT_STATES, StateCache } from './stateCache'
 import type { WorldState } from '../state/worldState'
 
 describe('StateCache', () => {
-  it('finds the state of each fork by its root, even after the tree has pruned the block', () => {
+  it('finds each fork’s state by its state root, even after the block tree has pruned the fork’s block', () => {
     const network = createNetwork(3)
     const { tree } = network
     const grow = (parent: BlockEntry, rank = 0): BlockEntry => {

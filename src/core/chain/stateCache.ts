@@ -1,7 +1,8 @@
 /**
- * An LRU cache of recent states, which serves requests for older blocks and proofs without a replay
- * from a snapshot. It is keyed by state root, because a height has a different state on each fork.
- * States share unchanged data, so each additional one costs only what its block changed.
+ * An LRU cache of recent states. It lets a node serve requests about older blocks without replaying
+ * them from a snapshot. The key is the state root, because each fork has a different state at the
+ * same height. States share unchanged data, so a cached state needs extra memory only for its
+ * block's changes.
  */
 import { toHex } from '../encoding/bytes'
 import type { WorldState } from '../state/worldState'

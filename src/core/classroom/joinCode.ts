@@ -1,8 +1,8 @@
 /**
  * Converts between the address of a server on the local network and a six-letter join code. The
- * code contains the address, so no directory of classes is needed. The alphabet has no vowels,
- * which prevents accidental words and distinguishes these codes from the pronounceable room codes
- * that contain no address.
+ * code contains the address, so no directory of classes is needed. The alphabet has no vowels, so
+ * codes do not spell words by accident. This also distinguishes them from ordinary room codes,
+ * which have vowels and contain no address.
  */
 const ALPHABET = 'BCDFGHJKLMNPQRSTVWXYZ'
 const CODE_LENGTH = 6

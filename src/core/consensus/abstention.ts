@@ -12,23 +12,26 @@ import type { VoteRow } from './voteGuard'
 export type { AbstentionRange } from './abstentionRow'
 
 /**
- * The `until` value in the abstention of a validator that leaves the room. A recovery checkpoint
- * does not end such an abstention; only a release from the authority does.
+ * The `until` value that marks a validator's commitment to stop voting (its abstention) when it
+ * leaves the room. A recovery checkpoint does not end such an abstention. Only an explicit release
+ * by the room's authority ends it.
  */
 export const GOODBYE = 0xffff_ffff
 
 /**
- * Returns whether the abstention covers this height. It expires after `lastVoteHeight`, because the
- * validator sets of greater heights are decided after the abstention began.
+ * Returns whether a validator's commitment to stop voting (its abstention) covers this height. An
+ * abstention expires after `lastVoteHeight`. The validator sets of later heights were not yet
+ * decided when the abstention began.
  */
 export function abstainsAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
   return abstention !== null && height >= abstention.from && height <= lastVoteHeight(abstention.from, genesis)
 }
 
 /**
- * Returns whether the abstention stops the validator from voting at this height. Unlike
- * `abstainsAt`, this includes heights below `from`, where a validator can find itself after a
- * restart. The authority may still rely on an earlier abstention that covered those heights.
+ * Returns whether an abstention (a commitment to stop voting) forbids a vote at this height. Unlike
+ * `abstainsAt`, this also forbids heights below `from`, because a restart can put the validator
+ * back at such a height. The room's authority may still rely on an earlier abstention that covered
+ * those heights.
  */
 export function forbidsVoteAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
   return abstention !== null && height <= lastVoteHeight(abstention.from, genesis)
@@ -37,9 +40,9 @@ export function forbidsVoteAt(abstention: AbstentionRange | null, height: number
 // -------------------------------------------------------------------------------- persistence (R6)
 
 /**
- * Encodes an abstention as a vote record. The row is stored under the last height that the
- * abstention covers, so it is not pruned while it still applies. An `until` of 0 records that the
- * abstention has ended.
+ * Encodes an abstention (a commitment to stop voting) as a row of the vote database. The row is
+ * stored under the last height that the abstention covers, so it is not pruned while it still
+ * applies. An `until` of 0 records that the abstention has ended.
  */
 export function abstentionToRow(
   abstention: AbstentionRange,
@@ -55,8 +58,8 @@ export function abstentionToRow(
 }
 
 /**
- * Returns the newest stored abstention and its serial number. The abstention is null if there is
- * none or it has ended.
+ * Returns the validator's newest stored abstention (commitment to stop voting) and its serial
+ * number. The abstention is null if none is stored or the newest one has ended.
  */
 export function abstentionFromRows(rows: readonly VoteRow[]): { abstention: AbstentionRange | null; serial: number } {
   let newest = { abstention: null as AbstentionRange | null, serial: 0 }

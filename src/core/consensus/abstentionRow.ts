@@ -10,7 +10,10 @@ export interface AbstentionRange {
   readonly until: number
 }
 
-/** The widths, in hex digits, of each encoded number and of the hash field that holds them. */
+/**
+ * The number of hex digits for each number of an encoded abstention, and for the whole hash field
+ * that holds these numbers.
+ */
 const FIELD_DIGITS = 8
 const HASH_DIGITS = 64
 

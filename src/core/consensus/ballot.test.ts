@@ -4,7 +4,7 @@ import { toHex } from '../encoding/bytes'
 import { validatorSet } from '../state/worldState'
 import { Ballot } from './ballot'
 
-it('a Ballot stores and finds votes like a map keyed by voter, even for voters outside its initial validator set (R4, R12)', () => {
+it('a Ballot finds each stored vote by its voter, even if the voter is not in the Ballot’s initial validator set (R4, R12)', () => {
   for (let seed = 1; seed <= 100; seed++) {
     const random = new Random(seed)
     const keys = Array.from({ length: 8 }, () => random.bytes(32))

@@ -8,7 +8,10 @@ import type { Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
 import { byVoter } from './certificates'
 
-/** Numbers the members of a set by ascending public key, the order that a certificate requires. */
+/**
+ * Assigns an index to each member of a validator set, in ascending order of public key.
+ * Certificates list their signers in the same order.
+ */
 const voterIndicesOf = memo(
   (weights: ValidatorSet['weights']) =>
     new Map([...weights.keys()].sort().map((voter, voterIndex) => [voter, voterIndex]))
@@ -18,8 +21,8 @@ export class Ballot {
   /** The votes in order of arrival. */
   readonly votes: Vote[] = []
   /**
-   * The total weight of the votes. Each vote has the weight that its voter had in the validator set
-   * used to count it.
+   * The total weight of the votes. Each voter's weight comes from the validator set that was in use
+   * when its vote was counted.
    */
   weight = 0
   readonly #voterIndices: ReadonlyMap<string, number>
@@ -33,8 +36,9 @@ export class Ballot {
   readonly #offsetsMs: number[] = []
 
   /**
-   * @param set The validator set of the first vote. Voters from another set (R12) have no index and
-   *   are found by linear search.
+   * @param set The validator set against which the first vote is counted. During an inactivity leak
+   *   (R12), later voters may come from another set. Such voters have no index and are found by
+   *   linear search.
    * @param now The local time in ms.
    */
   constructor(set: ValidatorSet, now: number) {

@@ -22,12 +22,15 @@ const setOf = (n: number, weights: number[] = []) =>
   )
 const block = (fill: number, height = 1) => ({ height, hashBytes: new Uint8Array(32).fill(fill) })
 
-/** The smallest weight strictly above two thirds of n, indexed by n and calculated by hand. */
+/**
+ * The minimum quorum weight for each total weight n, indexed by n and calculated by hand. A quorum
+ * is strictly more than two thirds of n.
+ */
 const MIN_QUORUMS = [0, 1, 2, 3, 3, 4, 5, 5, 6, 7, 7]
 
 describe('quorum threshold', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
-    'requires votes from strictly more than two thirds of the validators in a set of %i',
+    'requires votes from strictly more than two thirds of a set of %i validators',
     n => {
       const minQuorum = MIN_QUORUMS[n]!
       expect(quorumWeight(n)).toBe(minQuorum)
@@ -154,13 +157,13 @@ describe('RoundRecord vote counting', () => {
     expect(count(record, 0, 200), 'a hash introduced by another voter does not count against the limit').toBeNull()
   })
 
-  it('counts a voter’s votes for known blocks even beyond the limit for unknown hashes (R3)', () => {
+  it('keeps counting a voter’s votes for known blocks after the voter has reached its limit of votes for unknown blocks (R3)', () => {
     const record = new RoundRecord(1)
     for (let i = 0; i < 2 * MAX_HASHES_PER_VOTER; i++) expect(count(record, 0, i + 1, VOTE_NOTARISE, true)).toBeNull()
     expect(count(record, 0, 200)).toBe('too-many')
   })
 
-  it('still forms a certificate when fewer than a third of the validators flood it with votes for other hashes', () => {
+  it('forms a certificate even when fewer than a third of the validators send a flood of votes for other block hashes', () => {
     const members = Array.from({ length: 64 }, (_, i) => ({ publicKey: new Uint8Array(32).fill(i + 1), weight: 1 }))
     const large = validatorSet(0, members)
     const cast = (member: number, hash: number) =>
@@ -187,7 +190,7 @@ describe('RoundRecord vote counting', () => {
     expect(certificate).toMatchObject({ kind: VOTE_NOTARISE })
   })
 
-  it('sorts votes by voter when it builds a certificate from a map', () => {
+  it('sorts the signatures by voter when it builds a certificate from a map of votes', () => {
     const votes = new Map(
       [...signers.slice(0, 4)].reverse().map(signer => [toHex(signer.publicKey), voteFor(network, signer, block(1))])
     )

@@ -15,5 +15,8 @@ export type ConsensusAction =
   | { do: 'evidence'; first: BlockEntry; second: BlockEntry }
   | { do: 'voteEvidence'; first: Vote; second: Vote }
   | { do: 'leaked'; height: number; set: ValidatorSet }
-  /** A recovery checkpoint has ended this node's abstention, so the node may vote again (R13). */
+  /**
+   * A recovery checkpoint has ended this node's commitment to stop voting (its abstention). The
+   * node may vote again (R13).
+   */
   | { do: 'restEnded'; abstention: AbstentionRange }

@@ -13,8 +13,8 @@ export class DecidedSets {
   constructor(readonly epochLength: number) {}
 
   /**
-   * Returns the set for a height, or null if the block that decides it is not yet final on this
-   * node.
+   * Returns the validator set for a height. Returns null if the block that decides the set is not
+   * yet final on this node.
    */
   at(height: number): ValidatorSet | null {
     return this.#byEpoch.get(epochOf(height, this.epochLength)) ?? null

@@ -1,7 +1,8 @@
 /**
  * Chooses the block that a node builds on and shows as its head (see "Fork choice" in
- * docs/PROTOCOL.md). The rounds determine which blocks are notarised. This file orders the blocks
- * of one height and finds the tip of the tentative chain while the round has no quorum.
+ * docs/PROTOCOL.md). This file orders the blocks of one height. While there is no quorum, it also
+ * finds the tip of the provisional (tentative) chain. The consensus rounds, not this file,
+ * determine which blocks are notarised.
  */
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import type { Family } from '../families/family'
@@ -18,8 +19,8 @@ export function familyAt(tree: BlockTree, entry: BlockEntry): Family {
 }
 
 /**
- * Returns the local time from which the node takes a block into account. That is when the block's
- * timestamp is at most one slot ahead of the node's clock (R10).
+ * Returns the local time from which the node takes a block into account. The node ignores a block
+ * while its timestamp is more than one slot ahead of the node's clock (R10).
  */
 export function countsFrom(entry: BlockEntry, parent: BlockEntry): number {
   return entry.header.timestamp - parent.state!.config.slotMs
@@ -33,7 +34,8 @@ export class ForkChoice {
   constructor(readonly tree: BlockTree) {}
 
   /**
-   * Compares blocks of one height by the family's order (R1), breaking ties by the smaller hash.
+   * Compares two blocks of one height by the proposer ranking rule in force (R1). If they tie, the
+   * smaller hash wins.
    */
   readonly bestFirst = (a: BlockEntry, b: BlockEntry): number =>
     familyAt(this.tree, a).compare(a.header, b.header) || (a.hash < b.hash ? -1 : 1)
@@ -70,8 +72,9 @@ export class ForkChoice {
   }
 
   /**
-   * Returns the valid children whose timestamps are no longer too far in the future, best first. A
-   * chain built in advance therefore takes effect only one block at a time (R10).
+   * Returns a block's valid children, best first. Children with a timestamp too far in the future
+   * are left out. A chain that was built in advance therefore takes effect only one block at a time
+   * (R10).
    */
   #validChildren(parent: BlockEntry, isTimeReached: IsTimeReached): BlockEntry[] {
     return childrenOf(this.tree, parent)

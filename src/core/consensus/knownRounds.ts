@@ -28,7 +28,8 @@ export class KnownRounds {
   protected readonly forks: ForkChoice
   protected readonly leak: Leak
   /**
-   * Pending actions, in order. The rules append to this list, and `advance` returns and clears it.
+   * The actions that the node has yet to perform, in order. The consensus rules append to this
+   * list, and `advance` returns and clears it.
    */
   protected actions: ConsensusAction[] = []
   /** Whether an input of the rules has changed since they were last evaluated. */
@@ -50,14 +51,17 @@ export class KnownRounds {
     return this.records.at(height)
   }
 
-  /** Like `record`, but does not create a missing record. */
+  /**
+   * Returns the votes and certificates recorded for a height. Unlike `record`, this does not create
+   * a record if there is none.
+   */
   peek(height: number): RoundRecord | undefined {
     return this.records.peek(height)
   }
 
   /**
-   * Requests a re-evaluation of the rules, for example after a body arrives or a vote record is
-   * persisted.
+   * Requests a re-evaluation of the consensus rules, for example after a block body arrives or a
+   * vote is written to storage.
    */
   markDirty(): void {
     this.dirty = true
@@ -74,8 +78,9 @@ export class KnownRounds {
   }
 
   /**
-   * Returns the set against which votes for this block are counted. This is the set of its height
-   * or, during an inactivity leak (R12), the set of its branch.
+   * Returns the validator set against which votes for this block are counted. Normally this is the
+   * set of the block's height. During an inactivity leak (R12), it is the set in the state of the
+   * block's own branch.
    */
   #setFor(height: number, hash: string): ValidatorSet | null {
     return this.leak.after === 0 || this.sets.at(height) !== null ? this.setAt(height) : this.leak.setFor(height, hash)
@@ -161,7 +166,8 @@ export class KnownRounds {
     else if (row.kind === 'notarise') record.ownNotarisations.add(row.hash)
     else record.ownFinalisation = row.hash
     // A stored vote at a height with no decided validator set must have been cast during an
-    // inactivity leak. It shows that the node had already abandoned all lower rounds (R12).
+    // inactivity leak. Such a vote shows that the node had already abandoned all lower rounds
+    // (R12).
     if (this.leak.after > 0 && row.kind !== 'propose' && this.sets.at(row.height) === null)
       this.leak.closeBelow(row.height)
   }
@@ -169,8 +175,8 @@ export class KnownRounds {
   // ------------------------------------------------------------------------------ certified blocks
 
   /**
-   * Returns whether a block can be built on, which means that it is the final block or is notarised
-   * and executes successfully.
+   * Returns whether the next round may build on this block. The block must either be the latest
+   * final block, or be notarised and execute successfully.
    */
   isNotarised(entry: BlockEntry): boolean {
     if (entry === this.tree.final) return true
@@ -198,8 +204,8 @@ export class KnownRounds {
   }
 
   /**
-   * Returns whether the tree must hold this block, because a quorum has notarised or finalised it
-   * or this node has voted for it.
+   * Returns whether the block tree must keep this block. It must if the block has a quorum
+   * certificate or this node has voted for the block.
    */
   readonly isWanted = (height: number, hash: string): boolean => {
     const record = this.peek(height)
@@ -207,8 +213,8 @@ export class KnownRounds {
   }
 
   /**
-   * Returns the notarisation or finalisation certificate that makes this block a valid parent, or
-   * null for tentative blocks and genesis.
+   * Returns the notarisation or finalisation certificate that makes this block a valid parent.
+   * Returns null for genesis and for blocks built without a quorum.
    */
   parentProof(entry: BlockEntry): Certificate | null {
     return this.peek(entry.height)?.proofOf(entry.hash) ?? null

@@ -1,9 +1,9 @@
 /**
- * The inactivity leak (R12), which lets a room without an authority resume when more than a third
- * of its voting weight never returns.
- * Without a quorum, nodes build a tentative chain. Once it has grown by `leakAfter` heights,
- * further votes are counted against the validator set in that branch's own state. That set no
- * longer includes the members that were inactive on the branch.
+ * The inactivity leak (R12). It lets a room without an administrator (authority) resume when more
+ * than a third of the voting weight never returns.
+ * Without a quorum, nodes build a provisional (tentative) chain. Once that chain has grown by
+ * `leakAfter` heights, votes are counted against the validator set in the chain's own state. That
+ * set no longer includes the members that were inactive on the chain.
  */
 import { fromHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
@@ -11,25 +11,26 @@ import { AGENT_LEFT } from '../schema'
 import type { ValidatorSet, WorldState } from '../state/worldState'
 
 /**
- * A leak starts at a block only when this many tentative blocks are built on it. By then every
- * connected node has received the block.
+ * The number of provisional (tentative) blocks that must be built on a block before an inactivity
+ * leak can start at that block. By then every connected node has received the block.
  */
 const LEAK_DEPTH_BLOCKS = 2
 /**
- * Tolerance for the height at which a leak starts. Nodes can disagree on it when one knows of more
- * final blocks than another, or when a certificate from before the stall arrives late.
+ * The number of heights by which nodes may disagree on where an inactivity leak starts. They can
+ * disagree when one node knows more final blocks than another, or when a certificate from before
+ * the stall arrives late.
  */
 const LEAK_SLACK_HEIGHTS = 8
 
 export class Leak {
   /**
-   * The height at which the current leak started, or 0 if there is none. Tentative blocks of this
-   * height are accepted as parents until a higher block is final.
+   * The height at which the current inactivity leak started, or 0 if there is none. Blocks of this
+   * height may serve as parents without a certificate, until a higher block is final.
    */
   #height = 0
   /**
-   * The node signs nothing below this height, because it has started to vote with the reduced
-   * validator set of a leak.
+   * The lowest height at which this node may still sign. The node gives up lower heights when it
+   * starts to vote with the reduced validator set of an inactivity leak.
    */
   #closedBelow = 0
 
@@ -64,7 +65,8 @@ export class Leak {
   }
 
   /**
-   * Returns the set against which votes for this block are counted, taken from its parent's state.
+   * Returns the validator set against which votes for this block are counted. The set comes from
+   * the state of the block's parent.
    */
   setFor(height: number, hash: string): ValidatorSet | null {
     const entry = this.tree.get(hash)
@@ -83,8 +85,8 @@ export class Leak {
   }
 
   /**
-   * Returns, best first, the blocks of this height whose own state may supply the validator set for
-   * their children.
+   * Returns the blocks of this height that may serve as parents during an inactivity leak, best
+   * first. Each one's own state supplies the validator set for its children.
    */
   parentsAt(height: number): BlockEntry[] {
     return this.tree
@@ -94,12 +96,12 @@ export class Leak {
   }
 
   /**
-   * Returns the validator set that votes on this block's children, or null if a leak cannot start
-   * at this block.
-   * The block must be `leakAfter` heights above the final block, less `LEAK_SLACK_HEIGHTS`. The set
-   * must also hold more than half of the last decided set's weight, so that only one side of a
-   * partition can continue. Members that left explicitly on this branch do not count towards that
-   * weight. Older rule versions require only a third.
+   * Returns the validator set that votes on this block's children, or null if an inactivity leak
+   * cannot start at this block.
+   * The block must be at least `leakAfter` − `LEAK_SLACK_HEIGHTS` heights above the final block.
+   * The set must also hold more than half of the last decided set's weight, so that only one side
+   * of a partition can continue. Older rule versions require only a third. Members that left
+   * explicitly on this branch do not count towards the last decided set's weight.
    */
   #setOn(parent: BlockEntry): ValidatorSet | null {
     const { final } = this.tree
@@ -116,8 +118,8 @@ export class Leak {
   }
 
   /**
-   * Returns the greatest height at which a leak can start on the tentative chain with this head, or
-   * null if the chain is too short.
+   * Returns the greatest height at which an inactivity leak can start on the uncertified chain that
+   * ends at `head`. Returns null if that chain is too short.
    */
   heightUnder(head: BlockEntry): number | null {
     const { final } = this.tree
@@ -126,9 +128,9 @@ export class Leak {
   }
 
   /**
-   * Starts a leak and permanently abandons all rounds up to this height.
-   * @returns The set for the next round, or null, with nothing changed, if too little weight
-   *   remains.
+   * Starts an inactivity leak and permanently abandons all rounds up to this height.
+   * @returns The validator set for the next round. If too little voting weight remains, it returns
+   *   null and changes nothing.
    */
   begin(height: number): ValidatorSet | null {
     const set = this.setAt(height + 1)
@@ -138,13 +140,16 @@ export class Leak {
     return set
   }
 
-  /** Ends the leak once a block above its height is final. */
+  /** Ends the inactivity leak once a block above the leak's starting height is final. */
   endBelow(final: number): void {
     if (this.#height < final) this.#height = 0
   }
 }
 
-/** Returns the weight of the set's members that have explicitly left on this branch. */
+/**
+ * Returns the total weight of the validators in this set that have announced on this branch that
+ * they are leaving.
+ */
 function leftWeight(state: WorldState, { weights }: ValidatorSet): number {
   let left = 0
   for (const [member, weight] of weights) if (state.agent(fromHex(member)!)?.status === AGENT_LEFT) left += weight

@@ -27,9 +27,9 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
 }
 
 /**
- * Returns the blocks whose body this node must fetch in order to vote. In a `compact` consensus
- * family, only the top-ranked proposer sends its body unprompted. The other bodies are fetched
- * shortly before their vote time.
+ * Returns the blocks whose body this node must fetch in order to vote. Under `compact` consensus
+ * rules, only the top-ranked proposer broadcasts its block body. The node fetches any other body
+ * shortly before it is due to vote for that block.
  */
 function bodiesNeededToVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
   const all = tree.at(height)
@@ -46,8 +46,9 @@ function bodiesNeededToVote(tree: BlockTree, { height, wanted }: RoundRecord): s
 }
 
 /**
- * Caches how far the blocks of a height have been scanned, because the scan runs for every incoming
- * block. A block whose body was not urgent never needs a second look. The key is the tree's array
- * for that height, which is appended to in place and replaced when a block is removed.
+ * Remembers how many blocks of a height have already been checked for a missing body. The check
+ * runs for every incoming block, and a block whose body was not urgent need not be checked again.
+ * The cache key is the block tree's array for that height. The tree appends to that array in place
+ * and replaces the array when it removes a block.
  */
 const scanOf = memo((_all: readonly BlockEntry[]) => ({ count: 0, urgent: [] as BlockEntry[] }))

@@ -1,7 +1,8 @@
 /**
- * A recovery checkpoint (anchor) is the authority's signed statement that a block is final and that
- * a new set validates from the next height. A later block carries it as a transaction. Until that
- * block is final, the state still names the old sets, so nodes track the new set here.
+ * Tracks a recovery checkpoint (anchor) that is not yet recorded in a final block. A checkpoint is
+ * a signed statement by the room's authority. It declares a block final and names a new validator
+ * set for the next height. A later block carries the checkpoint as a transaction. Until that block
+ * is final, the state still names the old validator sets, so nodes track the new set here.
  */
 import type { BlockEntry } from '../chain/blockTree'
 import type { ValidatorEntry } from '../schema'
@@ -26,9 +27,10 @@ export class PendingAnchor {
   }
 
   /**
-   * Returns whether this unfinalised branch contains the pending checkpoint, or true if none is
-   * pending (R15). Votes do not say which validator set they belong to. A node must therefore learn
-   * of the checkpoint from the branch, or it could count the votes against the old set.
+   * Returns whether this unfinalised branch contains the pending recovery checkpoint (R15). Returns
+   * true if no checkpoint is pending.
+   * Votes do not say which validator set they belong to. A node must therefore learn of the
+   * checkpoint from the branch, or it could count the votes against the old set.
    */
   isOnBranch(branch: () => readonly BlockEntry[]): boolean {
     const anchor = this.#anchor

@@ -1,6 +1,6 @@
 /**
- * Maintains the list of a round's blocks that have a notarised parent, best first. It is updated
- * incrementally, because every incoming block triggers another query.
+ * Maintains a sorted list of a round's blocks, best first. Only blocks with a notarised parent are
+ * listed. The list is updated incrementally, because it is queried for every incoming block.
  */
 import type { BlockEntry } from '../chain/blockTree'
 

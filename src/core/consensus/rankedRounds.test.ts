@@ -19,8 +19,8 @@ const SLOT = 1200
 const START = TEST_TIME + INTERVAL
 
 /**
- * A validator with its own block tree and vote store. The test controls what it receives and when
- * it evaluates the rules.
+ * A validator with its own block tree and vote store. The test controls what the validator receives
+ * and when it evaluates the consensus rules.
  */
 class TestNode {
   readonly network: TestNetwork
@@ -113,7 +113,10 @@ class TestNode {
   }
 }
 
-/** Creates one validator in a set of four, and a block of each rank at height 1. */
+/**
+ * Creates a test node that is one of four validators. Also creates one block at height 1 for each
+ * proposer rank.
+ */
 function setUpRound(options: ConstructorParameters<typeof TestNode>[2] = {}) {
   const node = new TestNode(0, 4, options)
   const blocks = [0, 1, 2, 3].map(rank => makeBlock(node.network, node.network.tree.final, { rank }))
@@ -143,7 +146,7 @@ describe('a sole validator (R3)', () => {
     return { node, last: node.receive(makeBlock(node.network, node.network.tree.final, { rank: 7 })) }
   }
 
-  it('waits at most two slots for better-ranked proposers when it is the only validator', () => {
+  it('a sole validator waits at most two slots for blocks from better-ranked proposers', () => {
     const { node, last } = alone(RULES_VERSION)
     node.advance(START + 2 * SLOT - 1)
     expect(node.storedVotes()).toEqual([])
@@ -152,7 +155,7 @@ describe('a sole validator (R3)', () => {
     expect(node.storedVotes()[0]).toBe(notarise(last))
   })
 
-  it('waits one slot for each better-ranked proposer under older rule versions, even as the only validator', () => {
+  it('under older rule versions, a sole validator waits one slot for each better-ranked proposer', () => {
     const { node, last } = alone(LONE_RULES - 1)
     node.advance(START + 7 * SLOT - 1)
     expect(node.storedVotes()).toEqual([])
@@ -170,7 +173,7 @@ describe('proposing (R2)', () => {
     expect(actionsOfKind(node.advance(START + 1), 'propose'), 'once per parent').toEqual([])
   })
 
-  it('counts a round from the moment the node enters it, if the node is late', () => {
+  it('starts a round’s timing at the moment of entry when the node enters the round late', () => {
     const { node, r0, certificate } = setUpRound()
     node.receive(r0)
     node.rounds.addCertificate(certificate(r0))
@@ -210,7 +213,7 @@ describe('notarising (R3)', () => {
     expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
-  it('waits one slot for each better rank before it votes for a block', () => {
+  it('delays its vote for a block by one slot for each proposer that ranks better than the block’s proposer', () => {
     for (const rank of [1, 2, 3] as const) {
       const made = setUpRound()
       const block = [made.r0, made.r1, made.r2, made.r3][rank]!
@@ -223,7 +226,7 @@ describe('notarising (R3)', () => {
     }
   })
 
-  it('votes for the best block that is due, and votes again only if a better-ranked block arrives', () => {
+  it('votes for the best-ranked block whose waiting time has passed, and votes again only if a better-ranked block arrives', () => {
     const { node, r0, r1, r2, r3 } = setUpRound()
     node.receive(r2)
     node.receive(r1)
@@ -277,11 +280,11 @@ describe('notarising (R3)', () => {
 describe('a validator’s vote delay for blocks that it dislikes (taste, R8)', () => {
   const dislike = (rank: number, slots: number) => ({ taste: (header: Header) => (header.rank === rank ? slots : 0) })
 
-  it('halves the vote delay for each further round without finality, down to zero', () => {
+  it('halves the delay before voting for a disliked block with each further round without finality, down to zero', () => {
     expect([0, 1, 2, 3, 4, 33, 65].map(lag => fadedTaste(7, lag))).toEqual([7, 7, 3, 1, 0, 0, 0])
   })
 
-  it('delays the vote for a block by the given number of slots', () => {
+  it('delays the vote for a disliked block by the number of slots that the validator chose', () => {
     const { node, r0 } = setUpRound(dislike(0, 3))
     node.receive(r0)
     node.advance(START + 3 * SLOT - 1)
@@ -290,7 +293,7 @@ describe('a validator’s vote delay for blocks that it dislikes (taste, R8)', (
     expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
-  it('prefers a disliked but better-ranked block once its vote delay has passed', () => {
+  it('prefers a better-ranked block that it dislikes to a worse-ranked block, once the extra vote delay has passed', () => {
     const { node, r0, r1 } = setUpRound(dislike(0, 2))
     node.receive(r0)
     node.receive(r1)
@@ -298,7 +301,7 @@ describe('a validator’s vote delay for blocks that it dislikes (taste, R8)', (
     expect(node.storedVotes()).toEqual([notarise(r0)])
   })
 
-  it('votes for a worse-ranked block while its vote for the best block is delayed, and for the best block afterwards', () => {
+  it('votes for a worse-ranked block while its vote for the best block is delayed, and votes for the best block when the delay ends', () => {
     const { node, r0, r1 } = setUpRound(dislike(0, 2))
     node.receive(r0)
     node.receive(r1)
@@ -379,7 +382,7 @@ describe('ending a round (R4, R5)', () => {
     expect(restarted.node.storedVotes()).toEqual([])
   })
 
-  it('never notarises a block in a round that it has left or in which it has voted to finalise', () => {
+  it('never votes to notarise a block after leaving the round or casting a finalisation vote in the round', () => {
     const { node, r0, r1, certificate } = setUpRound()
     node.receive(r1)
     node.rounds.addCertificate(certificate(r1))
@@ -421,7 +424,7 @@ describe('ending a round (R4, R5)', () => {
 })
 
 describe('validator set of a height (R9)', () => {
-  it('rejects votes and certificates that come from non-members, lack a quorum, or name an unknown epoch or a final height', () => {
+  it('rejects votes and certificates that have a non-member signer, no quorum, an unknown epoch or an already final height', () => {
     const { node, r0, certificate } = setUpRound()
     const far = { height: 17, hashBytes: new Uint8Array(32) }
     expect(node.rounds.addVote(voteFor(node.network, signerAt(77), r0))).toMatchObject({ code: 'not-a-member' })
@@ -457,8 +460,8 @@ describe('block timestamps (R10)', () => {
 })
 
 /**
- * Creates validators that exchange messages instantly. Those listed in `mute` neither send nor
- * receive.
+ * Creates validators that exchange messages instantly. The validators listed in `mute` neither send
+ * nor receive messages.
  */
 function createCluster(size: number, { mute = [] as number[], parameters = {} } = {}) {
   const nodes = Array.from(
@@ -506,7 +509,7 @@ function finalsOf(node: TestNode): string[] {
 }
 
 describe('a cluster of validators', () => {
-  it('finalises one block per interval with a single validator (R11)', () => {
+  it('a single validator finalises one block per block interval (R11)', () => {
     const { nodes, run } = createCluster(1)
     run(20_000)
     expect(finalsOf(nodes[0]!)).toHaveLength(10)
@@ -517,7 +520,7 @@ describe('a cluster of validators', () => {
     ['two validators', 2],
     ['three validators', 3],
     ['five validators', 5]
-  ])('finalises the top-ranked block when every member of a cluster of %s proposes', (_, size) => {
+  ])('finalises the top-ranked block at each height when all %s propose a block', (_, size) => {
     const { nodes, run } = createCluster(size, { parameters: { minCommittee: 1, heartbeatTtl: 1000 } })
     run(20_000)
     const finals = finalsOf(nodes[0]!)
@@ -530,7 +533,7 @@ describe('a cluster of validators', () => {
       expect(nodes[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
   })
 
-  it('lets only the earlier-registered of two members vote when two is below the minimum committee size', () => {
+  it('lets only the earlier-registered member vote in a room of two members, which is below the minimum committee size', () => {
     const { nodes, run } = createCluster(2, { parameters: { heartbeatTtl: 1000 } })
     run(12_000)
     expect(finalsOf(nodes[0]!).length).toBeGreaterThanOrEqual(5)
@@ -538,7 +541,7 @@ describe('a cluster of validators', () => {
     expect(nodes.map(node => node.votes.length > 0).filter(Boolean)).toHaveLength(1)
   })
 
-  it.each([0, 1, 2, 3])('keeps finalising blocks when one of four validators (number %i) is offline', silent => {
+  it.each([0, 1, 2, 3])('keeps finalising blocks when validator number %i of four is offline', silent => {
     const { clearSleep: online, run } = createCluster(4, { mute: [silent], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
     const finals = finalsOf(online[0]!)
@@ -546,7 +549,7 @@ describe('a cluster of validators', () => {
     for (const node of online) expect(finalsOf(node)).toEqual(finals)
   })
 
-  it('notarises nothing and builds only tentative blocks when two of four validators are offline', () => {
+  it('builds only provisional blocks and notarises none when two of four validators are offline', () => {
     const { clearSleep: online, run } = createCluster(4, { mute: [2, 3], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
     for (const node of online) {

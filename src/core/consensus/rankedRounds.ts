@@ -51,27 +51,27 @@ import type { VoteRow } from './voteGuard'
 export type { ConsensusAction } from './consensusAction'
 
 /**
- * Caps the part of a proposer's wait that grows with rank. After a partition heals, a proposer
- * waits one slot, plus one per rank, in favour of a better-ranked block that already exists.
+ * Limits how long a proposer waits when a better-ranked block already exists, as happens after a
+ * partition heals. The proposer waits one slot, plus one slot per rank up to this number of slots.
  */
 const MAX_DEFERRAL_SLOTS = 7
 
 /**
- * A sole validator waits at most this many slots for better-ranked proposers. In a larger set, all
- * validators must wait for every rank, or they would vote for different blocks.
+ * The maximum number of slots that a sole validator waits for better-ranked proposers. A larger
+ * validator set has no such limit, because its members would otherwise vote for different blocks.
  */
 const MAX_SOLO_WAIT_SLOTS = 2
 
 /**
- * A round without a certificate after this many slots is stalled, and the node starts to build a
- * tentative chain.
+ * The number of slots after which a round without a certificate counts as stalled. The node then
+ * starts to build a provisional (tentative) chain.
  */
 export const TENTATIVE_AFTER_SLOTS = 6
 
 /**
- * The number of unfinalised rounds above which validators vote by rank instead of by order of
- * arrival. Blocks reach validators in different orders, which makes them vote for several blocks
- * and prevents finalisation.
+ * The maximum number of unfinalised rounds at which validators may still vote for blocks in order
+ * of arrival. Above this number they vote by rank. Blocks reach validators in different orders, so
+ * voting by arrival can split the votes and prevent finalisation.
  */
 const MAX_ARRIVAL_LAG = 1
 
@@ -79,19 +79,20 @@ export interface RankedRoundsOptions {
   /** This node's public key. The node need not be a validator or even registered. */
   self: Uint8Array
   /**
-   * Returns the number of slots (0 to 7) by which to delay the vote for a block (R8). The delay
-   * never affects how blocks are ranked.
+   * Returns the number of slots (0 to 7) by which this validator delays its vote for a block that
+   * it dislikes (R8). The delay never affects how blocks are ranked.
    */
   taste?: (header: Header) => number
   /**
    * Returns the earliest time (ms) at which this node will propose on this parent. A time at or
-   * before `now` means immediately, a later time causes another call then, and Infinity means
-   * never. It has no effect on validity.
+   * before `now` means immediately, and Infinity means never. For any other time, this function is
+   * called again at that time. The result has no effect on block validity.
    */
   proposeFrom?: (parent: BlockEntry, turn: Turn, tentative: boolean, now: number) => number
   /**
    * Returns whether peers are known to have final blocks at this height. If so, the room has
-   * continued without this node, which must catch up instead of starting a leak (R12).
+   * continued without this node. The node must then catch up instead of starting an inactivity leak
+   * (R12).
    */
   finalElsewhere?: (height: number) => boolean
 }
@@ -135,8 +136,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Whether rules R15 and R16 of docs/PROTOCOL.md apply. Networks on older rule versions run
-   * without them until their authority upgrades them.
+   * Whether two newer rules apply: voting only on branches that contain the pending recovery
+   * checkpoint (R15), and proposing only once per round (R16). Networks on older rule versions run
+   * without them until they are upgraded.
    */
   get #hasLeavingRules(): boolean {
     return this.tree.final.state!.knowsLeaving
@@ -147,8 +149,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * The time from the final block until the next block is due. It equals the block interval, except
-   * while that interval is changing.
+   * The time from the latest final block until the next block is due. It equals the block interval,
+   * except during a change of that interval.
    */
   get intervalMs(): number {
     return this.dueAt(this.tree.final) - this.tree.final.state!.timestamp
@@ -168,8 +170,8 @@ export class RankedRounds extends KnownRounds {
   ): void {
     this.dirty = true
     if (entry.height > this.tree.final.height) {
-      // A node that is catching up may have missed earlier checkpoints. It may therefore have
-      // counted votes against validator sets that those checkpoints replaced.
+      // A node that is catching up may have missed earlier recovery checkpoints. It may therefore
+      // have counted votes against validator sets that those checkpoints replaced.
       if (this.#hasLeavingRules)
         for (const record of this.records.open()) if (record.height <= entry.height) record.forgetVotes()
       this.#makeFinal(entry, null)
@@ -177,8 +179,8 @@ export class RankedRounds extends KnownRounds {
     this.pendingAnchor.take({ validators, isCarriedBy })
     this.learnSets(entry)
     if (this.#abstention !== null && entry.height >= this.#abstention.until) this.#endAbstention(this.#abstention)
-    // Votes counted against the old set at later heights are void. This node's own votes still bind
-    // it, so it sends them again.
+    // Votes at later heights were counted against the old validator set, so they are void. This
+    // node's own votes still bind it, so it sends them again.
     for (const record of this.records.open()) {
       if (record.height <= entry.height) continue
       record.forgetVotes()
@@ -188,10 +190,10 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Resumes above the tree's new root after a snapshot sync, with the validator sets in the
+   * Resumes consensus from the block of a downloaded snapshot, using the validator sets in the
    * snapshot's state. This node's vote records at greater heights are preserved.
-   * @param certificate The root's own certificate, if it has one. Peers that are one block behind
-   *   need it.
+   * @param certificate The certificate of the snapshot's block, if it has one. Peers that are one
+   *   block behind need it.
    */
   reroot(certificate: Certificate | null, now: number): void {
     const { final } = this.tree
@@ -212,15 +214,18 @@ export class RankedRounds extends KnownRounds {
     return this.#abstention
   }
 
-  /** @param abstention The abstention as persisted, or null if it has ended. */
+  /**
+   * @param abstention This node's stored commitment to stop voting, or null if that commitment has
+   *   ended.
+   */
   setAbstention(abstention: AbstentionRange | null): void {
     this.#abstention = abstention
     this.dirty = true
   }
 
   /**
-   * Stops this node from voting (R13). An abstention that is already in force is continued and
-   * never shortened.
+   * Commits this node to stop voting (an abstention, R13). If an abstention is already in force, it
+   * continues and is never shortened.
    * @param until A recovery checkpoint at or above this height ends the abstention.
    */
   beginAbstention(until: number): AbstentionRange {
@@ -233,9 +238,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns the lowest height from which this node can commit to abstain without contradicting a
-   * vote that it has cast. After a restart or a checkpoint, it may have voted at heights above the
-   * current round.
+   * Returns the lowest height from which this node can promise not to vote without contradicting a
+   * vote that it has already cast. After a restart or a recovery checkpoint, the node may have
+   * voted at heights above the current round.
    */
   #firstUnsigned(): number {
     let height = this.#round
@@ -272,9 +277,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Registers a new block. It skips re-evaluating the rules if the block is only a header whose
-   * body is not needed before the next wake-up. That applies to most blocks in consensus families
-   * where all proposers announce at the same time.
+   * Registers a new block. The consensus rules are not re-evaluated if only the header has arrived
+   * and the body is not needed before the next scheduled evaluation. This skips most blocks when
+   * all proposers announce their blocks at the same time.
    */
   override noteBlock(entry: BlockEntry): void {
     const { dirty } = this
@@ -292,8 +297,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns whether any rule could fire now. Usually none can, because most messages are votes that
-   * do not complete a quorum.
+   * Returns whether any consensus rule could fire now. Usually none can, because most messages are
+   * votes that do not complete a quorum.
    */
   isDue(now: number): boolean {
     return this.dirty || now >= this.#wakeAt
@@ -333,9 +338,9 @@ export class RankedRounds extends KnownRounds {
 
   /**
    * Returns every validator set that could vote at this height (R14). If no final block on this
-   * node decides the set, each notarised branch supplies a candidate. No set is missed: a block
-   * that is final on another node is the only notarised block of its height, so it is on every
-   * branch.
+   * node has decided the set, each notarised branch supplies a candidate set.
+   * The candidates always include the true set. A block that is final on another node is the only
+   * notarised block of its height, so that block is on every branch.
    */
   possibleSets(height: number): ValidatorSet[] {
     const known = this.setAt(height)
@@ -389,16 +394,16 @@ export class RankedRounds extends KnownRounds {
       ? clock.start + this.#arrivalRank(entry) * clock.slotMs
       : family.voteTime(parent.state!, entry.header, clock)
     const time = Math.min(ranked, this.#soloDeadline(parent, clock))
-    // The vote delay (taste) counts from when the block was first seen. A block that has already
-    // waited through a stall is therefore not delayed again.
+    // The extra vote delay for a disliked block (taste) counts from when the block was first seen.
+    // A block that has already waited through a stall is therefore not delayed again.
     const delayed = Math.min(time, entry.seenAt) + this.tasteOf(entry) * clock.slotMs
     return Math.max(time, delayed, countsFrom(entry, parent))
   }
 
   /**
    * Returns the time at which a sole validator stops waiting for better-ranked proposers, or
-   * Infinity if no such limit applies. Without the limit, it would wait one slot for each of them,
-   * even if they have all left.
+   * Infinity if no such limit applies. Without the limit, the validator would wait one slot for
+   * each of those proposers, even if they have all left.
    */
   #soloDeadline(parent: BlockEntry, { start, slotMs }: RoundClock): number {
     const height = parent.height + 1
@@ -416,8 +421,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns how many blocks of this round arrived before this one, ignoring those that are known to
-   * be invalid or have no body.
+   * Returns the number of blocks of this round that arrived before this block. Blocks that are
+   * invalid or have no body are not counted.
    */
   #arrivalRank(entry: BlockEntry): number {
     const others = this.tree.at(entry.height).filter(other => other.invalid === null && other.transactions !== null)
@@ -427,16 +432,16 @@ export class RankedRounds extends KnownRounds {
   // ------------------------------------------------------------------------------- R1, R2: propose
 
   /**
-   * Compares blocks by the family's order, ignoring taste (R1). A negative result means that `a` is
-   * better.
+   * Compares two blocks by the proposer ranking rule in force (R1). This validator's own
+   * preferences play no part. A negative result means that `a` is better.
    */
   protected compare(a: BlockEntry, b: BlockEntry): number {
     return familyAt(this.tree, a).compare(a.header, b.header)
   }
 
   /**
-   * Clears this node's cached turns to propose in the current round, because a new proof of disk
-   * space may change them.
+   * Clears the cached result of whether and when this node may propose in the current round. A new
+   * proof of disk space may change that result.
    */
   noteSpaceProof(): void {
     this.record(this.#round).turns.clear()
@@ -456,8 +461,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Proposes on the best notarised parent if this node has a turn and its time has been reached
-   * (R2).
+   * Proposes a block on the best notarised parent, if this node may propose in the round and its
+   * proposal time has come (R2).
    */
   #propose(now: number): void {
     const parent = this.notarisedAt(this.#round - 1)[0]
@@ -468,10 +473,11 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns whether this node has already used its one proposal for the round (R16). Another
-   * notarised parent may appear late, possibly withheld by an adversary. A second block on it would
-   * have the same rank as the first, and validators that vote for both can finalise neither.
-   * Tentative blocks, whose parents are not notarised, do not count.
+   * Returns whether this node has already made its one proposal for the round (R16). Blocks on
+   * parents that are not notarised do not count.
+   * Another notarised parent may appear late, for example because an adversary withheld it. A
+   * second proposal on that parent would have the same rank as the first. Validators that vote for
+   * both proposals could finalise neither.
    */
   #hasProposed({ proposedOn }: RoundRecord, parent: BlockEntry): boolean {
     if (proposedOn.has(parent.hash)) return true
@@ -485,10 +491,11 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns when this node may propose. It waits longer if a tentative chain has left a
-   * better-ranked block on this parent, so that existing blocks are reused after a partition heals.
-   * It never waits for a worse block. In the spacetime family several proposers can share a rank,
-   * and the node waits for a better one of those in the same way.
+   * Returns when this node may propose on a parent. The node waits longer if a better-ranked block
+   * was already built on this parent while there was no quorum. Existing blocks are therefore
+   * reused after a partition heals. The node never waits for a worse block.
+   * Under proof of disk space (the spacetime family), several proposers can have the same rank. The
+   * node then also waits for a block of its own rank that has a better proof.
    */
   #proposalTime(parent: BlockEntry, turn: Turn, now: number): number {
     const enteredAt = this.record(this.#round).enteredAt ?? now
@@ -506,9 +513,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns until when this node defers to a rival, which is a known block with the same rank but a
-   * better proof. That is one slot after voting on the rival starts. Returns 0 if there is no
-   * rival.
+   * Returns the time until which this node delays its proposal in favour of a rival block. A rival
+   * has the same rank as this node but a better proof of disk space. The delay ends one slot after
+   * voting on the rival starts. Returns 0 if there is no rival.
    */
   #afterRivals(parent: BlockEntry, turn: Turn, clock: RoundClock): number {
     const family = this.#familyOn(parent)
@@ -519,8 +526,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Emits a proposal, unless `proposeFrom` delays it, and records the parent so that it is used
-   * only once (R6).
+   * Emits a proposal, unless `proposeFrom` delays it. Records the parent, so that this node never
+   * proposes twice on the same parent (R6).
    */
   #useTurn(parent: BlockEntry, turn: Turn, tentative: boolean, now: number): void {
     if (!this.#isTimeReached(this.#proposeFrom(parent, turn, tentative, now), now)) return
@@ -531,8 +538,8 @@ export class RankedRounds extends KnownRounds {
   // ---------------------------------------------------------------------------------- R3: notarise
 
   /**
-   * Votes for the best block whose vote time has been reached, but never for two blocks by one
-   * proposer on the same parent (R3).
+   * Votes for the best block whose waiting time has passed (R3). It never votes for two blocks that
+   * have the same proposer and the same parent.
    */
   #notarise(now: number): void {
     const record = this.record(this.#round)
@@ -575,9 +582,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Requests each missing block body half a slot before the block's vote time. It goes through the
-   * blocks best first and stops at one that already has a body. This applies only to `compact`
-   * consensus families, in which bodies are sent on request.
+   * Requests each missing block body half a slot before this node is due to vote for the block. The
+   * blocks are checked best first, up to the first block that already has a body. This applies only
+   * under `compact` consensus rules, where bodies are sent on request.
    */
   #wantBodies(now: number): void {
     if (!this.family.compact) return
@@ -626,8 +633,8 @@ export class RankedRounds extends KnownRounds {
     if (isActive)
       for (const { height } of this.records.open())
         if (height > newest && this.notarisedAt(height).length > 0) newest = height
-    // Start within the retention window, because a jump over many final heights discards the older
-    // records.
+    // Start at the oldest height that still has a record. When finality jumps over many heights,
+    // the older records are discarded.
     for (let height = Math.max(this.#round, this.tree.final.height - RETAINED_FINAL_BLOCKS); height <= newest; height++)
       this.#leave(this.record(height))
     if (newest >= this.#round) this.#enter(newest + 1, now)
@@ -717,8 +724,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns the fork-choice head. This is the best notarised block or, while the round is stalled,
-   * the tip of the deepest tentative branch on it.
+   * Returns the fork-choice head. Normally this is the best notarised block. While the round is
+   * stalled, it is the tip of the longest uncertified (tentative) branch built on that block.
    */
   head(now: number): BlockEntry {
     const notarised = this.notarisedAt(this.#round - 1)[0] ?? this.tree.final
@@ -728,8 +735,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Proposes on the tentative chain while the round is stalled (R2), up to a limited number of
-   * heights above the final block.
+   * Proposes provisional (tentative) blocks while the round is stalled (R2). It stops at a fixed
+   * number of heights above the final block.
    */
   #proposeTentatively(now: number): void {
     const stalled = this.stalledSince(now)
@@ -743,9 +750,9 @@ export class RankedRounds extends KnownRounds {
       this.record(height).proposedOn.has(parent.hash)
     )
       return
-    // No node has entered this tentative round, so proposer turns are timed from when this node
-    // could first have built the block. The node does not make up turns that passed while it was
-    // offline, because the parent may have only just arrived.
+    // No node has entered the round of this provisional block. The proposers' slots therefore count
+    // from when this node could first have built the block. The node skips any turns to propose
+    // that passed while it was offline, because the parent may have only just arrived.
     const anchor = this.dueAt(parent)
     const clock = { start: Math.max(stalled, anchor, parent.seenAt), anchor, slotMs: parent.state!.config.slotMs }
     const family = this.#familyOn(parent)
@@ -755,9 +762,10 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Starts an inactivity leak once the tentative chain is so long that the missing validators are
-   * not expected back (R12). The node permanently abandons all rounds up to the leak height, and
-   * the members active on the branch vote in the next round.
+   * Starts an inactivity leak once the chain built without a quorum is so long that the missing
+   * validators are not expected back (R12). The node permanently abandons all rounds up to the
+   * height at which the leak starts. In the next round, only the members that are active on this
+   * chain vote.
    */
   #startLeak(now: number): void {
     if (this.leak.after === 0 || this.stalledSince(now) === null) return
@@ -770,7 +778,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns the hashes of blocks whose body is missing and that are certified or needed for voting.
+   * Returns the hashes of the blocks whose body this node must fetch. These blocks either have a
+   * certificate or are needed for voting.
    */
   missingBodies(): string[] {
     return missingBodies(this.tree, this.records.open(), this.#round)

@@ -1,4 +1,7 @@
-/** Defines how much of a validator set must abstain before the authority may replace it (R14). */
+/**
+ * Defines when the room's administrator (its authority) may replace a validator set (R14). Each
+ * recovery mode sets how much voting weight must first commit to stop voting (abstain).
+ */
 import { isZeroKey } from '../chain/genesis'
 import type { Genesis } from '../schema'
 import { LEAVING_RULES } from '../state/version'
@@ -9,10 +12,11 @@ export const RECOVERY_MODES = ['none', 'proven', 'crash-safe'] as const
 export type RecoveryMode = (typeof RECOVERY_MODES)[number]
 
 /**
- * Returns the room's recovery mode. The genesis fixes the most permissive mode allowed, so every
- * node knows how many Byzantine validators the room tolerates. Only open rooms allow `crash-safe`,
- * which assumes no Byzantine validators. In an open room, one user could register a third of the
- * keys anyway.
+ * Returns the room's recovery mode, which is the condition for replacing the validator set
+ * automatically. The genesis fixes the most permissive mode allowed, so every node knows how many
+ * Byzantine validators the room tolerates.
+ * The `crash-safe` mode assumes that no validator is Byzantine. Only rooms with open membership
+ * allow it, because one user could register a third of the keys there anyway.
  * @param limit the operator's choice, which can only make the mode stricter
  */
 export function recoveryModeOf(
@@ -25,9 +29,10 @@ export function recoveryModeOf(
 }
 
 /**
- * Returns whether enough weight abstains that the other validators cannot form a quorum. That
- * requires honest abstainers with a third of the total weight. The `proven` mode assumes that just
- * under a third of the total weight is Byzantine and only pretends to abstain.
+ * Returns whether so much voting weight has committed to stop voting (abstain) that the other
+ * validators cannot form a quorum. Honest abstainers must hold a third of the total weight. The
+ * `proven` mode also allows for Byzantine validators that only pretend to abstain. It assumes that
+ * they hold just under a third of the total weight.
  */
 export function blocksQuorum(mode: RecoveryMode, abstaining: number, total: number): boolean {
   const byzantine = mode === 'proven' ? Math.ceil(total / 3) - 1 : 0

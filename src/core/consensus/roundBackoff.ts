@@ -4,8 +4,8 @@
  */
 
 /**
- * The maximum number of times that the slot grows by 50%. A 1.2 s slot then lasts 69 s, which
- * exceeds any network delay worth waiting for.
+ * The maximum number of times that the slot length grows by 50%. At this maximum, a 1.2 s slot has
+ * grown to 69 s. No longer network delay is worth waiting for.
  */
 const MAX_SLOT_GROWTH_STEPS = 10
 
@@ -24,9 +24,10 @@ export function grownSlot(slotMs: number, lag: number): number {
 }
 
 /**
- * Halves a taste (vote delay) for each additional round without finality (R8). Otherwise,
- * validators with different tastes could notarise two blocks at every height indefinitely. It
- * divides rather than shifts, because a shift by 32 would wrap around to the full delay.
+ * Reduces a validator's vote delay for a disliked block (its taste). The delay halves for each
+ * additional round without finality (R8). Otherwise, validators with different preferences could
+ * notarise two blocks at every height indefinitely. The code uses division, because a bit shift by
+ * 32 would wrap around to the full delay.
  * @param slots The full delay in slots.
  * @returns The reduced delay in slots.
  */

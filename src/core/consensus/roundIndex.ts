@@ -30,8 +30,8 @@ export class RoundIndex {
   }
 
   /**
-   * Moves the records up to the final height out of the open set and discards the oldest ones.
-   * Persisted vote records are pruned separately, by the store.
+   * Marks the records of all heights up to `final` as past, and discards the oldest past records.
+   * The database prunes its own vote records separately.
    */
   close(final: number): void {
     for (const [height, record] of this.#open) {

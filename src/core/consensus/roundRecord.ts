@@ -15,9 +15,10 @@ import { certificateOf } from './certificates'
 import { RankedBlocks } from './rankedBlocks'
 
 /**
- * Once a voter has voted for this many hashes at a height, its votes for further unknown blocks are
- * ignored. For known blocks the limit is the tree's capacity per height, because an honest node may
- * have to vote for any of them.
+ * The maximum number of block hashes that one voter may vote for at a height. Beyond it, the
+ * voter's votes for unknown blocks are ignored. Votes for known blocks have a higher limit, the
+ * block tree's capacity per height, because an honest node may have to vote for any of those
+ * blocks.
  */
 export const MAX_HASHES_PER_VOTER = 16
 
@@ -36,22 +37,22 @@ export class RoundRecord {
   /** The `parent/proposer` keys of proposers that equivocated (R3). */
   readonly disqualified = new Set<string>()
   /**
-   * The hashes that this node has committed to notarise. They bind it even while the vote record is
-   * still being written (R5).
+   * The hashes of the blocks that this node has committed to notarise. The commitment binds the
+   * node even while its vote is still being written to storage (R5).
    */
   readonly ownNotarisations = new Set<string>()
   /** The hash that this node has committed to finalise. */
   ownFinalisation: string | null = null
   /**
-   * Blocks whose body must be fetched, because their vote time is near and no better block is
-   * available (see `Family.compact`).
+   * The blocks whose body this node must fetch. The node is about to vote for them and has no
+   * better block (see `Family.compact`).
    */
   readonly wanted = new Set<string>()
   /** The hashes of the parents on which this node has proposed. */
   readonly proposedOn = new Set<string>()
   /**
-   * This node's turn to propose on each parent, by parent hash. The value is null where it has no
-   * turn.
+   * This node's right to propose (its turn) on each parent block, by parent hash. The value is null
+   * if the node may not propose on that parent.
    */
   readonly turns = new Map<string, Turn | null>()
   readonly ranked = new RankedBlocks()
@@ -89,8 +90,8 @@ export class RoundRecord {
     let ballot = votes.get(hash)
     if (ballot?.has(voter)) return 'duplicate'
     if (ballot === undefined) {
-      // The limit is per voter. A limit on all hashes together would let Byzantine voters crowd out
-      // the hash that the honest ones vote for.
+      // The limit on the number of block hashes applies to each voter separately. A shared limit
+      // would let Byzantine voters crowd out the hash that the honest voters vote for.
       const bound = tree.get(hash) === undefined ? MAX_HASHES_PER_VOTER : MAX_PROPOSALS_PER_HEIGHT
       if (countHashesVotedBy(votes, voter) >= bound) return 'too-many'
       votes.set(hash, (ballot = new Ballot(set, now)))
@@ -150,8 +151,8 @@ export class RoundRecord {
   }
 
   /**
-   * Returns the weight that has voted for this block, under the set in force when each vote was
-   * counted.
+   * Returns the total weight of the votes for this block. Each vote is weighted by the validator
+   * set that was in force when the vote was counted.
    */
   weightOf(kind: number, hash: string): number {
     return this.ballot(kind, hash)?.weight ?? 0
@@ -162,8 +163,8 @@ const countHashesVotedBy = (votes: Votes, voter: string): number =>
   [...votes.values()].filter(others => others.has(voter)).length
 
 /**
- * Returns a vote by this voter for a different block than `other`, or for any block if `other` is
- * null.
+ * Returns a vote that this voter cast for a block other than the one in `other`. If `other` is
+ * null, returns any vote by this voter.
  */
 function voteOf(votes: Votes, voter: string, other: Vote | null): Vote | null {
   for (const others of votes.values()) {

@@ -51,13 +51,13 @@ describe('epochs', () => {
 })
 
 describe('selectCommittee', () => {
-  it('selects all live members if there are at least minCommittee of them, and otherwise only the longest-registered one', () => {
+  it('selects all live members if their number reaches minCommittee, and otherwise selects only the longest-registered member', () => {
     const agents = [agent(3, { registeredAt: 5 }), agent(1, { registeredAt: 9 }), agent(2, { registeredAt: 7 })]
     expect(numbers(agents)).toEqual([3])
     expect(numbers([...agents, agent(4, { registeredAt: 6 })])).toEqual([3, 4, 2, 1])
   })
 
-  it('keeps the previous validator set when fewer than minCommittee agents are live, as long as one of its members remains', () => {
+  it('keeps the previous validator set when fewer than minCommittee agents are live and at least one of the set’s members remains', () => {
     const agents = [1, 2, 3, 4].map(number => agent(number, { registeredAt: number }))
     const members = (present: number[], last: number[]) =>
       selectCommittee(
@@ -132,7 +132,7 @@ describe('voting weight by registered disk space', () => {
   const agents = [1, 2, 3, 4].map(number => agent(number))
   const bySpace = (plots: Plot[], height = 1) => weights(agents, plots, height, MEMBERSHIP_SPACE)
 
-  it('gives an owner one unit of weight per 64 leaves of registered disk space, and no vote for less', () => {
+  it('gives one unit of voting weight for every 64 plot entries (leaves) of registered disk space, and no weight for fewer than 64', () => {
     const plots = [plot(1, 256), plot(2, 256), plot(2, 128), plot(3, LEAVES_PER_WEIGHT / 2)]
     expect(bySpace(plots)).toEqual([
       [1, 4],
@@ -145,7 +145,7 @@ describe('voting weight by registered disk space', () => {
     ])
   })
 
-  it('caps weight at twice the median, so that the largest of eight disk space owners holds less than a third', () => {
+  it('caps voting weight at twice the median, so that the largest of eight disk space owners has less than a third of the total weight', () => {
     const room = Array.from({ length: 8 }, (_, i) => agent(i + 1))
     const plots = room.map(({ publicKey }) => plot(publicKey[0]!, publicKey[0] === 8 ? 1 << 21 : 256))
     expect(weights(room, plots, 1, MEMBERSHIP_SPACE).map(([, weight]) => weight)).toEqual([4, 4, 4, 4, 4, 4, 4, 8])
@@ -155,7 +155,7 @@ describe('voting weight by registered disk space', () => {
     ])
   })
 
-  it('counts disk space only from 16 blocks after its registration, unless it is in the genesis', () => {
+  it('gives voting weight for disk space only 16 blocks after its registration, unless the genesis registered the disk space', () => {
     const plots = [plot(1, 64), plot(2, 64, 5)]
     expect(bySpace(plots, 4 + STAKE_MATURITY_BLOCKS)).toEqual([[1, 1]])
     expect(bySpace(plots, 5 + STAKE_MATURITY_BLOCKS)).toEqual([
@@ -178,7 +178,7 @@ describe('voting weight by stake', () => {
   const BRONZE = TIERS[1]!.deposit
   const byStake = (agents: AgentRecord[], height = 1) => weights(agents, [], height, MEMBERSHIP_STAKE)
 
-  it('gives an agent the weight of the highest tier whose threshold its deposit reaches', () => {
+  it('sets an agent’s voting weight by the highest deposit tier that the agent’s deposit reaches', () => {
     const agents = TIERS.flatMap(({ deposit }, i) => [
       agent(10 * i + 1, { deposit }),
       agent(10 * i + 2, { deposit: deposit === 0n ? 0n : deposit - 1n })
@@ -194,7 +194,7 @@ describe('voting weight by stake', () => {
     )
   })
 
-  it('counts a deposit towards voting weight only from 16 blocks after its last change', () => {
+  it('counts a deposit towards voting weight only once the deposit has been unchanged for 16 blocks', () => {
     const agents = [agent(1, { deposit: BRONZE }), agent(2, { deposit: BRONZE, depositedAt: 7 })]
     expect(byStake(agents, 6 + STAKE_MATURITY_BLOCKS)).toEqual([[1, 1]])
     expect(byStake(agents, 7 + STAKE_MATURITY_BLOCKS)).toEqual([
@@ -219,14 +219,15 @@ describe('voting weight by stake', () => {
 })
 
 describe('validator set look-ahead (R9)', () => {
-  it('lets an agent that registers in epoch 0 vote from epoch 2 when the look-ahead is one epoch', () => {
+  it('makes an agent that registers in epoch 0 a validator from epoch 2 when validator sets are decided one epoch ahead', () => {
     const network = createNetwork(1, { epochLength: 3, lookahead: 1, minCommittee: 1, heartbeatTtl: 100 })
     const newcomer = signerAt(50)
     const sets: number[][] = []
     let parent = network.tree.final
     for (let height = 1; height <= 9; height++) {
       const transactions = height === 2 ? [compose.register(network.networkId, newcomer, 'Nina')] : []
-      // The newcomer is ranked too, so look up the founder's rank.
+      // The newcomer is in the proposer ranking too, so the original member's rank must be looked
+      // up.
       const rank = network.rules
         .familyOf(parent.state!)
         .ranking(parent.state!)
@@ -252,7 +253,7 @@ describe('validator set look-ahead (R9)', () => {
     ])
   })
 
-  it('lets an agent that registers in epoch 0 vote from epoch 4 when the look-ahead is three epochs', () => {
+  it('makes an agent that registers in epoch 0 a validator from epoch 4 when validator sets are decided three epochs ahead', () => {
     const network = createNetwork(1, { epochLength: 2, lookahead: 3, minCommittee: 1, heartbeatTtl: 100 })
     let parent = network.tree.final
     const totals: number[][] = []
@@ -275,7 +276,7 @@ describe('validator set look-ahead (R9)', () => {
     expect(totals[7]).toEqual([2, 2, 2, 2])
   })
 
-  it('keeps the old set when no agent is live, so that the chain can resume', () => {
+  it('keeps the old validator set when no agent is live, so that the chain can resume', () => {
     const network = createNetwork(4, { epochLength: 2, heartbeatTtl: 2 })
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {

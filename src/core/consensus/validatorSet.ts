@@ -12,7 +12,10 @@ import { votingPower } from '../state/stake'
 
 /** Every registered agent has weight 1. */
 export const MEMBERSHIP_OPEN = 1
-/** Only genesis agents and those invited by the authority are members, each with weight 1. */
+/**
+ * Only the agents in the genesis and those invited by the room's administrator are members. Each
+ * member has weight 1.
+ */
 export const MEMBERSHIP_INVITED = 2
 /**
  * An agent's weight depends on the size class (tier) of its deposit, once the deposit is old enough
@@ -20,15 +23,19 @@ export const MEMBERSHIP_INVITED = 2
  */
 export const MEMBERSHIP_STAKE = 3
 /**
- * An agent's weight is the disk space that it has recently proved. Before rules version 6, it is
- * the disk space that the agent has registered, which is capped but not verified.
+ * An agent's voting weight is the disk space that it has recently proved. Before rules version 6,
+ * the weight is the agent's registered disk space instead. Registered disk space is capped but not
+ * verified.
  */
 export const MEMBERSHIP_SPACE = 4
 export const MEMBERSHIPS: readonly number[] = [MEMBERSHIP_OPEN, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, MEMBERSHIP_SPACE]
 
-/** The number of blocks before a new deposit or plot adds voting weight. */
+/** The number of blocks before a new deposit or newly registered disk space adds voting weight. */
 export const STAKE_MATURITY_BLOCKS = 16
-/** The amount of registered disk space, in plot leaves, that gives one unit of voting weight. */
+/**
+ * The amount of registered disk space that gives one unit of voting weight. It is measured in
+ * leaves, the 32-byte entries of a proof-of-space file.
+ */
 export const LEAVES_PER_WEIGHT = 64
 /**
  * Caps an agent's registered disk space at this multiple of the median. Registering disk space is
@@ -37,9 +44,10 @@ export const LEAVES_PER_WEIGHT = 64
 const MAX_SPACE_MEDIANS = 2
 
 /**
- * The data from which voting weights by disk space are computed. Older rules use the registered
- * plots. Newer rules use the number of plot pages that each public key (hex) has recently proved,
- * which is null until enough proofs exist.
+ * The data from which voting weights by disk space are computed. Older rule versions use the list
+ * of registered plots (proof-of-space files). Newer versions use `proved`, which maps each public
+ * key (hex) to the number of plot pages that it has recently proved. `proved` is null until enough
+ * proofs exist.
  */
 export type Space = readonly Plot[] | { readonly proved: ReadonlyMap<string, number> | null }
 
@@ -57,8 +65,8 @@ export function isLastOfEpoch(height: number, epochLength: number): boolean {
 }
 
 /**
- * Returns the last height at which an agent that left at `leftAt` may still vote, because the sets
- * up to that height were already decided (R9).
+ * Returns the last height at which an agent may still vote if it left at height `leftAt`. The
+ * validator sets up to the returned height were decided before the agent left (R9).
  */
 export function lastVoteHeight(
   leftAt: number,
@@ -72,8 +80,8 @@ function bySeniority(a: AgentRecord, b: AgentRecord): number {
 }
 
 /**
- * Returns whether a deposit or plot is old enough to count at `height`. Those from genesis always
- * are.
+ * Returns whether a deposit or a registration of disk space is old enough to count at `height`.
+ * Those made in the genesis always count.
  */
 export function hasMatured(since: number, height: number): boolean {
   return since === 0 || since + STAKE_MATURITY_BLOCKS <= height
@@ -93,8 +101,8 @@ function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<strin
 }
 
 /**
- * Returns a function that gives an agent's voting weight under the membership mode. A weight of 0
- * means no vote.
+ * Returns a function that gives an agent's voting weight under the room's membership rule, such as
+ * stake or disk space. A weight of 0 means that the agent has no vote.
  */
 function weightFunction(space: Space, height: number, membership: number): (agent: AgentRecord) => number {
   if (membership === MEMBERSHIP_STAKE)
@@ -102,7 +110,7 @@ function weightFunction(space: Space, height: number, membership: number): (agen
   if (membership !== MEMBERSHIP_SPACE) return () => 1
   if (isProved(space)) {
     const { proved } = space
-    // Until enough disk space has been proved, the founders vote with equal weight.
+    // Until enough disk space has been proved, the genesis members vote with equal weight.
     return proved === null
       ? agent => Number(agent.registeredAt === 0)
       : agent => proved.get(toHex(agent.publicKey)) ?? 0
@@ -112,8 +120,8 @@ function weightFunction(space: Space, height: number, membership: number): (agen
 }
 
 /**
- * Returns the agents with a positive weight under the membership mode, whether or not they are
- * live.
+ * Returns the agents that have voting weight under the room's membership rule, whether or not they
+ * are live.
  * @param height The height of the block whose registry is being read.
  */
 export function agentsWithWeight(
@@ -147,8 +155,9 @@ export function selectCommittee(
   rules: CommitteeRules,
   last: readonly ValidatorEntry[] | null = null
 ): readonly ValidatorEntry[] {
-  // If weight is proved disk space, select the largest owners first. Otherwise small owners that
-  // joined early could keep large ones out of a full set.
+  // If voting weight comes from proved disk space, select the owners with the most disk space
+  // first. Otherwise small owners that joined early could fill the validator set and keep large
+  // owners out.
   const isBySize = rules.membership === MEMBERSHIP_SPACE && isProved(space)
   const alive = agentsWithWeight(present, space, height, rules.membership).sort(
     (a, b) => (isBySize ? b.weight - a.weight : 0) || bySeniority(a.agent, b.agent)

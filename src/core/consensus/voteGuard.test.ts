@@ -60,7 +60,7 @@ describe('admitVote (R5, R6)', () => {
     expect(codeOf([...rows].reverse(), next), 'with the rows in reverse order').toBe(expected)
   })
 
-  it('rejects an abstention that starts at an already closed height, unless it extends an abstention still in force (R13)', () => {
+  it('rejects a commitment to stop voting that starts at a height closed to signing, unless it extends a commitment still in force (R13)', () => {
     const abstention = (from: number, until: number, serial: number): VoteRow =>
       row('rest', encodeAbstention({ from, until }, serial), 9)
     const [original, longer, ended] = [abstention(5, 5, 1), abstention(5, 7, 2), abstention(5, 0, 2)]
@@ -80,7 +80,7 @@ describe('admitVote (R5, R6)', () => {
     })
   })
 
-  it('rejects proposals and votes at or below the height up to which signing is closed (the watermark)', () => {
+  it('rejects proposals and votes at or below the watermark, the highest height at which the validator may no longer sign', () => {
     for (const kind of ['propose', 'notarise', 'finalise'] as const) {
       expect(codeOf([], row(kind, 'A'), 5)).toBe('below-watermark')
       expect(codeOf([row(kind, 'A')], row(kind, 'A'), 6)).toBe('below-watermark')

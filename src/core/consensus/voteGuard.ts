@@ -22,8 +22,8 @@ export interface VoteRow {
   /** The block hash in hex. */
   hash: string
   /**
-   * The parent hash in hex. Only `propose` rows are keyed by it, but all rows carry it so that they
-   * have the same shape.
+   * The parent block's hash in hex. Only `propose` rows use it as part of their key. The other rows
+   * carry it so that all rows have the same shape.
    */
   parent: string
 }
@@ -38,8 +38,8 @@ export type VoteOutcome =
     }
 
 /**
- * The outcome when the vote record was written but a node with another database has used the same
- * key in the meantime. The message must not be signed.
+ * The outcome that reports that another node, with its own database, has signed with the same key.
+ * The vote record is already written by then, but the message must not be signed.
  */
 export const KEY_IN_USE: VoteOutcome = { ok: false, code: 'key-in-use', existing: null }
 
@@ -58,8 +58,8 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
       if (old.kind === 'propose' && old.parent === row.parent && old.hash !== row.hash)
         return { ok: false, code: 'proposed-another', existing: old }
     } else if (row.kind === 'notarise') {
-      // After a finalisation, only an identical earlier notarisation may be repeated at this height
-      // (R5).
+      // After a finalisation vote at this height, the validator may only repeat a notarisation vote
+      // that it has already cast (R5).
       if (old.kind === 'finalise' && !rows.some(r => r.kind === 'notarise' && r.hash === row.hash))
         return { ok: false, code: 'already-finalised', existing: old }
     } else {
@@ -73,9 +73,10 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
 }
 
 /**
- * Decides whether an abstention may be stored. One that starts above the watermark is always safe.
- * At or below the watermark, the validator may already have voted. There it can only extend an
- * abstention that started at the same height and has never ended.
+ * Decides whether a commitment to stop voting (an abstention) may be stored. The watermark is the
+ * height up to which vote records may have been pruned. An abstention that starts above the
+ * watermark is always safe. At or below the watermark, the validator may already have voted. An
+ * abstention that starts there must extend an unended abstention with the same start height.
  */
 function admitAbstention(rows: readonly VoteRow[], { hash }: VoteRow, watermark: number): VoteOutcome {
   const { from, until } = decodeAbstention(hash)

@@ -6,7 +6,8 @@ import type { SignatureCheck } from './ed25519'
 import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519'
 
 /**
- * Bytes per check in addition to its message: the public key, the signature and the message length.
+ * The number of bytes that one packed signature check takes, excluding its message. They hold the
+ * public key, the signature and the message length.
  */
 const FIXED_BYTES = KEY_BYTES + SIGNATURE_BYTES + 4
 

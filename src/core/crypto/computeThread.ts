@@ -7,8 +7,8 @@ import { packChecks, unpackVerdicts } from './checkBatch'
 import type { BatchVerifier } from './verifier'
 
 /**
- * Maximum batches in flight, where one block is one batch. Further batches are rejected instead of
- * queued, and the caller verifies them locally.
+ * The maximum number of signature batches that may wait for the thread. Each block is one batch.
+ * Further batches are rejected instead of queued, and the caller verifies them on its own thread.
  */
 const MAX_BATCHES = 64
 
@@ -99,8 +99,8 @@ export function createComputeThread(start: (events: ThreadEvents) => Thread, wai
       if (!isReady && !waitsForStartup) return Promise.reject(new Error('The verification thread is not ready yet.'))
       return new Promise((resolve, reject) => {
         pending.push({ count: checks.length, resolve, reject })
-        // Replies are matched by order, so a batch that stayed pending after a failed post would
-        // receive the next batch's verdicts.
+        // If posting fails, the batch must not stay pending. Replies are matched to batches by
+        // order, so it would receive the next batch's verdicts.
         try {
           started.post(packChecks(checks))
         } catch {

@@ -16,7 +16,7 @@ import {
 
 const hex = (text: string) => fromHex(text) as Uint8Array
 
-/** RFC 8032 §7.1: TEST 1, 2, 3 and SHA(abc). */
+/** The test vectors named TEST 1, TEST 2, TEST 3 and TEST SHA(abc) in RFC 8032 §7.1. */
 const RFC_8032 = [
   {
     name: 'TEST 1',
@@ -194,7 +194,7 @@ describe('isAcceptableKey', () => {
     }
   })
 
-  it('rejects keys that are not on the curve, and non-canonical encodings (y + p) that ZIP215 would accept', () => {
+  it('rejects keys that are not on the curve, and keys with a non-canonical y coordinate that the ZIP215 signature rules would accept', () => {
     let decodable = 0
     for (let y = 0n; y < 19n; y++) {
       for (const bit of [0, 1] as const) {
@@ -204,7 +204,7 @@ describe('isAcceptableKey', () => {
           Point.fromBytes(bytes, true)
           decodable++
         } catch {
-          // These bytes do not decode under ZIP215 either.
+          // Even the permissive ZIP215 rules cannot decode these bytes as a curve point.
         }
       }
     }

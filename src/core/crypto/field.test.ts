@@ -9,8 +9,8 @@ const [a, b, out, term] = [reserve(), reserve(), reserve(), reserve()]
 const valueOf = element => bytesToBigInt(pack(element))
 
 /**
- * Values that cause the longest carry chains: near p, with all limbs full, and at each limb
- * boundary.
+ * Test values that cause the longest carry chains: values near the prime p, values with every limb
+ * at its maximum, and values at each limb boundary.
  */
 const EDGES = [
   18n,
@@ -47,7 +47,7 @@ it('gives the same field arithmetic results as BigInt for operands up to the lar
   fc.assert(fc.property(numbers, times, numbers, times, expectMatchesBigInt), { seed: 1, numRuns: 2000 })
 })
 
-it('inverts field elements, and finds a square root for exactly one of the ratios u/v and 2u/v', () => {
+it('inverts field elements, and finds a square root for exactly one of u/v and 2u/v for field elements u and v', () => {
   const units = numbers.filter(number => mod(number) !== 0n)
   fc.assert(
     fc.property(units, units, (u, v) => {

@@ -10,8 +10,9 @@ import { ELEMENT_BYTES, fieldCode, LIMBS, widthOf } from './fieldCode'
 import type { FieldFunctions } from './fieldCode'
 
 /**
- * Memory size in 64 KiB pages, enough for the tables of the base point and of all keys that
- * wasmCurve.ts caches. Pages that are never written use no physical memory.
+ * The size of the WebAssembly memory, in 64 KiB pages. It fits the precomputed tables for the base
+ * point and for all keys that wasmCurve.ts caches. Pages that are never written use no physical
+ * memory.
  */
 const MEMORY_PAGES = 112
 
@@ -103,8 +104,9 @@ export const isZero = (a: number): boolean => pack(a).every(byte => byte === 0)
 export const signOf = (a: number): number => pack(a)[0]! & 1
 
 /**
- * Raises `a` to the power whose binary digits are 250 ones followed by `tail`. Each step doubles
- * the run of ones, and appends another one if the next bit of 250 is set.
+ * Raises `a` to an exponent whose binary form is 250 ones followed by the bits in `tail`. The run
+ * of ones is built from the bits of the number 250. Each step doubles the length of the run, and
+ * adds a further one if the current bit of 250 is set.
  */
 function power(out: number, a: number, tail: readonly number[]): void {
   const append = (bit: number): void => {

@@ -9,10 +9,10 @@
 import { ADD, assemble, constant, get, I64, set } from './wasm/assembler'
 import type { Code, FunctionCode } from './wasm/assembler'
 
-/** The number of limbs in an element, and its size in bytes. */
+/** The number of limbs in a field element, and the size of a field element in bytes. */
 export const LIMBS = 10
 export const ELEMENT_BYTES = 4 * LIMBS
-/** Size of a point in memory, which is four elements. */
+/** The size of a curve point in memory, in bytes. A point consists of four field elements. */
 export const POINT_MEMORY_BYTES = 4 * ELEMENT_BYTES
 
 export const widthOf = (limb: number): number => 26 - (limb & 1)
@@ -37,8 +37,9 @@ function product(isSquare: boolean): FunctionCode {
   const load = (from: number, to: number): Code => each(LIMBS, i => [...get(from), 0x34, 2, 4 * i, ...set(to + i)])
   const term = (i: number, j: number): Code => {
     if (isSquare && i > j) return []
-    // The weights of two odd limbs are each rounded up by half a bit, which doubles their product.
-    // Terms that wrap around are multiplied by 19, because 2²⁵⁵ ≡ 19.
+    // Computes the constant factor for the product of limbs i and j. If both indexes are odd, the
+    // factor is doubled, because each limb's bit position was rounded up by half a bit. Products at
+    // or above 2²⁵⁵ wrap around with a factor of 19, because 2²⁵⁵ ≡ 19.
     const multiplier = (1 + (i & j & 1)) * (isSquare && i < j ? 2 : 1)
     return [...get(f + i), ...times(multiplier), ...get(g + j), ...times(i + j < LIMBS ? 1 : 19), I64_MUL, I64_ADD]
   }

@@ -18,7 +18,7 @@ describe('sha256', () => {
     expect(toHex(sha256(utf8(text)))).toBe(digest)
   })
 
-  it('matches Node’s SHA-256 at every length around the block and buffer sizes', () => {
+  it('matches Node’s SHA-256 for all input lengths near the hash’s block size and the internal buffer size', () => {
     const data = Uint8Array.from({ length: 1_200 }, (_, i) => (i * 131) & 0xff)
     for (let length = 0; length <= data.length; length++)
       expect(sha256(data.subarray(0, length))).toEqual(nodeSha256(data.subarray(0, length)))
@@ -34,13 +34,14 @@ describe('sha256', () => {
 })
 
 describe('taggedHash', () => {
-  it('hashes the tag length, the tag and the parts in that order', () => {
+  it('hashes the tag length, then the tag, then the data parts', () => {
     const [a, b] = [Uint8Array.of(1, 2), Uint8Array.of(3)]
     expect(taggedHash('tag/é', a, b)).toEqual(nodeSha256(concat(Uint8Array.of(6), utf8('tag/é'), a, b)))
   })
 
-  it('matches a recorded hash, because any change to the layout of its input would fork the chain', () => {
-    // Preimage 0e 71756f72756d626c652f74657374 00ff, hashed with coreutils' sha256sum.
+  it('produces a recorded hash value, so that a chain-forking change to the input layout is detected', () => {
+    // The expected value is the output of coreutils' sha256sum for the bytes 0e
+    // 71756f72756d626c652f74657374 00ff (tag length, tag, data).
     expect(toHex(taggedHash('quorumble/test', Uint8Array.of(0, 0xff)))).toBe(
       '3a9961b54faccaed4907088b855cd53b87252b4d64fa301a905ad00236a83bf2'
     )

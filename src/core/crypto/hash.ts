@@ -30,8 +30,8 @@ export function sha256(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Size of the scratch buffer in which inputs are concatenated. Beacon values, tickets, headers and
- * most transactions fit; longer inputs get their own buffer.
+ * The size in bytes of the shared buffer in which hash inputs are concatenated. Block headers and
+ * most transactions fit. Longer inputs get their own buffer.
  */
 const SCRATCH_BYTES = 1024
 const scratch = new Uint8Array(SCRATCH_BYTES)

@@ -31,7 +31,7 @@ it.each([
   [32, 4],
   [16, 8]
 ])(
-  'multiplies points like the reference library, even mixed-order ones, using a table of %i rows and %i-bit digits',
+  'multiplies curve points like the reference library, including mixed-order points, when its precomputed table has %i rows and %i-bit digits',
   (rows, width) => {
     const table = new MultiplesTable(rows, width)
     const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))

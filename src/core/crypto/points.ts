@@ -30,7 +30,7 @@ export const POINT_BYTES = 32
 /** The number of bits in an encoded scalar. */
 const SCALAR_BITS = 8 * POINT_BYTES
 
-/** Byte offsets of the coordinates that follow X. */
+/** The byte offsets of the coordinates Y, Z and T within a point. X is at offset 0. */
 const [Y, Z, T] = [ELEMENT_BYTES, 2 * ELEMENT_BYTES, 3 * ELEMENT_BYTES]
 
 export const newPoint = (): number => reserve(POINT_MEMORY_BYTES)
@@ -176,7 +176,8 @@ function readDigits(scalar: Uint8Array, width: number): void {
 
 /**
  * A precomputed table of multiples of one point. Each row covers a contiguous range of the scalar's
- * digits, so more rows take longer to fill but save doublings in every multiplication.
+ * digits. A table with more rows takes longer to fill, but each multiplication then needs fewer
+ * doublings.
  */
 export class MultiplesTable {
   readonly #table: number

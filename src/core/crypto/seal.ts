@@ -1,8 +1,8 @@
 /**
- * Encrypts bytes with a passphrase, using scrypt (RFC 7914) to derive the key and AES-256-GCM (NIST
- * SP 800-38D) for authenticated encryption. Both run in JavaScript, because insecure origins have
- * no WebCrypto. That is fast enough, since it happens once per file, and once per start if the
- * node's key is protected by a passphrase.
+ * Encrypts bytes with a passphrase. It derives the key with scrypt (RFC 7914) and encrypts with
+ * AES-256-GCM (NIST SP 800-38D). Both run in JavaScript, because insecure origins have no
+ * WebCrypto. JavaScript is fast enough, because the work is rare: once per file, and once at
+ * start-up if the node's key has a passphrase.
  */
 import { gcm } from '@noble/ciphers/aes.js'
 import { scrypt } from '@noble/hashes/scrypt.js'
@@ -18,8 +18,8 @@ export const SEAL_RANDOM_BYTES = SEAL_SALT_BYTES + SEAL_NONCE_BYTES
 /** Length of the authentication tag that GCM appends. */
 const TAG_BYTES = 16
 /**
- * RFC 7914 recommends N = 2^14 for interactive use. Twice that takes a few tenths of a second and
- * 32 MiB on a phone.
+ * The scrypt cost parameters. N is twice the 2^14 that RFC 7914 recommends for interactive use.
+ * Deriving a key takes a few tenths of a second and 32 MiB on a phone.
  */
 const SCRYPT = { N: 2 ** 15, r: 8, p: 1, dkLen: 32 }
 
@@ -49,8 +49,8 @@ export function seal(plaintext: Uint8Array, passphrase: string, random: Uint8Arr
 }
 
 /**
- * Decrypts the output of `seal`. Modified bytes also fail with `wrong-passphrase`, because the two
- * cases are indistinguishable.
+ * Decrypts the output of `seal`. Tampered data cannot be told apart from a wrong passphrase, so
+ * both fail with `wrong-passphrase`.
  */
 export function unseal(sealed: Uint8Array, passphrase: string): Result<Uint8Array> {
   const headerBytes = SEAL_RANDOM_BYTES

@@ -15,7 +15,8 @@ hashes.sha512 = sha512
 
 const { n: order } = Point.CURVE()
 
-// The library does not export its little-endian conversions; these go through its hex codec.
+// Converts between little-endian bytes and integers by way of hex strings, because the library does
+// not export its own conversions.
 const fromLittleEndian = (bytes: Uint8Array): bigint => BigInt(`0x${etc.bytesToHex(Uint8Array.from(bytes).reverse())}`)
 const toLittleEndian = (scalar: bigint): Uint8Array => etc.hexToBytes(scalar.toString(16).padStart(64, '0')).reverse()
 

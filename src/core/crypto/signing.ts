@@ -86,7 +86,9 @@ export function abstentionBytes(networkId: Uint8Array, abstention: Omit<Abstenti
   return concat(TAG_ABSTENTION, networkId, encode(AbstentionMessage, { ...abstention, signature: new Uint8Array(64) }))
 }
 
-/** Returns the bytes that an agent signs to make a claim about its own record. */
+/**
+ * Returns the bytes that an agent signs to assert what its own record in the chain state contains.
+ */
 export function claimBytes(
   networkId: Uint8Array,
   { agent, height, record }: Omit<RecordClaim, 'signature'>

@@ -21,7 +21,7 @@ function checkOf({ key, text, by, over }: { key: number; text: number; by: numbe
 }
 
 describe('VerificationCache', () => {
-  it('gives correct verdicts for single and batched checks, with and without a fast verifier', async () => {
+  it('gives correct results for single and batched signature checks, with and without the platform’s fast verifier', async () => {
     await fc.assert(
       fc.asyncProperty(picks, fc.boolean(), async (list, withFast) => {
         const cases = list.map(checkOf)
@@ -92,7 +92,7 @@ describe('VerificationCache', () => {
     )
   })
 
-  it('computes the same cache key even after a longer message has left bytes in the shared buffer', () => {
+  it('computes the same cache key for a signature check even if the shared buffer still holds bytes from a longer message', () => {
     const [used, fresh] = [new VerificationCache(), new VerificationCache()]
     const check = (length: number) => ({
       publicKey: new Uint8Array(32).fill(1),
@@ -116,7 +116,7 @@ describe('VerificationCache', () => {
     expect(cache.get('good 199999')).toBe(true)
   })
 
-  it('verifies a prefetched signature once and then returns the result from the cache', async () => {
+  it('verifies a signature once in advance, and answers later checks of that signature from the cache', async () => {
     let fastCalls = 0
     const cache = new VerificationCache()
     const prefetch = createPrefetch({

@@ -9,33 +9,39 @@ import { GenerationMap } from '../generationMap'
 import { HASH_BYTES, sha256 } from './hash'
 
 /**
- * Maximum cached valid signatures. This covers a few hundred heights of a hundred votes each, and
- * takes at most 4 MiB at about 120 bytes per entry.
+ * The maximum number of valid signatures in the cache. This covers a few hundred heights of a
+ * hundred votes each. At about 120 bytes per entry, it takes at most 4 MiB.
  */
 const MAX_ACCEPTED_VERDICTS = 32_768
 
 /**
- * Maximum cached invalid signatures. They have their own map, so a flood of them cannot evict valid
- * ones. It can be smaller, because a peer that sends many is disconnected.
+ * The maximum number of invalid signatures in the cache. They are stored separately, so a flood of
+ * them cannot evict valid signatures. This limit can be lower, because a peer that sends many
+ * invalid signatures is disconnected.
  */
 const MAX_REJECTED_VERDICTS = 4_096
 
 /**
- * Size of the scratch buffer for a key, a signature and a vote or typical transaction. Longer
- * messages use a temporary array.
+ * The size in bytes of the shared buffer in which cache keys are computed. It fits a public key, a
+ * signature and a vote or typical transaction. Longer messages use a temporary array.
  */
 const SCRATCH_BYTES = 1_024
 
 export interface VerificationCacheStats {
-  /** Lookups that found a verdict. */
+  /** The number of lookups that found a cached result. */
   hits: number
-  /** Lookups that found no verdict, so the signature had to be verified. */
+  /**
+   * The number of lookups that found no cached result, so that the signature had to be verified.
+   */
   misses: number
   /** The current number of entries, valid and invalid together. */
   entries: number
 }
 
-/** A verdict is a pure function of the check, so entries are evicted but never become stale. */
+/**
+ * Caches the results of signature checks. A result depends only on the key, the message and the
+ * signature, so an entry can be evicted but never becomes stale.
+ */
 export class VerificationCache {
   private readonly accepted = new GenerationMap<string, true>(MAX_ACCEPTED_VERDICTS)
   private readonly rejected = new GenerationMap<string, true>(MAX_REJECTED_VERDICTS)

@@ -8,21 +8,21 @@ import { isWellFormed, verifyZip215 } from './ed25519'
 import type { VerificationCache } from './verificationCache'
 
 /**
- * Batches with fewer uncached signatures are verified locally, because a round trip to another
- * thread costs as much as several verifications.
+ * The minimum number of uncached signatures for which a batch is sent to another thread. Smaller
+ * batches are verified locally, because the round trip costs as much as several verifications.
  */
 const MIN_OFFLOADED_CHECKS = 16
 
 /**
- * Maximum signatures passed to the platform verifier at a time. The platform has few threads for
- * them, and the page must stay responsive between batches.
+ * The maximum number of signatures passed to the platform's verifier in one batch. The platform has
+ * few threads for verification, and the page must stay responsive between batches.
  */
 const PREFETCH_BATCH_SIZE = 256
 
 /**
- * A platform verifier for the synchronous driver. If it accepts a signature, that is final; if it
- * rejects one, ZIP215 decides. It must be a correct Ed25519 verifier that never accepts what ZIP215
- * rejects, and it must return false instead of throwing.
+ * The platform's own Ed25519 verifier, called synchronously. A signature that it accepts is valid.
+ * A signature that it rejects is checked again under the ZIP215 rules. The verifier must never
+ * accept a signature that ZIP215 rejects. It must return false instead of throwing.
  */
 export interface SyncFastVerifier {
   verify(check: SignatureCheck): boolean
@@ -139,7 +139,7 @@ export function createOffloadingVerifier({
       if (results === null) return here.verifyAll(checks)
       const verdicts = new Map([...uncached.keys()].map((key, i) => [key, results[i] === true]))
       for (const [key, verdict] of verdicts) cache.set(key, verdict)
-      // Verdicts that were cached before the await may have been evicted since.
+      // A cached result may have been evicted while this function awaited the other thread.
       const known = keys.map(key => (key === null ? false : (verdicts.get(key) ?? cache.get(key))))
       return known.every(verdict => verdict !== undefined) ? known : here.verifyAll(checks)
     }
@@ -147,9 +147,9 @@ export function createOffloadingVerifier({
 }
 
 /**
- * Creates a function that fills the cache ahead of a synchronous verifier, for platforms that can
- * only verify asynchronously. If a verdict is late or has been evicted, the synchronous verifier
- * computes it with the same result.
+ * Creates a function that verifies signatures in advance and caches the results for a synchronous
+ * verifier. This helps on platforms whose fast verifier is asynchronous. If a result is late or has
+ * been evicted, the synchronous verifier computes the same result itself.
  * @returns a function that resolves once all given checks are verified; it never rejects and never
  *   verifies a signature twice
  */

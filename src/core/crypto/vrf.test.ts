@@ -11,7 +11,8 @@ const hex = (text: string) => fromHex(text) as Uint8Array
 const { n: L, p: P } = Point.CURVE()
 
 /**
- * Test vectors from RFC 9381 Appendix B.3. At least one needs a non-zero try-and-increment counter.
+ * Test vectors from RFC 9381 Appendix B.3. At least one of them needs more than one attempt to hash
+ * its input to the curve.
  */
 const RFC_9381 = [
   {
@@ -43,9 +44,9 @@ const RFC_9381 = [
   }
 ]
 
-// A slow, independent implementation of the RFC, with Node's SHA-512, separate multiplications and
-// no key validation. It creates the proofs that an attacker would, and shows that they satisfy the
-// equations in cases where `verifyVrf` must reject them for another reason.
+// A slow, independent implementation of RFC 9381. It uses Node's SHA-512 and does not validate
+// keys. The tests use it to create an attacker's proofs. They also use it to show that a proof
+// satisfies the equations even though `verifyVrf` must reject the proof.
 
 const frame = (purpose: number, ...parts: Uint8Array[]) =>
   Uint8Array.from(
@@ -98,7 +99,7 @@ interface CraftedProofOptions {
    */
   publicKey: Uint8Array
   scalar: bigint
-  /** A point that is added to Gamma. */
+  /** A curve point that the malicious prover adds to the proof's Gamma point. */
   extra?: Point
   /** The first nonce to try. Different nonces give different proofs. */
   nonce?: bigint
@@ -191,7 +192,7 @@ describe('ECVRF test vectors from RFC 9381 Appendix B.3', () => {
 })
 
 describe('VRF proving and verification', () => {
-  it('creates proofs that pass both the verifier and the reference equations, and yield the prover’s output', () => {
+  it('creates VRF proofs that the verifier and an independent implementation both accept, and that verify to the prover’s output', () => {
     fc.assert(
       fc.property(secrets, inputs, (secret, alpha) => {
         const publicKey = publicKeyOf(secret)
@@ -286,7 +287,7 @@ describe('VRF verification of corrupted data', () => {
 })
 
 describe('VRF output uniqueness', () => {
-  it('gives the same output for a proof made with a different nonce', () => {
+  it('gives the same VRF output when the proof for the same key and input uses a different nonce', () => {
     fc.assert(
       fc.property(fc.bigInt(1n, L - 1n), nonce => {
         const proof = craftProof(ALPHA, { ...OWNER, nonce })
@@ -297,7 +298,7 @@ describe('VRF output uniqueness', () => {
     )
   })
 
-  it('gives the same output when the prover adds a small-order point to the proof’s Gamma point and the proof still verifies', () => {
+  it('gives the same VRF output for a valid proof whose Gamma point has a small-order point added to it', () => {
     for (const extra of SMALL_ORDER.slice(1)) {
       const hidden = craftProof(ALPHA, { ...OWNER, extra, challengeDivisor: 8n })
       expect(hidden.subarray(0, 32)).not.toEqual(PROOF.subarray(0, 32))
@@ -306,7 +307,7 @@ describe('VRF output uniqueness', () => {
     }
   })
 
-  it('does not let the holder of a mixed-order key choose between outputs', () => {
+  it('gives only one VRF output per input even if the key has a small-order component', () => {
     const mixed = Point.fromBytes(KEY, false).add(SMALL_ORDER[1]!).toBytes()
     expect(isAcceptableKey(mixed)).toBe(true)
     const proofs = SMALL_ORDER.map(extra =>
@@ -327,7 +328,7 @@ describe('VRF output uniqueness', () => {
 })
 
 describe('VRF rejections required by RFC 9381', () => {
-  it('rejects a proof whose scalar s has a multiple of the group order added, although it satisfies the equations', () => {
+  it('rejects a proof that satisfies the equations but whose scalar s is not reduced modulo the group order', () => {
     const s = number(PROOF.subarray(48))
     const withS = (value: bigint) => concat(PROOF.subarray(0, 48), littleEndian(value, 32))
     expect(verifyVrf(KEY, ALPHA, withS(s))).toEqual(OUTPUT)
@@ -341,7 +342,7 @@ describe('VRF rejections required by RFC 9381', () => {
     expect([L, L + 1n, 2n ** 256n - 1n].map(value => vrfOutput(withS(value)))).toEqual([null, null, null])
   })
 
-  it('rejects a proof with missing or extra bytes, even zero bytes that leave its scalar unchanged', () => {
+  it('rejects a proof that is too short or too long, even if only zero bytes were removed or added', () => {
     const [zero, part] = [Uint8Array.of(0), PROOF.subarray(0, 79)]
     for (const bytes of [
       concat(PROOF, zero),
@@ -365,7 +366,7 @@ describe('VRF rejections required by RFC 9381', () => {
     }
   })
 
-  it('decodes a proof whose Gamma point has small order, as the RFC specifies, but rejects it for a real key', () => {
+  it('decodes a proof whose Gamma point has small order, as RFC 9381 requires, but rejects that proof when verifying it against an honest key', () => {
     const identityOutput = Uint8Array.from(frame(3, Point.ZERO.toBytes()))
     for (const gamma of SMALL_ORDER) {
       const forged = craftProof(ALPHA, { publicKey: KEY, scalar: 0n, extra: gamma, challengeDivisor: 8n })

@@ -5,13 +5,16 @@ import { sha512 } from '@noble/hashes/sha2.js'
 import { concat, equalBytes } from '../encoding/bytes'
 import type { PublicCurve } from './publicCurve'
 
-/** Length of a challenge, in bytes: cLen of the suite. */
+/** The length of the challenge in a VRF proof, in bytes. RFC 9381 calls it cLen. */
 export const CHALLENGE_BYTES = 16
 
 /** The encoding of the neutral point (0, 1). */
 const NEUTRAL = new Uint8Array(32).fill(1, 0, 1)
 
-/** SHA-512 of 0x03 (the suite) ‖ purpose ‖ parts ‖ 0x00 (RFC 9381 §5.4.1.1, §5.4.3, §5.2). */
+/**
+ * Computes SHA-512 over the suite byte 0x03, the purpose byte, the parts and a final 0x00 (RFC 9381
+ * §5.4.1.1, §5.4.3, §5.2).
+ */
 function suiteHash(purpose: 1 | 2 | 3, ...parts: Uint8Array[]): Uint8Array {
   return sha512(concat(Uint8Array.of(3, purpose), ...parts, Uint8Array.of(0)))
 }
@@ -28,7 +31,10 @@ export function hashToCurve(curve: PublicCurve, publicKey: Uint8Array, alpha: Ui
   return null
 }
 
-/** RFC 9381 §5.4.3: the challenge over the encoded points Y, H, Gamma, U and V. */
+/**
+ * Computes a VRF proof's challenge by hashing the encoded points Y, H, Gamma, U and V (RFC 9381
+ * §5.4.3).
+ */
 export function challengeOf(
   ...points: [y: Uint8Array, h: Uint8Array, gamma: Uint8Array, u: Uint8Array, v: Uint8Array]
 ): Uint8Array {

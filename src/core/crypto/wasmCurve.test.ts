@@ -19,7 +19,7 @@ it('round-trips scalars through little-endian bytes', () => {
 })
 
 describe('the WebAssembly curve', () => {
-  it('accepts a signature only under its own key, even after the cached tables for keys were evicted', () => {
+  it('accepts a signature only under the signer’s key, even after the precomputed tables for public keys were evicted from the cache', () => {
     const message = Uint8Array.of(1)
     const signers = Array.from({ length: MAX_KEY_TABLES + 20 }, (_, i) =>
       createInsecureSigner(bigIntToBytes(BigInt(i)))
@@ -32,7 +32,7 @@ describe('the WebAssembly curve', () => {
     expect(swapped.filter(verifyCofactorless)).toEqual([])
   })
 
-  it('agrees with the library on valid, small-order, mixed-order and malformed points', () => {
+  it('gives the same results as the reference library for valid, small-order, mixed-order and malformed curve points', () => {
     expect(curve).not.toBe(NOBLE_CURVE)
     const mixed = SMALL_ORDER.map((torsion, i) => encode(add(multiply(BASE, BigInt(i + 1)), torsion)))
     const points = [
@@ -58,7 +58,7 @@ describe('the WebAssembly curve', () => {
     })
   })
 
-  it('gives the simulator’s fast signer the same keys, signatures and VRF proofs as a real node’s signer', () => {
+  it('the simulator’s fast signer produces the same keys, signatures and VRF proofs as a real node’s signer', () => {
     fc.assert(
       fc.property(
         seeds,

@@ -15,8 +15,8 @@ import {
 import type { PublicCurve } from './publicCurve'
 
 /**
- * Maximum keys with a cached table, which is twice a full validator set. A cache miss costs about
- * three verifications.
+ * The maximum number of public keys whose precomputed tables are cached. It is twice the size of
+ * the largest validator set. A cache miss costs about as much as three signature verifications.
  */
 export const MAX_KEY_TABLES = 256
 /**
@@ -24,15 +24,21 @@ export const MAX_KEY_TABLES = 256
  * many rows would save only 5% of the time.
  */
 const KEY_ROWS = 16
-/** Rows of the base point's table, which every verification uses. */
+/**
+ * The number of rows in the table of precomputed multiples of the base point. Every verification
+ * uses this table.
+ */
 const BASE_ROWS = 32
 
-/** Call once, and only if `HAS_WASM_FIELD`: the tables occupy the field's memory permanently. */
+/**
+ * Creates the WebAssembly curve implementation. Call it only once, because its tables occupy the
+ * WebAssembly memory permanently. `HAS_WASM_FIELD` must be true.
+ */
 export function createWasmCurve(): PublicCurve {
   const [left, right] = [newPoint(), newPoint()]
   const base = new MultiplesTable(BASE_ROWS).fill(decodeBasePoint(left))
   const [first, second] = [new MultiplesTable(1), new MultiplesTable(1)]
-  /** Ordered from least to most recently used. */
+  /** The precomputed table of each public key, ordered from least to most recently used. */
   const keyTables = new Map<string, MultiplesTable>()
 
   const isAcceptableKey = (publicKey: Uint8Array): boolean => decodePoint(left, publicKey) && clearCofactor(left)

@@ -23,16 +23,17 @@ export interface Schema<T> {
 }
 
 /**
- * Default size limit for decoding. The largest message is a range reply, which is truncated to fit.
+ * The default size limit for decoding, in bytes. The largest message is the reply to a request for
+ * a range of blocks, and that reply is truncated to fit.
  */
 const MAX_MESSAGE_BYTES = 8 * MAX_BLOCK_BYTES
 /** Size of the scratch buffer. Longer values get their own buffer. */
 const SCRATCH_BYTES = 64 * 1024
 
 /**
- * Shared scratch buffer for encoding and decoding. Most values are a few hundred bytes long, and
- * for them allocating a buffer and a DataView costs more than the encoding. Results never share
- * memory with this buffer.
+ * A buffer that all encoding and decoding calls reuse. Most values are only a few hundred bytes
+ * long. For such values, allocating a new buffer and DataView would cost more than the encoding.
+ * Results never share memory with this buffer.
  */
 const scratch: ByteViews = viewsOf(new Uint8Array(SCRATCH_BYTES))
 

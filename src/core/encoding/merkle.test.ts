@@ -38,7 +38,7 @@ describe('Merkle trees', () => {
     }
   )
 
-  it('verifies a path only for its own value and index', () => {
+  it('accepts a Merkle path only for the value and index that the path was made for', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 8 }), fc.nat(), fc.nat(), (height, a, b) => {
         const values = valuesOf(2 ** height)

@@ -19,7 +19,10 @@ export interface MerkleTree {
 
 const TAG_NODE = 'merkle-node'
 
-/** Maximum values in one in-memory tree: its nodes then fill an array of 1 GiB. */
+/**
+ * The maximum number of values in one in-memory tree. The nodes of such a tree fill an array of 1
+ * GiB.
+ */
 const MAX_VALUES = 1 << 24
 
 function leafHash(value: Uint8Array): Uint8Array {
@@ -27,8 +30,8 @@ function leafHash(value: Uint8Array): Uint8Array {
 }
 
 /**
- * The `taggedHash` input for two child nodes. All calls reuse this buffer, because a tree hashes
- * thousands of pairs.
+ * The buffer that holds the hash input for a pair of child nodes, in the layout of `taggedHash`.
+ * All calls reuse it, because a tree hashes thousands of pairs.
  */
 const pairMessage = concat(Uint8Array.of(TAG_NODE.length), utf8(TAG_NODE), new Uint8Array(2 * HASH_BYTES))
 const LEFT_OFFSET = 1 + TAG_NODE.length

@@ -49,7 +49,8 @@ export function parsePastedBlock(text: string): number | string | null {
     .replace(/^.*\/block\//, '')
     .replace(/^block\b/i, '')
   const digits = cleanPastedHex(name).replace(/^#/, '')
-  // A truncated hash may consist of decimal digits only, so a trailing ellipsis rules out a height.
+  // Text that ends in an ellipsis is a truncated hash and not a height, even if all its digits are
+  // decimal.
   if (/^\d{1,10}$/.test(digits) && !/(?:…|\.\.\.)\W*$/.test(name)) return Number(digits)
   return /^[0-9a-f]{4,64}$/.test(digits) ? digits : null
 }

@@ -124,8 +124,8 @@ export class RecordType<Fields extends Record<string, Type<any>>> extends Contai
 }
 
 /**
- * A record nested in another record. The outer record stores it as part of its own value and reads
- * it from a proof through its child nodes. A ContainerNodeStruct has no child nodes, so this type
+ * The type of a record that is nested in another record. The outer record reads the nested one from
+ * a Merkle proof by walking its child nodes. A ContainerNodeStruct has no child nodes, so this type
  * must be a plain container.
  */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the library's own bound for field types

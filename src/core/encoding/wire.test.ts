@@ -63,7 +63,7 @@ describe('canonical message encoding', () => {
   )
 
   it.each(Object.entries(SCHEMAS))(
-    'returns a failure or a canonical value, and never throws, when it decodes arbitrary bytes with the %s schema',
+    'never throws when it decodes arbitrary bytes with the %s schema, and returns either a failure or a value that re-encodes to those bytes',
     (_, schema) => {
       fc.assert(
         fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
@@ -76,19 +76,23 @@ describe('canonical message encoding', () => {
     }
   )
 
-  it('returns a failure or a canonical value when it decodes a message with one flipped bit', { tags: 'slow' }, () => {
-    fc.assert(
-      fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
-        const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
-        const bit = seed % (bytes.length * 8)
-        bytes[bit >> 3] = bytes[bit >> 3]! ^ (1 << (bit & 7))
-        const decoded = decodeMessage(bytes, NAMES)
-        if (decoded.ok) expect(toHex(encodeAny(decoded.value.kind, decoded.value.value))).toBe(toHex(bytes))
-        else expect(decoded.code).not.toBe('')
-      }),
-      { numRuns: 1000 }
-    )
-  })
+  it(
+    'decodes a message with one flipped bit either to a failure or to a value that re-encodes to the same bytes',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
+          const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
+          const bit = seed % (bytes.length * 8)
+          bytes[bit >> 3] = bytes[bit >> 3]! ^ (1 << (bit & 7))
+          const decoded = decodeMessage(bytes, NAMES)
+          if (decoded.ok) expect(toHex(encodeAny(decoded.value.kind, decoded.value.value))).toBe(toHex(bytes))
+          else expect(decoded.code).not.toBe('')
+        }),
+        { numRuns: 1000 }
+      )
+    }
+  )
 })
 
 describe('buffer ownership', () => {
@@ -151,7 +155,7 @@ describe('message size limits', () => {
     signatures: Array.from({ length: MAX_VALIDATORS }, () => ({ voter: hash, signature }))
   }
 
-  it('fits the largest certificate and the largest transactions within the size limits, alone and inside other messages', () => {
+  it('the size limits allow the largest certificate and the largest transactions, both alone and inside other messages', () => {
     const transaction = {
       kind: 1,
       sender: hash,
@@ -234,7 +238,7 @@ describe('integer encoding', () => {
       expect(decode(Presence, withTime(time)).ok, String(time)).toBe(false)
   })
 
-  it('preserves the top bit of amounts and nonces', () => {
+  it('round-trips amounts and nonces whose highest bit is set', () => {
     const transaction = {
       kind: 1,
       sender: new Uint8Array(32),

@@ -34,8 +34,8 @@ import {
 import { ChunksReply, ChunksRequest, ManifestReply, ManifestRequest, MAX_MANIFEST_REPLY } from '../sync/messages'
 
 /**
- * Major version of the wire protocol. A peer whose hello has a different version is ignored,
- * because its messages have a different meaning.
+ * The major version of the wire protocol. A node ignores any peer whose handshake (hello) message
+ * names a different version, because that peer's messages have a different meaning.
  */
 export const PROTOCOL_MAJOR = 3
 

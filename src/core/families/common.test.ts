@@ -6,17 +6,17 @@ import type { RoundClock } from './family'
 
 const ANCHOR = 1_000_000
 
-describe('slots counted from the parent’s time', () => {
-  it('starts a validator that enters a round late at the current slot, and gives every later rank a full slot', () => {
+describe('proposer time slots counted from the parent block’s timestamp', () => {
+  it('when a validator enters a round late, the ranks whose slots have started are due immediately and each later rank gets a full slot', () => {
     const clock: RoundClock = { anchor: ANCHOR, start: ANCHOR + 3 * 1200 + 700, slotMs: 1200 }
     expect(firstOpenRank(clock)).toBe(3)
     expect([0, 3, 4, 6].map(rank => slotAfterAnchor(rank, clock) - clock.start)).toEqual([0, 0, 1200, 3600])
   })
 
-  // After the slot length has grown, a round always appears late when measured in the old length.
-  // Two validators must still agree on when a rank is due, or each votes for the first block it
-  // sees.
-  it('lets two validators disagree on when a rank is due by at most one slot, or by the gap between their round starts if that is longer (R2, R3)', () => {
+  // This property must also hold after the slot length has grown, when every round looks late by
+  // the old slot length. If two validators disagreed on when a proposer rank is due, each would
+  // vote for the first block that it sees.
+  it('two validators’ vote times for a proposer rank differ by at most one slot or the gap between their round starts, whichever is longer (R2, R3)', () => {
     const cases = fc.record({
       slotMs: fc.integer({ min: 20, max: 70_000 }),
       late: fc.nat(10_000_000),
@@ -38,7 +38,7 @@ describe('createRankLookup (R1)', () => {
   const keys = Array.from({ length: 12 }, (_, i) => signerAt(i).publicKey)
   const state = createNetwork(keys.length).tree.final.state!
 
-  it('assigns each rank to exactly one agent, and finds an agent’s first rank at or above a given minimum', () => {
+  it('assigns each proposer rank to exactly one agent, and finds an agent’s first rank at or above a given minimum', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: keys.length }),

@@ -1,6 +1,6 @@
 /**
- * Proposer ranking, slot timing and payout helpers that most families share. A family that needs
- * different behaviour provides its own.
+ * Helpers for proposer ranking, slot timing and payouts. Most consensus families (rules for ranking
+ * proposers) share them. A family that needs different behaviour provides its own versions.
  */
 import { compareBytes, equalBytes, cachedHex } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
@@ -18,10 +18,11 @@ export const NO_CLAIM = new Uint8Array(0)
 const isUnpenalised = ({ status }: AgentRecord): boolean => status !== AGENT_PENALISED
 
 /**
- * Returns the agents that are alive. A chain must be able to resume after every heartbeat has
- * expired. If no agent is alive, this therefore returns the unpenalised agents that were alive last
- * or, failing that, all unpenalised agents. Before rules version 7 the state does not record which
- * agents were alive last, so only the second fallback applies.
+ * Returns the agents that are alive, meaning that they have a recent heartbeat.
+ * A chain must be able to resume after every heartbeat has expired, so there are two fallbacks. The
+ * first is the unpenalised agents that were alive most recently. The second is all unpenalised
+ * agents. Before rules version 7 the state does not record which agents were alive most recently,
+ * so only the second fallback applies.
  */
 export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const agents = expectedAgents(parent)
@@ -45,11 +46,12 @@ function isSettled({ registeredAt }: AgentRecord, parent: WorldState): boolean {
 }
 
 /**
- * Returns the agents that may be ranked for the next block h. These are the eligible agents that
- * registered at height h − 3 or earlier, or all eligible agents if there are none.
+ * Returns the agents that may be ranked as proposers of the next block h. These are the eligible
+ * agents that registered at height h − 3 or earlier. If there are none, all eligible agents are
+ * returned.
  * A rank must not depend on anything that a proposer can choose (R1), and a proposer can choose its
- * key. The beacon value of height h − 2 ranks block h, so a key registered in block h − 1 could
- * have been chosen to rank first.
+ * key. The ranking for block h comes from the random beacon of height h − 2. A key registered in
+ * block h − 1 could therefore have been chosen to rank first.
  */
 export function settledAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const eligible = eligibleAgents(parent, ttl)
@@ -59,7 +61,7 @@ export function settledAgents(parent: WorldState, ttl: number): readonly AgentRe
 
 /**
  * Returns a proposer's lottery ticket. The lowest ticket ranks first.
- * @param rankSeed the beacon seed(h − 2) on the block's own branch
+ * @param rankSeed the random beacon value from two heights earlier on the block's own branch
  */
 export function ticketOf(rankSeed: Uint8Array, proposer: Uint8Array): Uint8Array {
   return taggedHash('rank', rankSeed, proposer)
@@ -80,8 +82,8 @@ export function rankIn(ranking: readonly RankedProposer[], publicKey: Uint8Array
 }
 
 /**
- * The last-resort proposers, which follow the agents that the consensus family ranks. `positionOf`
- * returns -1 for an agent that is not among them.
+ * The fallback proposers, which may propose only after the agents in the normal proposer ranking.
+ * `positionOf` returns -1 for an agent that is not a fallback proposer.
  */
 interface LastResort {
   readonly count: number
@@ -89,19 +91,20 @@ interface LastResort {
 }
 
 /**
- * Orders the last-resort proposers, which are all unpenalised agents that the consensus family does
- * not rank. Validators come first, by lottery ticket. Nothing can be finalised without them, and
- * they should not wait behind thousands of departed agents. The others follow in registration
- * order, so that a key cannot be chosen to obtain a better position.
+ * Orders the fallback proposers, which are all unpenalised agents outside the normal proposer
+ * ranking. Validators come first, ordered by lottery ticket. Nothing can be finalised without
+ * validators, so they should not wait behind thousands of departed agents. The other agents follow
+ * in registration order, so that choosing a key cannot improve an agent's position.
  */
 function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
   return parent.knowsAttendance ? lastResortByRegistryIndex(parent, ranked) : lastResortByFullScan(parent, ranked)
 }
 
 /**
- * Orders the last-resort proposers so that a non-validator's position follows from its registry
- * index alone. Agents that are not last-resort proposers leave gaps. A lookup therefore does not
- * need the records of other non-validators.
+ * Orders the fallback proposers, which are the unpenalised agents outside the normal proposer
+ * ranking. A non-validator's position depends only on its index in the agent registry, so the order
+ * has gaps for all other agents. Looking up a position therefore does not need the records of other
+ * non-validators.
  */
 function lastResortByRegistryIndex(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
   const validators = (parent.decidedSets().sets[0] ?? []).map(({ publicKey }) => publicKey)
@@ -148,19 +151,20 @@ function nextInSteps(start: number, step: number, min: number): number {
 type RankLookup = (publicKey: Uint8Array, minRank?: number) => number | null
 
 /**
- * Gives every unpenalised agent a turn to propose (R1). The agents that the consensus family ranks
- * come first, and the others follow as a last resort. The others need a turn in case all ranked
- * agents leave, because becoming ranked takes a transaction and therefore a block.
- * The ranking repeats without end, because in some families a rank is a point in time. Each pass
- * through the ranked agents is followed by up to the same number of last-resort turns. Neither
- * group therefore waits long for the other, however many agents have left.
+ * Gives every unpenalised agent a turn to propose (R1). The agents in the normal proposer ranking
+ * come first, and all others follow as fallback proposers. Fallback proposers are needed in case
+ * all ranked agents leave. Joining the normal ranking takes a transaction, and that requires a
+ * block.
+ * The ranking repeats without end, because under some consensus rules a rank is a point in time.
+ * Each pass through the ranked agents is followed by at most the same number of fallback turns.
+ * Neither group therefore waits long for the other, however many agents have left.
  * @param ranked best first; must not be empty while any agent is unpenalised
  * @param from the first rank to assign
  */
 export function createRankLookup(parent: WorldState, ranked: readonly RankedProposer[], from = 0): RankLookup {
   let others: LastResort | null = null
-  // The highest rank from which a search may start. An agent's next turn is at most four times the
-  // number of agents away, so the result stays within MAX_RANK.
+  // The highest rank from which a search for an agent's next rank may start. With n agents, that
+  // next rank is at most 4n ranks later, so the result stays within MAX_RANK.
   const maxStartRank =
     MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
   return (publicKey, minRank = 0) => {
@@ -180,8 +184,9 @@ export function createRankLookup(parent: WorldState, ranked: readonly RankedProp
 }
 
 /**
- * Implements `checkTurn` for families in which any node can compute the ranks. The header must
- * carry the proposer's rank, and its `claim` (evidence for the rank) must be empty.
+ * Checks a header's proposer rank when every node can compute the ranks from the state (see
+ * `checkTurn`). The header must carry the proposer's rank. Its `claim` field (evidence for the
+ * rank) must be empty.
  */
 export function checkKnownRank(rank: number | null, header: Header): Failure | null {
   if (rank !== header.rank) return fail('bad-rank', 'the proposer does not hold this rank')
@@ -208,13 +213,13 @@ export function slotAfterStart(rank: number, clock: RoundClock): number {
 }
 
 /**
- * Returns the first rank whose slot had not yet ended when this node entered the round. It applies
- * to families whose slots count from the parent's time. Earlier ranks count as missed. They keep
- * their order but are due immediately.
+ * Returns the first proposer rank whose time slot had not yet ended when this node entered the
+ * round. It applies when slots count from the parent block's time. Earlier ranks count as missed.
+ * They keep their order but are due immediately.
  * The elapsed time is measured in the current slot length, which grows while finality lags. With
- * shorter slots, two validators that enter a late round slightly apart would disagree by several
- * ranks. One would skip ranks that the other still waits for, and both would notarise several
- * blocks.
+ * the shorter configured length, two validators that enter a late round at slightly different times
+ * would disagree by several ranks. One would skip ranks that the other still waits for, and both
+ * would notarise several blocks.
  */
 export function firstOpenRank({ start, anchor, slotMs }: RoundClock): number {
   return Math.max(0, Math.floor((start - anchor) / slotMs))
@@ -228,7 +233,10 @@ export function slotAfterAnchor(rank: number, clock: RoundClock): number {
   return clock.start + Math.max(0, rank - firstOpenRank(clock)) * clock.slotMs
 }
 
-/** Pays all fees and the block reward, capped by the treasury's balance, to the proposer. */
+/**
+ * Pays all fees and the block reward to the proposer. The reward is capped by the treasury's
+ * balance.
+ */
 export function allToProposer(reward: bigint, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[] {
   return [{ to: proposer, amount: fees + (treasury < reward ? treasury : reward) }]
 }

@@ -17,7 +17,10 @@ import type { WorldState } from '../state/worldState'
 
 export interface RankedProposer {
   publicKey: Uint8Array
-  /** The value that determined this proposer's rank, for display. */
+  /**
+   * The lottery ticket or other value that determined this proposer's rank. It is used only for
+   * display.
+   */
   ticket: Uint8Array
 }
 
@@ -25,7 +28,8 @@ export interface RankedProposer {
 export interface Turn {
   rank: number
   /**
-   * Family-specific evidence for the rank. Empty if the rank can be recomputed without evidence.
+   * Evidence that the proposer holds this rank, such as a proof of disk space. Empty if any node
+   * can recompute the rank without evidence.
    */
   claim: Uint8Array
 }
@@ -37,7 +41,10 @@ export interface RoundClock {
    * round (R2).
    */
   start: number
-  /** The round's base time, `dueAt(parent)`. It is the same on every node. */
+  /**
+   * The earliest time at which the round's block is due, `dueAt(parent)`. It is the same on every
+   * node.
+   */
   anchor: number
   /**
    * The current slot length, which is twice the assumed message delay. It exceeds the configured
@@ -59,23 +66,25 @@ export interface Family {
   readonly config: ChainConfig
   /**
    * How a validator orders blocks for voting. With `rank`, it uses the proposers' ranks (R3). With
-   * `arrival`, it treats the i-th valid block that it received as rank i, as in the midnight
-   * family's `firstToQuorum` mode.
+   * `arrival`, it treats the i-th valid block that it received as having rank i.
    */
   readonly voting: 'rank' | 'arrival'
   /**
    * True if all proposers propose simultaneously and only the top-ranked one sends its block body.
-   * The others announce a header and Merkle root. Nodes fetch such a body when its slot approaches
-   * and no better block has arrived.
+   * The others announce only a header and Merkle root. A node fetches such a block's body when the
+   * time to vote for the block approaches and no better block has arrived.
    */
   readonly compact: boolean
-  /** Blocks without a heartbeat after which an agent is no longer ranked. */
+  /**
+   * The number of blocks without a heartbeat after which an agent is dropped from the proposer
+   * ranking.
+   */
   readonly heartbeatTtl: number
   /** True if an agent must register as a producer (`producer` in its record) to be ranked. */
   readonly producersAsk: boolean
   /**
-   * The number of slots that a healthy round may take before its first block can be voted for. A
-   * node waits this much longer before it treats a round as stalled.
+   * The number of slots that may pass in a healthy round before the first vote is possible. A node
+   * waits this many extra slots before it treats a round as stalled.
    */
   readonly graceSlots: number
   /**
@@ -89,13 +98,14 @@ export interface Family {
    */
   readonly tasteSlots: number
   /**
-   * Returns the ranked proposers, best first, as far as the parent state determines them (R1).
-   * Empty if a rank becomes known only when its proposer presents evidence for it.
+   * Returns the proposers of the block after `parent`, best-ranked first (R1). The list is empty if
+   * ranks cannot be computed from the state because each proposer must first present evidence for
+   * its rank.
    */
   ranking(parent: WorldState): readonly RankedProposer[]
   /**
-   * Returns this agent's first turn to propose on `parent` that has not expired at `clock.start`,
-   * or null if it has none.
+   * Returns this agent's earliest right to propose (turn) on `parent`, or null if it has none.
+   * Turns that expired before `clock.start` are skipped.
    */
   turnOf(parent: WorldState, self: Uint8Array, clock: RoundClock): Turn | null
   /**
@@ -114,8 +124,8 @@ export interface Family {
    */
   proposalTime(parent: WorldState, turn: Turn, self: Uint8Array, clock: RoundClock): number
   /**
-   * Returns the earliest time to vote for this block, in local milliseconds, before any taste delay
-   * (R3).
+   * Returns the earliest time to vote for this block, in local milliseconds (R3). This excludes any
+   * extra delay that a validator adds because it dislikes the block.
    */
   voteTime(parent: WorldState, header: Header, clock: RoundClock): number
   /**
@@ -130,16 +140,16 @@ export interface Family {
    * `treasury + fees`. Fees that are not paid out go to the treasury.
    */
   payouts(parent: WorldState, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[]
-  /** Returns the public keys of the agents that missed their turn before this block. */
+  /** Returns the public keys of the agents that missed their turn to propose before this block. */
   missed(parent: WorldState, header: PendingHeader): readonly Uint8Array[]
   /**
-   * Returns the family's memory (the state it carries from block to block) when the family takes
-   * effect.
+   * Returns the initial value of the data that this consensus family keeps from block to block. It
+   * is called when the family takes effect.
    */
   initialMemory(state: WorldState): Uint8Array
   /**
-   * Returns the state that the family carries to the next block (its memory), or null if this block
-   * leaves it unchanged.
+   * Returns the updated data that this consensus family keeps for the next block. Returns null if
+   * this block leaves the data unchanged.
    */
   advance(parent: WorldState, header: PendingHeader): Uint8Array | null
   /**
@@ -156,7 +166,7 @@ export interface Family {
  * block validity.
  */
 export interface GateRules {
-  /** Minimum number of responsive peers. */
+  /** The minimum number of responsive peers that a node needs before it proposes. */
   readonly minReadyPeers: number
   /**
    * Maximum distance in blocks between the node's height and the network's, in either direction.
@@ -171,7 +181,10 @@ export interface GateRules {
   readonly snapshotMs: number
 }
 
-/** The entry that each family's folder exports to the registry. */
+/**
+ * Describes one consensus family (rule for ranking proposers) to the registry of families. Each
+ * family's folder exports one such module.
+ */
 export interface FamilyModule {
   /** The number that identifies the family in a chain configuration. */
   readonly id: number

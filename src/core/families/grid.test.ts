@@ -28,7 +28,7 @@ const nextDaily = (hours: number, version: number) =>
   (firstGridTimestamp(0, DAY_MS, stateAt(day(hours), version)) - day(0)) / DAY_MS
 
 describe('firstGridTimestamp (R10)', () => {
-  it('schedules the child of an off-grid parent at the next grid point, and before rules version 5 at least a full interval later', () => {
+  it('schedules the next block at the next interval boundary if its parent is between boundaries, but older rules (before version 5) wait at least a full interval', () => {
     expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, PACE_RULES))).toEqual([1, 1, 2, 2])
     expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, PACE_RULES - 1))).toEqual([2, 2, 2, 3])
   })
@@ -39,7 +39,7 @@ describe('firstGridTimestamp (R10)', () => {
     expect(firstGridTimestamp(0, DAY_MS, stateAt(midnight - SLOT_MS + 1, PACE_RULES))).toBe(midnight + DAY_MS)
   })
 
-  it('applies a scheduled change of block interval immediately if it shortens the interval, but not if it lengthens it', () => {
+  it('applies a scheduled block interval immediately if it is shorter than the current one, but not if it is longer', () => {
     const after = (scheduledMs: number, version: number) =>
       firstGridTimestamp(0, DAY_MS, stateAt(day(24), version, scheduledMs)) - day(24)
     expect(after(2000, PACE_RULES)).toBe(2000)
@@ -54,7 +54,7 @@ describe('firstGridTimestamp (R10)', () => {
     version: fc.constantFrom(...networks.keys())
   })
 
-  it('returns the earliest valid timestamp, which is the one that a proposer uses when it is on time', () => {
+  it('returns the earliest valid block timestamp, and a proposer that is on time uses that timestamp', () => {
     fc.assert(
       fc.property(moment, fc.nat(3 * DAY_MS), ({ intervalMs, decided: scheduledMs, parentAt, version }, lateMs) => {
         const parent = stateAt(parentAt, version, scheduledMs)
@@ -76,7 +76,7 @@ describe('firstGridTimestamp (R10)', () => {
     )
   })
 
-  it('returns the parent’s time plus one block interval under every rules version if the interval is unchanged', () => {
+  it('returns the parent’s timestamp plus one block interval when the interval has not changed, under every rules version', () => {
     fc.assert(
       fc.property(moment, fc.nat(1000), ({ intervalMs, version }, periods) => {
         const parentAt = TEST_TIME + periods * intervalMs

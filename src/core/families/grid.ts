@@ -16,9 +16,10 @@ export function gridFloor(origin: number, intervalMs: number, time: number): num
 }
 
 /**
- * Returns the spacing of the time grid for the child of `parent`. From rules version 5, a scheduled
- * shorter block interval applies immediately instead of waiting for its epoch. Branches need not
- * agree on the interval, because ranks, votes and validator sets do not depend on it.
+ * Returns the spacing of valid timestamps for the block after `parent`. From rules version 5, a
+ * scheduled shorter block interval applies immediately instead of at the start of its epoch.
+ * Different branches may use different intervals, because ranks, votes and validator sets do not
+ * depend on the interval.
  */
 function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
   const scheduled = parent.changesPacePromptly ? parent.scheduled : null
@@ -26,9 +27,10 @@ function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
 }
 
 /**
- * Returns the minimum time between a parent and its child. This matters only after a change of
- * block interval, which can leave the parent off the grid. From rules version 5, the parent's round
- * gets one slot for delivery and voting, and the child takes the next grid point after that.
+ * Returns the minimum time between a parent block and its child. This matters only after a change
+ * of block interval, when the parent's timestamp may lie between two grid points. From rules
+ * version 5, the minimum is one slot, which leaves time to deliver the parent and vote on it. The
+ * child then takes the next grid point.
  */
 function minGapMs(parent: WorldState, periodMs: number): number {
   return parent.changesPacePromptly ? Math.min(periodMs, parent.config.slotMs) : periodMs

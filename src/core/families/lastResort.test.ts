@@ -15,8 +15,8 @@ const FOUNDERS = 7
 const RULES = FAMILIES.flatMap(module => module.modes.map((name, mode) => [module.name, name, mode] as const))
 
 /**
- * Creates a network in which only the founders in `plotters` have a plot (registered disk space).
- * Only the spacetime family uses plots.
+ * Creates a network in which only the genesis members listed in `plotters` have registered disk
+ * space. Disk space matters only in the proof-of-space consensus family (spacetime).
  */
 function createRoom(family: string, mode = 0, plotters: readonly number[] = []): TestNetwork {
   const plots = plotters.map(number => plotOf(signerAt(number).publicKey, number, 32))
@@ -31,9 +31,9 @@ function editGenesisState({ tree }: TestNetwork, change: (edit: StateEdit) => vo
 }
 
 /**
- * Returns the header that an agent would propose and how long it would wait, if it entered the
- * round `lateMs` late. Returns null if the agent has no turn to propose. Also asserts that other
- * nodes accept the turn.
+ * Returns the header that an agent would propose if it entered the round `lateMs` late, and how
+ * long the agent would wait first. Returns null if the agent may not propose. Also asserts that
+ * other nodes accept the agent's right to propose.
  */
 function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8Array, lateMs = 0) {
   const family = rules.familyOf(state)
@@ -50,8 +50,8 @@ function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8
   }
   expect(family.checkTurn(state, header), 'other nodes accept the turn').toBeNull()
   const time = family.proposalTime(state, turn, proposer, clock)
-  // Only the spacetime family proposes before the round starts, and only if the node entered the
-  // round on time.
+  // Only under proof of space (the spacetime family) does a node propose before the round starts.
+  // It does so only if it entered the round on time.
   const early = family.name === 'spacetime' && lateMs === 0 ? clock.slotMs : 0
   expect(time).toBeGreaterThanOrEqual(clock.start - early)
   const votes = family.voteTime(state, header, clock)
@@ -85,7 +85,7 @@ const history = fc.record({
 
 describe('proposer turns of unpenalised agents (R1)', () => {
   it.each(RULES)(
-    'in the %s family (mode %s), gives every unpenalised agent its own valid turn to propose, whatever the chain’s history',
+    'gives every unpenalised agent its own valid turn to propose, whatever the chain’s history (consensus family %s, mode %s)',
     (name, _, mode) => {
       const networks = [createRoom(name, mode), createRoom(name, mode, [0, 1, 2])]
       fc.assert(
@@ -104,7 +104,8 @@ describe('proposer turns of unpenalised agents (R1)', () => {
           headers.sort((a, b) => family.compare(a, b))
           for (const [i, header] of headers.entries())
             if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two turns compare as equal').toBeLessThan(0)
-          // Last-resort agents come after all ranked agents and are never charged for a missed turn.
+          // Agents outside the normal proposer ranking come after all ranked agents. They are never
+          // penalised for missing a turn to propose.
           const ranked = family.ranking(state).map(({ publicKey }) => toHex(publicKey))
           const accountable = family.pool?.(state).map(toHex) ?? ranked
           for (const header of headers)
@@ -129,7 +130,7 @@ describe('situations that could halt a room permanently', () => {
     return changes.map((_, i) => turnOn(network, state, signerAt(i).publicKey)?.waitSlots ?? Infinity)
   }
 
-  it('in the chaos family, lets other agents propose when the only registered producer is offline', () => {
+  it('under round-robin proposing (the chaos family), lets other agents propose when the only registered producer is offline', () => {
     const [first, ...others] = waitsIn(createRoom('chaos'), [
       { producer: 1 },
       { producer: 0 },
@@ -137,8 +138,8 @@ describe('situations that could halt a room permanently', () => {
       { producer: 0 }
     ])
     expect(first).toBe(0)
-    // The other agents wait for the producer's slot, plus the seven slots by which validators may
-    // delay their votes for its block.
+    // The other agents wait eight slots. One is the producer's own slot, and seven more are the
+    // longest delay that validators may add to their votes.
     expect(Math.min(...others)).toBe(1 + 7)
     expect(Math.max(...others)).toBeLessThan(16)
   })
@@ -146,11 +147,14 @@ describe('situations that could halt a room permanently', () => {
   it.each([
     ['has left', AGENT_LEFT],
     ['is inactive', AGENT_INACTIVE]
-  ])('in the vision family, lets a room’s only member propose even if that member %s', (_, status) => {
-    expect(waitsIn(createRoom('vision'), [{ status }])[0]).toBeLessThan(1)
-  })
+  ])(
+    'under the proposer lottery (the vision family), lets a room’s only member propose even if that member %s',
+    (_, status) => {
+      expect(waitsIn(createRoom('vision'), [{ status }])[0]).toBeLessThan(1)
+    }
+  )
 
-  it('in the vision family, lets newcomers propose when all agents old enough for the lottery are offline', () => {
+  it('under the proposer lottery (the vision family), lets newly registered agents propose when all established agents are offline', () => {
     const newcomer = { registeredAt: 30, lastHeartbeat: 40 }
     const waits = waitsIn(createRoom('vision'), [{ lastHeartbeat: 40 }, newcomer, newcomer, newcomer], 40)
     expect(waits[0]).toBeLessThan(1)
@@ -161,7 +165,7 @@ describe('situations that could halt a room permanently', () => {
     ['with plots', [0, 1, 2, 3]],
     ['without plots', []]
   ])(
-    'in a spacetime room %s of disk space, lets agents with expired heartbeats propose when the only live agent is offline',
+    'in a proof-of-space room %s of disk space, lets agents with expired heartbeats propose when the only agent with a recent heartbeat is offline',
     (_, plotters) => {
       const network = createRoom('spacetime', 0, plotters)
       const waits = waitsIn(
@@ -173,7 +177,7 @@ describe('situations that could halt a room permanently', () => {
     }
   )
 
-  it('in a spacetime room without registered disk space, ranks a key last if it was registered after the random beacon was known', () => {
+  it('in a proof-of-space room with no registered disk space, ranks an agent last if it registered after the random beacon was known', () => {
     const network = createRoom('spacetime')
     for (let registeredAt = 11; registeredAt + SETTLING_BLOCKS > 11 + 1; registeredAt--) {
       const ranks = Array.from({ length: FOUNDERS }, (_, chosen) => {

@@ -37,7 +37,7 @@ describe('configWith', () => {
     expect(set.ok ? '' : set.detail).toContain(reason)
   })
 
-  it('accepts an out-of-range value that fits its field, which checkConfig then rejects', () => {
+  it('accepts an out-of-range parameter value if it fits in the encoded field, and leaves the rejection to checkConfig', () => {
     const set = configWith(vision, 0, { backups: 200 })
     expect(set.ok && checkConfig(set.value)).toMatchObject({ code: 'bad-config' })
   })

@@ -20,8 +20,8 @@ import { vision } from './vision/rules'
 export const FAMILIES: readonly FamilyModule[] = [chaos, midnight, spacetime, vision]
 
 /**
- * Returns all consensus families, with the spacetime family taking its proofs of disk space from
- * `proofs`.
+ * Returns all consensus families. The proof-of-space family (spacetime) is set up to get its proofs
+ * from `proofs`.
  */
 export function familiesWithProofSource(proofs: ProofSource): readonly FamilyModule[] {
   const replacement = spacetimeWith(() => proofs)
@@ -85,8 +85,8 @@ export function checkConfig(config: ChainConfig): Failure | null {
 }
 
 /**
- * Returns the family that governs the block after `parent`. There is one instance per
- * configuration, so its per-state caches are shared.
+ * Returns the consensus family (the rule for ranking proposers) for the block after `parent`. Equal
+ * configurations share one family instance, and therefore share its caches.
  */
 export type FamilyOf = (parent: WorldState) => Family
 

@@ -45,8 +45,8 @@ const LESS: Code = [0x49]
 export const vector = (number: number, ...immediate: number[]): Code => [0xfd, ...leb(number), ...immediate]
 
 /**
- * Generates a do-while loop. The counter starts at 0 and grows by `step`, and `body` repeats while
- * it is below `limit`.
+ * Generates a do-while loop. The counter starts at 0 and grows by `step` after each pass. The loop
+ * repeats `body` while the counter is below `limit`.
  */
 export function repeat(counter: number, step: number, limit: Code, body: Code): Code {
   return [

@@ -14,15 +14,15 @@ const U32 = new UintNumberType(4)
 /** Default time between blocks. */
 export const DEFAULT_INTERVAL_MS = 10_000
 /**
- * Default slot length, which is how long a proposer waits for the one ranked before it. It is twice
- * an assumed message delay of 600 ms.
+ * The default slot length in ms. A slot is how long a proposer waits for the proposer ranked before
+ * it. The value is twice an assumed message delay of 600 ms.
  */
 export const DEFAULT_SLOT_MS = 1200
 /** Default time after which the UI shows an undecided proposal as timed out. */
 const DEFAULT_DEADLINE_MS = 30_000
 /**
- * Bounds on the time after which the UI shows a proposal as timed out. Users would not notice a
- * shorter time and would not wait for a longer one.
+ * The minimum and maximum for `deadlineMs`, the time after which the UI shows a proposal as timed
+ * out.
  */
 const MIN_DEADLINE_MS = 1000
 const MAX_DEADLINE_MS = 3_600_000

@@ -11,7 +11,10 @@ const seedOf = (number: number) => taggedHash('test-seed', u32le(number))
 const hexes = (turns: readonly { publicKey: Uint8Array }[] | null) =>
   (turns ?? []).map(({ publicKey }) => toHex(publicKey))
 
-/** Runs the rotation without blocks and returns the ranking of each height, cycle by cycle. */
+/**
+ * Runs the round-robin proposer order without building blocks. Returns the proposer ranking of each
+ * height, grouped by cycle (one pass through all producers).
+ */
 function walk(heights: number, salt: number, membersAt: (height: number) => readonly Uint8Array[]) {
   const firsts: { height: number; cycle: number; publicKey: string; turns: string[] }[] = []
   let cycle: Cycle = { start: 1, seed: seedOf(salt), last: CYCLE_START_POINTER }
@@ -42,7 +45,7 @@ describe('proposer rotation in the chaos family', () => {
     )
   })
 
-  it('ranks all n producers at every height, and puts each first exactly once in a cycle of n heights', () => {
+  it('ranks all n producers at every height, and ranks each producer first exactly once in a cycle of n heights', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.nat(10_000), (count, salt) => {
         const members = keys(count)
@@ -59,7 +62,7 @@ describe('proposer rotation in the chaos family', () => {
     )
   })
 
-  it('ranks each permanent producer first exactly once per cycle, and none twice, while others join and leave', () => {
+  it('while producers join and leave, ranks no producer first twice in a cycle, and ranks each staying producer first exactly once', () => {
     fc.assert(
       fc.property(
         fc.nat(10_000),
@@ -81,7 +84,7 @@ describe('proposer rotation in the chaos family', () => {
     )
   })
 
-  it('moves the second-ranked producer to first place at the next height of a cycle', () => {
+  it('ranks the second-ranked producer of one height first at the next height of the same rotation cycle', () => {
     const walked = walk(40, 3, () => keys(8))
     for (const [i, turn] of walked.entries()) {
       const next = walked[i + 1]
@@ -91,7 +94,7 @@ describe('proposer rotation in the chaos family', () => {
     }
   })
 
-  it('compares producers’ lottery tickets as unsigned bytes, so those with the top bit set come last', () => {
+  it('compares producers’ lottery tickets as unsigned bytes, so that a ticket with its top bit set ranks last', () => {
     const seed = seedOf(5)
     const middle = new Uint8Array(32)
     middle[0] = 0x80
@@ -108,7 +111,7 @@ describe('proposer rotation in the chaos family', () => {
     expect(rankProducers({ start: 1, seed, last }, many), 'no ticket is left after the highest').toBeNull()
   })
 
-  it('starts a new cycle at every height for a single producer, and returns null for no producers', () => {
+  it('starts a new rotation cycle at every height if there is one producer, and returns no ranking if there are none', () => {
     expect(walk(5, 1, () => keys(1)).map(({ cycle }) => cycle)).toEqual([0, 1, 2, 3, 4])
     expect(rankProducers({ start: 1, seed: seedOf(1), last: CYCLE_START_POINTER }, [])).toBeNull()
   })
@@ -116,8 +119,8 @@ describe('proposer rotation in the chaos family', () => {
 
 describe('fairness over 10,000 heights', () => {
   /**
-   * χ² with 6 and 41 degrees of freedom exceeds these values with probability 0.001. The seeds are
-   * fixed, so the test is deterministic.
+   * The critical values of χ² for 6 and 41 degrees of freedom at p = 0.001. The seeds are fixed, so
+   * the test is deterministic.
    */
   const CRITICAL_6 = 22.46
   const CRITICAL_41 = 74.74
@@ -128,13 +131,14 @@ describe('fairness over 10,000 heights', () => {
   const seven = keys(7).map(toHex)
 
   it.each([1, 2, 3])(
-    'picks a cycle’s first producer and each producer’s successor uniformly, by a chi-square test (sample chain %i)',
+    'passes a chi-square test for a uniform choice of each cycle’s first producer and of each producer’s successor (sample chain %i)',
     salt => {
       const members = keys(7)
       const first = seven.map(() => 0)
       const after = seven.map(() => seven.map(() => 0))
-      // 1,429 cycles of seven heights. The first ranking of each cycle is enough, because a test
-      // above shows that each later height only rotates it by one.
+      // Run 1,429 rotation cycles of seven heights each. Only the first ranking of each cycle is
+      // counted. A test above shows that each later height merely shifts that ranking by one
+      // position.
       for (let cycle = 0; cycle < Math.ceil(10_000 / 7); cycle++) {
         const turns = hexes(
           rankProducers(

@@ -19,14 +19,17 @@ import type { RankedProposer } from '../family'
 const Bytes32 = new ByteVectorType(32)
 
 /**
- * One pass through all producers, which the chaos family stores from block to block. It holds the
- * cycle's first height, its seed, and the pointer (`last`). The pointer is the ticket of the
- * producer that ranked first most recently, or zeros if none has yet.
+ * One cycle of the round-robin proposer order, which is one pass through all producers. The chain
+ * state stores the cycle's first height, its seed and a pointer (`last`). The pointer is the
+ * position hash (ticket) of the producer that most recently ranked first. It is all zeros at the
+ * start of a cycle.
  */
 export const Cycle = new ContainerType({ start: new UintNumberType(4), seed: Bytes32, last: Bytes32 })
 export type Cycle = ValueOf<typeof Cycle>
 
-/** The value of `Cycle.last` before the first turn of a cycle. */
+/**
+ * The value of `Cycle.last` at the start of a rotation cycle, before any producer has ranked first.
+ */
 export const CYCLE_START_POINTER = new Uint8Array(32)
 
 /** Returns a producer's ticket, the hash that determines its position in a cycle's order. */
@@ -35,9 +38,9 @@ export function ticketOf(seed: Uint8Array, producer: Uint8Array): Uint8Array {
 }
 
 /**
- * Ranks the producers for the next height of a cycle.
+ * Ranks the producers for the next height of a round-robin cycle.
  * @param producers public keys, in any order
- * @returns the ranking, best first, or null if no ticket is left after the pointer
+ * @returns the ranking, best first, or null if the cycle has no producer left to rank first
  */
 export function rankProducers(cycle: Cycle, producers: readonly Uint8Array[]): RankedProposer[] | null {
   const circle = producers.map(publicKey => ({ publicKey, ticket: ticketOf(cycle.seed, publicKey) })).sort(byTicket)

@@ -82,7 +82,7 @@ describe('configuration of the chaos family', () => {
 
 describe('the chaos family’s proposer ranking on a chain', () => {
   it.each([1, 2, 4, 5])(
-    'ranks each of %i producers first once per cycle, even when a worse-ranked producer proposes the block',
+    'ranks each of %i producers first once per round-robin cycle, even when a worse-ranked producer proposes the block',
     count => {
       const network = createChaosNetwork(count)
       let parent = network.tree.final
@@ -119,7 +119,7 @@ describe('the chaos family’s proposer ranking on a chain', () => {
     for (const { seen } of rankings) expect(seen).toEqual(rankings[0]!.seen)
   })
 
-  it('computes the same proposer ranking after the state is encoded, decoded and given to a new instance of the rules', () => {
+  it('computes the same proposer ranking from a state that was encoded and decoded, even in a new instance of the consensus rules', () => {
     const network = createChaosNetwork(5)
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) {
@@ -130,7 +130,7 @@ describe('the chaos family’s proposer ranking on a chain', () => {
     }
   })
 
-  it('keeps the seed of the proposer order fixed for a whole cycle, while the random beacon changes with each block', () => {
+  it('keeps the seed of the proposer order fixed for a whole round-robin cycle, although the random beacon changes with each block', () => {
     const network = createChaosNetwork(4)
     const cycleIn = (entry: BlockEntry) => {
       const cycle = decode(Cycle, entry.state!.memory)
@@ -149,7 +149,7 @@ describe('the chaos family’s proposer ranking on a chain', () => {
 })
 
 describe('producer registration', () => {
-  it('ranks an agent behind all producers until it registers as a producer', () => {
+  it('ranks an agent that has not registered as a block producer after all registered producers', () => {
     const network = createChaosNetwork(4)
     const late = signerAt(8)
     network.signers.push(late)
@@ -195,7 +195,7 @@ describe('producer registration', () => {
     expect(rankingOn(network, parent)).toEqual([before[1], before[3], before[0]])
   })
 
-  it('ranks all live agents and penalises none for a missed turn when no agent has registered as a producer', () => {
+  it('when no agent has registered as a producer, ranks all live agents as proposers and penalises no missed proposals', () => {
     const network = createChaosNetwork(4)
     const withdrawals = network.signers.map(signer => producerTransaction(network, signer, 0, false))
     const parent = extend(network, network.tree.final, { transactions: withdrawals })
@@ -218,7 +218,7 @@ describe('producer registration', () => {
     [3, 9],
     [4, 9]
   ])(
-    'ranks a producer registered at height %i only from height %i, when a cycle with a newer seed starts',
+    'a producer that registers at height %i joins the proposer ranking at height %i, when a cycle starts whose seed it could not know',
     (at, from) => {
       const network = createChaosNetwork(4)
       const late = signerAt(9)
@@ -240,7 +240,7 @@ describe('producer registration', () => {
 })
 
 describe('slot timing in the chaos family', () => {
-  it('schedules the proposal and the votes for rank r at the start of slot r', () => {
+  it('schedules the proposal and the votes for a block of rank r at the start of time slot r', () => {
     const network = createChaosNetwork(4)
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -254,7 +254,7 @@ describe('slot timing in the chaos family', () => {
     }
   })
 
-  it('rejects a header with a wrong rank, a non-empty claim field, or a timestamp that is too early or between intervals', () => {
+  it('rejects a block header that has a wrong rank, unexpected rank evidence (claim), or a timestamp that is too early or off the interval grid', () => {
     const network = createChaosNetwork(2)
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -271,7 +271,7 @@ describe('slot timing in the chaos family', () => {
     expect(family.checkTurn(final.state!, { ...header, claim: Uint8Array.of(1) })).toMatchObject({ code: 'bad-claim' })
   })
 
-  it('penalises up to seven skipped producers per block, and resets a producer’s missed-turn count when it proposes', () => {
+  it('penalises up to seven producers per block for missing their turn to propose, and resets the miss count of the block’s proposer', () => {
     const network = createChaosNetwork(9)
     const { final } = network.tree
     const ranking = rankingOn(network, final)
@@ -293,7 +293,7 @@ describe('slot timing in the chaos family', () => {
 })
 
 describe('switching a running chain to the chaos family', () => {
-  it('starts the first proposer cycle at the epoch boundary and then rotates the proposers normally', () => {
+  it('starts the round-robin proposer order at the epoch boundary where the switch takes effect, and then rotates the proposers normally', () => {
     const authority = signerAt(0)
     const network = createNetwork(4, {
       authority: authority.publicKey,

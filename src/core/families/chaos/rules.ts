@@ -37,8 +37,8 @@ const FAMILY_CHAOS = 1
 const MODES = ['rotation'] as const
 
 /**
- * The maximum number of proposers that one block can record as having missed their turn. It equals
- * the longest vote delay (taste) in slots (R8).
+ * The maximum number of proposers that one block can record as having missed their turn to propose.
+ * It matches the seven slots by which a validator may delay a vote (R8).
  */
 const MAX_MISSED_TURNS = 7
 
@@ -52,7 +52,10 @@ function cycleAfter({ chain }: Pick<WorldState, 'chain'>): Cycle {
 
 const storedCycle = (parent: WorldState): Cycle => decodeTrusted(Cycle, parent.memory)
 
-/** The cycle that applies to the block after a state, and that block's ranking, best first. */
+/**
+ * The round-robin cycle that the next block belongs to, and the proposer ranking for that block,
+ * best first.
+ */
 interface Rotation {
   cycle: Cycle
   turns: readonly RankedProposer[]
@@ -62,8 +65,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   const { deadlineMs, tasteSlots } = parametersOf(config)
 
   /**
-   * The eligible agents that registered as producers. If there are none, all eligible agents count,
-   * so that the room does not halt.
+   * Returns the eligible agents that have registered as block producers. If there are none, it
+   * returns all eligible agents, so that the room does not halt.
    */
   const producers = cachePerParent(parent => {
     const eligible = eligibleAgents(parent, genesis.heartbeatTtl)
@@ -72,8 +75,9 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   })
 
   /**
-   * Returns the producers that have a turn in this cycle. A key registered after the cycle's seed
-   * was known must wait for the next cycle. It could have been chosen to get a good position.
+   * Returns the producers that take part in this round-robin cycle. A producer that registered
+   * after the cycle's seed was known must wait for the next cycle. Its key could have been chosen
+   * to get a good position.
    */
   function membersOf({ start }: Cycle, parent: WorldState): readonly AgentRecord[] {
     const settled = producers(parent).filter(
@@ -96,8 +100,9 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   const rankLookupFor = cachePerParent(parent => createRankLookup(parent, rotation(parent).turns))
 
   /**
-   * Returns when a rank's slot starts. Agents outside the rotation also wait for the longest vote
-   * delay (taste), so that delayed votes alone never let one of them win.
+   * Returns when the time slot of a proposer rank starts. Agents outside the round-robin order wait
+   * extra slots, equal to the longest delay that a validator may add to a vote. Delayed votes alone
+   * therefore never let such an agent win.
    */
   const slotStartTime = (parent: WorldState, rank: number, clock: RoundClock): number =>
     slotAfterStart(rank < rotation(parent).turns.length ? rank : rank + tasteSlots, clock)
@@ -120,7 +125,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     dueAt: parent => firstGridTimestamp(genesis.time, config.blockIntervalMs, parent),
     proposalTime: (parent, turn, _self, clock) => slotStartTime(parent, turn.rank, clock),
     voteTime: (parent, header, clock) => slotStartTime(parent, header.rank, clock),
-    // Only registered producers are charged for a missed turn.
+    // Only registered producers are penalised for missing their turn to propose.
     missed: (parent, header) =>
       rotation(parent)
         .turns.slice(0, Math.min(header.rank, MAX_MISSED_TURNS))

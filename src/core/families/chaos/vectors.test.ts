@@ -102,7 +102,7 @@ describe('golden vectors of the chaos family', () => {
     }
   })
 
-  it('orders producers by the hash H("rotation", cycle seed, public key), starting after the last top-ranked one (R1)', () => {
+  it('orders producers by the hash H("rotation", cycle seed, public key), starting after the previous height’s top-ranked producer (R1)', () => {
     for (const { blocks } of chains) {
       for (const { height, memoryBefore, memoryAfter, rankSeed, ranking, proposer, rank } of blocks) {
         const before = cycleIn(memoryBefore)
@@ -124,7 +124,7 @@ describe('golden vectors of the chaos family', () => {
     }
   })
 
-  it('records the skipped producers in rank order, on a chain where one producer joins and one leaves', () => {
+  it('records the producers that missed their turn to propose in rank order, even while producers join and leave', () => {
     const { blocks, agents } = vectors.chain
     for (const { missed, ranking, rank } of blocks)
       expect(missed).toEqual(ranking.slice(0, rank).map(({ publicKey }) => publicKey))
@@ -139,7 +139,7 @@ describe('golden vectors of the chaos family', () => {
     ).toEqual([1, 2, 3])
   })
 
-  it('puts each agent first in the ranking exactly once per cycle if it is a producer throughout that cycle', () => {
+  it('ranks an agent first exactly once in a round-robin cycle if the agent is a producer throughout that cycle', () => {
     const byCycle = new Map<number, BlockVector[]>()
     for (const block of vectors.chain.blocks) {
       const { start } = cycleIn(block.memoryAfter)
@@ -159,8 +159,9 @@ describe('golden vectors of the chaos family', () => {
 })
 
 /**
- * An independent copy of the personality table. Each row holds the technical, social, meme and
- * extra weights, the approval threshold and the range of random noise.
+ * An independent copy of the parameters with which each validator personality scores blocks. A row
+ * holds four weights (technical, social, meme and extra), the approval threshold and the range of
+ * random noise.
  */
 const TABLE: Record<string, [number, number, number, number, number, number]> = {
   lawful: [700, 200, 100, 0, 600, 0],
@@ -218,7 +219,7 @@ function scoreOf({ type, facts, judge, block }: JudgementVector): number {
 }
 
 describe('golden vectors of personality scores', () => {
-  it('matches an independent computation of how each of the nine personalities judges six sample blocks', () => {
+  it('the scores that the nine validator personalities give six sample blocks match an independent computation', () => {
     expect(vectors.judgements).toHaveLength(54)
     for (const vector of vectors.judgements) {
       const about = `${vector.type} on ${vector.block.slice(0, 8)}`
@@ -233,14 +234,15 @@ describe('golden vectors of personality scores', () => {
     ).toBeGreaterThanOrEqual(4)
   })
 
-  it('encodes a validator’s opinion of a block as message kind 6, with a signature that Node’s crypto module verifies', () => {
+  it('encodes a validator’s signed approval or disapproval of a block as message kind 6, and Node’s crypto module verifies the signature', () => {
     const { networkId, signedBytes, message, signature } = vectors.opinion
     const tag = Buffer.from('quorumble/opinion/1').toString('hex')
     expect(signedBytes.startsWith(tag + networkId)).toBe(true)
     const body = signedBytes.slice(tag.length + networkId.length)
     expect(message.slice(0, 2)).toBe('06')
-    // The length, in hex digits, of an opinion's fields before the signature: height, hash, agent,
-    // verdict, score and the offset of the reasons. The signature is all zeros in the signed bytes.
+    // The number of hex digits before the signature in an encoded opinion (a validator's verdict on
+    // a block). They hold the height, hash, agent, verdict, score and the offset of the reasons.
+    // The signature field is all zeros in the signed bytes.
     const fixed = 2 * (4 + 32 + 32 + 1 + 2 + 4)
     expect(body.slice(fixed, fixed + 128)).toBe('0'.repeat(128))
     expect(message.slice(2)).toBe(body.slice(0, fixed) + signature + body.slice(fixed + 128))

@@ -58,7 +58,7 @@ describe('leader lottery of the midnight family', () => {
     expect(low > 0 && high > 0).toBe(true)
   })
 
-  it('hashes the leader draw with a different tag from the ranking tickets, so tickets reveal nothing about the leader', () => {
+  it('uses different hash tags for the leader lottery and for proposer ranking, so that the ranking hashes reveal nothing about the leader', () => {
     expect(leaderDraw(seedAt(1))).not.toEqual(taggedHash('rank', seedAt(1)))
   })
 

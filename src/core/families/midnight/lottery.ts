@@ -15,12 +15,12 @@ import type { ValueOf } from '../../encoding/ssz'
 
 const Bytes32 = new ByteVectorType(32)
 
-/** Bits in a draw, which is a SHA-256 hash. */
+/** The number of bits in the lottery's random value, which is a SHA-256 hash. */
 const DRAW_BITS = 256n
 
 /**
- * The public keys of the leaders of the next two heights. A key is all zeros if there were no
- * candidates.
+ * The public keys of the leaders of the next two heights. A key is all zeros if that height's
+ * lottery had no candidates.
  */
 export const LeaderMemory = new ContainerType({ next: Bytes32, afterNext: Bytes32 })
 export type LeaderMemory = ValueOf<typeof LeaderMemory>
@@ -42,8 +42,9 @@ export function leaderDraw(rankSeed: Uint8Array): Uint8Array {
 }
 
 /**
- * Draws a leader. The candidates are laid out in ascending key order, each covering an interval as
- * long as its weight, and the draw is scaled to the total weight to select one interval.
+ * Draws a leader at random, with a probability proportional to its weight. The candidates are laid
+ * out on a line in ascending key order. Each covers an interval as long as its weight. The random
+ * value, scaled to the total weight, selects one interval.
  * @returns the leader's public key, or null if there are no candidates
  */
 export function drawLeader(rankSeed: Uint8Array, candidates: readonly LotteryCandidate[]): Uint8Array | null {

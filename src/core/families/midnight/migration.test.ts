@@ -22,7 +22,8 @@ const configOf = (mode: number): ChainConfig => playgroundConfig(midnight.defaul
 const hexes = (ranked: readonly { publicKey: Uint8Array }[]) => ranked.map(({ publicKey }) => toHex(publicKey))
 
 /**
- * Builds a transaction that schedules a mode change, signed by the founder who is the authority.
+ * Builds a transaction that schedules a change of consensus mode. The room's administrator (its
+ * authority) signs the transaction.
  */
 function configure(network: TestNetwork, nonce: number, epoch: number, mode: number): Transaction {
   const [authority] = network.signers
@@ -35,9 +36,10 @@ function configure(network: TestNetwork, nonce: number, epoch: number, mode: num
 }
 
 /**
- * The migration from the original design. Only the leader proposes until epoch 3. Then all agents
- * propose and the leader's block is preferred until epoch 7. After that there is no leader. Blocks
- * 2 and 11 schedule the changes.
+ * The three consensus modes that the test chain passes through, as in the original design's
+ * migration plan. Until epoch 3, only the leader proposes. Until epoch 7, all agents propose and
+ * the leader's block is preferred. After that there is no leader. Blocks 2 and 11 schedule the
+ * changes.
  */
 const PHASES = [
   { mode: MODE.leader, from: 1 },
@@ -89,7 +91,7 @@ describe('switching between modes of the midnight family on a running chain', ()
     expect(PHASES.map(({ from }) => (from - 1) % EPOCH_LENGTH)).toEqual([0, 0, 0])
   })
 
-  it('spaces proposals one slot apart in leader mode, and starts them all together after the switch to other modes', () => {
+  it('staggers proposals by one slot in leader mode, and starts all proposals together once the chain switches to another consensus mode', () => {
     const waits = (height: number) => {
       const parent = chain[height - 1]!
       const clock = clockOn(parent)
@@ -105,7 +107,7 @@ describe('switching between modes of the midnight family on a running chain', ()
       expect(waits(height)).toEqual(phaseAt(height) === MODE.leader ? [0, 1200, 2400, 3600] : [0, 0, 0, 0])
   })
 
-  it('ranks the leader first until the chain switches to the leaderless mode, and then ranks by lottery ticket alone', () => {
+  it('ranks the leader first before the switch to the leaderless consensus mode, and ranks proposers only by lottery ticket after it', () => {
     let moved = 0
     for (let height = 1; height <= HEIGHTS; height++) {
       const parent = stateAfter(height - 1)
@@ -124,10 +126,11 @@ describe('switching between modes of the midnight family on a running chain', ()
     expect(moved, 'the leader often differs from the lowest ticket').toBeGreaterThan(5)
   })
 
-  it('rejects the first block after a mode switch if the parent state still has the old configuration', () => {
+  it('rejects the first block of a new consensus mode if the parent state still has the old configuration', () => {
     const families = createFamilyResolver(network.genesis)
     for (const { from } of PHASES.slice(1)) {
-      // Rebuild the state after the old phase's last block as it would be without the change.
+      // Rebuild the state after the last block of the old consensus mode, as if the mode had not
+      // changed.
       const parent = chain[from - 1]!
       const edit = parent.state!.edit()
       const old = stateAfter(from - 2)
@@ -148,7 +151,7 @@ describe('switching between modes of the midnight family on a running chain', ()
     }
   })
 
-  it('keeps the chain’s state intact across each mode switch, so that a node can continue from a copy of that state', () => {
+  it('a node can continue the chain from a copy of the state taken at each switch of consensus mode', () => {
     const supply = (state: WorldState) =>
       state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
     for (let height = 1; height <= HEIGHTS; height++) {
@@ -177,14 +180,14 @@ describe('switching between modes of the midnight family on a running chain', ()
     }
   })
 
-  it('resets the data that the midnight family keeps between blocks at each mode switch', () => {
+  it('resets the consensus data that is kept between blocks whenever the consensus mode changes', () => {
     for (const { from } of PHASES) {
       const state = stateAfter(from - 1)
       expect(state.memory).toEqual(familyFor(from).initialMemory(state))
     }
   })
 
-  it('stores no leader and records no missed proposer turns after the switch to the leaderless mode', () => {
+  it('stores no leader and records no missed proposals after the chain switches to the leaderless consensus mode', () => {
     const [leaderPhase, , last] = PHASES
     const ranksOne = (mode: number) =>
       chain.slice(1).filter(({ header }) => phaseAt(header.height) === mode && header.rank === 1)

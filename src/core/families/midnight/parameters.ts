@@ -12,8 +12,8 @@ const U16 = new UintNumberType(2)
 const U32 = new UintNumberType(4)
 
 /**
- * Reward scheme that pays the whole block reward to the proposer. One payout per block suits rooms
- * in which paying a list of recipients would cost too much.
+ * The reward scheme that pays the whole block reward to the proposer. It suits rooms in which
+ * paying many recipients in every block would be too expensive.
  */
 export const REWARDS_TO_PROPOSER = 0
 /**
@@ -28,8 +28,8 @@ export const DAY_MS = 86_400_000
 /** Default time between blocks. */
 export const DEFAULT_PERIOD_MS = 10_000
 /**
- * Default slot length, which is how long each rank waits for the one before it. It is twice an
- * assumed message delay of 600 ms.
+ * The default slot length in ms. A slot is how long each proposer waits for the proposer ranked
+ * before it. The value is twice an assumed message delay of 600 ms.
  */
 export const DEFAULT_SLOT_MS = 1200
 /** Default share of the reward pool that stays in the treasury. */
@@ -37,8 +37,8 @@ const DEFAULT_TREASURY_PERMILLE = 100
 /** Default share of the fees that the proposer receives. The remainder goes to the treasury. */
 const DEFAULT_FEE_PERMILLE = 500
 /**
- * Default scale of the reward pool, in milli-units (2,000 whole units). With n agents that may
- * propose, a block's pool is scale · ln(1 + n/50).
+ * The default scale factor of the reward pool, in thousandths of a currency unit. With n agents
+ * that may propose, each block's reward pool is scale · ln(1 + n/50).
  */
 export const DEFAULT_REWARD_SCALE = 2_000_000
 /** Default time after which the UI shows an undecided proposal as timed out. */
@@ -49,8 +49,8 @@ const DEFAULT_VOTE_LIMIT_MS = 60_000
  */
 const MIN_VOTE_LIMIT_MS = 1000
 /**
- * The maximum for `voteLimitMs`. After an hour, users regard a round as failed even in a room with
- * one block a day.
+ * The maximum for `voteLimitMs`, the time after which the UI shows a round as failed. It is one
+ * hour, which is long enough even for a room with one block a day.
  */
 const MAX_VOTE_LIMIT_MS = 3_600_000
 

@@ -8,7 +8,7 @@ it.each([
   ['lowestHash', 0],
   ['vrf', 1],
   ['leader', 3]
-])('in %s mode, prefers the best-ranked block among those that were proposed (R3)', (_, mode) => {
+])('prefers the best-ranked of the proposed blocks in the %s consensus mode (R3)', (_, mode) => {
   const network = createNetwork(4, { config: playgroundConfig(midnight.defaultConfig(mode)) })
   const parent = network.tree.final
   const family = network.rules.familyOf(parent.state)

@@ -24,7 +24,7 @@ const deposits = fc.array(
 )
 
 describe('reward pool of 2,000 · ln(1 + n/50) units for n eligible proposers', () => {
-  it('computes the reward pool to within one milli-unit of the floating-point formula for any number of agents', () => {
+  it('computes the reward pool to within 0.001 units of the floating-point formula, for any number of agents', () => {
     const counts = [...Array.from({ length: 3000 }, (_, n) => n), 10_000, 100_000, 1 << 20]
     for (const n of counts)
       expect(
@@ -33,7 +33,7 @@ describe('reward pool of 2,000 · ln(1 + n/50) units for n eligible proposers', 
       ).toBeLessThanOrEqual(1)
   })
 
-  it('computes a reward pool of 0 units for no eligible proposers, 364.643 for ten and 2,000 · ln 2 for fifty', () => {
+  it('sets the reward pool to 0 units for no eligible proposers, 364.643 units for ten proposers and 2,000 · ln 2 units for fifty', () => {
     expect([0, 10, 50].map(n => rewardPool(n, DEFAULT_REWARD_SCALE))).toEqual([0n, 364_643n, 1_386_294n])
   })
 
@@ -41,13 +41,14 @@ describe('reward pool of 2,000 · ln(1 + n/50) units for n eligible proposers', 
     const pools = Array.from({ length: 400 }, (_, n) => Number(rewardPool(n, DEFAULT_REWARD_SCALE)))
     const steps = pools.slice(1).map((pool, i) => pool - pools[i]!)
     expect(steps.every(step => step > 0)).toBe(true)
-    // Rounding changes each increase by at most one milli-unit.
+    // Allow a tolerance of one, because rounding can change each increase of the reward pool by
+    // 0.001 units.
     expect(steps.slice(1).every((step, i) => step <= steps[i]! + 1)).toBe(true)
   })
 })
 
 describe('division of the reward pool', () => {
-  it('divides the whole reward pool between the treasury and the recipients, and gives the treasury the remainder (S6)', () => {
+  it('divides the whole reward pool between the treasury and the recipients, and gives any rounding remainder to the treasury (S6)', () => {
     fc.assert(
       fc.property(
         deposits,
@@ -70,7 +71,7 @@ describe('division of the reward pool', () => {
     )
   })
 
-  it('pays agents in the four deposit tiers in the ratio 1 : 10 : 100 : 1000', () => {
+  it('pays rewards in the ratio 1 : 10 : 100 : 1000 to agents in the four classes of deposit size', () => {
     const { pool, shares } = splitPool(
       rewardList(TIERS.map(({ deposit }, i) => agent(i, deposit))),
       defaultParameters,
@@ -83,7 +84,7 @@ describe('division of the reward pool', () => {
     )
   })
 
-  it('sorts recipients by key regardless of registry order', { tags: 'slow' }, () => {
+  it('sorts the reward recipients by public key, regardless of their registration order', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(agents(30), { minLength: 30 }), shuffled => {
         expect(rewardList(shuffled)).toEqual(rewardList(agents(30)))
@@ -103,7 +104,7 @@ describe('division of the reward pool', () => {
     expect(splitPool(list, defaultParameters, LARGE_TREASURY).pool).toBe(rewardPool(300, DEFAULT_REWARD_SCALE))
   })
 
-  it('caps the pool at the treasury’s balance', () => {
+  it('caps the reward pool at the treasury’s balance', () => {
     const list = rewardList(agents(4))
     expect(splitPool(list, defaultParameters, 1000n)).toMatchObject({ pool: 1000n, treasury: 100n })
     expect(payByTier(list, defaultParameters, agent(0).publicKey, 0n, 0n)).toEqual([])
@@ -123,7 +124,7 @@ describe('rewards on a chain', () => {
     config: playgroundConfig({ ...midnight.defaultConfig(0), parameters: encodeParameters(changes) })
   })
 
-  it('divides the reward pool in the same way for every proposer, and splits the fees between the proposer and the treasury', () => {
+  it('divides the reward pool in the same way whichever agent proposes the block, and splits the fees between the proposer and the treasury', () => {
     const network = tieredNetwork(0)
     const parent = network.tree.final
     const [a, b] = network.signers
@@ -149,7 +150,7 @@ describe('rewards on a chain', () => {
     ).toBe(1)
   })
 
-  it('uses the configured fractions for the treasury’s part of the reward pool and the proposer’s part of the fees', () => {
+  it('pays the configured fraction of the reward pool to the treasury, and the configured fraction of the fees to the proposer', () => {
     const network = createNetwork(4, parametersOf({ treasuryPermille: 1000, feeToProposerPermille: 1000 }))
     const [a, b] = network.signers
     const block = makeBlock(network, network.tree.final, {
@@ -160,7 +161,7 @@ describe('rewards on a chain', () => {
     )
   })
 
-  it('pays the block reward to the proposer alone with REWARDS_TO_PROPOSER', () => {
+  it('pays the whole block reward to the proposer when the reward scheme is REWARDS_TO_PROPOSER', () => {
     const network = createNetwork(4, parametersOf({ rewards: REWARDS_TO_PROPOSER }))
     const block = makeBlock(network, network.tree.final)
     const paid = paidTo(network.tree.final.state!, block.state!)

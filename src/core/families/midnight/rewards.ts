@@ -13,14 +13,15 @@ import type { Payout } from '../family'
 import type { MidnightParameters } from './parameters'
 
 /**
- * Maximum recipients per block, because each costs one state write. It equals the largest validator
- * set. The longest-registered agents take priority.
+ * The maximum number of reward recipients per block. The number is limited because each recipient
+ * costs one state write. It equals the size of the largest validator set. The longest-registered
+ * agents take priority.
  */
 export const MAX_REWARD_RECIPIENTS = 128
 
 /**
- * The number of masternodes (agents that may propose) at which the reward pool reaches rewardScale
- * · ln 2.
+ * The divisor in the reward pool formula rewardScale · ln(1 + n/50), where n is the number of
+ * agents that may propose.
  */
 const POOL_REFERENCE_SIZE = 50n
 
@@ -99,7 +100,10 @@ export function rewardList(masternodes: readonly AgentRecord[]): RewardList {
   }
 }
 
-/** A divided reward pool. `treasury` plus all `shares` equals `pool`. */
+/**
+ * The result of dividing a reward pool. The amount in `treasury` and all amounts in `shares` add up
+ * to `pool`.
+ */
 export interface RewardSplit {
   pool: bigint
   treasury: bigint

@@ -43,7 +43,7 @@ interface TestValidator {
   number: number
   tree: BlockTree
   rounds: RankedRounds
-  /** The blocks it proposed, each with the time of the proposal. */
+  /** The blocks that this validator proposed, each with the time of the proposal. */
   made: { block: BlockEntry; at: number }[]
   /** The time at which each height was notarised on this validator. */
   notarisedAt: Map<number, number>
@@ -185,7 +185,10 @@ class Room {
     return this.network.signers.findIndex(({ publicKey }) => toHex(publicKey) === toHex(block.header.proposer))
   }
 
-  /** Returns the index of the validator with rank 0 at `height`, whose parent must be final. */
+  /**
+   * Returns the index of the top-ranked proposer at `height`. The block before that height must be
+   * final.
+   */
   topRankedAt(height: number, validator: TestValidator): number {
     const parent = validator.finals[height - 2] ?? null
     const state = parent === null ? this.network.tree.final.state! : parent.state!
@@ -210,7 +213,7 @@ describe('rounds of the midnight family in small rooms', () => {
       ['two validators', 2],
       ['three validators', 3],
       ['five validators', 5]
-    ])(`in ${name} mode, finalises a single chain in a room of %s`, (_, size) => {
+    ])(`in the ${name} consensus mode, a room of %s finalises a single chain`, (_, size) => {
       const room = new Room({ size, mode }).run(16 * INTERVAL)
       expect(room.agreedChain().length).toBeGreaterThanOrEqual(6)
       const heights = Math.min(...room.validators.map(({ rounds }) => rounds.round)) - 1
@@ -220,7 +223,7 @@ describe('rounds of the midnight family in small rooms', () => {
     })
   }
 
-  it('in leader mode, only the leader proposes and every validator votes for that block alone', () => {
+  it('in leader mode, only the leader proposes and every validator votes only for the leader’s block', () => {
     const room = new Room({ size: 4, mode: LEADER }).run(10 * INTERVAL)
     const chain = room.agreedChain()
     expect(chain.length).toBeGreaterThanOrEqual(8)
@@ -250,9 +253,9 @@ describe('rounds of the midnight family with an offline leader', () => {
   )
   const alive = (room: Room) => room.validators.filter(({ number }) => number !== DEAD)
   /**
-   * Returns the milliseconds from each block's timestamp to its certificate. If `leaderDead` is
-   * true, it covers the heights at which the offline validator had rank 0. Otherwise it covers the
-   * other heights.
+   * Returns the time in ms from each block's timestamp to its certificate. If `leaderDead` is true,
+   * the result covers the heights at which the offline validator was the top-ranked proposer.
+   * Otherwise it covers all other heights.
    */
   function latencies(room: Room, leaderDead: boolean): number[] {
     const [validator] = alive(room)
@@ -288,28 +291,29 @@ describe('rounds of the midnight family with an offline leader', () => {
     for (const ms of latencies(room, true)) expect(ms).toBeGreaterThanOrEqual(SLOT + 2 * DELAY)
   })
 
-  it('modes with simultaneous proposals save one message delay over leader mode, but only when the leader is offline', () => {
+  it('consensus modes in which all validators propose simultaneously are one message delay faster than leader mode, but only when the leader is offline', () => {
     const [a, b, leader] = [LOWEST_HASH, VRF, LEADER].map(mode => mean(latencies(rooms.get(mode)!, true)))
-    // Rank 1's block has already arrived when its slot starts.
+    // This mode is faster because the second-ranked proposer's block has already arrived when its
+    // slot starts.
     expect(a).toBeLessThan(leader! - DELAY / 2)
     expect(b).toBeLessThan(leader! - DELAY / 2)
     for (const mode of [LOWEST_HASH, VRF, LEADER]) expect(mean(latencies(rooms.get(mode)!, false))).toBe(2 * DELAY)
   })
 
-  it('firstToQuorum mode is slow even when the top-ranked proposer is online, because each validator first votes for its own block', () => {
+  it('voting for the first block to arrive (firstToQuorum mode) is slow even without faults, because each validator first votes for its own block', () => {
     expect(mean(latencies(rooms.get(FIRST_TO_QUORUM)!, false))).toBeGreaterThan(SLOT / 2)
   })
 })
 
 describe('firstToQuorum mode', () => {
-  it('keeps finalising a single chain in whatever order the blocks arrive', () => {
+  it('keeps finalising a single chain, regardless of the order in which the blocks arrive', () => {
     for (const size of [3, 4, 7]) {
       const room = new Room({ size, mode: FIRST_TO_QUORUM, delay: variableDelay }).run(60_000)
       expect(room.agreedChain().length, `${size} validators`).toBeGreaterThanOrEqual(10)
     }
   })
 
-  it('lets a node with fast links win more blocks than other nodes, which lowestHash mode does not', () => {
+  it('a node with fast links wins more blocks than the others when the first block to arrive wins, but not when the lowest hash wins', () => {
     const FAST = 1
     const delay = (from: number, to: number, now: number) => (from === FAST ? 10 : 200 + variableDelay(from, to, now))
     const share = (mode: number) => {
@@ -322,27 +326,31 @@ describe('firstToQuorum mode', () => {
     expect(share(LOWEST_HASH)).toBeLessThan(0.4)
   })
 
-  it('rarely lets a node with slow links win a block, unlike lowestHash mode', { tags: 'slow' }, () => {
-    const SLOW = 1
-    const delay = (from: number, to: number, now: number) =>
-      (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
-    const share = (mode: number) => {
-      const room = new Room({ size: 5, mode, delay }).run(400_000)
-      const chain = room.agreedChain()
-      expect(chain.length).toBeGreaterThanOrEqual(60)
-      return chain.filter(block => room.proposerOf(block) === SLOW).length / chain.length
+  it(
+    'a node with slow links rarely wins a block when the first block to arrive wins, but has no such handicap when the lowest hash wins',
+    { tags: 'slow' },
+    () => {
+      const SLOW = 1
+      const delay = (from: number, to: number, now: number) =>
+        (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
+      const share = (mode: number) => {
+        const room = new Room({ size: 5, mode, delay }).run(400_000)
+        const chain = room.agreedChain()
+        expect(chain.length).toBeGreaterThanOrEqual(60)
+        return chain.filter(block => room.proposerOf(block) === SLOW).length / chain.length
+      }
+      const [byArrival, byTicket] = [share(FIRST_TO_QUORUM), share(LOWEST_HASH)]
+      expect(byArrival).toBeLessThan(0.1)
+      expect(byTicket).toBeGreaterThan(0.12)
     }
-    const [byArrival, byTicket] = [share(FIRST_TO_QUORUM), share(LOWEST_HASH)]
-    expect(byArrival).toBeLessThan(0.1)
-    expect(byTicket).toBeGreaterThan(0.12)
-  })
+  )
 })
 
 describe('time limit for voting', () => {
-  it('leaves the state unchanged when voting times out with two of four validators cut off, and resumes when they return', () => {
+  it('leaves the state unchanged while two of four validators are cut off and voting times out, and resumes finalising when they return', () => {
     const LIMIT = 20_000
     const back = TEST_TIME + 30_000
-    // The links of two validators delay all messages until `back`.
+    // Messages on the links of two validators are held back until the time `back`.
     const delay = (from: number, to: number, now: number) =>
       from >= 2 || to >= 2 ? Math.max(DELAY, back - now) : DELAY
     const room = new Room({ size: 4, mode: LOWEST_HASH, voteLimitMs: LIMIT, delay })
@@ -371,7 +379,7 @@ describe('time limit for voting', () => {
   })
 })
 
-it('requests the same block bodies at the same times whether or not it re-evaluates the rules for every header (R3)', () => {
+it('skipping the consensus rules for non-urgent headers does not change which block bodies a node requests, or when (R3)', () => {
   const size = 12
   const { network, validators } = new Room({ size, mode: LOWEST_HASH })
   const root = validators[0].tree.final

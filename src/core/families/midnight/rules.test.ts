@@ -35,14 +35,17 @@ function extend(network: TestNetwork, parent: BlockEntry, options: Parameters<ty
 }
 
 describe('configuration of the midnight family', () => {
-  it.each(MODES)('selects the %s mode by its number and provides a valid default configuration for it', (_, mode) => {
-    const config = midnight.defaultConfig(mode)
-    expect(checkConfig(config)).toBeNull()
-    expect(decodeParameters(config.parameters)).toEqual({ ok: true, value: defaultParameters })
-    expect(config).toMatchObject({ mode, blockIntervalMs: 10_000, slotMs: 1200 })
-  })
+  it.each(MODES)(
+    'maps the mode number of the %s consensus mode to that mode, and provides a valid default configuration for the mode',
+    (_, mode) => {
+      const config = midnight.defaultConfig(mode)
+      expect(checkConfig(config)).toBeNull()
+      expect(decodeParameters(config.parameters)).toEqual({ ok: true, value: defaultParameters })
+      expect(config).toMatchObject({ mode, blockIntervalMs: 10_000, slotMs: 1200 })
+    }
+  )
 
-  it('defaults to lowestHash mode, a 60 s voting timeout, a tenth of rewards for the treasury and half of the fees for the proposer', () => {
+  it('defaults to lowestHash mode and a 60 s voting timeout, and gives the treasury a tenth of the rewards and the proposer half of the fees', () => {
     expect(midnight.modes[0]).toBe('lowestHash')
     expect(defaultParameters).toEqual({
       rewards: 1,
@@ -106,7 +109,7 @@ describe('proposer ranking in the midnight family (R1)', () => {
     expect(toHex(ranked[0]!.ticket)).toBe(toHex(ticketOf(new Uint8Array(32), ranked[0]!.publicKey)))
   })
 
-  it('ranks the drawn leader first and keeps the other proposers in their original order', () => {
+  it('ranks the winner of the leader lottery first and keeps the other proposers in their original order', () => {
     const seed = taggedHash('seed', u32le(1))
     const order = hexes(lowestTicketFirst(seed, keys))
     for (const leader of keys) {
@@ -126,7 +129,7 @@ describe('proposer ranking in the midnight family (R1)', () => {
   })
 
   it.each(MODES)(
-    'in %s mode, computes the same proposer ranking after the state is encoded, decoded and given to a new instance of the rules',
+    'in %s mode, computes the same proposer ranking from a state that was encoded and decoded, even in a new instance of the consensus rules',
     (_, mode) => {
       const network = tieredNetwork(mode)
       let parent = network.tree.final
@@ -142,7 +145,7 @@ describe('proposer ranking in the midnight family (R1)', () => {
     }
   )
 
-  it('ranks live agents first, then all other unpenalised agents', () => {
+  it('ranks agents with a recent heartbeat as proposers before all other unpenalised agents', () => {
     const network = createNetwork(4, { epochLength: 2, heartbeatTtl: 3 })
     const alive = network.signers[0]!
     const ranksOn = (parent: BlockEntry) =>
@@ -166,7 +169,7 @@ describe('proposer ranking in the midnight family (R1)', () => {
     }
   })
 
-  it('ranks a new agent only once the random beacon used for ranking is newer than its registration (R1)', () => {
+  it('ranks a new agent as a proposer only once the ranking uses a random beacon value from after the agent’s registration (R1)', () => {
     const network = createNetwork(4, { heartbeatTtl: 1000 })
     let parent = extend(network, network.tree.final, {
       transactions: [compose.register(network.networkId, signerAt(8), 'Late')]
@@ -178,7 +181,7 @@ describe('proposer ranking in the midnight family (R1)', () => {
     expect(rankingOn(network, parent)).toHaveLength(5)
   })
 
-  it('ranks newcomers immediately if no other agent is alive', () => {
+  it('ranks newly registered agents as proposers immediately if no other agent has a recent heartbeat', () => {
     const network = createNetwork(1, { epochLength: 2, heartbeatTtl: 3 })
     let parent = network.tree.final
     for (let height = 1; height <= 3; height++)
@@ -190,12 +193,13 @@ describe('proposer ranking in the midnight family (R1)', () => {
 })
 
 describe('leader lottery on a chain', () => {
-  it('draws the leader of height h at height h − 2, from the agents that were candidates at height h − 3', () => {
+  it('draws the leader of height h two blocks in advance, from the agents that were candidates at height h − 3', () => {
     const network = tieredNetwork(VRF, { heartbeatTtl: 1000 })
     const states = [network.tree.final.state!]
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) {
-      // An agent that registers later does not change a draw that is already known.
+      // Register an agent along the way, to check that it does not change a leader that was already
+      // drawn.
       const transactions = height === 4 ? [compose.register(network.networkId, signerAt(8), 'Late')] : []
       parent = extend(network, parent, { transactions })
       states.push(parent.state!)
@@ -222,7 +226,7 @@ describe('leader lottery on a chain', () => {
     expect(hexes(rankingOn(network, parent))).toEqual([toHex(signerAt(8).publicKey)])
   })
 
-  it('draws leaders in proportion to their voting power, for candidates with the weights 1, 1, 10 and 100', () => {
+  it('draws leaders in proportion to their voting power when the candidates’ weights are 1, 1, 10 and 100', () => {
     const weights = [1, 1, 10, 100]
     const candidates = weights.map((weight, i) => ({ publicKey: keys[i]!, weight }))
     const wins = new Map(candidates.map(({ publicKey }) => [toHex(publicKey), 0]))
@@ -255,13 +259,13 @@ describe('slot timing in the midnight family', () => {
     )
   }
 
-  it('lets every proposer propose immediately in the lowestHash, vrf and firstToQuorum modes', () => {
+  it('lets every proposer propose at the start of the round in the lowestHash, vrf and firstToQuorum consensus modes', () => {
     for (const mode of [LOWEST_HASH, VRF, FIRST_TO_QUORUM])
       for (const rank of [0, 1, 99]) expect(at(mode, rank)).toBe(0)
   })
 
   it.each(MODES)(
-    'in %s mode, lets an agent that has left the room propose only after all other agents have had their slots',
+    'in %s mode, an agent that has left the room may propose only after the time slots of all other agents have passed',
     (_, mode) => {
       const network = inMode(mode)
       const [gone] = network.signers
@@ -279,7 +283,7 @@ describe('slot timing in the midnight family', () => {
     expect([0, 1, 2, 7].map(rank => at(LEADER, rank))).toEqual([0, 1200, 2400, 8400])
   })
 
-  it('orders blocks for voting by arrival only in firstToQuorum mode', () => {
+  it('votes for blocks in order of arrival only in the firstToQuorum consensus mode', () => {
     expect(MODES.map(([, mode]) => familyOn(inMode(mode), inMode(mode).tree.final).voting)).toEqual([
       'rank',
       'rank',
@@ -288,7 +292,7 @@ describe('slot timing in the midnight family', () => {
     ])
   })
 
-  it('schedules the vote for a block one slot later for each rank, counted from the start of the round (R3)', () => {
+  it('schedules the vote for a block of rank r at r slots after the start of the round (R3)', () => {
     const network = inMode(LOWEST_HASH)
     const { header } = makeBlock(network, network.tree.final, { rank: 2 })
     expect(familyOn(network, network.tree.final).voteTime(network.tree.final.state!, header, clock)).toBe(
@@ -308,7 +312,7 @@ describe('slot timing in the midnight family', () => {
 })
 
 describe('block timestamps in the midnight family', () => {
-  it('schedules blocks every ten seconds from genesis, and gives all proposals within one such period the same timestamp', () => {
+  it('schedules a block every ten seconds from genesis, and gives the same timestamp to all proposals in one ten-second period', () => {
     const network = createNetwork(4, { config: midnight.defaultConfig(0) })
     const parent = network.tree.final
     const family = familyOn(network, parent)
@@ -325,7 +329,7 @@ describe('block timestamps in the midnight family', () => {
     expect(family.checkTurn(parent.state!, { ...header, timestamp: TEST_TIME })).toMatchObject({ code: 'too-early' })
   })
 
-  it('places daily blocks at 00:00 UTC, regardless of when the room was created', () => {
+  it('schedules each block at 00:00 UTC in a room with one block a day, regardless of when the room was created', () => {
     const config = { ...midnight.defaultConfig(0), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
     expect(checkConfig(config)).toBeNull()
     const network = createNetwork(4, { config, heartbeatTtl: 1000 })
@@ -378,7 +382,7 @@ describe('simultaneous proposals', () => {
     }
   })
 
-  it('simultaneously proposed blocks lead to states that differ in which agent is credited with the fees and the block', () => {
+  it('each simultaneously proposed block credits the fees and the block to its own proposer, so the resulting states differ', () => {
     const balances = blocks.map(({ state, header }) =>
       state!.agents().map(({ publicKey, balance, blocksMade }) => ({
         balance: balance - (compareBytes(publicKey, header.proposer) === 0 ? 2n : 0n),
@@ -394,7 +398,7 @@ describe('simultaneous proposals', () => {
     }
   })
 
-  it('rejects a proposal whose header has a wrong rank or a non-empty claim field', () => {
+  it('rejects a proposal whose header has a wrong rank or carries unexpected rank evidence in its claim field', () => {
     const { header } = blocks[0]!
     const family = familyOn(network, parent)
     expect(family.checkTurn(parent.state!, header)).toBeNull()
@@ -406,7 +410,7 @@ describe('simultaneous proposals', () => {
 })
 
 describe('missed proposer turns', () => {
-  it('penalises the proposers that missed their turn in leader mode', () => {
+  it('in leader mode, penalises the agents that missed their turn to propose', () => {
     const network = inMode(LEADER)
     const root = network.tree.final
     const silent = hexes(rankingOn(network, root)).slice(0, 2)
@@ -420,7 +424,7 @@ describe('missed proposer turns', () => {
   })
 
   it.each(MODES.slice(0, 3))(
-    'in %s mode, penalises no proposer for a missed turn when a worse-ranked block wins',
+    'in %s mode, does not penalise the better-ranked proposers when a worse-ranked block wins',
     (_, mode) => {
       const network = inMode(mode)
       const block = extend(network, network.tree.final, { rank: 3 })
@@ -428,7 +432,7 @@ describe('missed proposer turns', () => {
     }
   )
 
-  it('records a missed turn for at most seven proposers per block', () => {
+  it('records at most seven agents per block as having missed their turn to propose', () => {
     const network = inMode(LEADER, 12)
     const { header } = makeBlock(network, network.tree.final, { rank: 11 })
     expect(familyOn(network, network.tree.final).missed(network.tree.final.state!, header)).toHaveLength(7)
@@ -437,7 +441,7 @@ describe('missed proposer turns', () => {
 
 describe('grinding resistance', () => {
   it(
-    'in lowestHash and vrf modes, a proposer cannot change the next two rankings by trying 1,000 variants of its block',
+    'a proposer cannot change the next two proposer rankings by trying 1,000 variants of its block, in lowestHash or vrf mode',
     { tags: 'slow' },
     () => {
       for (const mode of [LOWEST_HASH, VRF]) {
@@ -497,7 +501,7 @@ describe('grinding resistance', () => {
     }
   )
 
-  it('if the lowest block hash won, a proposer that tries 1,000 block variants would beat nine honest ones in about 99% of rounds', () => {
+  it('under a flawed rule where the lowest block hash wins, a proposer that tries 1,000 block variants beats nine honest proposers in about 99% of rounds', () => {
     const ROUNDS = 200
     const VARIANTS = 1000
     const lowest = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
@@ -517,7 +521,7 @@ describe('grinding resistance', () => {
 
 describe('fairness of the ranking', () => {
   /**
-   * χ² with 6 degrees of freedom exceeds this value with probability 0.001. The beacon chain is
+   * The critical value of χ² for 6 degrees of freedom at p = 0.001. The random beacon values are
    * fixed, so the test is deterministic.
    */
   const CRITICAL = 22.46
@@ -562,7 +566,7 @@ describe('fairness of the ranking', () => {
     ['B', 1],
     ['B', 2]
   ] as const)(
-    'gives seven agents the first and last rank equally often over 10,000 heights, by a chi-square test (design option %s, sample chain %i)',
+    'passes a chi-square test that seven agents are equally likely to rank first and last over 10,000 heights (ranking variant %s, sample chain %i)',
     (option, salt) => {
       const { best, worst } = shares(rankings[option], salt)
       expect(chi(best)).toBeLessThan(CRITICAL)
@@ -578,7 +582,7 @@ describe('fairness of the ranking', () => {
 })
 
 describe('large rooms', () => {
-  it('ranks all agents in a room of a thousand but pays rewards to only 128 of them', () => {
+  it('ranks all 1,000 agents of a large room as proposers, but pays rewards to only 128 of them', () => {
     const network = createNetwork(1)
     const state = network.tree.final.state!.edit()
     const newcomer = (i: number): AgentRecord => ({

@@ -51,14 +51,15 @@ const FAMILY_MIDNIGHT = 2
 const MODES = ['lowestHash', 'vrf', 'firstToQuorum', 'leader'] as const
 
 /**
- * The maximum number of proposers that one block can record as having missed their turn. It equals
- * the longest vote delay (taste) in slots (R8).
+ * The maximum number of proposers that one block can record as having missed their turn to propose.
+ * It matches the seven slots by which a validator may delay a vote (R8).
  */
 const MAX_MISSED_TURNS = 7
 
 /**
- * Ranks the leader first and the other proposers by lottery ticket (R1). The random value that drew
- * the leader serves as its ticket. A leader that is not among the proposers is ignored.
+ * Ranks the leader first and the other proposers by lottery ticket (R1). The leader's ticket is the
+ * random value that selected the leader. If the leader is not among the proposers, all proposers
+ * are ranked by ticket.
  */
 export function leaderFirst(
   rankSeed: Uint8Array,
@@ -90,8 +91,8 @@ function leaderAmong(seed: Uint8Array, masternodes: readonly AgentRecord[]): Uin
 const readLeaders = (parent: WorldState): LeaderMemory => decodeTrusted(LeaderMemory, parent.memory)
 
 /**
- * Maintains the upcoming leaders in the chain state, for the modes that have a leader. Each leader
- * is drawn from candidates that were fixed before the draw (see lottery.ts).
+ * Stores the upcoming leaders in the chain state, for the consensus modes that have a leader. The
+ * candidates for each leader are fixed before the lottery's random value is known (see lottery.ts).
  */
 function leaderMemory(
   masternodes: (parent: WorldState) => readonly AgentRecord[]
@@ -99,8 +100,8 @@ function leaderMemory(
   return {
     initialMemory(state) {
       const { seed, previousSeed } = state.chain
-      // Candidates normally come from a state older than the beacon value that draws them. This
-      // initial draw is the only exception, because no earlier state is available.
+      // The lottery's candidates normally come from a state that is older than the lottery's random
+      // value. This first lottery is the only exception, because no earlier state is available.
       const candidates = masternodes(state)
       return encode(LeaderMemory, {
         next: leaderAmong(previousSeed, candidates),
@@ -147,8 +148,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     checkTurn: (parent, header) =>
       checkKnownRank(rankLookupFor(parent)(header.proposer), header) ??
       checkGridTimestamp(origin, blockIntervalMs, parent, header),
-    // Proposers outside the normal ranking (the last resort) wait for their slot, even in modes
-    // where all others propose immediately.
+    // Fallback proposers are the agents outside the normal ranking. They always wait for their own
+    // time slot, even in modes where the ranked agents all propose immediately.
     proposalTime: (parent, turn, self, clock) =>
       slotAfterStart(mode === 'leader' || rankIn(ranking(parent), self) === null ? turn.rank : 0, clock),
     dueAt: parent => firstGridTimestamp(origin, blockIntervalMs, parent),
@@ -157,8 +158,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       parameters.rewards === REWARDS_BY_TIER
         ? payByTier(rewards(parent), parameters, proposer, fees, treasury)
         : allToProposer(genesis.blockReward, proposer, fees, treasury),
-    // Only leader mode records missed turns. In the other modes no proposer waits for another, and
-    // a worse rank may win through latency alone.
+    // Only leader mode records missed turns to propose. In the other modes all proposers propose
+    // simultaneously, so a worse-ranked block may win merely because it arrives sooner.
     missed: (parent, header) =>
       mode === 'leader'
         ? ranking(parent)

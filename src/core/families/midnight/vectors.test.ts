@@ -58,8 +58,9 @@ const POWER: Record<string, [voting: number, reward: number]> = {
 const powerOf = (publicKey: string) => POWER[vectors.agents.find(agent => agent.publicKey === publicKey)!.deposit]!
 
 /**
- * Sorts the candidates by key, gives each one ticket per unit of weight, and returns the drawn
- * ticket's owner.
+ * Draws the leader with an independent implementation of the lottery. It sorts the candidates by
+ * key and gives each candidate one ticket per unit of weight. It returns the owner of the drawn
+ * ticket.
  */
 function leaderOf(seed: string, candidates: { publicKey: string; weight: number }[]): string {
   const tickets = [...candidates]
@@ -78,7 +79,7 @@ describe('golden vectors of the midnight family', () => {
     expect(`${JSON.stringify(midnightVectors(), null, 2)}\n`).toBe(generated)
   })
 
-  it('contains vectors for twelve heights in each of the midnight family’s four modes', () => {
+  it('contains test vectors for twelve heights in each of the four consensus modes', () => {
     expect(vectors.chains.map(({ name }) => name)).toEqual(['lowestHash', 'vrf', 'firstToQuorum', 'leader'])
     for (const { blocks } of vectors.chains)
       expect(blocks.map(({ height }) => height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
@@ -108,7 +109,7 @@ describe('golden vectors of the midnight family', () => {
     }
   })
 
-  it('ranks the leader first, if there is one, and the other proposers by the hash H("rank", rank seed, proposer) (R1)', () => {
+  it('ranks the leader first, if there is one, and orders the other proposers by a hash of the rank seed and their key (R1)', () => {
     for (const { mode, genesisSeed, blocks } of vectors.chains) {
       const leaders = [
         leaderOf(referenceTaggedHash('seed', genesisSeed), weighted(blocks[0]!)),
@@ -140,7 +141,7 @@ describe('golden vectors of the midnight family', () => {
     }
   })
 
-  it('starts ranking an agent three blocks after it registers, and stops ranking an agent one block after it leaves', () => {
+  it('adds an agent to the proposer ranking three blocks after it registers, and removes an agent one block after it leaves', () => {
     for (const { blocks } of vectors.chains) {
       const ranked = (height: number, number: number) =>
         blocks[height - 1]!.ranking.some(({ publicKey }) => publicKey === vectors.agents[number]!.publicKey)
@@ -160,7 +161,7 @@ describe('golden vectors of the midnight family', () => {
     expect(vectors.lottery.some(({ candidates }) => candidates.length === 1)).toBe(true)
   })
 
-  it('computes the reward pool and splits it by deposit tier', () => {
+  it('computes the reward pool and divides it among the agents according to the size class of their deposits', () => {
     const { scale, pools, oneOfEachTier } = vectors.rewards
     for (const { masternodes, pool } of pools)
       expect(Math.abs(Number(pool) - scale * Math.log(1 + masternodes / 50))).toBeLessThanOrEqual(1)
@@ -174,7 +175,7 @@ describe('golden vectors of the midnight family', () => {
     )
   })
 
-  it('pays the rewards listed in the vectors for block 1, whichever mode the chain uses', () => {
+  it('pays the rewards that the vectors list for block 1, in every consensus mode', () => {
     for (const { blocks } of vectors.chains) {
       const paid = blocks[0]!.balances.map(({ publicKey, balance }) => ({
         to: publicKey,
@@ -184,7 +185,7 @@ describe('golden vectors of the midnight family', () => {
     }
   })
 
-  it('from rules version 5, schedules a daily block for the first 00:00 UTC at least a slot after its parent, unless a shorter interval has been decided (R10)', () => {
+  it('from rules version 5, schedules a daily block for the first 00:00 UTC that is at least one slot after its parent, unless a shorter block interval is scheduled (R10)', () => {
     const DAY_MS = 86_400_000
     const firstFrom = (periodMs: number, time: number) => Math.ceil(time / periodMs) * periodMs
     for (const { version, parent, slotMs, decidedIntervalMs, due } of vectors.dailyPeriods)
@@ -194,7 +195,7 @@ describe('golden vectors of the midnight family', () => {
     expect(new Set(vectors.dailyPeriods.map(({ version }) => version))).toEqual(new Set([4, 5]))
   })
 
-  it('records missed proposer turns only in leader mode', () => {
+  it('records missed turns to propose only in the consensus mode where the leader proposes first', () => {
     for (const { mode, blocks } of vectors.chains) {
       for (const block of blocks) {
         const skipped = block.ranking

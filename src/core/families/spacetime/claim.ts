@@ -13,15 +13,16 @@ const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(HASH_BYTES)
 
 /**
- * The Merkle depth of the largest plot (2^21 leaves, 64 MiB). A proof from such a plot is 720 bytes
- * long.
+ * The maximum number of hashes in a proof's Merkle path. It is the tree depth of the largest plot
+ * file (2^21 leaves, 64 MiB). A proof from such a plot is 720 bytes long.
  */
 export const MAX_PATH_LENGTH = 21
 
 /**
- * A proof of space. `plot` is an index into the state's plot list, `leaf` is an index into that
- * plot, and `window` identifies the challenge. The score could be derived from these, but is
- * included so that two headers can be compared without the parent state.
+ * A proof of disk space. `plot` is the index of a registered plot file in the state. `leaf` is the
+ * index of an entry in that file. `window` is the number of the time window whose challenge the
+ * proof responds to. The proof's score could be derived from these fields. It is included so that
+ * two headers can be compared without the parent state.
  */
 export const SpaceClaim = new ContainerType({
   plot: U32,
@@ -35,9 +36,9 @@ export type SpaceClaim = ValueOf<typeof SpaceClaim>
 const claimCache = new WeakMap<Uint8Array, { claim: SpaceClaim | null }>()
 
 /**
- * Decodes a claim. Results are cached by array identity, because voting decodes the same claim
- * repeatedly.
- * @returns null if the bytes are not a canonically encoded claim
+ * Decodes the proof of space in a header's `claim` field. Results are cached by array identity,
+ * because voting decodes the same bytes repeatedly.
+ * @returns null if the bytes are not a canonically encoded proof
  */
 export function decodeSpaceClaim(bytes: Uint8Array): SpaceClaim | null {
   let cached = claimCache.get(bytes)
@@ -48,7 +49,7 @@ export function decodeSpaceClaim(bytes: Uint8Array): SpaceClaim | null {
   return cached.claim
 }
 
-/** Returns the score that a header claims, or null if the header has no proof. */
+/** Returns the score stated in a header's proof of space, or null if the header has no proof. */
 export function claimedScore(header: Pick<Header, 'claim'>): Uint8Array | null {
   return decodeSpaceClaim(header.claim)?.score ?? null
 }

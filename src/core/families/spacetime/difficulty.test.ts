@@ -22,11 +22,11 @@ const MAX = (1n << 256n) - 1n
 const U64 = (1n << 64n) - 1n
 const u64 = fc.bigInt({ min: 1n, max: U64 })
 const score256 = fc.uint8Array({ minLength: 32, maxLength: 32 }).map(scoreNumber)
-/** A deterministic stand-in for a leaf's score. */
+/** Returns a deterministic pseudorandom number that stands in for the score of a proof of space. */
 const scoreAt = (number: number) => scoreNumber(taggedHash('test-score', u32le(number)))
 
 describe('expectedLeaves', () => {
-  it('counts all owners’ disk space, but caps the largest owner’s at twice that of the others combined', () => {
+  it('adds up all owners’ disk space, but counts the largest owner’s only up to twice the total of the other owners', () => {
     expect(expectedLeaves([])).toBe(0n)
     expect(expectedLeaves([1 << 21]), 'a sole owner is not capped').toBe(1n << 21n)
     expect(expectedLeaves([16, 8, 48])).toBe(72n)
@@ -45,7 +45,7 @@ describe('score target', () => {
     expect(scoreNumber(new Uint8Array(32).fill(128, 0, 1))).toBe(1n << 255n)
   })
 
-  it('sets the target so that one score in d meets it on average at difficulty d', () => {
+  it('sets the score target so that, at difficulty d, one in d proofs of space meets the target on average', () => {
     for (const difficulty of [2n, 7n, 30n]) {
       const hits = Array.from({ length: 20_000 }, (_, i) => scoreAt(i) < targetOf(difficulty, 0)).filter(Boolean).length
       const expected = 20_000 / Number(difficulty)
@@ -82,7 +82,7 @@ describe('score target', () => {
     }
   )
 
-  it('caps the difficulty so that a challenge yields at least six proofs on average, and uses the initial difficulty if none is stored', () => {
+  it('caps the difficulty so that a challenge yields at least six valid proofs on average, and uses the initial difficulty when the state has none', () => {
     expect(effectiveDifficulty(0n, 300n)).toBe(34n)
     expect(effectiveDifficulty(40n, 300n)).toBe(40n)
     expect(effectiveDifficulty(U64, 300n)).toBe(50n)
@@ -92,7 +92,7 @@ describe('score target', () => {
 })
 
 describe('scorePositionPermille', () => {
-  it('assigns three proofs to the first time slot on average, at any network size', () => {
+  it('schedules an average of three proofs of space in the first time slot, at any network size', () => {
     for (const leaves of [16, 100, 1000]) {
       let below = 0
       const windows = 20_000 / leaves
@@ -102,14 +102,14 @@ describe('scorePositionPermille', () => {
     }
   })
 
-  it('computes a score’s time position exactly, even where floating point would round, up to the largest network', () => {
+  it('computes the wait for a proof’s score exactly, even for networks so large that floating point would round it', () => {
     expect(scorePositionPermille(0n, 1n << 37n, 0)).toBe(0)
     expect(scorePositionPermille(MAX, 1n << 37n, 0)).toBe(Math.floor((1000 * 2 ** 37 - 1) / 3))
     expect(scorePositionPermille(1n << 255n, 6n, 0)).toBe(1000)
     expect(scorePositionPermille((1n << 255n) - 1n, 6n, 0)).toBe(999)
   })
 
-  it('never gives a worse score an earlier time position than a better score', () => {
+  it('never schedules a proof with a worse score earlier than a proof with a better score', () => {
     fc.assert(
       fc.property(score256, score256, fc.bigInt({ min: 1n, max: 1n << 37n }), fc.nat(5000), (a, b, leaves, window) => {
         const [low, high] = a < b ? [a, b] : [b, a]
@@ -122,7 +122,7 @@ describe('scorePositionPermille', () => {
 })
 
 describe('easing the difficulty after challenge windows without a proof', () => {
-  it('doubles the score target and halves each score’s wait after every 20 challenges without a proof', () => {
+  it('doubles the score target and halves every proposer’s wait after each run of 20 challenges without a valid proof', () => {
     expect(targetOf(64n, EASE_AFTER_WINDOWS - 1)).toBe(MAX / 64n)
     expect(targetOf(64n, EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 2n)
     expect(targetOf(64n, 5 * EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 32n)
@@ -131,7 +131,7 @@ describe('easing the difficulty after challenge windows without a proof', () => 
     expect(scorePositionPermille(1n << 255n, 64n, 0xffff_ffff)).toBe(166)
   })
 
-  it('accepts any score in the first slot after at most 760 challenges without a proof', () => {
+  it('lowers the difficulty until any proof qualifies for the first time slot, within 760 challenges without a valid proof', () => {
     fc.assert(
       fc.property(score256, u64, fc.bigInt({ min: 1n, max: 1n << 37n }), (score, stored, leaves) => {
         const window = EASE_AFTER_WINDOWS * leaves.toString(2).length
@@ -169,13 +169,13 @@ describe('retarget', () => {
     [U64, 2n, 1n, U64, 'no overflow'],
     [U64, 1n, 2n, 16_140_901_064_495_857_663n, 'the maximum difficulty falls by exactly one eighth']
   ])(
-    'adjusts a difficulty of %i, for a period expected to take %i ms that took %i ms, to %i (case %#)',
+    'given difficulty %i, an expected duration of %i ms and an actual duration of %i ms, returns difficulty %i (case %#)',
     (difficulty, expected, actual, next, why) => {
       expect(retarget(difficulty, expected, actual), why).toBe(next)
     }
   )
 
-  it('returns the damped difficulty adjustment, rounded to the nearest integer and clamped to a u64, for all inputs', () => {
+  it('matches the exact difficulty adjustment formula for all inputs, after rounding to the nearest integer and clamping to a u64', () => {
     fc.assert(
       fc.property(
         u64,
@@ -196,10 +196,10 @@ describe('retarget', () => {
     )
   })
 
-  it('lowers the difficulty when most disk space is offline, until blocks are delayed only by the wait for the best proof’s slot', () => {
+  it('lowers the difficulty when most disk space is offline, until the only remaining block delay is the wait for the best proof’s time slot', () => {
     const [interval, slot, slots, leaves, onlineLeaves] = [10_000, 1200, 9, 3000n, 600]
-    // The counter for `lowest`, which uses a hash to sample the lowest score among all online
-    // leaves.
+    // The number of random values drawn so far. `lowest` hashes this counter to simulate the best
+    // score that the online disk space would produce.
     let draws = 0
     const lowest = () => {
       const u = Number(scoreAt(draws++) >> 204n) / 2 ** 52
@@ -222,7 +222,8 @@ describe('retarget', () => {
       paces.push(elapsed / RETARGET_BLOCKS)
     }
     const mean = (some: readonly number[]) => some.reduce((sum, pace) => sum + pace, 0) / some.length
-    // With 0.6 online proofs per slot, the best proof waits 1/(e^0.6 − 1) = 1.22 slots on average.
+    // The online disk space yields 0.6 proofs per slot. The best proof therefore waits 1/(e^0.6 −
+    // 1) = 1.22 slots on average.
     expect(mean(paces.slice(0, 3)), 'blocks are slow at first, with two proofs per window').toBeGreaterThan(12_000)
     expect(Math.abs(mean(paces.slice(30)) / (interval + 1.22 * slot) - 1)).toBeLessThan(0.01)
   })

@@ -1,34 +1,39 @@
 /**
- * Computes spacetime's difficulty, targets and score positions, using only integers. At difficulty
- * d, one leaf in d on average scores below the target ⌊(2²⁵⁶ − 1) / d⌋.
- *
+ * Computes the difficulty, the score targets and the proposers' waits for proof of space, using
+ * only integers. Each stored entry (leaf) gets a score for each challenge, and lower scores are
+ * better. Each challenge lasts for one time window of several slots. At difficulty d, one leaf in d
+ * on average scores below the target ⌊(2²⁵⁶ − 1) / d⌋.
  * A score is assessed in two ways:
- * - The expected number of better scores, score · leaves / 2²⁵⁶, determines its slot in the window.
- *   Each slot covers three expected scores at any network size, because on average 3 of n uniform
- *   scores are below 3/n.
+ * - The expected number of better scores, score · leaves / 2²⁵⁶, determines the score's slot in the
+ *   window. Each slot covers three expected scores at any network size, because on average 3 of n
+ *   uniform scores are below 3/n.
  * - The target determines whether the score counts at all. With n leaves and difficulty d, a window
- *   is empty with probability e^(−n/d).
+ *   has no valid score with probability e^(−n/d).
  */
 import { ContainerType, UintBigintType, UintNumberType } from '../../encoding/ssz'
 import type { ValueOf } from '../../encoding/ssz'
 
-/** Blocks between difficulty adjustments. */
+/** The number of blocks between two difficulty adjustments. */
 export const RETARGET_BLOCKS = 100
-/** Each adjustment moves 1/DAMPING of the way to the difficulty that the last period suggests. */
+/**
+ * The divisor that damps difficulty adjustments. Each adjustment moves the difficulty only
+ * 1/DAMPING of the way to the value that the recent block times suggest.
+ */
 export const DAMPING = 4n
 /**
- * The expected number of proofs per slot. With one, more than a third of all slots would be empty,
- * and an offline owner would cause similar delays. With three, one slot in twenty is empty.
+ * The expected number of proofs of space per time slot. With one proof per slot, more than a third
+ * of all slots would be empty, and an offline owner would cause similar delays. With three, only
+ * one slot in twenty is empty.
  */
 const PROOFS_PER_SLOT = 3n
 /**
- * The expected number of proofs that meet the target in one challenge window, at the initial
- * difficulty. These proofs fill three slots.
+ * The expected number of valid proofs of space per challenge at the initial difficulty. These
+ * proofs fill the first three slots of the challenge's time window.
  */
 export const PROOFS_PER_WINDOW = 9n
 /**
- * The difficulty is capped so that a challenge window has at least this many valid proofs on
- * average. At the cap, one window in e⁶ ≈ 400 has none.
+ * The minimum expected number of valid proofs of space per challenge. The difficulty is capped to
+ * guarantee it. At that cap, about one challenge in 400 (e⁶) has no valid proof.
  */
 const MIN_PROOFS_PER_WINDOW = 6n
 /**
@@ -37,29 +42,34 @@ const MIN_PROOFS_PER_WINDOW = 6n
  */
 const MAX_LARGEST_SHARE = 2
 /**
- * After each run of this many challenge windows without a valid proof, the score target doubles and
- * each score's wait halves. The chain therefore cannot stall permanently.
+ * The number of consecutive challenges without a valid proof after which the difficulty halves. The
+ * score target then doubles and every proposer's wait halves. This repeats, so the chain cannot
+ * stall permanently.
  */
 export const EASE_AFTER_WINDOWS = 20
 /** The highest difficulty, because it is stored as a u64. */
 const MAX_DIFFICULTY = (1n << 64n) - 1n
-/** Bits in a score, which is a SHA-256 hash. */
+/** The number of bits in the score of a proof of space. A score is a SHA-256 hash. */
 const SCORE_BITS = 256n
 const MAX_SCORE = (1n << SCORE_BITS) - 1n
 /**
- * A score's position, which is its wait within a challenge window, is measured in thousandths of a
- * slot. The better of two proofs for one slot can therefore be proposed earlier.
+ * The number of steps into which a time slot is divided. A proof's wait is measured in these
+ * thousandths of a slot. Of two proofs in the same slot, the better one can therefore be proposed
+ * earlier.
  */
 export const PERMILLE = 1000
 
 /**
- * The state that the spacetime family carries from block to block. A difficulty of 0 means that no
- * disk space has counted yet. The period is the span of blocks that the next difficulty adjustment
- * measures.
+ * The difficulty data that the chain state keeps from block to block for proof of space. A
+ * difficulty of 0 means that no disk space has counted yet. The period is the span of blocks that
+ * the next difficulty adjustment measures.
  */
 export const SpaceMemory = new ContainerType({
   difficulty: new UintBigintType(8),
-  /** Timestamp (Unix milliseconds) and height of the block after which the period started. */
+  /**
+   * The timestamp (Unix ms) and height of the last block before the current difficulty adjustment
+   * period.
+   */
   periodStart: new UintBigintType(8),
   periodStartHeight: new UintNumberType(4)
 })
@@ -70,9 +80,10 @@ function clampToMinOne(value: bigint): bigint {
 }
 
 /**
- * Returns the total disk space, in plot leaves, against which scores are measured. The largest
- * owner's contribution is capped, because that owner may be offline or may not store its leaves.
- * Without the cap, all other owners' proofs could fall past the last slot of the challenge window.
+ * Returns the total disk space against which proofs are scored, as a number of stored entries
+ * (leaves). The largest owner's contribution is capped, because that owner may be offline or may
+ * not store its data. Without the cap, all other owners' proofs could be scheduled after their
+ * challenge has expired.
  * @param owners the number of leaves of each owner
  */
 export function expectedLeaves(owners: Iterable<number>): bigint {
@@ -91,8 +102,9 @@ function difficultyFor(leaves: bigint, proofs: bigint): bigint {
 }
 
 /**
- * Derives the first difficulty from the leaf count, so that the first blocks do not wait for
- * adjustments. Returns 0 if there are no leaves.
+ * Derives the initial difficulty from the total disk space, given as a number of stored entries
+ * (leaves). The first blocks therefore need not wait for difficulty adjustments. Returns 0 if there
+ * is no disk space.
  */
 export function initialDifficulty(leaves: bigint): bigint {
   return difficultyFor(leaves, PROOFS_PER_WINDOW)
@@ -123,10 +135,11 @@ export function retarget(difficulty: bigint, expectedMs: bigint, actualMs: bigin
 }
 
 /**
- * Returns the target duration of the blocks between two adjustments, in milliseconds. Every block
- * takes at least one interval. The best score also misses the first slot once in e³ ≈ 20 times,
- * which adds 1/19 of a slot on average. The target allows slightly more, 1/16 of a slot, which
- * leaves about seven proofs in a nine-slot window.
+ * Returns the target duration of the blocks between two difficulty adjustments, in milliseconds.
+ * Every block takes at least one block interval. For about one block in 20 (e³), even the best
+ * proof misses the first slot. That adds 1/19 of a slot per block on average. The target allows
+ * slightly more, 1/16 of a slot. The difficulty then settles at about seven valid proofs per
+ * challenge of nine slots.
  */
 export function expectedPeriod(blockIntervalMs: number, slotMs: number): bigint {
   return BigInt(RETARGET_BLOCKS) * BigInt(blockIntervalMs) + (BigInt(RETARGET_BLOCKS) * BigInt(slotMs)) / 16n
@@ -141,15 +154,18 @@ function halvingsAt(window: number): bigint {
   return BigInt(Math.min(Number(SCORE_BITS), Math.floor(window / EASE_AFTER_WINDOWS)))
 }
 
-/** Returns the value that a score must be below to count in this window. */
+/**
+ * Returns the score target for the challenge in this time window. A proof of space is valid only if
+ * its score is below the target.
+ */
 export function targetOf(difficulty: bigint, window: number): bigint {
   return (MAX_SCORE / difficulty) << halvingsAt(window)
 }
 
 /**
- * Returns how far into its challenge window a score is due, in thousandths of a slot. This wait
- * halves whenever the target doubles. Otherwise, if most disk space were offline, the few remaining
- * proofs would fall past the end of every window.
+ * Returns how long a proof with this score must wait after its challenge starts, in thousandths of
+ * a slot. The wait halves whenever the score target doubles. Otherwise, if most disk space were
+ * offline, the few remaining proofs would always be due after their challenge had expired.
  */
 export function scorePositionPermille(score: bigint, leaves: bigint, window: number): number {
   return Number(

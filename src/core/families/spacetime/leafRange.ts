@@ -1,12 +1,13 @@
 /**
- * The range of a plot's leaves that is read for a challenge. See sampling.ts for why the range
- * depends on the challenge.
+ * Selects which entries (leaves) of a plot file are read for a proof-of-space challenge. See
+ * sampling.ts for why the selection depends on the challenge.
  */
 import { taggedHash } from '../../crypto/hash'
 
 /**
- * `count` consecutive leaves from `start`, wrapping around at the end of the plot. Consecutive
- * leaves need only one disk read, and are as good a sample as any because leaves are pseudorandom.
+ * A range of `count` consecutive entries (leaves) of a plot file. It begins at `start` and wraps
+ * around at the end of the file. Consecutive leaves need only one disk read. They are also an
+ * unbiased sample, because leaves are pseudorandom.
  */
 export interface LeafRange {
   readonly start: number

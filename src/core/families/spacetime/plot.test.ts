@@ -19,7 +19,7 @@ const challengeAt = (number: number) => taggedHash('challenge', new Uint8Array(3
 const every = (count: number) => Array.from({ length: count }, (_, i) => i)
 
 describe('plot leaves', () => {
-  it('computes leaf i of a plot as the tagged SHA-256 of the owner’s key, the plot’s seed and i', () => {
+  it('computes entry i of a proof-of-space plot as the tagged SHA-256 of the owner’s key, the plot’s seed and i', () => {
     for (const index of [0, 1, 255, 2 ** 21 - 1]) {
       const number = Buffer.alloc(4)
       number.writeUInt32LE(index)
@@ -34,7 +34,7 @@ describe('plot leaves', () => {
     }
   })
 
-  it('gives a different leaf for a different owner, seed or index', () => {
+  it('computes a different plot entry (leaf) when the owner, the seed or the index changes', () => {
     const leaves = [
       plotLeaf(owner, seed, 0),
       plotLeaf(other, seed, 0),
@@ -55,7 +55,7 @@ describe('plot leaves', () => {
     }
   )
 
-  it('throws if the number of leaves is not a power of two', () => {
+  it('throws if a plot’s number of Merkle leaves is not a power of two', () => {
     expect(() => createPlot(owner, seed, 12)).toThrow('power of two')
   })
 })
@@ -63,7 +63,7 @@ describe('plot leaves', () => {
 describe('plot proofs', () => {
   const plot = createPlot(owner, seed, 64)
 
-  it('computes the score as the SHA-256 of the challenge and the leaf', () => {
+  it('computes a proof’s score as the SHA-256 of the challenge and the plot entry (leaf)', () => {
     const leaf = plotLeaf(owner, seed, 7)
     expect(toHex(scoreOf(challengeAt(3), leaf))).toBe(
       createHash('sha256').update(challengeAt(3)).update(leaf).digest('hex')
@@ -73,7 +73,7 @@ describe('plot proofs', () => {
     )
   })
 
-  it('returns a plot’s lowest-scoring leaf with a Merkle path to the plot’s root', () => {
+  it('returns the plot’s lowest-scoring entry and its Merkle path as the proof of space', () => {
     fc.assert(
       fc.property(fc.nat(), number => {
         const challenge = challengeAt(number % 2 ** 32)
@@ -87,7 +87,7 @@ describe('plot proofs', () => {
     )
   })
 
-  it('returns no proof when the range of leaves to scan is empty', () => {
+  it('returns no proof of space when the range of plot entries to scan is empty', () => {
     expect(bestProof(plot, challengeAt(0), { start: 0, count: 0 })).toBeNull()
   })
 })
@@ -106,12 +106,12 @@ describe('sampling strategies', () => {
     { kind: 'adaptive', difficulty: 5n, proofs: 3 }
   ]
 
-  it('the full strategy reads every leaf of a plot once', () => {
+  it('the full scan strategy reads every entry of a proof-of-space plot exactly once', () => {
     expect(read({ kind: 'full' }, 0)).toEqual(every(64))
   })
 
   it.each(STRATEGIES)(
-    'the $kind strategy reads no leaf twice, and always reads the same leaves for the same challenge',
+    'the $kind scan strategy reads no plot entry twice, and always reads the same entries for the same challenge',
     sampling => {
       for (let number = 0; number < 200; number++) {
         const leaves = read(sampling, number)
@@ -122,7 +122,7 @@ describe('sampling strategies', () => {
     }
   )
 
-  it('the sample and adaptive strategies read the requested number of leaves, up to the size of the plot', () => {
+  it('the scan strategies "sample" and "adaptive" read the requested number of plot entries, but no more than the plot holds', () => {
     expect(STRATEGIES.map(sampling => read(sampling, 1).length).toSpliced(2, 1)).toEqual([64, 10, 15])
     expect(read({ kind: 'sample', leaves: 100 }, 1)).toHaveLength(64)
     expect(
@@ -131,23 +131,24 @@ describe('sampling strategies', () => {
     ).toHaveLength(64)
   })
 
-  it('the sample strategy reads consecutive leaves of a plot', () => {
+  it('the scan strategy "sample" reads consecutive entries of a proof-of-space plot', () => {
     const leaves = read({ kind: 'sample', leaves: 16 }, 5)
     for (let i = 1; i < leaves.length; i++) expect(leaves[i]).toBe((leaves[i - 1]! + 1) % 64)
   })
 
-  it('the filter strategy reads the whole plot for one challenge in 2^k, and nothing for the others', () => {
+  it('the scan strategy "filter" reads the whole plot for one in every 2^k challenges, and reads nothing for the other challenges', () => {
     const sizes = every(4000).map(number => read({ kind: 'filter', zeroBits: 3 }, number).length)
     const passed = sizes.filter(size => size > 0)
     expect(new Set(passed)).toEqual(new Set([64]))
-    // The filter is expected to pass 500 challenges, with a standard deviation of 21.
+    // The expected number of challenges that pass the filter is 500, with a standard deviation of
+    // 21.
     expect(passed.length).toBeGreaterThan(400)
     expect(passed.length).toBeLessThan(600)
     expect(read({ kind: 'filter', zeroBits: 0 }, 0)).toHaveLength(64)
   })
 
   it.each([{ kind: 'sample', leaves: 4 } as const])(
-    'the $kind strategy reads every leaf about equally often over many challenges',
+    'the $kind scan strategy reads every plot entry about equally often over many challenges',
     sampling => {
       const times = every(64).map(() => 0)
       for (let number = 0; number < 4000; number++) for (const leaf of read(sampling, number)) times[leaf]!++
@@ -160,12 +161,12 @@ describe('sampling strategies', () => {
     }
   )
 
-  it('samples different ranges of leaves from two plots with the same owner', () => {
+  it('samples different ranges of entries from two proof-of-space plots that have the same owner', () => {
     const again = selectLeafRange({ kind: 'sample', leaves: 10 }, plotRoot(owner, other, 64), 64, challengeAt(0))
     expect(again).not.toEqual(selectLeafRange({ kind: 'sample', leaves: 10 }, root, 64, challengeAt(0)))
   })
 
-  it('finds the best score within the sampled range', () => {
+  it('finds the best-scoring plot entry within the sampled range', () => {
     const plot = createPlot(owner, seed, 64)
     const range = selectLeafRange({ kind: 'sample', leaves: 8 }, plot.root, 64, challengeAt(9))
     const found = bestScore(plot, challengeAt(9), range)!

@@ -1,7 +1,8 @@
 /**
- * Builds and scans plots in memory. A plot is a set of leaves under a Merkle root that is
- * registered on the chain. Leaf i derives from H("plot-leaf", owner, seed, i). Because this
- * includes the owner's key, a proof from another owner's leaf does not verify.
+ * Builds and scans plots in memory. A plot is precomputed data that proves disk space. Its entries
+ * are the leaves of a Merkle tree whose root is registered on the chain. Leaf i derives from
+ * H("plot-leaf", owner, seed, i). This hash includes the owner's key, so no other agent can use the
+ * leaf as a proof.
  */
 import { HASH_BYTES } from '../../crypto/hash'
 import { merklePath, merkleRoot, merkleTree, rootOf } from '../../encoding/merkle'
@@ -15,8 +16,8 @@ import { contiguousRuns } from './leafRange'
 import type { LeafRange } from './leafRange'
 
 /**
- * A plot in memory, with its leaves for scanning and its Merkle tree for proofs. It takes at most
- * 96 bytes per leaf.
+ * A proof-of-space plot in memory. It holds the leaves, which are scanned for each challenge, and
+ * the Merkle tree, which supplies the proofs. It takes at most 96 bytes per leaf.
  */
 export interface PlotTree {
   readonly leaves: number
@@ -68,8 +69,9 @@ export interface LeafScore {
 }
 
 /**
- * Returns the leaves that a challenge covers, concatenated as they would be on disk. If `column` is
- * null, these are all leaves. Otherwise they are the leaf at that position in each page of eight.
+ * Returns the plot entries (leaves) that are scored for a challenge, concatenated as they would be
+ * on disk. If `column` is null, all leaves are scored. Otherwise only the leaf at position `column`
+ * in each page of eight leaves is scored.
  */
 function challengedLeaves({ values, leaves }: PlotTree, column: number | null): Uint8Array {
   if (column === null) return values
@@ -108,14 +110,18 @@ export function bestScore(
 }
 
 /**
- * Returns the indices of the plot's pages that hold a share, which is a challenged leaf with a good
- * enough score. The number of shares proves how much disk space the plot occupies.
+ * Returns the indices of the plot's pages that contain a leaf with a good enough score for this
+ * challenge. Such a leaf is called a share. The number of shares shows how much disk space the plot
+ * occupies.
  */
 export function findShares(plot: PlotTree, challenge: Uint8Array, difficulty: number): number[] {
   return scanLeaves(challenge, challengedLeaves(plot, columnOf(challenge, plot.root)), null, difficulty).shares
 }
 
-/** Returns the best leaf together with its Merkle path. */
+/**
+ * Returns the plot's best-scoring leaf together with its Merkle path. The two form a proof of
+ * space.
+ */
 export function bestProof(
   plot: PlotTree,
   challenge: Uint8Array,

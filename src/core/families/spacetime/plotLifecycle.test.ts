@@ -33,7 +33,7 @@ function next(network: TestNetwork, parent: BlockEntry, transactions: Transactio
 }
 
 describe('plot lifecycle from registration to block', () => {
-  it('lets a newcomer register disk space, wait 32 blocks, and then propose and vote according to the amount', () => {
+  it('32 blocks after a newcomer registers disk space, the newcomer proposes and votes according to the amount of that disk space', () => {
     const network = createSpaceNetwork([64, 64], { membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 })
     network.signers.push(newcomer)
     let parent = network.tree.final
@@ -55,13 +55,13 @@ describe('plot lifecycle from registration to block', () => {
           network.rules.familyOf(parent.state!).turnOf(parent.state!, newcomer.publicKey, clockOn(parent))!.claim.length
         ).toBeGreaterThan(0)
     }
-    // From height 35 the newcomer owns two thirds of the leaves.
+    // The newcomer's disk space counts from height 35, and is two thirds of the room's total.
     expect(made[0]).toBeGreaterThanOrEqual(35)
     expect(made.length).toBeGreaterThan(4)
     expect(decodeSpaceClaim(parent.header.claim)!.plot).toBeLessThan(3)
-    // The newcomer has 2 of the 4 units of voting weight: one per 64 leaves, capped at twice the
-    // median. Its plot counts for voting from height 19. The validator set is decided at height 20
-    // and takes effect three epochs later.
+    // The newcomer has 2 of the 4 units of voting weight. An agent gets one unit per 64 plot
+    // entries (leaves), up to twice the median. The newcomer's disk space counts for voting from
+    // height 19. The validator set is decided at height 20 and takes effect three epochs later.
     expect(parent.state!.currentSet.weights.get(toHex(newcomer.publicKey))).toBe(2)
     expect(parent.state!.currentSet.total).toBe(4)
   })
@@ -87,8 +87,8 @@ describe('plot lifecycle from registration to block', () => {
     )
     const blocks = 30
     const { timestamp } = grow(network, blocks).header
-    // Blocks take 18 s on average until the difficulty is adjusted. Without the cap on the largest
-    // owner they would take minutes.
+    // Blocks take 18 s on average until the difficulty is adjusted. They would take minutes if the
+    // largest owner's disk space were not capped.
     expect((timestamp - TEST_TIME) / blocks).toBeLessThan(30_000)
   })
 })

@@ -16,7 +16,7 @@ const [small, large] = [
   plotAt(1, 1 << 20, new Uint8Array(32).fill(9))
 ]
 
-it('returns evidence of disk space (shares) immediately for in-memory plots, and for plots on disk once the miner has scanned them', () => {
+it('returns evidence of disk space immediately for data held in memory, but waits for the miner’s scan for data stored on disk', () => {
   const cache = new ProofCache()
   const own = Array.from({ length: 32 }, (_, page) => ({ plot: 3, page }))
   expect(cache.shares([small], challenge, 256, true)).toEqual(own)

@@ -10,7 +10,10 @@ import { findShares } from './plot'
 import { createInMemoryProofSource, createPlotCache, scannablePlots } from './proofSource'
 import type { FoundProof, NumberedPlot, ProofSource } from './proofSource'
 
-/** A proof that a miner found in the plot with this root. */
+/**
+ * A proof of space that a miner found on disk. The root is the Merkle root of the plot file that
+ * holds the proof.
+ */
 export interface ExternalProof {
   root: Uint8Array
   leaf: number
@@ -19,8 +22,9 @@ export interface ExternalProof {
 }
 
 /**
- * The result of a miner's scan of its plots on disk for one challenge. It holds the best proof, and
- * the pages that score well enough to count as evidence of disk space (shares).
+ * The result of a miner's scan of its plot files for one proof-of-space challenge. It holds the
+ * best proof. It also lists the file pages that score well enough to count as evidence of disk
+ * space (shares).
  */
 export interface ExternalAnswer {
   proof: ExternalProof | null
@@ -80,8 +84,8 @@ export class ProofCache {
     if (waitForMiner && external === undefined && small.length < pages.length) return null
     const found = pages.flatMap(({ number, plot }) => {
       const tree = small.some(other => other.number === number) ? this.#treeOf(plot) : null
-      // A plot whose registered Merkle root does not match its data yields no evidence of disk
-      // space (shares).
+      // Skip a plot whose data does not match its registered Merkle root. Such a plot yields no
+      // evidence of disk space.
       if (tree !== null)
         return equalBytes(tree.root, plot.root)
           ? findShares(tree, challenge, difficulty).map(page => ({ plot: number, page }))

@@ -1,6 +1,7 @@
 /**
- * Defines the source of a node's proofs of space, and implements it for small plots that are
- * recomputed in memory. A miner with plots on disk supplies proofs through the same interface.
+ * Defines the interface through which a node gets its proofs of disk space. This file implements
+ * the interface for small plots (proof data) that are recomputed in memory. A miner that stores
+ * plots on disk implements the same interface.
  */
 import { compareBytes, equalBytes, toHex } from '../../encoding/bytes'
 import type { Plot } from '../../schema'
@@ -11,18 +12,19 @@ import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../plots/leafFunct
 import { columnOf } from '../../plots/challenge'
 
 /**
- * Maximum leaves per owner that the node scans on its own thread, which takes about 0.2 s per
- * challenge on a slow machine. Larger plots need a miner.
+ * The maximum number of plot entries (leaves) per owner that the node scans on its own thread. Such
+ * a scan takes about 0.2 s per challenge on a slow machine. Larger plots need a separate miner.
  */
 export const MAX_SCANNED_LEAVES = 1 << 16
 /**
- * For plots that are generated in pages, the maximum number of leaves that the node computes on its
- * own thread. It does so on first use, which takes about 50 ms.
+ * The maximum number of plot entries (leaves) that the node generates on its own thread, for plots
+ * in the paged format. The node generates them when the plot is first used, which takes about 50
+ * ms.
  */
 const MAX_COMPUTED_PAGE_LEAVES = 1 << 12
 /**
- * Maximum leaves cached in memory across all plots, at 96 bytes each. This fits four owners at the
- * scan limit.
+ * The maximum number of plot entries (leaves) cached in memory, across all plots. Each takes 96
+ * bytes. The cache fits the plots of four owners that each have MAX_SCANNED_LEAVES leaves.
  */
 const MAX_CACHED_LEAVES = 4 * MAX_SCANNED_LEAVES
 
@@ -33,21 +35,24 @@ export interface NumberedPlot {
 }
 
 /**
- * A leaf with its Merkle path to the registered root. It need not be the best leaf, and the node
- * verifies it like any other proof.
+ * A proof of space, consisting of a plot entry (leaf) and its Merkle path to the plot's registered
+ * root. The leaf need not have the best score. The node verifies this proof like any other.
  */
 export interface FoundProof {
   /** Index of the plot in the state's plot list. */
   plot: number
   leaf: number
-  /** The score as reported by the source, not yet verified. */
+  /**
+   * The proof's score, as reported by the miner or scan that found it. The node has not verified it
+   * yet.
+   */
   score: Uint8Array
   siblings: Uint8Array[]
 }
 
 /**
- * The random value against which the leaves of all plots are scored. If `columns` is true, only one
- * of the eight leaves in each page is scored.
+ * A proof-of-space challenge, which is the random value against which all plot entries (leaves) are
+ * scored. If `columns` is true, only one leaf in each page of eight is scored.
  */
 export interface Challenge {
   readonly bytes: Uint8Array
@@ -89,7 +94,8 @@ export function createPlotCache(): (plot: Plot) => PlotTree {
 }
 
 /**
- * Returns the plots that together fit within the in-memory limits, taking them in the given order.
+ * Returns the plots that the node can scan in memory. It takes plots in the given order and skips
+ * any plot that would exceed the total size limit.
  */
 export function scannablePlots(plots: readonly NumberedPlot[]): NumberedPlot[] {
   const budget = new Map([
@@ -104,8 +110,8 @@ export function scannablePlots(plots: readonly NumberedPlot[]): NumberedPlot[] {
 }
 
 /**
- * Returns a proof source that scans an owner's small plots. It samples them if they exceed the
- * caller's read limit.
+ * Returns a source of proofs of space that scans an owner's small plots in memory. If the plots are
+ * larger than the caller's read limit, the source scans only a sample.
  */
 export function createInMemoryProofSource(treeOf = createPlotCache()): ProofSource {
   const source = (...[plots, { bytes: challenge, columns }, leaves]: Parameters<ProofSource>): FoundProof | null => {

@@ -56,7 +56,10 @@ function addPlot(edit: StateEdit, plot: Plot): void {
   edit.appendPlot(plot)
 }
 
-/** Returns the header with a different claim or rank, and the timestamp that matches the rank. */
+/**
+ * Returns a copy of the header with a different proof of space or rank. The timestamp is adjusted
+ * to match the rank.
+ */
 function altered(header: Header, claim: Partial<SpaceClaim>, rank = header.rank): Header {
   return {
     ...header,
@@ -67,7 +70,7 @@ function altered(header: Header, claim: Partial<SpaceClaim>, rank = header.rank)
 }
 
 describe('configuration of the spacetime family', () => {
-  it('defaults to a 10 s challenge window of nine slots, and to a wait of 32 blocks before new disk space counts', () => {
+  it('by default, each challenge lasts 10 s (nine slots) and newly registered disk space counts after 32 blocks', () => {
     const config = spacetime.defaultConfig(0)
     expect(checkConfig(config)).toBeNull()
     expect(config).toMatchObject({ family: 3, blockIntervalMs: INTERVAL_MS, slotMs: SLOT_MS })
@@ -97,7 +100,7 @@ describe('configuration of the spacetime family', () => {
     expect(checkConfig(parameters(3, 2))).toBeNull()
   })
 
-  it('fits the Merkle path of the largest plot into a header’s proof of space, and rejects a longer path', () => {
+  it('a header’s proof of space can hold the Merkle path of the largest allowed plot file, but no longer path', () => {
     expect(2 ** MAX_PATH_LENGTH).toBe(MAX_PLOT_LEAVES)
     const claim = (siblings: number) => ({
       plot: 0,
@@ -114,7 +117,7 @@ describe('configuration of the spacetime family', () => {
 })
 
 describe('proposer selection', () => {
-  it('prefers the block with the lowest-scoring proof of space, and derives its rank from the total disk space', () => {
+  it('prefers the block whose proof of space has the lowest score, and derives the block’s rank from that score and the total disk space', () => {
     const network = createSpaceNetwork([16, 32, 64])
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
@@ -130,7 +133,8 @@ describe('proposer selection', () => {
           }))
           .sort((a, b) => (toHex(a.score) < toHex(b.score) ? -1 : 1))[0]!
       }
-      // With 112 leaves, one score in 13 meets the target.
+      // The network stores 112 plot entries (leaves), so one score in 13 meets the difficulty
+      // target.
       let best = lowest(0)
       while (numberOf(best.score) >= ((1n << 256n) - 1n) / 13n) best = lowest(best.window + 1)
       const blocks = [0, 1, 2].map(rank => makeBlock(network, parent, { rank }).header)
@@ -149,7 +153,7 @@ describe('proposer selection', () => {
     }
   })
 
-  it('proposes with the best proof from all of an owner’s plots of disk space', () => {
+  it('proposes a block with the best proof of space from all of the owner’s plot files', () => {
     const owner = signerAt(0).publicKey
     const plots = [0, 1, 2, 3].map(number => plotOf(owner, number, 16))
     const network = createSpaceNetwork([0], { plots })
@@ -184,7 +188,7 @@ describe('proposer selection', () => {
     expect(block.signature).toEqual(signer.sign(proposalBytes(network.networkId, block.hashBytes)))
   })
 
-  it('gives an agent the same proposer turn on repeated calls and with a new instance of the rules', () => {
+  it('gives an agent the same rank and proof on repeated calls, even in a new instance of the consensus rules', () => {
     const network = createSpaceNetwork([16, 16, 16])
     const parent = grow(network, 3)
     const again = createFamilyResolver(network.genesis)(parent.state!)
@@ -196,11 +200,12 @@ describe('proposer selection', () => {
     }
   })
 
-  it('lets an agent without disk space propose only as a late fallback while other agents have disk space', () => {
+  it('when other agents have disk space, lets an agent without disk space propose only after a long wait', () => {
     const network = createSpaceNetwork([64, 0])
     const { final } = network.tree
     const turn = familyOn(network, final).turnOf(final.state!, network.signers[1]!.publicKey, clockOn(final))
-    // An agent without a proof of space may propose only after `heartbeatTtl` challenge windows.
+    // An agent without a proof of space may propose only after `heartbeatTtl` challenges have
+    // expired.
     expect(turn!.rank).toBeGreaterThanOrEqual(network.genesis.heartbeatTtl * SLOTS)
     expect(turn!.claim).toHaveLength(0)
     expect(
@@ -228,7 +233,7 @@ describe('proof verification', () => {
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, header)).toBeNull()
   })
 
-  it('rejects a proof of space with a distinct error code for a wrong leaf, Merkle path, root, challenge or score', () => {
+  it('returns a distinct error code when a proof of space has a wrong leaf, Merkle path, root, challenge or score', () => {
     expect(check(altered(header, { leaf: 64 }))).toBe('wrong-leaf')
     expect(check(altered(header, { siblings: claim.siblings.slice(1) }))).toBe('wrong-path')
     expect(check(altered(header, { siblings: [...claim.siblings, new Uint8Array(32)] }))).toBe('wrong-path')
@@ -253,7 +258,7 @@ describe('proof verification', () => {
     expect(check({ ...header, proposer: other.publicKey }), 'another agent presents the proof').toBe('foreign-plot')
   })
 
-  it('rejects a header with a distinct error code for a wrong rank, target, challenge window, timestamp or encoding', () => {
+  it('returns a distinct error code when a header has a wrong rank, score target, challenge window, timestamp or encoding', () => {
     expect(check(altered(header, {}, header.rank + 1))).toBe('wrong-rank')
     expect(check({ ...header, timestamp: header.timestamp + 1 })).toBe('off-slot')
     expect(check({ ...header, timestamp: header.timestamp - SLOT_MS })).toBe('off-slot')
@@ -279,8 +284,8 @@ describe('proof verification', () => {
     }
     const late = scores.find(entry => rankOf(entry) >= SLOTS)!
     const within = scores.find(entry => rankOf(entry) >= 4 && rankOf(entry) < SLOTS)!
-    // Ranks from 9 upwards belong to the next challenge window. The header's rank therefore no
-    // longer matches the window that its proof names.
+    // Each challenge covers nine ranks, so ranks from 9 upwards belong to the next challenge. The
+    // header's rank therefore no longer matches the challenge that its proof names.
     expect(show(late)).toBe('wrong-challenge')
     const easy = withDifficulty(parent, 1n)
     expect(
@@ -302,7 +307,7 @@ describe('proof verification', () => {
     expect(show(within, easy), 'the same proof passes at a lower difficulty').toBe('ok')
   })
 
-  it('never throws when it checks a header with arbitrary proof bytes and rank', () => {
+  it('never throws when it checks a header that has an arbitrary rank and arbitrary bytes as its proof of space', () => {
     const family = familyOn(network, parent)
     fc.assert(
       fc.property(
@@ -327,7 +332,7 @@ describe('which plots of disk space count', () => {
   const network = createSpaceNetwork([64, 0])
   const [, newcomer] = network.signers
 
-  it('accepts proofs from a plot only once enough blocks have passed since its registration', () => {
+  it('accepts proofs from newly registered disk space only once enough blocks have passed since the registration', () => {
     const parent = grow(network, 6)
     const plot = plotOf(newcomer!.publicKey, 7, 64, 3)
     const grown = withEditedState(parent, edit => addPlot(edit, plot))
@@ -348,7 +353,7 @@ describe('which plots of disk space count', () => {
     expect(familyOn(network, at(33)).checkTurn(at(33).state!, header)).toMatchObject({ code: 'immature-plot' })
   })
 
-  it('rejects a proof from a forged plot, however good its score', () => {
+  it('rejects a proof of space made from forged plot data, however good the proof’s score is', () => {
     const parent = network.tree.final
     const mallory = newcomer!.publicKey
     const challenge = challengeOf(parent.state!.chain.previousSeed, 1, 0)
@@ -378,11 +383,11 @@ describe('which plots of disk space count', () => {
     })
   })
 
-  it('ignores the disk space of owners that are penalised, have left or have an expired heartbeat, for both proofs and ranks', () => {
+  it('ignores an owner’s disk space for both proofs and ranks if the owner is penalised, has left or has an expired heartbeat', () => {
     const trio = createSpaceNetwork([64, 64, 64])
     let parent = grow(trio, 2)
     let { header } = makeBlock(trio, parent)
-    // Find a parent whose best proof is in the first window.
+    // Find a parent block on which the very first challenge yields the best proof of space.
     while (proofOf(header).window > 0) {
       parent = grow(trio, 1, parent)
       header = makeBlock(trio, parent).header
@@ -399,8 +404,8 @@ describe('which plots of disk space count', () => {
         if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { lastHeartbeat: 10 })
     })
     expect(familyOn(trio, late).checkTurn(late.state!, { ...header, height: 18 })).toMatchObject({ code: 'owner-gone' })
-    // With two of the three owners gone, the remaining owner's rank number falls to a third of its
-    // previous value.
+    // Two of the three owners leave, so the total disk space shrinks. The remaining owner's rank
+    // number then falls to a third of its previous value.
     const alone = withEditedState(parent, edit => {
       for (const { publicKey } of trio.signers)
         if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { status: AGENT_LEFT })
@@ -420,7 +425,7 @@ describe('which plots of disk space count', () => {
     expect(claims).toEqual([true, true, false])
   })
 
-  it('counts an owner’s plots in registration order and skips any that would exceed the leavesPerOwner limit', () => {
+  it('counts an owner’s plot files in registration order, and skips any file that would exceed the per-owner disk space limit', () => {
     const owner = signerAt(0).publicKey
     const plots = [plotOf(owner, 0, 64), plotOf(owner, 1, 128), plotOf(owner, 2, 64)]
     const config = {
@@ -476,7 +481,7 @@ describe('proof reuse', () => {
     ).toBe('wrong-score')
   })
 
-  it('treats two blocks that use the same proof of space on the same parent as evidence of equivocation', () => {
+  it('treats two blocks with the same parent and the same proof of space as evidence of equivocation', () => {
     const [a] = network.signers
     const one = makeBlock(network, parent)
     const two = makeBlock(network, parent, {
@@ -514,9 +519,9 @@ describe('challenge windows', () => {
   const turns = (on: BlockEntry, clock = clockOn(on)) =>
     network.signers.slice(0, 2).map(({ publicKey }) => familyOn(network, on).turnOf(on.state!, publicKey, clock)!)
 
-  it('issues a new challenge when a time window ends without a valid proof, and keeps counting the ranks upwards', () => {
-    // The score target at the highest difficulty allowed for 64 leaves. Only half of the leaves are
-    // read, so one challenge window in twenty has no valid proof.
+  it('issues a new challenge when the previous one expires without a valid proof, and gives its proofs later ranks', () => {
+    // The score target at the highest difficulty allowed for 64 plot entries (leaves). The test
+    // reads only half of the leaves, so one challenge in twenty has no valid proof.
     const target = ((1n << 256n) - 1n) / 11n
     let empty = 0
     let on = parent
@@ -546,7 +551,8 @@ describe('challenge windows', () => {
   it('finds a valid proof of space within a bounded number of challenges, for any difficulty and beacon value', () => {
     const lonely = createSpaceNetwork([2, 0], { heartbeatTtl: 2000 })
     const { final } = lonely.tree
-    // Add half a million offline leaves next to the two online ones.
+    // Register a plot of half a million entries (leaves) whose owner is offline. Only two leaves
+    // belong to online owners.
     const withOfflinePlot = withEditedState(final, edit =>
       addPlot(edit, { ...plotOf(signerAt(1).publicKey, 5, 2), leaves: 1 << 19 })
     )
@@ -572,7 +578,7 @@ describe('challenge windows', () => {
     )
   })
 
-  it('resumes an idle chain with the current challenge and a timestamp close to the current time', () => {
+  it('after a long idle period, proposes a block that uses the current challenge and has a timestamp close to the current time', () => {
     const family = familyOn(network, parent)
     const hours = 8 * 3_600_000
     const anchor = parent.state!.timestamp + INTERVAL_MS
@@ -611,7 +617,7 @@ describe('slot timing in the spacetime family', () => {
       claim: turn.claim
     }))
 
-  it('proposes a block with a better proof earlier, even if two proofs have the same rank', () => {
+  it('of two proposers with the same rank, the one with the better proof of space proposes earlier', () => {
     const ordered = [...blocks].sort((a, b) => family.compare(a, b))
     const times = ordered.map(header => family.proposalTime(parent.state!, header, header.proposer, clock))
     expect(times).toEqual([...times].sort((a, b) => a - b))
@@ -621,7 +627,7 @@ describe('slot timing in the spacetime family', () => {
   it.each([
     ['on time', 0],
     ['late', 5000]
-  ])('proposes a block before voting on its slot starts, on a node that enters the round %s', (_when, late) => {
+  ])('a node that enters the round %s proposes its block before the voting on that block starts', (_when, late) => {
     const entered = { ...clock, start: clock.start + late }
     for (const header of blocks) {
       const votes = family.voteTime(parent.state!, header, entered)
@@ -634,7 +640,7 @@ describe('slot timing in the spacetime family', () => {
     }
   })
 
-  it('prefers the lower score among blocks of equal rank, and a block with a proof of space over one without', () => {
+  it('among blocks of equal rank, prefers the lower proof score, and prefers any proof of space to none', () => {
     const score = (first: number) => Uint8Array.from({ length: 32 }, (_, i) => (i === 0 ? first : 0))
     const at = (rank: number, first: number) => ({
       ...blocks[0]!,
@@ -665,7 +671,7 @@ describe('slot timing in the spacetime family', () => {
 })
 
 describe('fallback to a lottery without proofs of space', () => {
-  it('ranks all live agents by lottery ticket, in a repeating order, while no disk space counts', () => {
+  it('ranks all live agents in a repeating lottery order while no agent has usable disk space', () => {
     const network = createSpaceNetwork([0, 0, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -687,7 +693,7 @@ describe('fallback to a lottery without proofs of space', () => {
     )
   })
 
-  it('requires proofs of space and sets the initial difficulty once the first plot is old enough to count', () => {
+  it('starts to require proofs of space, and sets the initial difficulty, once the first registered disk space is old enough to count', () => {
     const network = createSpaceNetwork([0, 0])
     const parent = grow(network, 2)
     expect(parent.header.claim).toHaveLength(0)
@@ -706,7 +712,7 @@ describe('fallback to a lottery without proofs of space', () => {
     })
   })
 
-  it('lets agents without disk space propose after heartbeatTtl challenge windows if all owners of disk space are offline', () => {
+  it('if all owners of disk space are offline, lets agents without disk space propose after heartbeatTtl challenges have expired', () => {
     const network = createSpaceNetwork([64, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -725,7 +731,7 @@ describe('fallback to a lottery without proofs of space', () => {
     expect(family.checkTurn(final.state!, early)).toMatchObject({ code: 'no-proof' })
   })
 
-  it('starts with lottery ranking and no difficulty when a room switches to the spacetime family', () => {
+  it('ranks proposers by lottery and has no difficulty yet just after a room switches to proof of space', () => {
     const network = createNetwork(3)
     const { final } = network.tree
     const edit = final.state!.edit()
@@ -756,11 +762,11 @@ describe('external proof source', () => {
     return { plot: number, leaf, siblings }
   }
 
-  it('gives the same proposer turn for an external miner’s proof as for the node’s own scan', () => {
+  it('gives an agent the same rank and proof whether an external miner or the node itself finds the proof of space', () => {
     expect(turnWith(answer)).toEqual(familyOn(network, final).turnOf(final.state!, signer!.publicKey, clockOn(final)))
   })
 
-  it('falls back to the agent’s lottery rank if the miner returns an invalid proof or none', () => {
+  it('lets an agent propose only by lottery, without a proof of space, if its miner returns an invalid proof or none', () => {
     const wrong: ((found: FoundProof) => FoundProof | null)[] = [
       () => null,
       found => ({ ...found, plot: 1 }),
@@ -772,11 +778,11 @@ describe('external proof source', () => {
       expect(turnWith((plots, challenge) => corrupt(answer(plots, challenge)))!.claim).toHaveLength(0)
   })
 
-  it('asks the miner for a proof once per challenge window, up to the window in which the agent may propose without one', () => {
+  it('asks the miner once for each challenge, and stops asking when the agent becomes allowed to propose without a proof', () => {
     const asked: number[] = []
     turnWith((_plots, _challenge) => (asked.push(1), null))
-    // The agent may propose without a proof in window 16. There is one challenge for each window up
-    // to and including that one.
+    // The agent may propose without a proof in time window 16. The miner is asked about one
+    // challenge for each of the windows 0 to 16.
     expect(asked).toHaveLength(network.genesis.heartbeatTtl + 1)
   })
 })
@@ -789,17 +795,21 @@ describe('fairness and grinding', () => {
     return scores.indexOf([...scores].sort()[0]!)
   }
 
-  it('lets owners with disk space in the ratio 1 : 2 : 4 win 10,000 challenges in that ratio', { tags: 'slow' }, () => {
-    const wins = [0, 0, 0]
-    for (let height = 1; height <= 10_000; height++)
-      wins[winnerOf(challengeOf(taggedHash('test-seed', u32le(height)), height, 0))]!++
-    const expected = [1, 2, 4].map(share => (10_000 * share) / 7)
-    const chi = wins.reduce((sum, count, i) => sum + (count - expected[i]!) ** 2 / expected[i]!, 0)
-    // χ² with two degrees of freedom exceeds this value with probability 0.001.
-    expect(chi).toBeLessThan(13.82)
-    const even = wins.reduce((sum, count) => sum + (count - 10_000 / 3) ** 2 / (10_000 / 3), 0)
-    expect(even, 'the same test rejects an even distribution').toBeGreaterThan(1000)
-  })
+  it(
+    'three owners whose disk space is in the ratio 1 : 2 : 4 win in about that ratio over 10,000 challenges',
+    { tags: 'slow' },
+    () => {
+      const wins = [0, 0, 0]
+      for (let height = 1; height <= 10_000; height++)
+        wins[winnerOf(challengeOf(taggedHash('test-seed', u32le(height)), height, 0))]!++
+      const expected = [1, 2, 4].map(share => (10_000 * share) / 7)
+      const chi = wins.reduce((sum, count, i) => sum + (count - expected[i]!) ** 2 / expected[i]!, 0)
+      // The bound is the critical value of χ² for two degrees of freedom at p = 0.001.
+      expect(chi).toBeLessThan(13.82)
+      const even = wins.reduce((sum, count) => sum + (count - 10_000 / 3) ** 2 / (10_000 / 3), 0)
+      expect(even, 'the same test rejects an even distribution').toBeGreaterThan(1000)
+    }
+  )
 
   it('does not let a proposer change the next two challenges by trying a thousand variants of its block', () => {
     const network = createSpaceNetwork([16, 32, 64])
@@ -834,10 +844,11 @@ describe('fairness and grinding', () => {
     expect(challenges.size, 'there is one challenge for each of the next two heights').toBe(2)
   })
 
-  it('if the block hash were the next challenge, a proposer that tries a thousand block variants would win nearly every block', () => {
+  it('under a flawed rule that uses the block hash as the next challenge, a proposer that tries a thousand block variants wins nearly every block', () => {
     const rounds = 60
     let won = 0
-    // The smallest of the three owners varies its block until the hash is a challenge that it wins.
+    // The owner with the least disk space varies its block until the block's hash gives a challenge
+    // that this owner wins.
     for (let round = 0; round < rounds; round++) {
       let variant = 0
       const hashOf = () => taggedHash('test-block', u32le(round), u32le(variant))
@@ -853,7 +864,7 @@ describe('fairness and grinding', () => {
 })
 
 describe('difficulty in the chain state', () => {
-  it('adjusts the difficulty every hundred blocks, based on their timestamps', () => {
+  it('adjusts the difficulty every hundred blocks, based on the blocks’ timestamps', () => {
     const network = createSpaceNetwork([128, 128])
     const first = grow(network, 1)
     expect(memoryOf(first.state!)).toEqual({
@@ -879,7 +890,7 @@ describe('difficulty in the chain state', () => {
     expect(after(101, 1000 * onTime)!.difficulty).toBe(22n)
   })
 
-  it('reaches the same difficulty and state roots on a node that replays the blocks', () => {
+  it('a node that replays the blocks computes the same difficulty and state roots', () => {
     const make = () => createSpaceNetwork([64, 64])
     const [network, replay] = [make(), make()]
     let parent = network.tree.final

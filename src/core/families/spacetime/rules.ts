@@ -1,14 +1,12 @@
 /**
- * The spacetime family, which selects proposers by proof of space. Each plot owner answers a
- * challenge with its best-scoring leaf, and a better score gives an earlier turn. README.md
- * explains the design and its numbers.
- *
- * The time after the parent is divided into windows of `windowSlots` slots. Each window has its own
- * challenge, so if no proof meets the target in one window, the next window follows. A block's rank
- * is window · slots + the score's slot within the window.
- *
- * Several owners may have a proof for the same slot. They propose before the slot starts and voting
- * starts with the slot, so every validator has seen the best block by then.
+ * The spacetime family, which selects proposers by proof of disk space. Each owner searches its
+ * stored data (plots) for the entry (leaf) that scores best against a random challenge. An owner
+ * with a better score may propose earlier. README.md explains the design and its numbers.
+ * The time after the parent block is divided into windows of `windowSlots` slots. Each window has
+ * its own challenge. If no proof meets the target in one window, the next window follows. A block's
+ * rank is window · slots + the score's slot within the window.
+ * Several owners may have a proof for the same slot. They propose before the slot starts, and
+ * voting starts with the slot. Every validator has therefore seen the best block when it votes.
  */
 import { equalBytes, toHex } from '../../encoding/bytes'
 import { decode, decodeTrusted, encode } from '../../encoding/codec'
@@ -56,63 +54,68 @@ import { challengeOf, columnOf, leavesPerValue, scoreOf, leafWithTreeValue } fro
 export const FAMILY_SPACETIME = 3
 
 /**
- * Default time between blocks, which is also the length of a challenge window. Playground rooms set
- * their own block interval.
+ * The default time between blocks, in ms. Each proof-of-space challenge also lasts this long.
+ * Playground rooms set their own block interval.
  */
 const DEFAULT_INTERVAL_MS = 10_000
 /** Default slot length. It is twice the assumed message delay, as in the other families. */
 const DEFAULT_SLOT_MS = 1200
 /**
- * How long before its slot a block with the best possible proof is proposed, in thousandths of a
- * slot. It must not exceed one slot, because nodes hold back blocks dated further ahead (R10).
+ * How early a proposer with the best possible proof sends its block, in thousandths of a slot
+ * before its slot starts. This must not exceed one slot, because nodes hold back blocks dated
+ * further ahead (R10).
  */
 const PROPOSAL_LEAD_PERMILLE = 750
 /**
- * The time span over which the proposals for one slot are spread, best score first, in thousandths
- * of a slot. A proposer that has seen a better block does not propose. The span ends before the
- * slot starts, so that the last proposal has time to propagate.
+ * The length of the period in which the proposals for one slot are sent, in thousandths of a slot.
+ * Proposers with better proofs send earlier, and a proposer that has seen a better block sends
+ * nothing. The period ends before the slot starts, so that the last proposal has time to propagate.
  */
 const PROPOSAL_SPREAD_PERMILLE = 600
 /**
- * Default number of blocks between a plot's registration and its first proof. The plot's contents
- * are therefore fixed long before the challenges that it is scored against are known.
+ * The default number of blocks from the registration of a plot (proof-of-space data) until its
+ * proofs are accepted. The wait ensures that the plot's contents are fixed long before the
+ * challenges are known.
  */
 const DEFAULT_MATURITY = 32
 /**
- * Default cap on the leaves that count per owner, which equals one plot of the largest size. From
- * rules version 6 a challenge covers only one leaf in eight, and the cap applies to those leaves.
+ * The default limit on the disk space that counts for one owner, in plot entries (leaves). It
+ * equals the size of the largest plot. From rules version 6, each challenge scores only one leaf in
+ * eight, and the limit applies to the scored leaves.
  */
 const DEFAULT_LEAVES_PER_OWNER = 1 << 21
 /**
- * The minimum number of blocks between a plot's registration and its first proof. It must exceed
- * two, because a challenge is known two blocks in advance.
+ * The minimum number of blocks from the registration of a plot (proof-of-space data) until its
+ * proofs are accepted. It must exceed two, because a challenge is known two blocks in advance.
  */
 const MIN_MATURITY = 3
 /**
- * The maximum number of blocks between a plot's registration and its first proof. This is about a
- * day at the default block interval.
+ * The maximum number of blocks from the registration of a plot (proof-of-space data) until its
+ * proofs are accepted. This is about a day at the default block interval.
  */
 const MAX_MATURITY = 10_000
 
 /**
- * The number of leaves that a node reads, across all challenge windows, while it searches for a
- * proof. After that, it reads only a small sample for each further window. The budget covers two
- * full scans of the largest plots that an owner can hold in memory.
+ * The total number of plot entries (leaves) that a node may read in one search for a proof, across
+ * all challenges. Once this budget is spent, the node reads only a small sample for each further
+ * challenge. The budget covers two full scans of the largest plots that an owner can hold in
+ * memory.
  */
 const SCAN_BUDGET_LEAVES = 2 * MAX_SCANNED_LEAVES
 /**
- * Leaves read per window once the scan budget is spent. This covers a whole plot of the size that
- * nodes create automatically.
+ * The number of plot entries (leaves) that a node reads per challenge once SCAN_BUDGET_LEAVES is
+ * used up. The small plots that nodes create automatically are still read in full.
  */
 const MIN_SAMPLE_LEAVES = 256
 /**
- * The maximum number of challenge windows searched for a proof. If none has one, the agent falls
- * back to its lottery rank or waits for the next round.
+ * The maximum number of consecutive challenges for which an agent searches for a proof of space. If
+ * it finds none, the agent proposes by lottery without a proof or waits for the next round.
  */
 const MAX_WINDOWS_SCANNED = 64
 /**
- * The maximum number of slots before agents may propose without a proof, however long the heartbeat
- * lifetime is. This is about eighty years at the default slot length.
+ * An upper bound on the number of slots that agents must wait before they may propose without a
+ * proof of space. The bound applies however long the heartbeat lifetime is. It is about eighty
+ * years at the default slot length.
  */
 const MAX_TICKET_DELAY_SLOTS = 0x8000_0000
 
@@ -128,24 +131,30 @@ export const SpaceParameters = new ContainerType({
 })
 export type SpaceParameters = ValueOf<typeof SpaceParameters>
 
-/** The plots that count for the block after a state. */
+/** The registered disk space (plots) that may supply the proof for the next block. */
 interface CountedSpace {
   /**
-   * The total disk space against which scores are measured, as the number of leaves that a
-   * challenge covers.
+   * The total disk space against which proofs are scored. It is the number of plot entries (leaves)
+   * that one challenge scores.
    */
   readonly leaves: bigint
   readonly byNumber: ReadonlyMap<number, Plot>
-  /** Keyed by the owner's public key in hex. */
+  /** Each owner's plots, keyed by the owner's public key in hex. */
   readonly byOwner: ReadonlyMap<string, readonly NumberedPlot[]>
 }
 
-/** Returns the number of slots in a window, which is enough to cover one block interval. */
+/**
+ * Returns the number of slots for which each proof-of-space challenge lasts. These slots cover one
+ * block interval.
+ */
 export function windowSlots(config: Pick<ChainConfig, 'blockIntervalMs' | 'slotMs'>): number {
   return Math.max(1, Math.ceil(config.blockIntervalMs / config.slotMs))
 }
 
-/** Returns whether a plot is old enough for the block at `height`. Genesis plots always are. */
+/**
+ * Returns whether a plot (registered disk space) is old enough to supply a proof for the block at
+ * `height`. Plots in the genesis always are.
+ */
 function isMature(plot: Plot, height: number, maturity: number): boolean {
   return plot.registeredAt === 0 || plot.registeredAt + maturity <= height
 }
@@ -153,9 +162,9 @@ function isMature(plot: Plot, height: number, maturity: number): boolean {
 const memoryOf = (parent: WorldState): SpaceMemory => decodeTrusted(SpaceMemory, parent.memory)
 
 /**
- * Returns the registered plots in the order in which they count towards their owner's cap. From
- * rules version 5 the largest come first, so that a small plot cannot crowd out a large one.
- * Earlier versions use registration order.
+ * Returns the registered plots in the order in which they count towards their owner's disk space
+ * limit. From rules version 5 the largest come first, so that a small plot cannot crowd out a large
+ * one. Earlier versions use registration order.
  */
 function plotsByPriority(parent: WorldState): [number, Plot][] {
   const plots = [...parent.plots().entries()]
@@ -163,9 +172,9 @@ function plotsByPriority(parent: WorldState): [number, Plot][] {
 }
 
 /**
- * Returns the total disk space, in leaves, against which scores are measured. It uses proved disk
- * space where available. Disk space that is registered but not stored would slow down every
- * proposer.
+ * Returns the total disk space against which proofs are scored, in plot entries (leaves). It uses
+ * proved disk space instead of registered disk space where possible. Disk space that is registered
+ * but not stored would otherwise slow down every proposer.
  */
 function measuredLeaves(parent: WorldState, registered: ReadonlyMap<string, number>): bigint {
   const proved = provedPages(parent)
@@ -176,13 +185,19 @@ function measuredLeaves(parent: WorldState, registered: ReadonlyMap<string, numb
   return provedLeaves === 0n ? expectedLeaves(registered.values()) : provedLeaves
 }
 
-/** Returns the maximum number of leaves per owner that count towards proposing blocks. */
+/**
+ * Returns the maximum disk space per owner that counts towards proposing blocks, in plot entries
+ * (leaves).
+ */
 export const maxCountedLeaves = (
   { leavesPerOwner }: SpaceParameters,
   { knowsShares }: Pick<WorldState, 'knowsShares'>
 ): number => leavesPerOwner * (knowsShares ? PAGE_LEAVES : 1)
 
-/** Collects the mature plots of eligible owners (see `eligibleAgents`), up to each owner's cap. */
+/**
+ * Collects the plots (registered disk space) that count for the next block. A plot must be old
+ * enough, belong to an eligible agent (see `eligibleAgents`) and fit within its owner's limit.
+ */
 function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParameters): CountedSpace {
   const owners = new Set(eligibleAgents(parent, ttl).map(agent => toHex(agent.publicKey)))
   const perAnswer = parent.requiresPagedPlots ? PAGE_LEAVES : 1
@@ -237,9 +252,10 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
 
   /**
    * Returns the first rank at which an agent may propose by lottery ticket, without a proof of
-   * space. This is 0 while no plot counts. Otherwise it comes after `heartbeatTtl` challenge
-   * windows without a block, when the plot owners are presumed offline. Waiting for their
-   * heartbeats to expire would not work, because that takes new blocks.
+   * space. The rank is 0 while no disk space counts. Otherwise it is reached after `heartbeatTtl`
+   * challenges have expired without a block. The owners of disk space are then presumed offline.
+   * Waiting for their heartbeats to expire would not work, because heartbeats expire only as new
+   * blocks are added.
    */
   function firstTicketRank(parent: WorldState): number {
     return spaceOf(parent).leaves === 0n ? 0 : Math.min(heartbeatTtl * slots, MAX_TICKET_DELAY_SLOTS)
@@ -310,8 +326,9 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   }
 
   /**
-   * Returns the turn to propose that the best known proof gives in this challenge window, or null.
-   * Proofs from an external miner are verified too, so this node never proposes an invalid block.
+   * Returns this agent's right to propose (its turn) based on its best known proof for this
+   * window's challenge. Returns null if there is no valid proof. Proofs from an external miner are
+   * verified too, so this node never proposes an invalid block.
    */
   function proofTurn(parent: WorldState, self: Uint8Array, window: number, leaves: number): Turn | null {
     const space = spaceOf(parent)
@@ -341,8 +358,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     let left = SCAN_BUDGET_LEAVES
     for (let window = first; window <= end && window < first + MAX_WINDOWS_SCANNED; window++) {
       const turn = proofTurn(parent, self, window, Math.max(MIN_SAMPLE_LEAVES, left))
-      // Skip proofs for slots that have already passed. Several owners may hold one, and they would
-      // all propose simultaneously.
+      // Skip proofs of space whose time slot has already passed. Several owners may hold such a
+      // proof, and they would all propose simultaneously.
       if (turn !== null && (turn.rank >= openRank || window === lastWindow)) return turn
       left -= size
     }
@@ -350,8 +367,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   }
 
   /**
-   * Returns when voting starts for a rank (R3). In a round entered late, voting is delayed so that
-   * proposals still arrive before it starts.
+   * Returns when voting starts for blocks of a given rank (R3). If the node entered the round late,
+   * voting is delayed so that the proposals can arrive first.
    */
   function voteTime({ rank }: Pick<Turn, 'rank'>, clock: RoundClock): number {
     const late = clock.start > clock.anchor ? permilleOf(clock.slotMs, PROPOSAL_LEAD_PERMILLE) : 0
@@ -359,7 +376,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   }
 
   /**
-   * Returns when to propose (R2). Proposals go out before their slot, and better scores go earlier.
+   * Returns when this node proposes (R2). A proposal is sent before its slot starts. The better the
+   * score of its proof of space, the earlier it is sent.
    */
   function proposalTime(parent: WorldState, { rank, claim }: Turn, clock: RoundClock): number {
     const proof = decodeSpaceClaim(claim)
@@ -374,7 +392,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const { difficulty, periodStart, periodStartHeight } = memoryOf(parent)
     const newPeriod = { periodStart: BigInt(header.timestamp), periodStartHeight: header.height }
     const { leaves } = spaceOf(parent)
-    // The first block for which a plot counts sets the initial difficulty.
+    // Set the initial difficulty at the first block for which any registered disk space counts.
     if (difficulty === 0n)
       return leaves === 0n ? null : encode(SpaceMemory, { difficulty: initialDifficulty(leaves), ...newPeriod })
     if (header.height - periodStartHeight < RETARGET_BLOCKS) return null
@@ -388,8 +406,9 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   return {
     ...familyDefaults(config, genesis),
     name: 'spacetime',
-    // A healthy round may have one challenge window without a proof, and then wait for the best
-    // proof's slot in the next window.
+    // Allow the length of two challenges before a round counts as stalled. Even in a healthy round,
+    // the first challenge may yield no proof, and the best proof for the second must wait for its
+    // slot.
     graceSlots: 2 * slots,
     ranking: parent => (spaceOf(parent).leaves === 0n ? ticketsOf(parent) : []),
     turnOf(parent, self, clock) {

@@ -1,25 +1,25 @@
 /**
- * Strategies that choose which leaves of a plot a miner reads for a challenge. The choice is local
- * to the miner. Reading fewer leaves finds fewer proofs, but does not affect how a proof is
- * verified. Every partial read depends on the challenge, because a fixed selection would always
- * read the same leaves and waste the remainder of the plot.
+ * Strategies that choose which entries (leaves) of a plot file a miner reads for a proof-of-space
+ * challenge. Each miner chooses its own strategy. Reading fewer leaves finds fewer proofs, but does
+ * not affect how a proof is verified. A partial read always depends on the challenge. A fixed
+ * selection would read the same leaves every time and waste the rest of the plot.
  */
 import { samplingDraw, sampleLeafRange } from './leafRange'
 import type { LeafRange } from './leafRange'
 
 export type Sampling =
   | { readonly kind: 'full' }
-  /** Reads a fixed number of leaves. */
+  /** Reads a fixed number of the plot's entries (leaves) for each challenge. */
   | { readonly kind: 'sample'; readonly leaves: number }
   /** Reads the whole plot for one challenge in 2^zeroBits, and nothing for the others. */
   | { readonly kind: 'filter'; readonly zeroBits: number }
-  /**
-   * Reads enough leaves to find, on average, the given number of `proofs` that meet the target at
-   * this difficulty.
-   */
+  /** Reads just enough of the plot to expect `proofs` valid proofs at the given difficulty. */
   | { readonly kind: 'adaptive'; readonly difficulty: bigint; readonly proofs: number }
 
-/** Bits in the random draw that a filter tests, which caps `zeroBits`. */
+/**
+ * The maximum for the filter strategy's `zeroBits`. It is the number of bits in the random value
+ * that the filter tests.
+ */
 const MAX_FILTER_BITS = 32
 
 /**
@@ -49,7 +49,8 @@ function passesFilter(draw: number, zeroBits: number): boolean {
 }
 
 /**
- * Returns how many leaves to read, given that one leaf in `difficulty` meets the target on average.
+ * Returns how many plot entries (leaves) must be read to expect the given number of valid proofs.
+ * On average, one leaf in `difficulty` is a valid proof.
  */
 function leavesNeededFor(difficulty: bigint, proofs: number, leaves: number): number {
   const wanted = difficulty * BigInt(proofs)

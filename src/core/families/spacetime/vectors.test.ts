@@ -138,7 +138,7 @@ describe('golden vectors of the spacetime family', () => {
   )
 
   it.each(['chain', 'single'] as const)(
-    'in the "%s" vectors, every plot owner’s proposer turn matches an independent computation',
+    'in the "%s" vectors, each disk space owner’s rank and proof match an independent computation',
     name => {
       const chain = vectors[name]
       const total = chain.plots.reduce((sum, { leaves }) => sum + leaves, 0)
@@ -169,7 +169,7 @@ describe('golden vectors of the spacetime family', () => {
     }
   )
 
-  it('encodes a proof of space as plot, leaf, window, score, offset and Merkle siblings, with little-endian integers', () => {
+  it('encodes the fields of a proof of space in the order plot, leaf, window, score, offset and Merkle siblings, using little-endian integers', () => {
     for (const { claim, turns, proposer } of vectors.chain.blocks) {
       const { plot, leaf, window, score, siblings } = turns.find(turn => turn.proposer === proposer)!
       expect(claim).toBe(
@@ -183,7 +183,7 @@ describe('golden vectors of the spacetime family', () => {
     }
   })
 
-  it('matches independently computed difficulty adjustments, score positions and targets across the full u64 range', () => {
+  it('the difficulty adjustments, proposer waits and score targets match an independent computation across the full u64 range', () => {
     for (const { difficulty, expectedMs, actualMs, next } of vectors.retargets) {
       const [d, expected, actual] = [difficulty, expectedMs, actualMs].map(BigInt) as [bigint, bigint, bigint]
       // Round half up by computing twice the exact value, adding one and halving.

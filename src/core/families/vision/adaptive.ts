@@ -1,40 +1,42 @@
 /**
- * Computes the number of backup proposers, the jitter and the slot length (claim timeout) for the
- * `adaptive` mode of the vision family. They depend only on chain state and use integer arithmetic,
- * so all nodes get the same values.
+ * Computes the timing parameters for the `adaptive` mode of the vision family, which draws a
+ * proposer and its backups by lottery. The parameters are the number of backups, the random
+ * proposal delay (jitter) and the slot length. They depend only on the chain state and use integer
+ * arithmetic, so all nodes get the same values.
  */
 
 /**
- * A list of proposers is long enough when the probability that all of them are unreliable is at
- * most one in this many.
+ * The accepted odds (one in this number) that a lottery winner and all its backup proposers are
+ * unreliable. Backups are added until the risk is this low.
  */
 const ALL_UNRELIABLE_ODDS = 1024n
 /**
- * With fewer eligible proposers than this, the random proposal delay (jitter) shrinks
- * proportionally, because fewer proposals can collide.
+ * The number of eligible proposers at which the random proposal delay (jitter) reaches its full
+ * length. With fewer proposers the delay shrinks proportionally, because fewer proposals can
+ * collide.
  */
 const FULL_JITTER_POOL = 8
 /**
- * The slot length (claim timeout) grows by a quarter when a reliable proposer is skipped, so it
+ * The slot length grows by 1/4 of its value when a reliable proposer misses its turn. It therefore
  * reaches its maximum within a few heights.
  */
 const TIMEOUT_GROWTH_DIVISOR = 4
 /**
- * The slot length (claim timeout) shrinks by 1/32 after a block that skipped no reliable proposer.
- * It shrinks more slowly than it grows, to avoid oscillation.
+ * The slot length shrinks by 1/32 of its value after a block for which no reliable proposer missed
+ * its turn. It shrinks more slowly than it grows, to avoid oscillation.
  */
 const TIMEOUT_DECAY_DIVISOR = 32
 /**
- * The slot length (claim timeout) is capped at this multiple of the configured value. The default
- * cap of 4.8 s exceeds the latency of any usable link.
+ * The maximum slot length, as a multiple of the configured slot length. By default the maximum is
+ * 4.8 s, which exceeds the latency of any usable link.
  */
 const MAX_TIMEOUT_FACTOR = 4
 
 /**
- * Returns how many backup proposers are needed so that at most 1 list in 1,024 contains only
- * unreliable proposers.
+ * Returns the number of backup proposers to draw. The number keeps the probability that the winner
+ * and all its backups are unreliable at or below 1/1,024.
  * @param pool the number of eligible proposers
- * @param unreliable the number of them that missed their last turn
+ * @param unreliable the number of eligible proposers that missed their last turn
  * @param maxBackups the configured number of backups
  * @returns a number from 1 to `maxBackups`, or 0 if `maxBackups` is 0
  */
@@ -58,9 +60,9 @@ export function jitterByPool(jitterMs: number, pool: number): number {
 }
 
 /**
- * Returns the slot length (claim timeout) after a block. A block from a backup proposer indicates
- * high latency only if it skipped an agent that was reliable until then. Skipping an agent that was
- * already offline is no such evidence.
+ * Returns the new slot length after a block. The slot grows only if a previously reliable proposer
+ * missed its turn, because that suggests high latency. A miss by an agent that was already offline
+ * says nothing about latency.
  * @param slotMs the configured slot length, which is also the minimum
  */
 export function timeoutAfterBlock(timeoutMs: number, slotMs: number, skippedReliable: boolean): number {

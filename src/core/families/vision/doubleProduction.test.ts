@@ -21,13 +21,14 @@ function createRandom(seed: number): (n: number) => number {
 
 interface Draws {
   /**
-   * Delays of the parent block to each of the two nodes, and of the winner's block to the backup.
+   * Three network delays: the parent block to each of the two nodes, and the lottery winner's block
+   * to the backup proposer.
    */
   delays: readonly [number, number, number]
   jitters: readonly [number, number]
   /**
-   * The time offsets of each node's two periodic timers: the one that samples the chain tip
-   * (snapshot) and the one that acts on it (tick).
+   * The phase offsets of each node's two periodic timers. The snapshot timer samples the chain tip.
+   * The tick timer acts on the latest sample.
    */
   snapshotAt: readonly [number, number]
   tickAt: readonly [number, number]
@@ -49,9 +50,10 @@ const nextBeat = (time: number, phase: number, period: number): number =>
   phase + Math.ceil((time - phase) / period) * period
 
 /**
- * Returns whether both nodes produce a block under the original design. A node samples the chain
- * tip once a second (a snapshot) and notices a new tip at its next timer tick. It waits for its
- * slot and jitter, then checks its latest snapshot again, which may be up to a second old.
+ * Returns whether the lottery winner and its backup both produce a block when the nodes poll with
+ * timers, as in the original design. A node samples the chain tip once a second and notices a new
+ * tip at its next timer tick. It then waits for its slot plus a random delay, and checks its latest
+ * sample again. That sample may be up to a second old.
  */
 function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): boolean {
   const noticedAt = [0, 1].map(node =>
@@ -64,9 +66,9 @@ function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): bool
 }
 
 /**
- * Returns whether both nodes produce a block under the vision family's timing. Slots count from the
- * parent's timestamp, the jitter falls within the slot, and a node knows every block that has
- * arrived.
+ * Returns whether the lottery winner and its backup both produce a block with the timing that
+ * Quorumble uses. Slots count from the parent's timestamp, and the random delay falls within the
+ * slot. A node knows every block as soon as the block arrives.
  */
 function bothProduceAnchored({ delays, jitters }: Draws): boolean {
   const producedAt = Math.max(jitters[0], delays[0])
@@ -81,13 +83,13 @@ function doubleProductionRate(both: (draws: Draws) => boolean, latencyMs: number
   return count / HEIGHTS
 }
 
-describe('double production by the winner and its backup', () => {
+describe('duplicate blocks from the lottery winner and its backup proposer', () => {
   it.each([
     [20, 0.06, 0.1],
     [100, 0.1, 0.17],
     [300, 0.18, 0.29]
   ])(
-    'at %i ms latency, the winner and its backup both produce a block at 6 to 29% of heights with polling timers, but never with slots timed from the parent',
+    'at %i ms latency, polling timers make the lottery winner and its backup both propose at 6 to 29% of heights, while slots timed from the parent block never do',
     (latencyMs, minRate, maxRate) => {
       const flawedRate = doubleProductionRate(bothProduceFlawed, latencyMs)
       expect(flawedRate).toBeGreaterThan(minRate)
@@ -96,7 +98,7 @@ describe('double production by the winner and its backup', () => {
     }
   )
 
-  it('the winner and its backup can both produce a block when latency exceeds a slot, even with slots timed from the parent', () => {
+  it('the lottery winner and its backup can both propose if latency exceeds one slot, even when slots are timed from the parent block', () => {
     expect(doubleProductionRate(bothProduceAnchored, 3000)).toBeGreaterThan(0.2)
   })
 })

@@ -23,7 +23,7 @@ const all = (): boolean => true
 const anySeed = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
 describe('proposer lottery of the vision family', () => {
-  it('draws a winner and backup proposers that are all distinct, from pools of one to a thousand agents', () => {
+  it('never draws the same agent twice among the winner and its backup proposers, for one to a thousand candidates', () => {
     for (const n of [1, 2, 3, 6, 7, 8, 50, 1000]) {
       const roster = keysOf(n)
       for (let i = 0; i < 20; i++) {
@@ -34,7 +34,7 @@ describe('proposer lottery of the vision family', () => {
     }
   })
 
-  it('fills the proposer list with distinct agents, whereas drawing with replacement would repeat some', () => {
+  it('draws distinct agents as winner and backup proposers, whereas drawing with replacement would repeat some agents', () => {
     const namesWithReplacement = (n: number): number => {
       const named = new Set<number>()
       const drawn = seedAt(n)
@@ -53,7 +53,7 @@ describe('proposer lottery of the vision family', () => {
     expect(drawList(seedAt(0), keysOf(8), all, SIZE)).toHaveLength(7)
   })
 
-  it('picks the winner among n agents at index (random u64 · n) >> 64', () => {
+  it('picks the lottery winner by scaling a random 64-bit value to an index among the n agents', () => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 1, max: 40 }), (seed, n) => {
         const roster = keysOf(n)
@@ -73,7 +73,7 @@ describe('proposer lottery of the vision family', () => {
     expect(u64FromSeed(Uint8Array.from({ length: 32 }, (_, i) => (i === 0 ? 1 : 0))), 'little-endian').toBe(1n)
   })
 
-  it('makes every agent in a pool of a thousand the winner at least once, given enough draws', () => {
+  it('lets each of a thousand candidates win the lottery at least once, given enough draws', () => {
     const roster = keysOf(1000)
     const winners = new Set<string>()
     for (let i = 0; i < 12_000; i++) winners.add(toHex(drawList(seedAt(i), roster, all, 1)[0]!.publicKey))
@@ -82,7 +82,7 @@ describe('proposer lottery of the vision family', () => {
 })
 
 describe('grinding resistance (R1)', () => {
-  it('keeps the order of the other agents when one agent drops out of the pool', () => {
+  it('keeps the other proposers in the same order when one agent stops being eligible', () => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 2, max: 30 }), fc.nat(), (seed, n, pick) => {
         const roster = keysOf(n)
@@ -94,12 +94,12 @@ describe('grinding resistance (R1)', () => {
     )
   })
 
-  it('gives an attacker no extra wins for choosing which of its agents are eligible, unlike a draw by index among eligible agents', () => {
+  it('an attacker gains no lottery wins by choosing which of its agents are eligible, although it would in a naive draw among only the eligible agents', () => {
     const SLEEPERS = [4, 9, 14, 19, 24]
     const roster = keysOf(25)
     const own = new Set([12, ...SLEEPERS].map(position => toHex(roster[position]!)))
-    // The attacker proposes the previous block and chooses which of five of its agents have their
-    // heartbeats included.
+    // The attacker proposes the previous block. It can therefore include or omit the heartbeat of
+    // each of five agents that it controls.
     const isAwake = (position: number, choice: number): boolean =>
       !SLEEPERS.includes(position) || ((choice >> SLEEPERS.indexOf(position)) & 1) === 0
     const indexOfPool = (seed: Uint8Array, choice: number): string => {
@@ -121,7 +121,7 @@ describe('grinding resistance (R1)', () => {
 })
 
 describe('rotation seeds and ranks', () => {
-  it('derives a different lottery seed when the beacon value, height, salt or list number changes', () => {
+  it('derives a different lottery seed when the beacon value, the height, the salt or the number of earlier draws at that height changes', () => {
     const salt = epochSalt(seedAt(1), 0)
     const base = toHex(rotationSeed(seedAt(0), 7, salt, 0))
     const others = [
@@ -138,7 +138,7 @@ describe('rotation seeds and ranks', () => {
     expect(new Set(salts).size).toBe(3)
   })
 
-  it('converts between a proposer’s rank and its position in the drawn lists, in both directions', () => {
+  it('converts a proposer’s rank to a lottery draw number and a position within that draw, and back', () => {
     for (const size of [1, 3, 7])
       for (let rank = 0; rank < 50; rank++) {
         const position = positionOfRank(rank, size)
@@ -149,7 +149,7 @@ describe('rotation seeds and ranks', () => {
 })
 
 describe('jitter', () => {
-  it('delays a proposal by a jitter of 50 to 399 ms inclusive', () => {
+  it('delays a proposal by a random time from 50 to 399 ms inclusive', () => {
     const seen = new Set<number>()
     const [key] = keysOf(1)
     for (let i = 0; i < 6000; i++) seen.add(jitterOf(seedAt(i), key!, DEFAULT_JITTER_MIN_MS, DEFAULT_JITTER_MAX_MS))
@@ -157,7 +157,7 @@ describe('jitter', () => {
     expect(Math.max(...seen)).toBe(399)
   })
 
-  it('gives a node the same jitter for the same seed, and different nodes different jitters', () => {
+  it('gives a node the same random proposal delay for the same seed, and gives different nodes different delays', () => {
     const [a, b] = keysOf(2)
     expect(jitterOf(seedAt(0), a!, 50, 400)).toBe(jitterOf(seedAt(0), a!, 50, 400))
     expect(jitterOf(seedAt(0), a!, 50, 400)).not.toBe(jitterOf(seedAt(0), b!, 50, 400))
@@ -167,8 +167,8 @@ describe('jitter', () => {
 describe('fairness of the lottery', () => {
   const HEIGHTS = 10_000
   /**
-   * χ² with 9 degrees of freedom exceeds this value with probability 0.001. The seeds are fixed, so
-   * the test is deterministic.
+   * The critical value of χ² for 9 degrees of freedom at p = 0.001. The seeds are fixed, so the
+   * test is deterministic.
    */
   const CRITICAL = 27.88
   const chiSquare = (counts: readonly number[]): number => {
@@ -177,8 +177,8 @@ describe('fairness of the lottery', () => {
   }
 
   /**
-   * Counts how often each of ten agents gets each position in the proposer list, using the real
-   * seeds and draw.
+   * Counts how often each of ten agents is drawn as the winner and as each backup proposer. It uses
+   * the real lottery code and seeds.
    */
   const winsBySlot = (chain: number, inPool: (position: number) => boolean = all): number[][] => {
     const roster = keysOf(10)
@@ -195,7 +195,7 @@ describe('fairness of the lottery', () => {
   }
 
   it.each([1, 2, 3])(
-    'makes ten agents winner, first backup and last backup equally often over 10,000 heights, by a chi-square test (sample chain %i)',
+    'passes a chi-square test that ten agents are equally likely to be the winner, first backup and last backup over 10,000 heights (sample chain %i)',
     chain => {
       const counts = winsBySlot(chain)
       for (const slot of [0, 1, 6]) expect(chiSquare(counts[slot]!), `slot ${slot}`).toBeLessThan(CRITICAL)

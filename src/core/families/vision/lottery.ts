@@ -21,24 +21,25 @@ import { u32le, u64le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
 import type { RankedProposer } from '../family'
 
-/** Bits in a draw, which is read as a u64. */
+/** The number of bits in the lottery's random value, which is read as a u64. */
 const DRAW_BITS = 64n
 
 /**
  * Returns the salt that is mixed into every lottery seed.
  * @param chainId the 32-byte genesis hash
- * @param began the height at which the vision family took effect, so that every change of family
- *   changes the salt
+ * @param began the height at which this consensus family took effect; including it gives each
+ *   switch to the family a new salt
  */
 export function epochSalt(chainId: Uint8Array, began: number): Uint8Array {
   return taggedHash('mining-epoch-v1', chainId, u32le(began))
 }
 
 /**
- * Returns the seed for drawing one list of proposers (a rotation) at a height.
+ * Returns the seed for one lottery draw of a winner and its backup proposers. A height gets a new
+ * draw (a rotation) whenever all drawn proposers fail to propose.
  * @param rankSeed the beacon value of two heights earlier on the block's own branch
  * @param height the height of the block to propose
- * @param rotation the number of lists that have already passed at this height without a block
+ * @param rotation the number of earlier draws at this height that produced no block
  */
 export function rotationSeed(rankSeed: Uint8Array, height: number, salt: Uint8Array, rotation: number): Uint8Array {
   return taggedHash('mining', rankSeed, u64le(height), salt, u32le(rotation))
@@ -56,12 +57,18 @@ export function u64FromSeed(seed: Uint8Array): bigint {
   return scratchView.getBigUint64(0, true)
 }
 
-/** Scales a draw to the range 0 to n − 1 without a modulo. The bias is at most n / 2⁶⁴. */
+/**
+ * Scales a random 64-bit value to the range 0 to n − 1 without a modulo. The bias is at most n /
+ * 2⁶⁴.
+ */
 export function indexOfDraw(draw: bigint, n: number): number {
   return Number((draw * BigInt(n)) >> DRAW_BITS)
 }
 
-/** Returns the 32-byte ticket of draw number `draw`. Its first eight bytes are the drawn value. */
+/**
+ * Returns the 32-byte hash (ticket) for random pick number `draw` of the lottery. Its first eight
+ * bytes are that pick's random value.
+ */
 function ticketOfDraw(seed: Uint8Array, draw: number): Uint8Array {
   return draw === 0 ? seed : taggedHash('reroll', seed, u32le(draw - 1))
 }
@@ -93,24 +100,28 @@ export function drawList(
 }
 
 /**
- * Returns a proposer's pseudorandom delay within its slot (jitter), from `minMs` to `maxMs` − 1.
- * @param baseSeed the seed of the height's first proposer list
+ * Returns the pseudorandom time that a proposer waits within its slot (its jitter), from `minMs` to
+ * `maxMs` − 1.
+ * @param baseSeed the seed of the first lottery draw at this height
  */
 export function jitterOf(baseSeed: Uint8Array, publicKey: Uint8Array, minMs: number, maxMs: number): number {
   return minMs + Number(u64FromSeed(taggedHash('jitter', baseSeed, publicKey)) % BigInt(maxMs - minMs))
 }
 
 /**
- * A rank expressed as the number of a proposer list (`rotation`) and a position in that list
- * (`slot`). Ranks count consecutively through all lists of a height.
+ * A proposer's rank, split into two parts. `rotation` is the number of the lottery draw at this
+ * height, and each draw yields a winner and its backups. `slot` is the proposer's position within
+ * that draw. Ranks count consecutively through all draws of a height.
  */
 export interface ListPosition {
   rotation: number
-  /** 0 for the winner, and k for backup k. */
+  /** The proposer's position: 0 for the lottery winner, and k for the k-th backup. */
   slot: number
 }
 
-/** @param size the number of slots in a list, at least 1 */
+/**
+ * @param size the number of proposers in one lottery draw (the winner and its backups), at least 1
+ */
 export function positionOfRank(rank: number, size: number): ListPosition {
   return { rotation: Math.floor(rank / size), slot: rank % size }
 }

@@ -13,13 +13,13 @@ const U16 = new UintNumberType(2)
 /** Default time between blocks. */
 export const DEFAULT_INTERVAL_MS = 2000
 /**
- * Default slot length (claim timeout), which is how long each backup proposer waits for the
- * proposer before it.
+ * The default slot length in ms. A slot is how long each backup proposer waits for the proposer
+ * before it.
  */
 export const DEFAULT_SLOT_MS = 1200
 /**
- * Default maximum age, in blocks, that an agent's latest heartbeat may have for the agent to enter
- * the proposer lottery.
+ * The default maximum age of an agent's latest heartbeat, in blocks. An agent with an older
+ * heartbeat is left out of the proposer lottery.
  */
 const DEFAULT_HEARTBEAT_WITHIN = 8
 /**
@@ -29,31 +29,41 @@ const DEFAULT_HEARTBEAT_WITHIN = 8
 const DEFAULT_SETTLING_BLOCKS = 16
 /** Default number of backup proposers that follow the lottery winner. */
 export const DEFAULT_BACKUPS = 6
-/** Default minimum time that a proposer waits within its slot. */
+/**
+ * The default minimum for the random time (jitter) that a proposer waits after its slot starts, in
+ * ms.
+ */
 export const DEFAULT_JITTER_MIN_MS = 50
-/** Default upper bound on the jitter. It is exclusive, so the longest jitter is 1 ms less. */
+/**
+ * The default upper bound for the random time (jitter) that a proposer waits after its slot starts,
+ * in ms. The bound is exclusive.
+ */
 export const DEFAULT_JITTER_MAX_MS = 400
 /** Default number of responsive peers that a node needs before it proposes. */
 const DEFAULT_MIN_READY_PEERS = 1
-/** Default number of blocks by which a node may be ahead of or behind its peers. */
+/**
+ * The default maximum number of blocks by which a node may be ahead of or behind its peers and
+ * still propose.
+ */
 const DEFAULT_MAX_DESYNC_BLOCKS = 2
 /**
- * Default number of consecutive checks in which a node must be in sync before it proposes. One
- * lucky check is not enough.
+ * The default number of consecutive checks that must find a node in sync with its peers before the
+ * node proposes.
  */
 const DEFAULT_ELIGIBLE_STREAK = 3
 /** Default interval between two checks of whether a node is in sync with its peers. */
 const DEFAULT_SNAPSHOT_MS = 1000
 
 /**
- * The maximum number of backup proposers. A block can therefore record at most seven missed turns,
- * as in the other families.
+ * The maximum number of backup proposers. With this limit, one block records at most seven
+ * proposers as having missed their turn, as in the other consensus families.
  */
 const MAX_BACKUPS = 7
 /**
- * The maximum for `heartbeatWithin`, in blocks. A heartbeat references one of the 256 block hashes
- * in the state, and half of that span is reserved for its delivery. A larger value would have no
- * effect, because heartbeats older than the room's heartbeat lifetime are rejected.
+ * The maximum for `heartbeatWithin`, the allowed age of an agent's latest heartbeat in blocks. A
+ * heartbeat references one of the 256 recent block hashes in the state. Half of those 256 blocks
+ * are reserved for delivering the heartbeat. A larger value would have no effect, because
+ * heartbeats older than the room's heartbeat lifetime are rejected.
  */
 const MAX_HEARTBEAT_WITHIN = 128
 /**
@@ -123,8 +133,8 @@ function ranges(parameters: VisionParameters): { name: string; value: number; mi
     snapshotMs
   } = parameters
   return [
-    // The minimum is three blocks, because a heartbeat takes one block to arrive and may miss the
-    // next.
+    // A heartbeat must stay valid for at least three blocks. It takes one block to reach the
+    // proposers and may miss the next block.
     { name: 'heartbeatWithin', value: heartbeatWithin, min: 3, max: MAX_HEARTBEAT_WITHIN },
     { name: 'settlingBlocks', value: settlingBlocks, min: 3, max: MAX_HEARTBEAT_WITHIN },
     { name: 'backups', value: backups, min: 0, max: MAX_BACKUPS },

@@ -21,7 +21,7 @@ const SLOT_MS = 1200
 const INTERVAL_MS = 2000
 const NEVER = 100_000
 
-/** @param mode 0 for fixed, 1 for adaptive */
+/** @param mode 0 for the consensus mode with fixed timing, 1 for the mode with adaptive timing */
 function visionNetwork(
   founders: number,
   changes: Partial<VisionParameters> = {},
@@ -48,7 +48,10 @@ function grow(network: TestNetwork, parent: BlockEntry, options: Parameters<type
   return entry
 }
 
-/** Returns these founders' heartbeats for the block after `parent`. */
+/**
+ * Returns a heartbeat transaction from each of the given genesis members, for the block after
+ * `parent`.
+ */
 function heartbeats(network: TestNetwork, parent: BlockEntry, numbers: readonly number[]): Transaction[] {
   return numbers.map(number => {
     const signer = network.signers[number]!
@@ -63,7 +66,8 @@ function heartbeats(network: TestNetwork, parent: BlockEntry, numbers: readonly 
 }
 
 /**
- * Returns the best rank that any of these founders holds in the height's first list of proposers.
+ * Returns the best proposer rank that any of the given genesis members gets in the next height's
+ * first lottery draw.
  */
 function rankAmong(network: TestNetwork, parent: BlockEntry, numbers: readonly number[]): number {
   const wanted = new Set(numbers.map(number => toHex(network.signers[number]!.publicKey)))
@@ -82,7 +86,7 @@ describe('the vision family’s pool of eligible proposers', () => {
     )
   })
 
-  it('drops an agent from the proposer pool after eight blocks without a heartbeat, and restores it on its next heartbeat', () => {
+  it('drops an agent from the proposer lottery after eight blocks without a heartbeat, and readmits the agent on its next heartbeat', () => {
     const network = visionNetwork(4)
     let parent = network.tree.final
     const sleeper = toHex(network.signers[3]!.publicKey)
@@ -101,7 +105,7 @@ describe('the vision family’s pool of eligible proposers', () => {
     expect(poolOf(network, parent)).toHaveLength(4)
   })
 
-  it('keeps all members eligible when a proposer censors the heartbeats of more than a third of them', () => {
+  it('keeps all members eligible to propose when a proposer censors the heartbeats of more than a third of the members', () => {
     const network = visionNetwork(4, {}, { heartbeatTtl: 16 })
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
@@ -113,7 +117,7 @@ describe('the vision family’s pool of eligible proposers', () => {
     }
   })
 
-  it('admits a new key to the lottery only after settlingBlocks blocks, so that it cannot be chosen to suit a known beacon value', () => {
+  it('admits a new agent to the proposer lottery only after a waiting period, so that its key cannot be chosen to suit a known beacon value', () => {
     const network = visionNetwork(4, { settlingBlocks: 5 })
     const guest = signerAt(4)
     network.signers.push(guest)
@@ -159,7 +163,7 @@ describe('proposer turns in the vision family', () => {
   const clock = clockOn(parent)
   const list = family.ranking(state)
 
-  it('gives each drawn proposer the rank of its position in the list, and records that position in the header’s claim', () => {
+  it('ranks the lottery winner and its backups in the order drawn, and records each one’s position in the header’s claim field', () => {
     list.forEach(({ publicKey }, slot) => {
       expect(family.turnOf(state, publicKey, clock)).toEqual({
         rank: slot,
@@ -168,7 +172,7 @@ describe('proposer turns in the vision family', () => {
     })
   })
 
-  it('gives each agent that is not in the first proposer list a later rank of its own', () => {
+  it('gives each agent that the lottery did not draw its own rank, after the winner and all backup proposers', () => {
     const others = network.signers.filter(
       ({ publicKey }) => !list.some(entry => equalBytes(entry.publicKey, publicKey))
     )
@@ -178,7 +182,7 @@ describe('proposer turns in the vision family', () => {
     expect(new Set(turns.map(({ rank }) => rank)).size).toBe(2)
   })
 
-  it('draws a new proposer list once all slots of the previous list have passed', () => {
+  it('draws a new winner and new backup proposers once the time slots of all previously drawn proposers have passed', () => {
     const later = { ...clock, start: clock.anchor + 7 * SLOT_MS }
     const ranks = network.signers.map(({ publicKey }) => family.turnOf(state, publicKey, later)!.rank)
     expect(Math.min(...ranks)).toBeGreaterThanOrEqual(7)
@@ -190,7 +194,7 @@ describe('proposer turns in the vision family', () => {
     expect(order(later)).not.toEqual(order(clock))
   })
 
-  it('resumes at the current slot after the chain has been idle for a day', () => {
+  it('gives the next proposal to the current time slot after the chain has been idle for a day', () => {
     const start = clock.anchor + 86_400_000
     const turn = family.turnOf(state, list[0]!.publicKey, { ...clock, start })!
     expect(turn.rank).toBeGreaterThanOrEqual(86_400_000 / SLOT_MS)
@@ -213,7 +217,7 @@ describe('proposer turns in the vision family', () => {
     return { ...made, ...change }
   }
 
-  it('accepts a block from the proposer that was drawn for its slot', () => {
+  it('accepts a block from the proposer that the lottery drew for the block’s time slot', () => {
     for (let slot = 0; slot < 7; slot++) expect(family.checkTurn(state, header(slot))).toBeNull()
   })
 
@@ -243,7 +247,7 @@ describe('proposer turns in the vision family', () => {
     expect([0, 1, 6].map(slot => header(slot).timestamp - TEST_TIME - INTERVAL_MS)).toEqual([0, 1200, 7200])
   })
 
-  it('schedules the proposal 50 to 399 ms into the slot, and the votes at the start of the slot', () => {
+  it('schedules a proposal 50 to 399 ms after its slot starts, and allows votes from the start of the slot', () => {
     list.forEach(({ publicKey }, slot) => {
       const turn = family.turnOf(state, publicKey, clock)!
       const jitter = family.proposalTime(state, turn, publicKey, clock) - clock.anchor - slot * SLOT_MS
@@ -313,7 +317,7 @@ describe('blocks in the vision family', () => {
     expect(stateOf(again).agent(list[0]!.publicKey)!.missed).toBe(0)
   })
 
-  it('does not let a block’s contents change the proposer list of the next height', () => {
+  it('does not let a block’s contents change which proposers are drawn for the next height', () => {
     const lists = [0, 1, 2, 3, 4, 5].map(count => {
       const network = visionNetwork(4)
       const [a, b] = network.signers
@@ -343,7 +347,7 @@ describe('blocks in the vision family', () => {
 })
 
 describe('adaptive mode', () => {
-  it('draws just enough backup proposers that at most 1 list in 1,024 contains only unreliable agents', () => {
+  it('draws just enough backup proposers to keep the chance that all drawn proposers are unreliable at or below 1 in 1,024', () => {
     expect(backupsByAvailability(10, 0, 6)).toBe(1)
     expect(backupsByAvailability(10, 1, 6)).toBe(1)
     expect(backupsByAvailability(1000, 100, 6)).toBe(2)
@@ -357,7 +361,7 @@ describe('adaptive mode', () => {
     }
   })
 
-  it('scales the random proposal delay with the number of eligible agents, from zero for one agent to the full value for eight', () => {
+  it('scales the random proposal delay with the number of eligible agents, from no delay for one agent to the full delay for eight agents', () => {
     expect([1, 2, 8, 1000].map(pool => jitterByPool(399, pool))).toEqual([0, 57, 399, 399])
   })
 
@@ -369,7 +373,7 @@ describe('adaptive mode', () => {
     expect(timeout).toBe(SLOT_MS)
   })
 
-  it('lengthens the slot when a reliable proposer misses its turn, but not when an already unreliable one does', () => {
+  it('lengthens the time slot when a previously reliable proposer misses its turn, but not when an unreliable proposer does', () => {
     const network = visionNetwork(4, {}, {}, 1)
     const slotLength = (parent: BlockEntry): number => {
       const family = familyOn(network, parent)
@@ -394,7 +398,7 @@ describe('adaptive mode', () => {
 })
 
 describe('configuration of the vision family', () => {
-  it('has a valid default configuration with the values of the original design', () => {
+  it('has a valid default configuration with the expected parameter values', () => {
     for (const mode of [0, 1]) expect(checkConfig(vision.defaultConfig(mode))).toBeNull()
     const { gate, heartbeatTtl, config } = vision.create(vision.defaultConfig(0), createNetwork(1).genesis)
     expect(gate).toMatchObject({

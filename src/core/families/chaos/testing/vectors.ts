@@ -22,7 +22,10 @@ import type { TestNetwork } from '../../../testing/network'
 import { encodeMessage } from '../../../encoding/wire'
 import { chaos } from '../rules'
 
-/** Enough heights for four cycles of four or five producers. */
+/**
+ * The number of heights in the generated chain. It covers four round-robin cycles of four or five
+ * producers.
+ */
 const VECTOR_HEIGHTS = 18
 
 function transactionsAt(height: number, network: TestNetwork): Transaction[] {
@@ -92,8 +95,8 @@ function chain(
 }
 
 /**
- * The blocks that each personality scores, described by their facts. They range from a neutral
- * block to combinations of many factors.
+ * The sample blocks that each validator personality scores. Each block is given as the facts that
+ * affect its score. The samples range from a neutral block to blocks that combine many factors.
  */
 const SITUATIONS: readonly Partial<EvaluationFacts>[] = [
   {},

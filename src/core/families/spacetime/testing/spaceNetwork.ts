@@ -18,7 +18,10 @@ function plotSeed(number: number): Uint8Array {
   return taggedHash('test-plot', u32le(number))
 }
 
-/** Returns a registered plot whose root is correct. */
+/**
+ * Returns the registration record of a test plot (proof-of-space data), with a Merkle root that
+ * matches the plot's data.
+ */
 export function plotOf(
   owner: Uint8Array,
   number: number,
@@ -31,8 +34,8 @@ export function plotOf(
 }
 
 /**
- * Creates a network with one founder per entry of `leaves`. Each founder has a plot of that size,
- * or no plot for 0.
+ * Creates a network with one genesis member for each number in `leaves`. The number is the size of
+ * that member's plot (proof-of-space data). A size of 0 means that the member has no plot.
  */
 export function createSpaceNetwork(leaves: readonly number[], parameters: Partial<Genesis> = {}): TestNetwork {
   const leafFunction = leafFunctionFor((parameters.schemaVersion ?? 0) >= PAGE_RULES)

@@ -98,7 +98,10 @@ const RETARGETS: readonly (readonly [bigint, bigint, bigint])[] = [
   [(1n << 64n) - 1n, 1_120_000n, 2_240_000n]
 ]
 
-/** Each row holds a score, a leaf count and a window. */
+/**
+ * The inputs for the rank vectors. Each row holds a proof's score, the total number of plot entries
+ * (leaves) and the number of the challenge window.
+ */
 const RANKS: readonly (readonly [bigint, bigint, number])[] = [
   [0n, 1n, 0],
   [(1n << 256n) - 1n, 1n, 0],
@@ -110,7 +113,10 @@ const RANKS: readonly (readonly [bigint, bigint, number])[] = [
   [1n << 255n, 3n, 0xffff_ffff]
 ]
 
-/** Each row holds a difficulty and a window. */
+/**
+ * The inputs for the score target vectors. Each row holds a difficulty and the number of the
+ * challenge window.
+ */
 const TARGETS: readonly (readonly [bigint, number])[] = [
   [1n, 0],
   [86n, 0],
