@@ -107,7 +107,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       lowestHash: { mode: 'lowest ticket' },
       vrf: {
         mode: 'leader first',
-        rule: 'All nodes propose a block. A randomly chosen leader ranks first, and a lottery ranks the others.',
+        rule: 'All nodes propose a block; a randomly chosen leader ranks first, and a lottery ranks the others.',
         why: 'A leader is chosen at random from the list of members. The list is fixed before the draw, so nobody can adjust it to win. All nodes propose at the same time. The leader’s block ranks first, and the others follow in the order of their lottery tickets.',
         ...LEADER
       },
@@ -170,7 +170,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       fixed: { mode: 'fixed slots' },
       adaptive: {
         mode: 'adaptive slots',
-        rule: 'A random leader proposes, and backups take over until one succeeds. Time slots get longer when blocks arrive late.'
+        rule: 'A random leader proposes, and backups take over until one succeeds; time slots get longer when blocks arrive late.'
       }
     }
   }

@@ -186,7 +186,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'anchored':
       return {
         kind: 'warning',
-        text: `The room continues from a checkpoint at #${event.height}, with ${event.validators === 1 ? 'one voter' : `${event.validators} voters`} chosen by the room’s authority.`,
+        text: `The room continues from a checkpoint at #${event.height}, with ${event.validators === 1 ? 'one voter' : `${event.validators} voters`}.`,
         height: event.height,
         hash: event.hash
       }
