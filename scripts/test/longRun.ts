@@ -62,10 +62,10 @@ const STRATEGIC_ADVERSARIES = [
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
 /**
  * The number of seeds per campaign. `open` applies to each consensus family without Byzantine
- * nodes, and `adversary` to each Byzantine behaviour. The visitor patterns `passing` and `groups`
- * add up to 50 virtual hours, most of it for `groups`, which can pause a room.
+ * nodes, and `adversary` to each Byzantine behaviour. `visitors` gives 25 virtual hours each to the
+ * visitor patterns `passing` and `groups`, and `otherVisitors` applies to the remaining patterns.
  */
-const ROOM_SEEDS = { open: 100, adversary: 100, passing: 25, groups: 125, otherVisitors: 1 } as const
+const ROOM_SEEDS = { open: 100, adversary: 100, visitors: 75, otherVisitors: 1 } as const
 /**
  * The longest simulation, in virtual minutes, that is replayed to verify the recorded results.
  * Longer simulations are too slow to replay in every test run.
@@ -173,11 +173,11 @@ function roomCampaigns(): Campaign[] {
   )
   return [
     ...families.map(family => ({ ...mix, family, byzantine: 0, seeds: ROOM_SEEDS.open })),
-    ...(['passing', 'groups'] as const).map(visitors => ({
+    ...['passing', 'groups'].map(visitors => ({
       ...withVisitors,
       visitors,
       byzantine: 0,
-      seeds: ROOM_SEEDS[visitors]
+      seeds: ROOM_SEEDS.visitors
     })),
     ...mixedAdversaries.map((adversary, i) => ({
       ...mix,
