@@ -143,6 +143,7 @@
   onvisibilitychange={() => session.setVisible(!document.hidden)}
 />
 <svelte:window
+  onbeforeunload={() => session.tab.prepareToUnload()}
   onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.leave())}
   onpageshow={event => {
     if (event.persisted) void session.tab.resume()

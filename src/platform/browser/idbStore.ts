@@ -23,6 +23,7 @@ import { SCHEMA_VERSION, upgrade } from './idbSchema'
 import type { Schema } from './idbSchema'
 import { runQuery, applyChanges } from './idbTables'
 import type { IdbTransaction } from './idbTables'
+import { runUnlessHeld } from './transactionHold'
 
 /**
  * Hex digits of the network id in a database name. 64 bits are enough to distinguish the networks
@@ -207,11 +208,18 @@ class IdbBackend implements StorageBackend {
     })
   }
 
+  private transact<T>(mode: 'readonly' | 'readwrite', work: (tx: IdbTransaction) => Promise<T>): Promise<T> {
+    return runUnlessHeld(() => this.runTransaction(mode, work))
+  }
+
   /**
    * Runs `work` atomically. Any exception aborts the transaction, and the result is returned only
    * after the transaction has committed.
    */
-  private async transact<T>(mode: 'readonly' | 'readwrite', work: (tx: IdbTransaction) => Promise<T>): Promise<T> {
+  private async runTransaction<T>(
+    mode: 'readonly' | 'readwrite',
+    work: (tx: IdbTransaction) => Promise<T>
+  ): Promise<T> {
     const db = await this.connected()
     let tx: IdbTransaction
     try {
