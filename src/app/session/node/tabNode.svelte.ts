@@ -108,8 +108,6 @@ export class TabNode implements NodeClient {
   /** Incremented on every start and stop, so that results from a superseded start are ignored. */
   #generation = 0
   #wasSuspended = false
-  /** Whether `prepareToUnload` is still waiting for a database transaction to finish. */
-  #isStorageBusy = false
   #isVisible = true
   readonly #requests = new PendingRequests()
   readonly #listeners = new Set<(update: Update) => void>()
@@ -320,20 +318,16 @@ export class TabNode implements NodeClient {
   prepareToUnload(): void {
     if (!/AppleWebKit\/6/.test(navigator.userAgent)) return
     this.extras?.holdStorage()
-    const { api } = this
-    if (api === null) return
-    this.#isStorageBusy = true
-    void api.holdStorage().finally(() => (this.#isStorageBusy = false))
+    void this.api?.holdStorage()
   }
 
   /**
    * Terminates the workers. Call this when the page enters the back/forward cache. WebKit would
    * otherwise freeze a worker in the middle of a database transaction, which blocks the next page
-   * that opens the same database. A worker that is known to be in a transaction is left frozen,
-   * because it can still finish when the user comes back.
+   * that opens the same database.
    */
   suspend(): void {
-    this.#wasSuspended = !this.#isStorageBusy && (this.phase === 'starting' || this.live)
+    this.#wasSuspended = this.phase === 'starting' || this.live
     if (!this.#wasSuspended) return
     this.#generation++
     this.extras?.terminateAll()
