@@ -219,7 +219,7 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await camera.take(page, 'why-won', 'dialog')
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: /^Lighthouse, online/ }).click()
-  await camera.take(page, 'somebody', 'dialog form')
+  await camera.take(page, 'node-dialog', 'dialog form')
   await closeDialog(page)
   await submit(otherTab, {
     kind: 'poll',

@@ -82,7 +82,7 @@ describe('a classroom lesson in a room without a server', () => {
     expect(cuts, 'the founder pauses too').toEqual([['x']])
     const student = fakeTab(ada)
     const { wish: command } = paused.body
-    expect(await handleClassRequest(student.node, { follow: command, servers: ['somebody'] })).toMatchObject({
+    expect(await handleClassRequest(student.node, { follow: command, servers: ['peer-one'] })).toMatchObject({
       code: 'bad-signature'
     })
     expect(await handleClassRequest(student.node, { follow: command, servers: null })).toMatchObject({ ok: true })
