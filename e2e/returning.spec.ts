@@ -49,6 +49,14 @@ describe('a server that opens a new network', () => {
     server = await startServer({ port, dataDir, intervalMs: 500, env: { QUORUMBLE_NEW_NETWORK: '1' } })
   }
 
+  const waitForRegistration = () =>
+    waitForStatus(
+      page,
+      'the agent’s registration to be final',
+      ({ seat, finalHeight }) => seat.registeredAt !== null && finalHeight > seat.registeredAt + MIN_FINAL_BLOCKS,
+      BLOCKS_MS
+    )
+
   /**
    * Saves the key and chain through the page.
    * @returns the size of the downloaded file in bytes
@@ -69,7 +77,8 @@ describe('a server that opens a new network', () => {
     report('new network', async () => {
       page = await openPage(context, server.url)
       const first = await join(page)
-      await waitForStatus(page, 'a few final blocks', ({ finalHeight }) => finalHeight > MIN_FINAL_BLOCKS, BLOCKS_MS)
+      // A tab whose agent is not registered yet has nothing to save, and moves without asking.
+      await waitForRegistration()
       // Restart while the page has not yet loaded all of its code.
       await restartWithNewNetwork()
       await page.getByRole('heading', { name: 'The server has opened a new room' }).waitFor()
@@ -84,6 +93,7 @@ describe('a server that opens a new network', () => {
         each => each.networkId === second.networkId && each.finalHeight > second.finalHeight + MIN_FINAL_BLOCKS,
         BLOCKS_MS
       )
+      await waitForRegistration()
       // A busy disk can take seconds to store the first blocks, and closing the tab before then
       // would lose them.
       const storedBytes = () =>

@@ -34,6 +34,7 @@ export interface NodeStatus {
   reason: string
   reasonCode: string
   validator: boolean
+  seat: { registeredAt: number | null }
   quorum: { validators: number; weight: number; present: number; needed: number }
   mempool: number
 }
