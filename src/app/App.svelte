@@ -18,6 +18,7 @@
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
   import LiveScreen from './features/live/LiveScreen.svelte'
+  import RejoinCard from './features/room/RejoinCard.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { LAZY_COMPONENTS } from './shell/lazyComponents'
   import { HELP_ICON, SCREEN_LOADERS } from './shell/screenTable'
@@ -143,7 +144,6 @@
   onvisibilitychange={() => session.setVisible(!document.hidden)}
 />
 <svelte:window
-  onbeforeunload={() => session.tab.prepareToUnload()}
   onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.leave())}
   onpageshow={event => {
     if (event.persisted) void session.tab.resume()
@@ -190,7 +190,7 @@
     <LoadFailureNotice />
   {/if}
   {#if divergence}
-    {#await LAZY_COMPONENTS.rejoinCard() then { default: RejoinCard }}<RejoinCard why={divergence} />{/await}
+    <RejoinCard why={divergence} />
   {/if}
   {#if session.tab.resubmission !== null}
     {#await import('./features/room/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}

@@ -249,11 +249,6 @@ export interface NodeApi {
    * Reports whether the page is visible. Updates pause while it is hidden, but consensus does not.
    */
   setVisible(visible: boolean): Promise<void>
-  /**
-   * Starts no database transaction for a few seconds. Resolves when none is running, so that the
-   * worker can be terminated safely.
-   */
-  holdStorage(): Promise<void>
   /** Injects a fault by dropping all traffic to and from these peers. An empty list restores it. */
   cut(peerIds: string[]): Promise<void>
   /** Handles a classroom request. See `ClassroomRequest` for the operations. */

@@ -33,7 +33,6 @@ import type { LightSocial } from '../node/light/lightSocial'
 import type { Gallery } from '../node/runtime/social/gallery'
 import type { OwnAgent } from '../node/runtime/production/ownAgent'
 import { forgetOriginGenesis } from '../platform/browser/originDb'
-import { holdTransactions } from '../platform/browser/transactionHold'
 import { enableLibp2pLogging } from '../platform/libp2p/logging'
 import { handleClassRequest, signForClass } from './classroom/classCommands'
 import { changeKeyProtection } from './storage/keyProtection'
@@ -268,10 +267,6 @@ export class NodeService implements NodeApi {
 
   async setVisible(visible: boolean): Promise<void> {
     this.#node?.runtime.setVisible(visible)
-  }
-
-  async holdStorage(): Promise<void> {
-    await holdTransactions()
   }
 
   // ----------------------------------------------------------------------- Features of a full node

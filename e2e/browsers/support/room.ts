@@ -26,12 +26,13 @@ export interface Room {
  * Registers the test hooks that start and stop the room. The fields of the returned object are set
  * only once the tests run.
  */
-export function useRoom(engines: readonly Engine[], host: string): Room {
+export function useRoom(engines: readonly Engine[], host: string, fixedIntervalMs?: number): Room {
   const room = { tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined
 
   beforeAll(async () => {
-    const intervalMs = Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, Math.round(loadFactor()) * 1000))
+    const intervalMs =
+      fixedIntervalMs ?? Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, Math.round(loadFactor()) * 1000))
     room.server = await startServer({ intervalMs })
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port)

@@ -7,6 +7,5 @@ export const LAZY_COMPONENTS = {
   joinClassForm: () => import('../features/classroom/JoinClassForm.svelte'),
   classCodeForm: () => import('../features/classroom/ClassCodeForm.svelte'),
   nodeDialog: () => import('../features/live/NodeDialog.svelte'),
-  notices: () => import('./Notices.svelte'),
-  rejoinCard: () => import('../features/room/RejoinCard.svelte')
+  notices: () => import('./Notices.svelte')
 }

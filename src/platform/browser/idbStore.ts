@@ -23,7 +23,7 @@ import { SCHEMA_VERSION, upgrade } from './idbSchema'
 import type { Schema } from './idbSchema'
 import { runQuery, applyChanges } from './idbTables'
 import type { IdbTransaction } from './idbTables'
-import { runUnlessHeld } from './transactionHold'
+import { createTransactionQueue } from './transactionQueue'
 
 /**
  * Hex digits of the network id in a database name. 64 bits are enough to distinguish the networks
@@ -72,6 +72,7 @@ class IdbBackend implements StorageBackend {
   private reopening: Promise<void> | null = null
   /** Writes requested since the last flush. A microtask flushes them together. */
   private readonly queuedWrites: QueuedWrite[] = []
+  private readonly enqueue = createTransactionQueue()
 
   constructor(private readonly name: string) {}
 
@@ -149,8 +150,9 @@ class IdbBackend implements StorageBackend {
     }
   }
 
-  async close(): Promise<void> {
-    this.disconnect()
+  /** Closes the connection after the transactions that are already queued. */
+  close(): Promise<void> {
+    return this.enqueue(async () => this.disconnect())
   }
 
   private disconnect(): void {
@@ -209,7 +211,7 @@ class IdbBackend implements StorageBackend {
   }
 
   private transact<T>(mode: 'readonly' | 'readwrite', work: (tx: IdbTransaction) => Promise<T>): Promise<T> {
-    return runUnlessHeld(() => this.runTransaction(mode, work))
+    return this.enqueue(() => this.runTransaction(mode, work))
   }
 
   /**

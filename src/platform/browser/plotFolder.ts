@@ -3,13 +3,14 @@
  * no OPFS.
  */
 import { deleteDB } from 'idb'
-import type { IDBPDatabase } from 'idb'
+import type { IDBPObjectStore } from 'idb'
 import { ALIGNED_BYTES, plotFolderName, PlotError } from '../../node/plots/plotStorage'
 import type { PlotFileHandle, PlotFolder } from '../../node/plots/plotStorage'
 import { errorName, isDenied, toStoreError } from './idbErrors'
 import { databaseExists, openDatabase } from './idbOpen'
 import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'
+import { createTransactionQueue } from './transactionQueue'
 
 type ListableDirectory = FileSystemDirectoryHandle & { keys(): AsyncIterable<string> }
 
@@ -125,15 +126,32 @@ function opfsPlotFile(handle: SyncAccessHandle): PlotFileHandle {
 
 const BLOCKS = 'blocks'
 type Block = Uint8Array<ArrayBuffer>
+type BlockStore = IDBPObjectStore<unknown, [typeof BLOCKS], typeof BLOCKS, 'readwrite'>
+/** Runs `work` in one transaction and resolves after the commit. */
+type Transact = <T>(mode: 'readonly' | 'readwrite', work: (store: BlockStore) => Promise<T>) => Promise<T>
 
 async function openIdbPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
   const db = await openDatabase(plotFolderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
+  const enqueue = createTransactionQueue()
+  const transact: Transact = (mode, work) =>
+    orPlotError(() =>
+      enqueue(async () => {
+        const tx = db.transaction(BLOCKS, mode as 'readwrite')
+        // `tx.done` comes first, because it has the real cause of an abort.
+        const [done, result] = await Promise.allSettled([tx.done, work(tx.store)])
+        if (done.status === 'rejected') throw done.reason
+        if (result.status === 'rejected') throw result.reason
+        return result.value
+      })
+    )
   return {
     place: 'disk',
     names: () =>
-      orPlotError(async () => [...new Set((await db.getAllKeys(BLOCKS)).map(key => (key as [string, number])[0]))]),
-    open: async name => idbPlotFile(db, name),
-    remove: name => orPlotError(() => db.delete(BLOCKS, blockRange(name))),
+      transact('readonly', async store => [
+        ...new Set((await store.getAllKeys()).map(key => (key as [string, number])[0]))
+      ]),
+    open: async name => idbPlotFile(transact, name),
+    remove: name => transact('readwrite', store => store.delete(blockRange(name))),
     free: unknownFreeSpace
   }
 }
@@ -141,11 +159,10 @@ async function openIdbPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
 const blockRange = (name: string, from = 0, to = Infinity): IDBKeyRange => IDBKeyRange.bound([name, from], [name, to])
 
 /** A plot file stored as blocks of `ALIGNED_BYTES`. Only the last block can be shorter. */
-function idbPlotFile(db: IDBPDatabase, name: string): PlotFileHandle {
-  const read = async (at: number, length: number): Promise<Uint8Array> => {
+function idbPlotFile(transact: Transact, name: string): PlotFileHandle {
+  const read = async (store: BlockStore, at: number, length: number): Promise<Uint8Array> => {
     const first = Math.floor(at / ALIGNED_BYTES)
-    const blocks = (await db.getAll(
-      BLOCKS,
+    const blocks = (await store.getAll(
       blockRange(name, first, Math.floor((at + length - 1) / ALIGNED_BYTES))
     )) as Block[]
     const bytes = new Uint8Array(length)
@@ -160,28 +177,26 @@ function idbPlotFile(db: IDBPDatabase, name: string): PlotFileHandle {
   }
   return {
     size: () =>
-      orPlotError(async () => {
-        const last = await db.transaction(BLOCKS).store.openCursor(blockRange(name), 'prev')
+      transact('readonly', async store => {
+        const last = await store.openCursor(blockRange(name), 'prev')
         return last === null ? 0 : (last.key as [string, number])[1] * ALIGNED_BYTES + (last.value as Block).length
       }),
-    read: (at, length) => orPlotError(() => read(at, length)),
+    read: (at, length) => transact('readonly', store => read(store, at, length)),
     write: (at, bytes) =>
-      orPlotError(async () => {
-        const tx = db.transaction(BLOCKS, 'readwrite')
+      transact('readwrite', async store => {
         for (let done = 0; done < bytes.length;) {
           const number = Math.floor((at + done) / ALIGNED_BYTES)
           const from = (at + done) % ALIGNED_BYTES
           const piece = bytes.subarray(done, done + ALIGNED_BYTES - from)
           const before =
-            piece.length === ALIGNED_BYTES ? undefined : ((await tx.store.get([name, number])) as Block | undefined)
+            piece.length === ALIGNED_BYTES ? undefined : ((await store.get([name, number])) as Block | undefined)
           const block = new Uint8Array(Math.max(before?.length ?? 0, from + piece.length))
           if (before !== undefined) block.set(before)
           block.set(piece, from)
           // A failed request aborts the transaction, which reports the cause.
-          tx.store.put(block, [name, number]).catch(() => undefined)
+          store.put(block, [name, number]).catch(() => undefined)
           done += piece.length
         }
-        await tx.done
       }),
     flush: async () => undefined,
     close: async () => undefined

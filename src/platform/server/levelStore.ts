@@ -16,6 +16,7 @@ import { runStep, BackendStore, NO_OWNER_RECORD } from '../../node/storage/store
 import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
 import { Transaction } from '../../node/storage/store/transaction'
 import type { Changes, StorageBackend, StoreQuery, Removal, Step } from '../../node/storage/store/transaction'
+import { Mutex } from '../mutex'
 import { newWriterId } from '../writerId'
 import {
   decodeBlock,
@@ -31,7 +32,6 @@ import {
   decodeSubjects,
   prefixRange
 } from './levelRows'
-import { Mutex } from './mutex'
 
 /** Increment this when the meaning of a key changes, and make `migrate` convert the older data. */
 const FORMAT_VERSION = 2

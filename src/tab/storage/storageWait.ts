@@ -7,7 +7,7 @@
 const SLOW_STORAGE_MS = 3_000
 
 const WAITING_FOR_DATABASE =
-  'Waiting for the browser’s storage, where your agent is kept. The device may be busy. If this takes long, close other tabs of this site.'
+  'Waiting for the browser’s storage, where your agent is kept. The device may be busy. If this takes long, close other tabs of this site or restart the browser.'
 
 const WAITING_FOR_TAB =
   'Waiting for another tab that holds this agent and does not respond. Switch to that tab or close it.'

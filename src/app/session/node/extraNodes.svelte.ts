@@ -89,10 +89,6 @@ export class ExtraNodes {
     await Promise.all(this.list.map(node => this.remove(node)))
   }
 
-  holdStorage(): void {
-    for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.holdStorage()
-  }
-
   setVisible(visible: boolean): void {
     for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.setVisible(visible)
   }

@@ -312,16 +312,6 @@ export class TabNode implements NodeClient {
   }
 
   /**
-   * Lets the running database transactions finish before the page unloads. Only WebKit needs this
-   * (see transactionHold.ts). In other browsers it would delay the stored goodbye of `leave`.
-   */
-  prepareToUnload(): void {
-    if (!/AppleWebKit\/6/.test(navigator.userAgent)) return
-    this.extras?.holdStorage()
-    void this.api?.holdStorage()
-  }
-
-  /**
    * Terminates the workers. Call this when the page enters the back/forward cache. WebKit would
    * otherwise freeze a worker in the middle of a database transaction, which blocks the next page
    * that opens the same database.
