@@ -135,7 +135,7 @@ describe('a class', () => {
       await devtools.send('Emulation.setAutoDarkModeOverride', { enabled: mode === 'forced dark' })
       for (const theme of ['light', 'dark']) {
         await page.evaluate(name => (document.documentElement.dataset.theme = name), theme)
-        const png = await page.locator('.wall svg[shape-rendering=crispEdges]').first().screenshot()
+        const png = await page.locator('.projector svg[shape-rendering=crispEdges]').first().screenshot()
         const row = await reader.evaluate(
           async bytes => {
             const bitmap = await createImageBitmap(new Blob([Uint8Array.from(bytes)]))
@@ -167,7 +167,7 @@ describe('a class', () => {
       return openPage(context, `${server.url}/${hash}`)
     }
     const projector = await open('#/class')
-    await projector.locator('.wall').waitFor()
+    await projector.locator('.projector').waitFor()
     const student = await open('')
     await student.getByLabel('Your name, shown to the class').fill('Anna')
     await student.getByRole('button', { name: /^Join as/ }).click()

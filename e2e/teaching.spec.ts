@@ -140,7 +140,7 @@ describe('a teacher', () => {
       await room!.asStudent(mira, () => mira.getByText('The teacher has removed your node from the class').waitFor())
       await waitFor(
         'Mira to disappear from the projector view',
-        () => projector.locator('.wall .name').allInnerTexts(),
+        () => projector.locator('.projector .name').allInnerTexts(),
         names => !names.includes('Mira'),
         FINAL_MS
       )

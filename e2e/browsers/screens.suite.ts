@@ -84,7 +84,7 @@ const SCREENS: Screen[] = [
   { name: 'alliances', reach: '#/alliances', ready: 'main section' },
   { name: 'turns', reach: '#/miner', ready: 'main section' },
   { name: 'node', reach: '#/node', ready: 'main section' },
-  { name: 'class-wall', reach: (tab, room) => load(tab, room, 'wall', '#/class'), ready: '.wall h1' },
+  { name: 'class-wall', reach: (tab, room) => load(tab, room, 'wall', '#/class'), ready: '.projector h1' },
   {
     name: 'class-teacher',
     reach: (tab, room) => load(tab, room, 'teacher', /#\/class\/teacher=[\w-]+/.exec(room.server.output())![0]),

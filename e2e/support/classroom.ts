@@ -97,12 +97,12 @@ export class Classroom {
 
   waitForProjector(what: string, text: string | RegExp, ms = FINAL_MS): Promise<string> {
     const isThere = (shown: string) => (typeof text === 'string' ? shown.includes(text) : text.test(shown))
-    return waitFor(what, () => this.projector.locator('.wall').innerText(), isThere, ms)
+    return waitFor(what, () => this.projector.locator('.projector').innerText(), isThere, ms)
   }
 
   /** Waits until the projector view shows `state` under the names of exactly `count` students. */
   async waitForStates(state: string, count: number): Promise<void> {
-    const readStates = () => this.projector.locator('.wall .state').allInnerTexts()
+    const readStates = () => this.projector.locator('.projector .state').allInnerTexts()
     await waitFor(
       `${count} students in the state "${state}"`,
       readStates,

@@ -12,8 +12,8 @@ export const TWICE = 2 * START
 const ALONE = 5
 
 /**
- * Of two lines,
- * said together.
+ * A comment that
+ * spans two lines.
  */
 const SHIFTED = (1 << 10) - 1_000 + 6 / 3
 const NEXT = -SHIFTED
@@ -41,10 +41,10 @@ describe('ConstantReader', () => {
     expect(reader.numbersOf('a/one.ts').map(({ name, value, comment }) => [name, value, comment])).toEqual([
       ['TWICE', 42, 'Twice the base.'],
       ['ALONE', 5, 'Twice the base.'],
-      ['SHIFTED', 26, 'Of two lines, said together.'],
-      ['NEXT', -26, 'Of two lines, said together.'],
+      ['SHIFTED', 26, 'A comment that spans two lines.'],
+      ['NEXT', -26, 'A comment that spans two lines.'],
       ['LIMITS.total', 168, 'Of all.'],
-      ['LIMITS.each', 3, 'Of two lines, said together.']
+      ['LIMITS.each', 3, 'A comment that spans two lines.']
     ])
   })
 

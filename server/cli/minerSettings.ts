@@ -38,7 +38,7 @@ interface SettingSpec {
   /** A setting without a default is required. */
   default?: SettingValue
   /** The inclusive range of a numeric setting. */
-  range?: readonly [least: number, most: number]
+  range?: readonly [min: number, max: number]
   /** A valid value to show in error messages. */
   example: string
 }

@@ -85,8 +85,8 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
   conflict: ({ sender }) => `${sender} opens a dispute`,
   conflictOpinion: ({ sender }, payload) => {
     const choice = payload?.choice
-    const kept = choice === CHOICE_FIRST ? 'the first' : choice === CHOICE_SECOND ? 'the second' : 'neither'
-    return `${sender} votes in a dispute over two contradictory items: keep ${kept}`
+    const chosen = choice === CHOICE_FIRST ? 'the first' : choice === CHOICE_SECOND ? 'the second' : 'neither'
+    return `${sender} votes in a dispute over two contradictory items: keep ${chosen}`
   },
   custom: ({ sender }, payload) => {
     const action = payload && decode(PollAction, payload.action)

@@ -11,7 +11,7 @@ const SOURCE = `function decide({ head }) {
   const best = rows.filter(({ score }) => score > 10).sort((a, b) => b.score - a.score).slice(0, 8)
   const scores = new Map(best.map(row => [row.id, row.score]))
   const tags = [...new Set(rows.flatMap(row => row.tags))]
-  let sum = rows.reduce((most, row) => Math.max(most, row.score), 0)
+  let sum = rows.reduce((max, row) => Math.max(max, row.score), 0)
   for (const [id, score] of scores) if (/^\\w+$/.test(id)) sum += score / 3
   return { ...Object.fromEntries(scores), sum, note: tags.join(', '), found: rows.find(row => row.tags.includes('b3'))?.id ?? null }
 }`

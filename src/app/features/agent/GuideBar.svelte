@@ -82,7 +82,7 @@
 <section class="card stack" aria-label={guideText.label}>
   <div class="now">
     {#if text !== null && step !== null}
-      <div class="words">
+      <div class="copy">
         <p class="muted small">
           {guideText.label} · {guideText.place(GUIDE_STEPS.indexOf(step) + 1, GUIDE_STEPS.length)}
         </p>
@@ -100,7 +100,7 @@
         <button class="button plain" type="button" onclick={leave}>{guideText.leave}</button>
       </div>
     {:else}
-      <div class="words">
+      <div class="copy">
         <h2>{guideText.label}</h2>
         <p>{guideText.finished}</p>
       </div>
@@ -141,7 +141,7 @@
     justify-content: space-between;
     gap: var(--gap-3) var(--gap-5);
   }
-  .words {
+  .copy {
     display: grid;
     gap: var(--gap-1);
     flex: 1 1 20rem;

@@ -29,7 +29,7 @@
       {/if}
     </section>
   {/each}
-  <svg class="tear" viewBox="0 0 40 600" preserveAspectRatio="none" aria-hidden="true"
+  <svg class="divider" viewBox="0 0 40 600" preserveAspectRatio="none" aria-hidden="true"
     ><path d="M18 0 32 46 12 92 34 150 10 206 36 262 8 330 34 384 14 440 32 498 12 552 24 600" /></svg
   >
 </div>
@@ -74,7 +74,7 @@
     font-size: 1.6em;
     font-weight: 400;
   }
-  .tear {
+  .divider {
     position: absolute;
     inset: -2em auto -2em calc(50% - 1.2em);
     width: 2.4em;
@@ -82,9 +82,9 @@
     fill: none;
     stroke: var(--text);
     stroke-width: 12;
-    animation: tear 0.6s ease-in;
+    animation: divider 0.6s ease-in;
   }
-  @keyframes tear {
+  @keyframes divider {
     from {
       clip-path: inset(0 0 100% 0);
     }
@@ -94,7 +94,7 @@
       grid-template-columns: minmax(0, 1fr);
       gap: 2em;
     }
-    .tear {
+    .divider {
       display: none;
     }
   }

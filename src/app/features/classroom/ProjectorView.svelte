@@ -31,7 +31,7 @@
   const isQuestionOpen = $derived(board.question !== null && board.question.counts === null && board.outcome === null)
 </script>
 
-<div class={['wall', board.experiment?.halves && 'torn']}>
+<div class={['projector', board.experiment?.halves && 'partitioned']}>
   <header>
     <div>
       <h1 tabindex="-1">{title.heading}</h1>
@@ -83,7 +83,7 @@
    * One em is an eightieth of the width of a 16:9 screen, so the whole view scales with the
    * projector.
    */
-  .wall {
+  .projector {
     display: grid;
     grid-template-rows: auto minmax(0, 1fr);
     gap: 1.4em;
@@ -131,7 +131,7 @@
     gap: 1.8em;
     align-content: start;
   }
-  .torn main {
+  .partitioned main {
     gap: 1em;
   }
   .options {
@@ -176,7 +176,7 @@
     align-self: end;
   }
   @media (max-width: 719px) {
-    .wall {
+    .projector {
       padding: 1em;
     }
     header {

@@ -23,7 +23,7 @@
 
 <section class="card stack wide">
   <h2><code>{entry.name}</code> <span class="muted small">{text.groups[entry.group]}</span></h2>
-  <p class="words">{entry.what}</p>
+  <p class="copy">{entry.what}</p>
   <dl>
     <div>
       <dt class="muted small">{entry.number === null ? text.where : text.who}</dt>
@@ -67,7 +67,7 @@
 {/if}
 
 <style>
-  .words {
+  .copy {
     max-width: 42rem;
     font-size: var(--step-1);
   }

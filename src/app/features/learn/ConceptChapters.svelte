@@ -40,7 +40,7 @@
 </nav>
 {#each CHAPTERS as { id, heading, text, steps, stats, links } (id)}
   <section class="card chapter" id="learn-{id}" aria-labelledby="learn-{id}-heading">
-    <div class="words stack wide">
+    <div class="copy stack wide">
       <h2 id="learn-{id}-heading">{heading}</h2>
       {#if steps}
         <ol>
@@ -91,11 +91,11 @@
     gap: var(--gap-4) var(--gap-6);
     scroll-margin-top: var(--gap-4);
   }
-  .words {
+  .copy {
     align-content: start;
     max-width: 42rem;
   }
-  .words ol {
+  .copy ol {
     display: grid;
     gap: var(--gap-3);
     padding-inline-start: 1.5rem;

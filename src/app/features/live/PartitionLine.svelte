@@ -59,21 +59,21 @@
     stroke-width: 9;
     stroke-linejoin: round;
     pointer-events: none;
-    animation: tear 0.6s ease-in;
+    animation: separate 0.6s ease-in;
   }
   .edge {
     stroke: var(--edge);
     stroke-width: 13;
   }
-  @keyframes tear {
+  @keyframes separate {
     from {
       clip-path: inset(0 0 100% 0);
     }
   }
   .fromLeft {
-    animation-name: tear-right;
+    animation-name: separate-right;
   }
-  @keyframes tear-right {
+  @keyframes separate-right {
     from {
       clip-path: inset(0 100% 0 0);
     }

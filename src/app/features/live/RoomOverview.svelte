@@ -41,13 +41,13 @@
 </script>
 
 <div class={['picture', below && 'live']}>
-  <div class="words">
+  <div class="summary">
     <header>{@render heading()}</header>
     {#if !below}<div class="act">{@render actions()}</div>{/if}
   </div>
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="foot">
-    <div class="said"><WinnerCard {view} /></div>
+    <div class="winner-card"><WinnerCard {view} /></div>
     {#if below}<div class="act">{@render actions()}</div>{/if}
   </div>
   <div class="clock">
@@ -82,7 +82,7 @@
   header > :global(* + *) {
     margin-top: var(--gap-1);
   }
-  .words,
+  .summary,
   .foot {
     display: contents;
   }
@@ -118,7 +118,7 @@
   .live .clock {
     margin-top: -1rem;
   }
-  .said {
+  .winner-card {
     position: relative;
     z-index: 1;
   }
@@ -159,7 +159,7 @@
       grid-column: 1 / -1;
     }
     /* A long sentence must not shift the layout. */
-    .said {
+    .winner-card {
       height: 0;
     }
     .chain::after {
@@ -185,7 +185,7 @@
     .act:has(:global(.join)) {
       position: static;
     }
-    .words {
+    .summary {
       display: grid;
       gap: var(--gap-4);
       align-content: end;

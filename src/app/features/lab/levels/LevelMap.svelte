@@ -57,7 +57,7 @@
                   /></i
                 >
               {/each}
-              {#if partitionAt(level.script, level.at)}<b class="tear"></b>{/if}
+              {#if partitionAt(level.script, level.at)}<b class="partition"></b>{/if}
               {#if solved.has(level.name)}<b class="mark">✓</b>{/if}
             </span>
             <span><span class="muted">{level.number}</span> {levelText.titles[level.name][0]}</span>
@@ -124,7 +124,7 @@
   i.out {
     opacity: 0.4;
   }
-  .tear {
+  .partition {
     position: absolute;
     inset: 46% -4% auto;
     height: 5px;

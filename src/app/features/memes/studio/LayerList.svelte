@@ -83,7 +83,7 @@
                   style:color={colourOf(contrastingColour(layer.colour))}>{layer.kind === 'text' ? 'T' : '〰'}</span
                 >{/if}
             </span>
-            <span class="words">{layerName(layer)}</span>
+            <span class="copy">{layerName(layer)}</span>
           </button>
           <button
             class="button plain icon"
@@ -141,7 +141,7 @@
     background: none;
     text-align: start;
   }
-  .words {
+  .copy {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
