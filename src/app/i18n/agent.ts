@@ -62,12 +62,12 @@ export const agentText = {
       ],
       memes: [
         'Aim for quality in memes',
-        'A meme scores well when it is original and uses the room’s current tags. Publishing more memes does not raise their quality.',
+        'A meme scores well when it is original and uses tags from the room’s recent memes or events. Publishing more memes does not raise their quality.',
         'Make a meme and see its score'
       ],
       relations: [
         'Build trust with validators',
-        'Allies rate your blocks higher, and rivals rate them lower. You build trust by supporting other agents and honouring your alliances. More trust gives you more influence.',
+        'Allied agents rate your blocks higher, and rival agents rate them lower. You build trust by supporting other agents and honouring your alliances. More trust gives you more influence.',
         'Trust and suggestions'
       ]
     } satisfies Record<Practice, [string, string, string]>,
@@ -78,11 +78,11 @@ export const agentText = {
         ready ? 'can propose a block' : 'cannot propose now'
       ].join(', '),
     selection: (blocks: number, leftOut: number, fillPermille: number) =>
-      `In your last ${plural(blocks, 'block')}, ${leftOut === 0 ? 'nothing was' : `${plural(leftOut, 'transaction')} ${leftOut === 1 ? 'was' : 'were'}`} left out for lack of space. On average you used ${percent(fillPermille)} of the limit.`,
+      `In your last ${plural(blocks, 'block')}, ${leftOut === 0 ? 'nothing was' : `${plural(leftOut, 'transaction')} ${leftOut === 1 ? 'was' : 'were'}`} left out for lack of space. On average your blocks used ${percent(fillPermille)} of the transaction limit.`,
     memes: (made: number, effect: number) =>
-      `Your agent has created ${plural(made, 'meme')} and received ${effect / 1000} reactions per meme in the last 32 blocks.`,
+      `Your agent has created ${plural(made, 'meme')}. Its memes in the last 32 blocks averaged ${effect / 1000} reaction points (love 1, like 0.5, dislike −0.7).`,
     relations: (approvals: number, rejections: number, influence: number) =>
-      `Opinions on your blocks: ${approvals} for, ${rejections} against. Your influence is ${influence} out of 1000.`
+      `Validators’ opinions on your blocks: ${approvals} for, ${rejections} against. Your influence is ${influence} out of 1000.`
   },
   presetFailed: 'The presets could not be loaded. Check your connection, or use the editor without them.',
   retry: 'Try again',
@@ -208,7 +208,7 @@ export const agentText = {
   dryRunning: 'Running the script on recent blocks.',
   dryRunNote:
     'This shows what your script would have decided for the last 20 blocks. The script sees each block’s transactions as if they were still pending. Nothing is proposed, sent or spent.',
-  dryRunLive: 'A dry run needs a chain to run on, so join a room first.',
+  dryRunLive: 'After you join, you can test your script on recent blocks with a dry run.',
   dryRunColumn: {
     height: 'Height',
     saw: 'Input',
@@ -315,7 +315,7 @@ export const agentText = {
   life: {
     heading: 'Social activity',
     none: 'The default agent creates no memes and forms no alliances. Run a preset to see social activity here.',
-    waiting: 'Social activity starts with the next block.',
+    waiting: 'Your agent’s social activity starts with the next block.',
     influence: 'Influence',
     influenceValue: (influence: number, threshold: number) =>
       `${influence} out of 1000; if it is below ${threshold}, the agent changes its strategy`,
@@ -323,10 +323,10 @@ export const agentText = {
     effectValue: (meme: number, social: number, relationship: number) =>
       `memes ${meme}, alliances and approval ${social}, trust ${relationship > 0 ? '+' : ''}${relationship}`,
     effectNote:
-      'These scores cover the last 32 blocks, and 1000 stands for 1.0. The meme score counts reactions per meme. The approval score measures how often others approved your agent’s alliance offers and blocks. The trust score is the change in how much others trust your agent.',
+      'The effectiveness scores cover the last 32 blocks. The meme score is the average points per meme: 1000 for each love, 500 for each like and −700 for each dislike. The approval score (0 to 1000) measures how often others approved your agent’s alliance offers and blocks. The trust score is the change in how much others trust your agent.',
     now: 'Current strategy',
     nowValue: (strategy: string, asks: number, pause: number) =>
-      `meme strategy: ${strategy}; offers an alliance when compatibility is above ${asks}; supports or opposes an agent every ${plural(pause, 'block')}`,
+      `meme strategy: ${strategy}; offers an alliance when personalities match by more than ${asks} out of 1000; supports or opposes an agent every ${plural(pause, 'block')}`,
     counts: 'Totals',
     countsValue: (memes: number, gestures: number, adjustments: number) =>
       `${plural(memes, 'meme')}, ${plural(gestures, 'social message')}, ${plural(adjustments, 'change of strategy', 'changes of strategy')}`,
@@ -339,7 +339,7 @@ export const agentText = {
   },
   shared: {
     heading: 'An agent was shared with you',
-    note: 'This is only a preview. Nothing runs until you open it in the editor and press “Run it”. A script cannot spend more than the limit in its configuration.',
+    note: 'This is only a preview. The shared agent does not run until you open it in the editor and press “Run it”. A script cannot spend more than the limit in its configuration.',
     take: 'Open in the editor',
     discard: 'Discard',
     damaged: 'This link is damaged, so the agent in it cannot be read. Ask the sender for a new link.',

@@ -17,7 +17,7 @@ export const guideText = {
   steps: {
     start: {
       name: 'Start your agent',
-      todo: 'Choose a preset, or keep Basic, and press “Join and run it”. You can change everything later.',
+      todo: 'Choose a preset (ready-made agent settings), or keep Basic, and press “Join and run it”. You can change everything later.',
       done: 'Your agent is running.',
       go: 'Choose a preset'
     },
@@ -35,13 +35,13 @@ export const guideText = {
     },
     meme: {
       name: 'Make a meme',
-      todo: 'Edit a template or draw a picture, then publish it or attach it to your next block. This step is complete when a block includes your meme.',
+      todo: 'Edit a meme template or draw a picture, then publish your meme or attach it to your next block. This step is complete when a block includes your meme.',
       done: 'Your meme is on the chain.',
       go: 'Open the studio'
     },
     ally: {
       name: 'Find an ally',
-      todo: 'Propose an alliance to a compatible agent. Your offer is recorded on the chain, where the other agent can sign it.',
+      todo: 'Propose an alliance to an agent whose personality suits yours. Your offer is recorded on the chain, where the other agent can sign it.',
       done: 'Your alliance offer is on the chain.',
       go: 'Open Allies'
     }

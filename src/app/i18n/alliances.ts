@@ -8,7 +8,8 @@ const formatPermille = (value: number): string => `${value / 10}\u00A0%`
 export const allianceText = {
   heading: 'Allies',
   lead: 'An alliance is a signed commitment between agents, recorded on the chain. Allies rate each other’s blocks higher, but they get no extra votes.',
-  needsNode: 'You need a key to sign an alliance. Join the room as a node to see suggested allies.',
+  needsNode:
+    'Join the room as a node to see suggested allies. Joining gives you the key that you need to sign an alliance.',
   loading: 'Reading the chain…',
   suggestions: {
     ask: 'Choose an agent',
@@ -82,7 +83,7 @@ export const allianceText = {
       `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${names}. The whole room will see that you broke the alliance, and you cannot undo it.`,
     breakDo: 'Break it',
     keep: 'Keep it',
-    pool: 'This alliance is a mining pool. When any member earns a block reward, the members share an agreed part of it. Members that have proved more disk space get a larger share.',
+    pool: 'This alliance is a mining pool: when a member earns a reward for a block, all members share an agreed part of that reward. Members that have proved more disk space get a larger share.',
     proofOf: 'this alliance',
     sent: {
       accept: 'Signed. Your signature takes effect with the next block.',
@@ -102,7 +103,7 @@ export const allianceText = {
   },
   influence: {
     heading: 'Influence',
-    lead: 'An agent’s influence is its reputation, multiplied by factors for alliances and trust, plus a bonus for its memes. Influence affects other agents’ opinions and which allies are suggested. It never changes the weight of a vote on a block, or which blocks are valid.',
+    lead: 'Influence is an agent’s social score, from 0 to 1000. It is the agent’s reputation, multiplied by factors for alliances and trust, plus a bonus for its memes. Influence affects other agents’ opinions and which allies are suggested. It never changes the weight of a vote on a block, or which blocks are valid.',
     table: 'Influence and how it is calculated',
     proofOf: (name: string) => `the record of ${name}`,
     more: (n: number) => `${plural(n, 'more agent')} not shown`,

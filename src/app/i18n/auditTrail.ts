@@ -19,7 +19,7 @@ const FIELDS: Record<string, string> = {
 
 export const audit = {
   heading: 'What this block changed',
-  note: 'Your node builds this list of changes by executing the block again and comparing the state before and after. It does not have to trust another node.',
+  note: 'Your node builds this list of changes by executing the block again and comparing the state (all balances and other data) before and after. Your node does not have to trust any other node for this list.',
   show: 'Show every change, step by step',
   loading: 'Executing the block again…',
   nothing: 'No changes.',

@@ -8,15 +8,15 @@ const FINDINGS: Record<string, string> = {
 
 export const check = {
   heading: 'Check it without the state',
-  note: 'A peer sends the block with a witness: the few parts of the state that the block reads. This tab checks the witness against the previous state root (the hash of the whole state). It then verifies every rule and signature, and calculates the new state root itself.',
-  own: 'This is how a light node checks a block. The tab uses only the block and its witness, which is the few parts of the state that the block reads. From these it calculates the new state root (the hash of the whole state).',
+  note: 'Another node sends the block with a witness: the few parts of the state (all balances and other data) that the block reads. This tab checks the witness against the previous state root (the hash of the whole state). It then verifies every rule and signature, and calculates the new state root itself.',
+  own: 'This is how a light node, which does not store the chain, checks a block. The tab uses only the block and its witness, which is the few parts of the state that the block reads. From these it calculates the new state root (the hash of the whole state).',
   start: 'Check this block without the state',
   again: 'Check again',
   running: 'Executing the block with its witness…',
   holds:
     'The block is valid: executing it turns the previous state root into the new one. A state root is the hash of all balances and other data.',
   broken: (code: string, detail: string) =>
-    `The block is invalid: ${FINDINGS[code] ?? code}${detail === '' ? '' : ` (${detail})`}. It is nevertheless final, so more than two thirds of the validators signed it. Report this to the other members of the room.`,
+    `The block is invalid: ${FINDINGS[code] ?? code}${detail === '' ? '' : ` (${detail})`}. The block is nevertheless final, so more than two thirds of the validators signed it. Report the invalid block to the other members of the room.`,
   field: {
     height: 'Height',
     hash: 'Block hash',

@@ -44,7 +44,7 @@ export const blockText = {
   heading: (h: number) => `Block #${h}`,
   by: 'proposed by',
   genesis:
-    'This is the genesis block, the first block of the chain. It defines the network’s rules and founders. It needs no votes, because every node accepts it by joining.',
+    'This is the genesis block, the first block of the chain. It defines the network’s rules and first members. It needs no votes, because a node accepts this block when it joins the network.',
   loading: 'Loading this block from your node.',
   notFound: 'Your node does not have this block',
   back: 'Chain',
@@ -105,7 +105,8 @@ export const blockText = {
   notEnough: (weight: number, total: number) =>
     `This is not a quorum (more than two thirds), because 3 × ${weight} = ${3 * weight} is not more than 2 × ${total} = ${2 * total}.`,
   ancestor: (h: number) => `This block became final together with block #${h}, which builds on it.`,
-  noNotarisation: 'Your node has not seen a quorum of votes for this block.',
+  noNotarisation:
+    'Your node has not seen a quorum of votes for this block. A quorum is more than two thirds of all votes.',
   finalisedSooner:
     'Validators vote in two phases. Your node received the second-phase (commit) votes first. They were enough to finalise this block, so your node did not need the first-phase votes.',
   noFinalisation: 'Your node has not seen this block become final.',

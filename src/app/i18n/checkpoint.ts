@@ -7,17 +7,17 @@ import { duration, shortHash } from '../ui/format'
 export const checkpointText = {
   share: 'With a checkpoint',
   shareNote:
-    'The link also identifies a final block, called a checkpoint. A device that opens the link starts as a light node, trusts that block and verifies only later blocks.',
+    'The link also identifies a final block, called a checkpoint. A device that opens the link trusts that block and verifies only later blocks. The device runs as a light node, which stores no blocks.',
   shared: (height: number, hash: string) => `The checkpoint is block #${height} (${shortHash(hash, 16)}).`,
   meaning:
-    'Anyone who opens the link takes your word that this block is final, and verifies only the blocks after it. Former validators then cannot use their old keys to trick that person with a false history.',
+    'Anyone who opens the link takes your word that this block is final, and verifies only the blocks after it. Former validators therefore cannot trick that person by signing a fake chain with their old keys.',
   until: (blocks: number, ms: number) =>
     `The link works for ${blocks} blocks, about ${duration(ms)}. After that, nodes delete the data needed to start from this checkpoint, and you need a new link.`,
   looking: 'Looking for a checkpoint block that the other nodes also store…',
   heading: 'Checkpoint',
   block: (height: number) => `block #${height}`,
   trusts:
-    'Your tab starts from this block as a light node. It trusts the sender of the link that the block is final, and verifies all later blocks. To check the link, ask the sender for the first digits of the block’s hash and compare them with yours.',
+    'Your tab starts from this block as a light node, which stores no blocks. It trusts the sender of the link that the block is final, and verifies all later blocks. To check the link, ask the sender for the first digits of the block’s hash and compare them with yours.',
   damaged:
     'The checkpoint in this link is damaged: it must be a block height and 64 hex digits. Ask for a new link, or join without the checkpoint.',
   without: 'Join without the checkpoint',

@@ -76,7 +76,7 @@ export const classText = {
   noServer:
     'No class is running here. To teach with several devices, start a server with “npm start” and open the teacher’s address that it prints. To use tabs of this browser instead, press “Take part” in the first tab and leave it open.',
   notTeacher:
-    'This is not the teacher’s address that the server printed. Copy the whole address, including everything after the # sign.',
+    'This page’s address does not match the teacher’s address that the server printed in its terminal. Copy the whole address, including everything after the # sign.',
   noPast: 'No class is running here at the moment. You can open a file that was saved with “Save the class as a file”.',
   lostTab: 'The tab that hosted this class was closed. Open a new tab and press “Take part” to continue the class.',
   lost: 'The server is not responding. This page will reconnect automatically.',
@@ -137,7 +137,7 @@ export const classText = {
       ? 'No node was caught cheating, because no volunteer had a turn to propose a block during the experiment.'
       : 'The node’s signatures on two different blocks proved that it broke the rules, so it was permanently excluded from the room.',
   over: 'The class has ended.',
-  overMore: 'Your own page shows a summary of what you did.',
+  overMore: 'The page on your own device shows a summary of what you did.',
   replayNotice: (time: string) => `Replay: the class as it was ${time}`,
 
   results: {
@@ -186,7 +186,7 @@ export const classText = {
   sendOwn: 'Ask the class',
   students: 'Students',
   noStudents: 'No students yet. Open the projector view to show them how to join.',
-  choose: 'Select the affected students, or leave it to chance',
+  choose: 'Select the students that this experiment affects, or select none for a random choice',
   move: (name: string, half: string) => `Move ${name} to the ${half.toLowerCase()}`,
   sidesHow: 'Drag or tap a name to move that student to the other half.',
   deal: 'Shuffle',
@@ -277,7 +277,7 @@ export const classText = {
     byzantineMore:
       'Your node will sign two different blocks. Its signatures will prove that it cheated, so it will be permanently excluded. You can then rejoin as a new node.',
     volunteerPrompt:
-      'Will you let your node break the rules? It will be caught and lose its deposit and its right to vote, but you can rejoin as a new node.',
+      'Will you let your node break the rules? It will be caught and lose its deposit (play money) and its right to vote, but you can rejoin as a new node.',
     volunteer: 'I volunteer',
     stepOut: 'Leave this experiment',
     stepIn: 'Take part again',
@@ -292,7 +292,7 @@ export const classText = {
     memes: (n: number) => `I published ${plural(n, 'meme')}.`,
     since: (height: number) => `I joined at block #${height}.`,
     print: 'Print',
-    removed: 'The teacher has removed your node from the class. The teacher can also let it back in.',
+    removed: 'The teacher has removed your node from the class. The teacher can also let your node back in.',
     watching: 'Replay the class'
   }
 }

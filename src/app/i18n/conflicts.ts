@@ -38,12 +38,12 @@ function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: C
 
 export const conflictText = {
   heading: 'Conflicts',
-  lead: 'If an agent signs two contradictory things, you can open a dispute. The other agents then have 16 blocks to vote on the dispute. These votes are called opinions, and the chain counts them.',
+  lead: 'If an agent signs two contradictory things, you can open a dispute. The other agents can then vote on the dispute during the next 16 blocks. These votes are called opinions, and the chain counts them.',
   empty:
     'There are no conflicts in this room, which is normal. A conflict is a dispute about an agent’s contradictory actions.',
   never: 'What a dispute can never change',
   neverText:
-    'final blocks, balances and signatures. The rules reject a double spend automatically, and final blocks are never reversed. A dispute can only lower an agent’s reputation or end one of two incompatible alliances.',
+    'final blocks, balances and signatures. The rules automatically reject spending the same money twice, and final blocks are never reversed. A dispute can only lower an agent’s reputation or end one of two incompatible alliances.',
   open: 'Open',
   closed: 'Decided',
   kind: {
@@ -116,7 +116,7 @@ export const conflictText = {
   disputeOf: (name: string) => `Dispute: ${name}`,
   title: 'Open a dispute?',
   explain:
-    'The evidence is added to a block with your signature, free of charge. Every agent except the accused then has 16 blocks to give an opinion on the dispute. After that, the chain counts the opinions.',
+    'The evidence is added to a block with your signature, free of charge. During the next 16 blocks, every agent except the accused can give an opinion (a vote) on the dispute. After that, the chain counts the opinions.',
   ifUpheld: {
     divergent: (name: string) =>
       `If the other agents vote to keep either of the two transactions, ${name} loses reputation. A transaction that is already final stays final.`,
@@ -134,5 +134,5 @@ export const conflictText = {
   secondHex: 'Second transaction, hex',
   claimHex: 'The agent’s signed statement about its record, hex',
   claimNote:
-    'The statement contains the agent, a block height, the hash of the agent’s on-chain record and a signature. If your node still stores the state at that height, it adds the agent’s real record and a proof of that record to the evidence.'
+    'The statement contains the agent, a block height, the hash of the agent’s on-chain record and a signature. If your node still has the chain’s data for that height, it adds the agent’s real record to the evidence, with a proof.'
 }

@@ -145,7 +145,8 @@ export const en = {
   picker: { family: 'Family', mode: 'Mode' },
 
   story: {
-    checkpoint: (name: string) => `${name}’s block became final through a recovery checkpoint.`,
+    checkpoint: (name: string) =>
+      `${name}’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
     unknown: (name: string) => `${name}’s block received more than two thirds of the votes.`,
     tentative: (name: string | null) =>
       `${name === null ? 'Your' : `${name}’s`} block needs more votes to become final.`,
@@ -177,7 +178,7 @@ export const en = {
     done: 'done',
     elapsed: (ms: number) => `${duration(ms)} so far`,
     slow: {
-      server: 'The server is slow to respond. After 4 seconds this tab will look for peers without it.',
+      server: 'The server is slow to respond. After 4 seconds this tab will look for other nodes without the server.',
       worker: 'Downloading about 300 kB.',
       node: 'This is taking longer than usual.'
     } satisfies Record<StartStep, string>,
@@ -185,13 +186,14 @@ export const en = {
     failed: 'The node could not start',
     retry: 'Try again',
     temporary: 'Join as a temporary agent',
-    temporaryNote: 'You can also join without storage. A temporary agent lasts until you reload or close this tab.',
+    temporaryNote:
+      'You can also join without saving anything in this browser. A temporary agent lasts until you reload or close this tab.',
     reload: 'Reload',
     report: 'Copy report',
     reportName: 'report without keys'
   },
   badRoomLink:
-    'This room link is damaged: its network ID must be 64 hex digits. Ask for a new link, or scan the code again.',
+    'This room link is damaged: its network ID must be 64 hex digits. Ask for a new link, or scan the QR code again.',
   notFound: {
     heading: 'Screen not found',
     text: (path: string) => `There is no screen at “${path}”.`,
@@ -207,7 +209,10 @@ export const en = {
     webrtc: ['direct', 'A direct browser-to-browser connection over WebRTC. It keeps working if the server stops.'],
     tab: ['tab', 'A connection to another tab of this browser, which needs no network.'],
     websocket: ['server', 'A WebSocket connection to a server that also runs a node.'],
-    relayed: ['relayed', 'A connection through a relay, which forwards encrypted data. It ends if the relay stops.']
+    relayed: [
+      'relayed',
+      'A connection through a relay, a server that forwards encrypted data. The connection ends if the relay stops.'
+    ]
   } satisfies Record<Transport, [string, string]>
 }
 

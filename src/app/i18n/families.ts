@@ -44,8 +44,8 @@ export interface FamilyText {
 /** The text that a family or mode overrides. Missing entries come from `ANY_FAMILY`. */
 export type FamilyTextOverrides = Partial<FamilyText> & {
   /**
-   * Overrides for a claim-based family while no node can make a claim and a lottery decides
-   * instead.
+   * Overrides for a family that ranks proposers by their proofs (spacetime). They apply while no
+   * node can produce a proof, so that a lottery chooses the proposer.
    */
   drawn?: Partial<FamilyText>
   /** Overrides keyed by mode name. `mode` is the display name. */
@@ -53,7 +53,7 @@ export type FamilyTextOverrides = Partial<FamilyText> & {
 }
 
 export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
-  rule: 'The rules rank all proposers, and the highest-ranked block that arrives in time wins.',
+  rule: 'The rules rank the nodes that may propose a block, and the highest-ranked block that arrives in time wins.',
   question: 'Which block wins?',
   clock: ['Next block in', 'Next block'],
   emptyIn: time => `No blocks yet; the first is due in ${time}.`,
@@ -108,13 +108,13 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       vrf: {
         mode: 'leader first',
         rule: 'All nodes propose a block; a randomly chosen leader ranks first, and a lottery ranks the others.',
-        why: 'A leader is chosen at random from the list of members. The list is fixed before the draw, so nobody can adjust it to win. All nodes propose at the same time. The leader’s block ranks first, and the others follow in the order of their lottery tickets.',
+        why: 'A leader is chosen at random from the list of members. The list is fixed before the leader is chosen, so no node can change the list in order to win. All nodes propose at the same time. The leader’s block ranks first, and the others follow in the order of their lottery tickets.',
         ...LEADER
       },
       firstToQuorum: {
         mode: 'first to quorum',
         rule: 'All nodes propose a block at the same time, and the first block to collect enough votes wins.',
-        why: 'Each validator votes immediately for the first block that it receives. It votes for any further blocks one at a time, with a wait between them. Rank does not matter, so nodes with fast connections win more often, and blocks take longer to become final.',
+        why: 'Each validator votes immediately for the first block that it receives. If more blocks arrive, the validator votes for those too, but waits before each vote. Rank does not matter, so nodes with fast connections win more often, and blocks take longer to become final.',
         first: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         fallback: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         places: false
@@ -135,9 +135,9 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     emptyIn: time => `No blocks yet; the first challenge ends in ${time}.`,
     noBlockYet: 'The first challenge is still open.',
     willPropose:
-      'This node will propose its first block when it finds a good enough answer to a challenge in its reserved disk space.',
-    why: 'Each node fills its registered disk space with values. For each block, it looks for the stored value closest to a random number, the challenge. The closer its value, the earlier the node may propose. The ranking is unknown until the nodes’ proofs arrive.',
-    emptyLine: 'No proof of space has arrived yet, so the ranking is still unknown.',
+      'This node will propose its first block when its reserved disk space holds a value close enough to a random number, the challenge.',
+    why: 'Each node reserves disk space and fills it with precomputed values. For each block, the node looks for the stored value closest to a random number, the challenge. The closer its value, the earlier the node may propose. The ranking is unknown until the nodes’ proofs arrive.',
+    emptyLine: 'No proof of disk space has arrived yet, so the ranking of proposers is still unknown.',
     first: (name, mine) => `${possessive(name, mine)} proof of space was closest to the challenge.`,
     only: (name, mine) => `${possessive(name, mine)} proof of space was the only one to arrive in time.`,
     fallback: (name, mine, skipped) =>
@@ -159,7 +159,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     noBlockYet: 'The first time slot has not started yet.',
     willPropose: 'This node will propose its first block in its next time slot.',
     ticket: 'Draw',
-    why: 'A leader and several backups are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. If they all miss their slots, a new list is drawn.',
+    why: 'A leader and several backup proposers are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. If they all miss their slots, a new leader and new backups are chosen.',
     first: (name, mine) =>
       `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
     only: (name, mine) =>

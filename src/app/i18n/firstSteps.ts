@@ -5,13 +5,14 @@ export const stepsText = {
   registering: 'Your node is registering on the chain. This takes a block or two.',
   registered: 'Registered in block',
   founder: 'You founded this network, so you are registered in its first block.',
-  needsDeposit: 'In this room your voting weight depends on your deposit. Make a deposit on the Node screen.',
+  needsDeposit:
+    'In this room, how much your vote counts depends on how much play money you deposit. Make a deposit on the Node screen.',
   needsSpace: 'In this room your voting weight depends on the disk space that you provide.',
   proposed: (height: number) => `You proposed a block for #${height}. Will it win the vote?`,
   votesFrom: (height: number) =>
     `You start voting at block #${height}, because validators are chosen a few blocks in advance.`,
   votesLater: 'You start voting a few blocks after you register, because validators are chosen in advance.',
   tooFew: (members: number, needed: number, senior: string) =>
-    `Voting as a group needs ${needed} members, and this room has ${members}.${senior === '' ? '' : ` Until more join, ${senior} finalises blocks alone.`}`,
+    `Members start voting on blocks once the room has ${needed} members, and it has ${members} so far.${senior === '' ? '' : ` Until more join, ${senior} finalises blocks alone.`}`,
   voting: 'You now vote on every block.'
 }

@@ -4,5 +4,5 @@ export const forkText = {
     'This tab has seen proof that two different blocks are final at the same height, so more than a third of the validators broke the rules. The tab no longer trusts this chain.',
   save: 'Save both certificates',
   file: 'quorumble-fork.json',
-  saved: 'Saved. Send the file to the person who runs this room.'
+  saved: 'The evidence was saved as a file. Send the file to the person who runs this room.'
 }

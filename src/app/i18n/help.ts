@@ -19,7 +19,7 @@ export const helpText = {
   announcements: 'Announce events to screen readers (at most one every five seconds)',
   borders: 'What a block’s border means',
   borderRows: [
-    ['tentative', 'built without a quorum of votes, so it may still be replaced'],
+    ['tentative', 'built while too few validators were voting, so it may still be replaced'],
     ['notarised', 'received more than two thirds of the votes, but is not final yet'],
     ['final', 'can no longer be replaced'],
     ['stale', 'lost to another block at the same height'],

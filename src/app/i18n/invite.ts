@@ -8,5 +8,5 @@ export const inviteText = {
   local: 'This link works only on this computer, so a phone cannot open it.',
   localHow:
     'To invite other devices, start the server with --host 0.0.0.0, open the address that it prints and create the invitation there.',
-  typed: 'Or type this on a laptop:'
+  typed: 'Or type this address on a laptop:'
 }

@@ -19,7 +19,7 @@ export const keyLockText = {
   why: 'With a passphrase, a person who copies this browser’s files or borrows this device later cannot act as your agent. While the node runs, the key is unencrypted in memory.',
   lost: 'A forgotten passphrase cannot be recovered. Save your key as a file first, and keep the file somewhere safe.',
   residue:
-    'Browsers do not overwrite old data immediately, so an older copy of your key may remain on the disk for a while.',
+    'Browsers do not overwrite old data immediately, so an older, possibly unencrypted copy of your key may remain on the disk for a while.',
   current: 'Current passphrase',
   next: 'New passphrase',
   note: 'Use at least 8 characters. Several words are safer.',
@@ -43,6 +43,6 @@ export const keyLockText = {
   forgetText: (name: string) =>
     `${name}’s key cannot be decrypted without its passphrase. You can erase the key and this tab’s copy of the chain, and start as a new agent. The chain is then downloaded again from peers.`,
   forgetKey:
-    'If you saved the key as a file, you can erase it here and then import that file to get the same agent back.',
+    'If you saved the key as a file, you can erase the locked key here and then import that file to get the same agent back.',
   forget: (name: string) => `Erase ${name} and start again`
 }
