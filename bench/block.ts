@@ -1,7 +1,7 @@
 /**
  * Benchmarks the import of a full block along the path of a live node: decoding, stateless checks,
- * signature verification, insertion into the block tree, execution with both roots, and storage.
- * The baseline only verifies the block's signatures.
+ * signature verification, insertion into the block tree, execution with checks of the transaction
+ * and state roots, and storage. The baseline only verifies the block's signatures.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'

@@ -1,8 +1,8 @@
 /**
- * Measures how long a room stalls when several validators leave together (R13, R14). A server and
- * nine visitors vote, with a block every two seconds. Some visitors then leave, either with a
- * goodbye message (a closed tab) or silently. The result is the virtual time until the server
- * finalises two more blocks.
+ * Measures how long a room stalls when several validators leave together and the room has to
+ * recover without them (R13, R14). A server and nine visitors vote, with a block every two seconds.
+ * Some visitors then leave, either with a goodbye message (a closed tab) or silently. The result is
+ * the virtual time until the server finalises two more blocks.
  */
 import { MEMBERSHIP_OPEN } from '../src/core/consensus/validatorSet'
 import { VerificationCache } from '../src/core/crypto/verificationCache'

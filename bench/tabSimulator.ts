@@ -24,8 +24,8 @@ const RUNS = [
   { nodes: 100, virtualSeconds: 300 }
 ]
 /**
- * The block intervals to measure. The vision family defaults to 2 s, and the other families to 10
- * s.
+ * The block intervals to measure. They are the defaults of the consensus families: 2 s for the
+ * vision family and 10 s for the others.
  */
 const INTERVALS_MS = [10_000, 2000]
 /** An unmeasured run that makes the page load the worker's files. */

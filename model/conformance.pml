@@ -19,7 +19,10 @@ inline reject() {
 }
 #define REQUIRE(condition) if :: condition :: else -> reject() fi
 
-/* A trace does not record which round a node was in, so any round that explains the event will do. */
+/*
+ * A trace does not record which round a node was in. FIND_PARENT therefore accepts an event if the
+ * model allows it in the round after any block, and leaves that block in `witness`.
+ */
 byte witness;
 #define FIND_PARENT(prepare, condition) \
   for (witness : 0 .. BLOCKS - 1) { prepare; if :: condition -> break :: else fi }; \

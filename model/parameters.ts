@@ -1,4 +1,7 @@
-/** Turns a description of a network into the headers that the Promela files include. */
+/**
+ * Turns a description of a network into the preprocessor headers (parameters.h and setup.h) that
+ * the Promela model includes.
+ */
 
 /**
  * A set of nodes, given by their numbers. Node 0 is the authority, which signs recovery

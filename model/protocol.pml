@@ -1,13 +1,22 @@
 /*
- * The rules of the rounds and of recovery. Each step is a guard (MAY_...) and an inline with its
- * effect. search.pml takes the steps in every order; conformance.pml replays a recorded trace.
+ * A model of voting and of recovery from a lost quorum. Each step is a guard (MAY_...) and an
+ * inline with its effect. search.pml takes the steps in every order; conformance.pml replays a
+ * recorded trace. Ids such as R6 refer to docs/PROTOCOL.md.
  *
- * A message that was sent stays available forever, and no node has to act on it. That covers
- * loss, delay, duplication, partitions and crashes. A node has no round counter: it may act in any
- * round whose parent it can prove, which covers the lower round that it has after a restart.
+ * Validators vote in two phases: they notarise a block and then finalise it. To recover, the
+ * authority (node 0) collects abstentions, which are commitments to stop voting. It then signs a
+ * checkpoint, which makes a block final and names a new validator set. An abstention is either an
+ * answer to the authority's request (a call) or the goodbye of a validator that is leaving. A
+ * release from the authority lets a validator vote again after its goodbye.
+ *
+ * A message that was sent stays available forever, and no node has to act on it. That covers loss,
+ * delay, duplication, partitions and crashes. A node has no round counter: it may act in the round
+ * after any block that it can show to be notarised or final. That covers a node that restarts in an
+ * earlier round.
  *
  * Variables: v is a node, b and p are blocks, h is a height, and k is the number of a checkpoint.
- * Checkpoint 0 is the root block. Sets of nodes are bit masks. BUG_... switches one fix off.
+ * Checkpoint 0 is the root block. Sets of nodes are bit masks. Each BUG_... macro injects one
+ * deliberate bug (see configurations.ts).
  */
 #define AUTHORITY 0
 #define GOODBYE 255
@@ -19,10 +28,10 @@
 
 hidden byte parent[BLOCKS];
 hidden byte height[BLOCKS];
-hidden byte carried[BLOCKS];  /* The newest checkpoint that the block's branch carries. */
+hidden byte carried[BLOCKS];  /* The newest checkpoint included in the block or its ancestors. */
 hidden byte elected[BLOCKS];  /* The validator set that the block's state names for a later epoch. */
 hidden byte ancestors[BLOCKS * HEIGHTS];
-hidden byte weight[256];  /* By set of nodes. */
+hidden byte weight[256];  /* The total voting weight of each set of nodes, by bit mask. */
 hidden byte i, j;
 
 #define ANCESTOR(b, h) ancestors[(b) * HEIGHTS + (h)]
@@ -44,10 +53,17 @@ inline addNode(id, votingWeight) {
 
 /* ---- State ---- */
 
-/* Votes, which are stored before they are signed (R6). They do not name a validator set. */
+/*
+ * The nodes that have voted for each block. Votes survive crashes, because they are stored before
+ * they are signed (R6). A vote does not name a validator set.
+ */
 byte notarisers[BLOCKS];
 byte finalisers[BLOCKS];
-/* Summaries of the votes. */
+/*
+ * By height, the nodes that have notarised at least one block, notarised at least two, and voted to
+ * finalise one. firstUnsigned is the lowest height from which each node can still abstain without
+ * contradicting its votes.
+ */
 byte notarisedOne[HEIGHTS];
 byte notarisedTwo[HEIGHTS];
 byte finalisedOne[HEIGHTS];
@@ -62,12 +78,17 @@ byte finalTip[CHECKPOINTS + 1]; /* The highest block that is final to a node tha
 /* Each node's stored abstention. abstainsUntil is 0 if it has none. */
 byte abstainsFrom[NODES];
 byte abstainsUntil[NODES];
-/* Messages. An abstention stays here after it has ended, as a stale message does. */
-byte answers[HEIGHTS];          /* By the rounds that they cover. */
-byte goodbyes[HEIGHTS];         /* By their first height. */
-byte releaseNeeds[NODES];       /* 1 + the final height that a pending release requires. */
+/* The messages sent so far. An abstention stays here after it ends, to model stale copies. */
+byte answers[HEIGHTS];          /* By round, the nodes whose answer covers that round. */
+byte goodbyes[HEIGHTS];         /* By height, the nodes whose goodbye starts there. */
+byte releaseNeeds[NODES];       /* 1 + the final height needed to vote again; 0 if unreleased. */
 
-/* The authority's memory, and the one record in its database that matters for releases. */
+/*
+ * The authority's state. isUnstored is true between signing a checkpoint and storing it. released
+ * holds the first height of each node's newest released goodbye, and is lost in a restart. Only
+ * storedUpTo, the last height that any released goodbye covers, is in the database. A restart
+ * copies it to distrustsUpTo, and goodbyes that expire by that height are then ignored.
+ */
 bool isUnstored;
 byte released[NODES];
 byte distrustsUpTo;
@@ -78,7 +99,7 @@ byte storedUpTo;
 #define EPOCH_OF(h) (((h) - 1) / EPOCH_LENGTH)
 #define LAST_VOTE_HEIGHT(h) ((EPOCH_OF(h) + LOOKAHEAD + 1) * EPOCH_LENGTH)
 #define DECIDER(b, h) ANCESTOR(b, MAX(0, (EPOCH_OF(h) - LOOKAHEAD) * EPOCH_LENGTH))
-/* The set of height h on the branch of b, for a node that knows checkpoint k. */
+/* The validator set of height h on the branch of b, for a node that knows checkpoint k. */
 #define SET_AT(k, b, h) \
   (carried[DECIDER(b, h)] < (k) -> members[k] : \
     (DECIDER(b, h) == 0 -> INITIAL_SET(h) : elected[DECIDER(b, h)]))
@@ -87,7 +108,7 @@ byte storedUpTo;
 
 /* ---- Certificates: knownRounds.ts ---- */
 
-/* A node that has executed a block has learned the checkpoints that its branch carries. */
+/* A node cannot execute a block without learning the checkpoints in it and in its ancestors. */
 #ifdef BUG_COUNTS_BEFORE_LEARNING
 #define MAY_EXECUTE(k, b) (carried[b] <= published && EXTENDS(b, target[carried[b]]))
 #else
@@ -95,7 +116,7 @@ byte storedUpTo;
 #endif
 #define IS_OPEN(k, b) ((b) != target[k] && EXTENDS(b, target[k]) && MAY_EXECUTE(k, b))
 
-/* A Byzantine validator has signed every vote and every abstention. */
+/* The model assumes that a Byzantine validator has signed every possible vote and abstention. */
 #define IS_QUORUM(voters, set) (3 * weight[((voters) | BYZANTINE) & (set)] > 2 * weight[set])
 #define IS_CERTIFIED(k, b, voters) \
   (IS_OPEN(k, b) && IS_DECIDED(k, b) && IS_QUORUM(voters, SET_OF(k, b)))
@@ -147,7 +168,10 @@ inline countFinalisations() {
 #define R15_FINALISE(v, b) (carried[b] >= known[v])
 #endif
 
-/* Ranks and timers only restrict which block a validator chooses, so any block will do. */
+/*
+ * Proposer ranks and timers are not modelled. They only restrict which block a validator chooses,
+ * so allowing any block covers them.
+ */
 #define MAY_NOTARISE(v, b) \
   (!HAS(notarisers[b], v) && R15_NOTARISE(v, b) && MAY_VOTE(v, b) && IS_PARENT(known[v], parent[b]))
 
@@ -179,14 +203,17 @@ inline finalise(v, b) {
 
 /* ---- Abstentions (R13): ownAbstention.ts, and beginAbstention in rankedRounds.ts ---- */
 
-/* The node is in the round after p. A running abstention keeps its start and ends no sooner. */
+/*
+ * The start and end of the abstention that node v signs in the round after block p. If v is already
+ * abstaining, the start stays the same and the end never moves earlier.
+ */
 #define NEXT_FROM(v, p) \
   (IS_SILENT(v, height[p] + 2) -> abstainsFrom[v] : MAX(height[p] + 1, firstUnsigned[v]))
 #define NEXT_UNTIL(v, p, until) (IS_SILENT(v, height[p] + 1) -> MAX(until, abstainsUntil[v]) : until)
 
 /*
- * A node may answer a call for any round, which includes every stale call. An answer never
- * becomes a goodbye, nor a goodbye an answer.
+ * A node may answer a call for any round, which covers delayed and replayed calls. While an
+ * abstention is in force, it cannot change from an answer to a goodbye or the reverse.
  */
 #define MAY_ABSTAIN(v, p, until) \
   ((v) != AUTHORITY && (until) > height[target[known[v]]] && \
@@ -222,7 +249,10 @@ inline endAbstention(v) {
 
 /* ---- Releases: receive in coordinator.ts and in ownAbstention.ts ---- */
 
-/* Only a reply to a request about the current goodbye counts, so older requests are left out. */
+/*
+ * A validator accepts a release only for its current goodbye, so the model omits requests to be
+ * released from earlier ones.
+ */
 #define MAY_RELEASE(v) (abstainsUntil[v] == GOODBYE && releaseNeeds[v] == 0 && !isUnstored)
 
 inline release(v) {
@@ -247,7 +277,7 @@ inline resume(v) {
 
 /* ---- Checkpoints (R14): coordinator.ts, abstentionLedger.ts, recoveryMode.ts, anchors.ts ---- */
 
-/* Sets `abstainers` to every node that the authority's ledger could hold for this round. */
+/* Sets `abstainers` to every node that the authority could count as abstaining in this round. */
 hidden byte abstainers;
 inline collectAbstainers(round) {
   abstainers = BIT(AUTHORITY) | BYZANTINE | answers[round];
@@ -280,14 +310,17 @@ inline collectAbstainers(round) {
     IS_BLOCKED(SET_AT(known[AUTHORITY], p, height[p] + 2)))
 #endif
 
-/* The authority can end its own abstention at will, so only its start matters. */
+/*
+ * The authority's own abstention is not modelled, because it can end that at will. It counts as
+ * abstaining in a round if none of its votes would contradict an abstention from that round.
+ */
 #ifdef BUG_OWN_ABSTENTION
 #define AUTHORITY_ABSTAINS(round) true
 #else
 #define AUTHORITY_ABSTAINS(round) (firstUnsigned[AUTHORITY] <= (round))
 #endif
 
-/* In the round after p, the authority may choose any descendant b, notarised or tentative. */
+/* In the round after p, the authority may checkpoint any descendant b of p, notarised or not. */
 #define MAY_RECOVER(p, b) \
   (!isUnstored && published < CHECKPOINTS && (b) != (p) && EXTENDS(b, p) && \
     AUTHORITY_ABSTAINS(height[p] + 1) && IS_OPEN(known[AUTHORITY], b) && \
@@ -310,7 +343,10 @@ inline signCheckpoint(b, set) {
 #endif
 }
 
-/* The authority's later votes wait behind this write, so the checkpoint takes effect here. */
+/*
+ * The checkpoint takes effect only once it is stored, because the authority's later votes are
+ * queued behind that write.
+ */
 inline storeCheckpoint() {
   isUnstored = false;
 #ifndef BUG_PUBLISHES_UNSTORED

@@ -1,4 +1,7 @@
-/** Records what the real nodes of a simulated room do, as events of conformance.pml. */
+/**
+ * Records the votes and recovery steps of the real nodes in a simulated room. conformance.pml
+ * replays these events to check that the model allows them.
+ */
 import { toHex } from '../src/core/encoding/bytes'
 import type { BlockEntry } from '../src/core/chain/blockTree'
 import { decode } from '../src/core/encoding/codec'

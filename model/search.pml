@@ -9,7 +9,10 @@
 #define BLOCK (id / HONEST_NODES)
 #define IS_RUNNING (NODE != AUTHORITY || !isUnstored)
 
-/* A first abstention that starts after the last recovery round would only remove steps. */
+/*
+ * Skips abstentions that cannot lead to a fork, to keep the search small: one that changes nothing,
+ * and a node's first one if it starts too late for any checkpoint to rely on it.
+ */
 #define IS_USEFUL(until) \
   ((abstainsUntil[NODE] != 0 || NEXT_FROM(NODE, BLOCK) <= LAST_RECOVERY_ROUND) && \
     (NEXT_FROM(NODE, BLOCK) != abstainsFrom[NODE] || \
@@ -62,7 +65,10 @@ proctype Node(byte id) {
   od
 }
 
-/* Without restarts, nothing can observe the time between signing and storing a checkpoint. */
+/*
+ * Signs a checkpoint if enough validators abstain. Unless the authority can restart, signing and
+ * storing are one step, because nothing can observe the state in between.
+ */
 inline recover(p, b, set) {
   collectAbstainers(height[p] + 1);
   if

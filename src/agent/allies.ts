@@ -25,8 +25,8 @@ export const MAX_SUGGESTIONS = 6
 /** Suggested alliances last for one hour. */
 const DEFAULT_DURATION_MS = 3_600_000
 /**
- * The largest meme bonus (`memeBoost`) that a suggested alliance may offer, and the longest
- * duration that it may have.
+ * Upper limits on the terms of a suggested alliance. `memeBoost` increases the influence that the
+ * alliance's members gain from publishing memes.
  */
 const MAX_MEME_BOOST_PERMILLE = 200
 const MAX_DURATION_BLOCKS = 10_000

@@ -30,8 +30,8 @@ export type Result<T> = { ok: true; value: T } | Failure
 
 /**
  * The `type` of the first message to the node worker, sent before any Comlink call. The message is
- * `{ type, port }`, where `port` is the worker's end of the page's WebRTC broker, or null if the
- * page has no RTCPeerConnection.
+ * `{ type, port }`. Workers have no RTCPeerConnection, so the worker uses the page's through the
+ * message port `port`. The port is null if the page has no RTCPeerConnection either.
  */
 export const RTC_PORT_MESSAGE = 'rtc-port'
 
@@ -305,8 +305,9 @@ export interface NodeApi {
    */
   prune(): Promise<Result<number>>
   /**
-   * Called when the tab is closing (`pagehide`). Signs a Leave transaction and sends it immediately
-   * if that helps the remaining nodes.
+   * Called when the tab is closing (`pagehide`). Announces that this node is leaving, so that the
+   * other validators stop waiting for it. Does nothing if the announcement would not help them (see
+   * `goodbyeHelps`).
    */
   leave(): Promise<void>
   /** Erases this agent's database. The caller must get the user's confirmation first. */
@@ -331,9 +332,7 @@ export interface ProofApi {
   check(text: string): Promise<Result<ProofReport>>
 }
 
-/**
- * Faults that the user can inject into the simulation on the first screen. Node indexes start at 0.
- */
+/** Faults that the user can inject into the on-screen simulation. Node indexes start at 0. */
 export type SimFault =
   | { kind: 'offline'; node: number }
   | { kind: 'online'; node: number }
@@ -482,8 +481,8 @@ export interface SimApi {
   closeLab(id: number): Promise<void>
   focus(node: number): Promise<void>
   /**
-   * Each update's `nodes` has the head of every simulated node, so the ring can show which nodes
-   * lag.
+   * Subscribes to the simulation's updates. Each update's `nodes` has the head block of every
+   * simulated node, so the page can show which nodes lag.
    */
   subscribe(listener: (update: SimUpdate) => void | Promise<void>): Promise<number>
   unsubscribe(id: number): Promise<void>

@@ -20,7 +20,10 @@ export interface LabMessageId {
   nth: number
 }
 
-/** The ways in which a node can turn Byzantine during a run. */
+/**
+ * The ways in which a node can turn Byzantine during a run. `two` equivocates, `quiet` sends no
+ * blocks or votes, and `height` overstates its final height.
+ */
 export const BYZANTINE_BEHAVIOURS = ['two', 'quiet', 'height'] as const
 export type ByzantineBehaviour = (typeof BYZANTINE_BEHAVIOURS)[number]
 
@@ -192,8 +195,8 @@ export interface LabViolation {
 }
 
 /**
- * The length of one piece of a run's trace, in virtual ms. The run's digest (the hash that
- * identifies it) also covers at least this long after the last injected fault.
+ * The simulator delivers a run's trace in pieces of this length, in virtual ms. The hash that
+ * identifies a run (its digest) covers at least one such piece after the last injected fault.
  */
 export const PIECE_MS = 6000
 /** The lab's default block interval, which is also the time until the first block is due. */

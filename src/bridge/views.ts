@@ -569,7 +569,10 @@ export interface NodeInfoView {
    * `announce` topic carries this node's blocks.
    */
   deliveries: Record<string, DeliveryView>
-  /** The longest gap between two ticks of the worker's clock in the last minute. */
+  /**
+   * The longest delay of the worker's periodic timer in the last minute. A large value means that
+   * the worker was busy, throttled or suspended.
+   */
   worstGapMs: number
   signatures: SignatureCountView
   /** The highest rules version that this build supports. */

@@ -13,8 +13,8 @@ import { MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config'
 import type { MemeStrategy, ProducerConfig, RelationshipStrategy } from './config'
 
 /**
- * The longest configurable block interval. An agent that wants to propose less often can leave the
- * room.
+ * The longest wait between its own blocks that an agent can configure (one hour). An agent that
+ * wants to propose less often can leave the room.
  */
 const MAX_INTERVAL_MS = 3_600_000
 /** The smallest configurable block size, which still fits a few transactions. */

@@ -101,7 +101,7 @@ export class SocialCycle {
 
   /**
    * Advances the cycle. Call it once per height.
-   * @param qualityOf see `makeMeme`
+   * @param qualityOf scores a draft meme, or returns null if the draft cannot be published
    * @param observeOnly true to update the measurements without acting, because a script decides
    *   instead
    * @returns at most `MAX_INTENTS_PER_HEIGHT` intents, most important first

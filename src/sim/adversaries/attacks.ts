@@ -13,13 +13,13 @@ import type { AdversaryKind, Scenario } from '../engine/scenario'
 /** Byzantine nodes behave honestly until this time, so that the room has some blocks first. */
 const ATTACK_START_MS = 4000
 /**
- * The longest time without a final block that invariant L7 allows when no node leaves. It is ten
- * times the delay that an offline proposer causes.
+ * The longest time without a final block that an attack may cause when no node leaves (L7). It is
+ * ten times the delay that an offline proposer causes.
  */
 const PAUSE_LIMIT_MS = 30_000
 /**
- * The limit for invariant L5: how many consecutive heights with an honest top-ranked proposer may
- * fail to be finalised in their own round.
+ * How many consecutive heights with an honest top-ranked proposer may fail to be finalised in their
+ * own round (L5).
  */
 const MAX_DELAYED_HEIGHTS = 1
 /** The ranges for the duration of each partition and of the connected period between partitions. */
@@ -126,8 +126,9 @@ export function attackRun({
 }
 
 /**
- * Plans repeated partitions, each with a new random split of the honest nodes. A cloned adversary
- * has one node on each side, and any other adversary can reach both sides.
+ * Plans repeated partitions, each with a new random split of the honest nodes. An adversary that
+ * runs its key on two nodes (a clone) has one on each side. Any other adversary can reach both
+ * sides.
  */
 function planPartitions({ seed, nodes, byzantine, clones, leakAfter, blockIntervalMs, virtualMs }: Scenario): Fault[] {
   const random = new Random(seed, streams.sides)

@@ -1,11 +1,12 @@
 /**
  * Adversaries that censor transactions when they propose. No rule can detect this, because they
- * propose one valid block per turn and vote honestly. If heartbeats are ordinary transactions, the
- * node that proposes most blocks controls which members count as alive.
+ * propose one valid block per turn and vote honestly. Members stay in the validator set by sending
+ * heartbeat transactions. Without further protection, the node that proposes most blocks would
+ * therefore control the set.
  *
  * - `censor` includes only its own transactions, and equivocates once it is the only validator.
- * - `starve` excludes one member at a time, the first other member of the set, so that the
- *   remaining members stay active.
+ * - `starve` censors one validator at a time, always the first in the set other than itself. The
+ *   remaining validators stay active.
  * - `upstart` is a `censor` that joins a stake-weighted room with a new key and no funds. It
  *   registers a plot, earns a deposit, and takes over the validator set.
  */

@@ -1,7 +1,8 @@
 /**
  * Adversaries that only control the timing and the receivers of their messages. They propose one
  * block per turn and never produce evidence of equivocation. Their goal is to make honest
- * validators notarise two blocks at one height, so that neither can be finalised (R5).
+ * validators notarise two blocks at one height, because a validator that has notarised two may vote
+ * to finalise neither (R5).
  *
  * `lateShow`: when its block ranks best, it sends the block to one honest node just before voting
  * on the best honest block starts, and to the others just after. All nodes eventually vote for the

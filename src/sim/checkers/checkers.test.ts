@@ -207,8 +207,7 @@ describe('safety checkers', () => {
       } as never)
     ).toThrow(/^S5/)
     checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, first, VOTE_FINALISE) } as never)
-    // R6 requires a stored record before any signature is published, even for the node's first
-    // vote.
+    // A node must store a record before it publishes any signature, even for its first vote (R6).
     expect(() =>
       checkers.checkPublished(3, d.publicKey, { kind: 'vote', value: voteFor(network, d, first) } as never)
     ).toThrow(/^S5.*disk/)

@@ -58,20 +58,21 @@ import { Violation } from './violation'
 const MAX_REFERENCE_STATES = 2048
 
 /**
- * The number of heights between two recomputations of the state root in the S7 check. At the other
- * heights the check only compares bytes. Recomputing at every height would take a fifth of the run
- * time, whereas every eighth height takes a fortieth.
+ * The number of heights between two recomputations of the parent's state root, in the check that
+ * executing a block leaves its parent state unchanged (S7). At the other heights the check only
+ * compares bytes. Recomputing at every height would take a fifth of the run time, whereas every
+ * eighth height takes a fortieth.
  */
 const ROOT_CHECK_INTERVAL_HEIGHTS = 8
 
 /**
- * Clock error that the R10 check tolerates. A clock that drifts by 10 % for a minute is six seconds
- * off (see faultPlan.ts), on top of an initial offset of up to 100 ms.
+ * The clock error that the check for future timestamps (R10) tolerates. A clock that drifts by 10 %
+ * for a minute is six seconds off (see faultPlan.ts), on top of an initial offset of up to 100 ms.
  */
 const CLOCK_ERROR_MS = 6500
 /**
- * Number of heights for which honest proposals are retained. The R1 check compares the proposals of
- * a height when that height is finalised.
+ * Number of heights for which honest proposals are retained. When a height is finalised, its
+ * proposals are checked for a better-ranked block that should have won (R1).
  */
 const RETAINED_PROPOSAL_HEIGHTS = 64
 /**
@@ -87,11 +88,14 @@ interface Proposed {
 
 /** Optional information about the run that enables further checks. */
 export interface CheckerOptions {
-  /** Returns the true virtual time as Unix milliseconds. If omitted, R1 and R10 are not checked. */
+  /**
+   * Returns the true virtual time as Unix milliseconds. If omitted, the checks that the best-ranked
+   * block wins (R1) and that no final block has a future timestamp (R10) are skipped.
+   */
   now?: () => number
   /**
-   * Returns true while the run is fault-free and uses the real consensus families. The proposer
-   * ranking (R1) can only be checked from outside a node under these conditions.
+   * Returns true while the run is fault-free and uses the real consensus families. Only then must
+   * the best-ranked block that was announced in time become final (R1).
    */
   isFaultFree?: () => boolean
   /**
@@ -126,8 +130,8 @@ export class Checkers {
   readonly #chain: ReferenceBlock[]
   readonly #supply: bigint
   /**
-   * The encoding of the newest reference state. The S7 check verifies that executing the next block
-   * does not modify this state.
+   * The encoding of the newest reference state, saved to verify that executing the next block does
+   * not modify that state (S7).
    */
   #newestStateBytes: Uint8Array
   /** For each node, the hash of the final block at which its proposer ranking was last checked. */
@@ -217,7 +221,7 @@ export class Checkers {
 
   /**
    * Whether the batch only adds the authority's recovery checkpoint to the node's current final
-   * block. This is the only case in which S2 lets a node store its final block again.
+   * block. Any other commit of a final block must extend the node's final chain (S2).
    */
   #isAnchorOnlyCommit(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
     if (
@@ -321,8 +325,8 @@ export class Checkers {
   }
 
   /**
-   * Checks R10. Validators do not vote for a block with a future timestamp, so no such block may
-   * become final.
+   * Checks that no block with a future timestamp becomes final (R10). Honest validators do not vote
+   * for such a block.
    */
   #checkTime({ height, timestamp, ...header }: Header): void {
     const { now } = this.options
@@ -396,10 +400,11 @@ export class Checkers {
   }
 
   /**
-   * Checks S7. A node undoes a block by returning to the parent's state tree, so executing the
-   * block must not modify that tree. This method compares the parent's encoding with the bytes
-   * saved earlier. Every few heights it also recomputes the root from those bytes, bypassing the
-   * shared tree. S4 has already verified that each root is correct.
+   * Checks that executing a block leaves the parent's state tree unchanged (S7). A node relies on
+   * this when it undoes a block by returning to that tree. This method compares the parent's
+   * encoding with the bytes saved earlier. Every few heights it also recomputes the root from those
+   * bytes, bypassing the shared tree. The roots themselves were verified when their blocks were
+   * executed (S4).
    */
   #checkUndo(height: number, parent: WorldState, after: WorldState): void {
     const before = this.#newestStateBytes
@@ -413,8 +418,8 @@ export class Checkers {
   }
 
   /**
-   * Checks S1 and S3 for a downloaded snapshot. Regardless of why the node accepted it, its block
-   * must be the one that other nodes finalised with verified certificates.
+   * Checks a downloaded snapshot. Regardless of why the node accepted it, its block must be the one
+   * that other nodes finalised with verified certificates (S1, S3).
    */
   #checkAdopted(node: number, final: { height: number; hash: string }): void {
     const known = this.#chain[final.height]
@@ -468,8 +473,8 @@ export class Checkers {
   }
 
   /**
-   * Checks S1 against the block hashes that were recorded when a node adopted a snapshot ahead of
-   * the reference chain.
+   * Checks that a final block matches any block that a node adopted at this height through a
+   * snapshot ahead of the reference chain (S1).
    */
   #checkExpectedHash(node: number, height: number, hash: string): void {
     const expectedHash = this.#expectedHashes.get(height)
@@ -481,8 +486,8 @@ export class Checkers {
   }
 
   /**
-   * Checks the first half of S8: the chunks of a snapshot, whether created or downloaded, must
-   * assemble to exactly the state that a replay from genesis produces.
+   * Checks that the chunks of a snapshot, whether created or downloaded, assemble to exactly the
+   * state that a replay from genesis produces (S8).
    */
   #checkSnapshot(node: number, { snapshot, chunks }: NonNullable<CommitBatch['snapshot']>, store: StoreView): void {
     const reference = this.#chain[snapshot.height]?.state
@@ -512,8 +517,8 @@ export class Checkers {
   readonly #bytesOf = memo((state: WorldState) => state.encode())
 
   /**
-   * Checks the second half of S8 at the end of a run: restoring from a node's stored data must give
-   * the same block and state as a replay from genesis.
+   * Checks, at the end of a run, that restoring from a node's stored data gives the same block and
+   * state as a replay from genesis (S8).
    */
   checkStored(node: number, stored: Stored | null): void {
     if (stored === null) return
@@ -620,16 +625,16 @@ export class Checkers {
   }
 
   /**
-   * Checks S5 when an honest node stores a signing record. The record must be consistent with
-   * everything that the node has ever signed, including before a crash.
+   * Checks a vote or proposal that an honest node records before signing it. The record must be
+   * consistent with everything that the node has ever signed, including before a crash (S5).
    */
   checkSigningRecord(node: number, row: VoteRow): void {
     const { height, hash } = row
     if (row.kind === 'propose') return this.#signingRecords.proposed(node, height, row.parent, hash)
     if (row.kind === 'rest') return void this.#abstentions.set(node, abstentionFromRows([row]).abstention)
     const abstention = this.#abstentions.get(node) ?? null
-    // R13 allows a validator to notarise a block at the first height of its abstention, because
-    // that vote may already have been in flight.
+    // A validator that has committed to stop voting from some height (an abstention, R13) may still
+    // notarise a block at that height, because that vote may already have been in flight.
     if (abstainsAt(abstention, height, this.#rules.genesis) && (row.kind === 'finalise' || height > abstention!.from))
       throw new Violation(
         'S5',
@@ -639,8 +644,8 @@ export class Checkers {
   }
 
   /**
-   * Checks S5 and R6 when an honest node publishes a message. The node must have stored a signing
-   * record for each vote or proposal that it signed.
+   * Checks a message that an honest node publishes. The node must already have stored a record of
+   * each vote or proposal that it signed (S5, R6).
    */
   checkPublished(node: number, publicKey: Uint8Array, message: MessageOf<GossipName>): void {
     if (message.kind === 'vote' && equalBytes(message.value.voter, publicKey)) {

@@ -1,6 +1,6 @@
 /**
- * Checks S5 for recovery checkpoints: the authority may publish a checkpoint only after it has
- * stored the block as final.
+ * Checks that the authority publishes a recovery checkpoint only after it has stored the
+ * checkpoint's block as final (S5).
  */
 import { decode } from '../../core/encoding/codec'
 import { ReanchorPayload } from '../../core/schema'

@@ -1,7 +1,9 @@
 /**
- * Checks the liveness invariants L1–L4 and defines their tolerances. The checks use only which
- * blocks were finalised and when, never a node's report about itself. The invariants apply only
- * after the last fault has ended.
+ * Checks the liveness invariants and defines their tolerances: blocks keep becoming final (L1),
+ * valid transactions are included (L2), lagging nodes catch up (L3), and no step towards finality
+ * waits for a timer (L4). L1 to L3 apply only after the last fault has ended, and use only which
+ * blocks were finalised and when, never a node's report about itself. L4 applies only to fault-free
+ * runs.
  */
 import { toHex } from '../../core/encoding/bytes'
 import type { Transaction } from '../../core/schema'
@@ -11,8 +13,8 @@ import type { NodeCore } from '../../node/full/nodeCore'
 import { Violation } from './violation'
 
 /**
- * Grace period after the last fault, in which nodes restart, catch up and agree on a round, and
- * lengthened slots shrink again.
+ * Grace period after the last fault, in which nodes restart, catch up and agree on a round. Slots
+ * (the protocol's timeouts) grow during a stall, and return to normal in this period too.
  */
 const SETTLE_MS = 60_000
 /**
@@ -35,8 +37,9 @@ const MAX_LAG_HEIGHTS = 3
 const MAX_TASTE_SLOTS = 7
 /**
  * Number of consecutive rounds that can fail to finalise only because validators delay their votes
- * for disliked blocks. The longest allowed delays in those rounds are 7, 7 and 3 slots. In the next
- * round the limit is 1 slot, which is too short for a worse-ranked block to get votes first.
+ * for disliked blocks. The longest allowed delay halves as finality falls behind, so it is 7, 7 and
+ * 3 slots in those rounds. In the next round the limit is 1 slot, which is too short for a
+ * worse-ranked block to get votes first.
  */
 const TASTE_DELAYED_ROUNDS = 3
 
@@ -71,9 +74,9 @@ function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: 
 }
 
 /**
- * Returns the longest interval between two final blocks that L1 allows. Delayed votes can waste
- * several rounds, and each Byzantine node can waste one more. The next round must finalise a block.
- * The result accounts for slots getting longer during a stall (docs/PROTOCOL.md).
+ * Returns the longest interval between two final blocks that still counts as live (L1). Delayed
+ * votes can waste several rounds, and each Byzantine node can waste one more. The next round must
+ * finalise a block. The result accounts for slots getting longer during a stall (docs/PROTOCOL.md).
  */
 export function maxStallMs(pace: Pace): number {
   return (
@@ -165,8 +168,8 @@ export function checkLiveness({ pace, msSinceHeal, silence, finalAtHeal, settled
 }
 
 /**
- * Checks L2 by tracking the transactions of honest senders that were valid when they were
- * submitted.
+ * Checks that an honest sender's transaction becomes final within `INCLUSION_HEIGHTS` blocks,
+ * provided that it was valid when it was submitted (L2).
  */
 export class InclusionWatch {
   readonly #waiting = new Map<
@@ -191,7 +194,7 @@ export class InclusionWatch {
     this.#waiting.set(id, { height, at, sender, nonce, madeSince: 0 })
   }
 
-  /** Stops tracking all pending transactions, so that L2 no longer applies to them. */
+  /** Stops tracking all pending transactions, so that they no longer have a deadline. */
   forget(): void {
     this.#waiting.clear()
   }

@@ -1,6 +1,6 @@
 /**
- * Deliberate bugs in the recovery rules (R14). recoveryMutants.test.ts defines the faults that
- * expose each one.
+ * Deliberate bugs in the rules by which a room recovers after losing its quorum (R14).
+ * recoveryMutants.test.ts defines the faults that expose each one.
  */
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
 import { RecoveryCoordinator } from '../../node/recovery/coordinator'

@@ -95,7 +95,8 @@ export class RoomWatch {
 
   /**
    * @param isOccupied whether the server and another honest node are online
-   * @throws Violation L7, at most once per pause
+   * @throws Violation (L7) if an occupied room has gone too long without a final block. It is
+   *   thrown at most once per pause.
    */
   checkPause(now: number, isOccupied: boolean, height: number): void {
     this.#countTo(now)
@@ -113,7 +114,7 @@ export class RoomWatch {
   /**
    * @param honest the honest nodes that have been online since the start
    * @param voters the validator weights after `height`, or undefined if they are unknown
-   * @throws Violation L8
+   * @throws Violation (L8) if one of these nodes has been removed from the validator set
    */
   checkMembership(height: number, honest: readonly NodeKey[], voters: ReadonlyMap<string, number> | undefined): void {
     if (!this.limits.keepsSeats || voters === undefined) return
@@ -131,7 +132,7 @@ export class RoomWatch {
    * Records that the highest final height across all nodes has advanced.
    * @param isDisrupted whether a top-ranked Byzantine proposer disrupted a height. Such heights do
    *   not count, because the random ranking can produce any number of them in a row.
-   * @throws Violation L5
+   * @throws Violation (L5) if too many consecutive heights were not finalised in their own round
    */
   checkFinalised(now: number, from: number, to: number, isDisrupted: (height: number) => boolean = () => false): void {
     this.#countTo(now)
@@ -152,7 +153,7 @@ export class RoomWatch {
 
   /**
    * Records that an honest node proposed on a notarised parent in its current round.
-   * @throws Violation L6
+   * @throws Violation (L6) if the node has already proposed on a different parent at this height
    */
   checkProposal(node: number, height: number, parent: string): void {
     if (!this.limits.singleProposal) return

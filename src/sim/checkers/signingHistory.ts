@@ -1,6 +1,7 @@
 /**
- * Checks S5 by tracking every signing record that an honest node has stored. This history survives
- * crashes and never reads a node's own state.
+ * Checks that an honest node never contradicts its earlier signatures (S5), by tracking every vote
+ * and proposal that it has stored. This history survives crashes and never reads a node's own
+ * state.
  */
 import { Violation } from './violation'
 

@@ -1,7 +1,8 @@
 /**
- * The ids of the invariants in docs/PROTOCOL.md, including the rules that can be checked from
- * outside a node (R1, R10). `throw` means that a node threw an exception, which no input and no
- * restart from its store may cause.
+ * The ids of the invariants in docs/PROTOCOL.md. S stands for safety and L for liveness. R1 and R10
+ * are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
+ * of space and the proposer ranking. `throw` means that a node threw an exception, which must not
+ * happen on any input or on a restart from its store.
  */
 export type Invariant =
   | `S${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10}`

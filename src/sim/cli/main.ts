@@ -41,7 +41,10 @@ import { Violation } from '../checkers/violation'
 const SHRINK_SECONDS = 300
 /** The folder in which shrunk runs are saved. */
 const RUNS_FOLDER = '.cache/sim'
-/** A `--society` run prints its progress at this interval, because it can take a long time. */
+/**
+ * How often a `--society` run (a room of agents with mixed personalities) prints its progress. Such
+ * a run can take a long time.
+ */
 const PROGRESS_INTERVAL_HEIGHTS = 200
 
 function exitWithError(errorMessage: string): never {

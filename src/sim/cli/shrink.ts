@@ -24,7 +24,8 @@ export interface ShrunkRun extends Run {
 
 /**
  * How long a shortened run continues after its last fault, in virtual time. It is twice the longest
- * stall that L1 allows, so shortening the run cannot itself cause a liveness failure.
+ * stall that the liveness check (L1) allows, so shortening the run cannot itself cause a liveness
+ * failure.
  */
 const SETTLE_MS = 180_000
 /**

@@ -1,6 +1,7 @@
 /**
- * Runs a room until the scenario ends or the room is dead, and reports its availability. Violations
- * of L5–L8 are recorded and the run continues, whereas any other violation ends it.
+ * Runs a room until the scenario ends or the room has stalled for good, and reports its
+ * availability. Violations of the availability limits (L5–L8, see roomWatch.ts) are recorded and
+ * the run continues, whereas any other violation ends it.
  */
 import { shouldStartNewRoom } from '../../node/recovery/newRoomPolicy'
 import type { RoomStats } from '../checkers/roomWatch'

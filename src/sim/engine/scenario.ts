@@ -95,8 +95,8 @@ export interface Mutant {
   /** Alters each batch before it is stored. */
   commit?: (batch: CommitBatch) => CommitBatch
   /**
-   * The store accepts every signing record without checking for conflicts. Otherwise this second
-   * line of defence would hide the bug.
+   * Makes the store accept every vote record without checking it against earlier ones. That check
+   * is a second line of defence, which would otherwise hide a bug in the voting rules.
    */
   blindStore?: boolean
   /** The store acknowledges a signing record before writing it. */
@@ -128,7 +128,10 @@ export interface Scenario {
   anchorAfterMs?: number | null
   recovery?: NodeOptions['recovery']
   renewsRules?: boolean
-  /** The rules version. Defaults to the newest. Version 3 also sets its own epoch parameters. */
+  /**
+   * The version of the chain rules. Defaults to the newest. Version 3, the oldest, also selects the
+   * epoch length and lookahead in `LEGACY_PARAMETERS`.
+   */
   rules?: number
   family: string
   /** The index of the mode, which is a variant of the consensus family. */
@@ -165,8 +168,9 @@ export interface Scenario {
    */
   minCommittee: number
   /**
-   * The genesis parameter for the inactivity leak (R12). If 0, there is no leak and node 0 is the
-   * room's authority.
+   * The number of heights without finality after which the remaining validators continue without
+   * the absent ones (the inactivity leak, R12). If 0, there is no leak, and node 0 is the authority
+   * that recovers the room instead.
    */
   leakAfter: number
   latencyMs: readonly [number, number]
@@ -208,8 +212,8 @@ export interface Scenario {
   clockMilli: number
   /**
    * The rate of breaks, in which several users close their tabs and later reopen them together.
-   * Node 0 stays online and issues a recovery checkpoint if the remaining nodes lack a quorum
-   * (R12).
+   * Node 0 stays online. If it is the authority, its operator may force a recovery checkpoint while
+   * the remaining nodes lack a quorum.
    */
   breakMilli: number
   diskMs: readonly [number, number]

@@ -68,7 +68,8 @@ export class SimStore {
   }
 
   /**
-   * Validates a signing record (R6) and starts writing it.
+   * Checks the record of a vote or proposal for conflicts with earlier ones (R6), and starts
+   * writing it.
    * @returns the outcome and, for an accepted record, the write number to acknowledge and the time
    *   at which the write completes
    */

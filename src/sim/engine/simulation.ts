@@ -216,7 +216,10 @@ export class Simulation {
   #finalAtHeal = 0
   #eventsThisMs = 0
   #hasManualFaults = false
-  /** True while no fault has occurred or is planned. L4 is checked only then. */
+  /**
+   * True while no fault has occurred or is planned. Only then does the simulation check that no
+   * step towards finality waits for a timer (L4).
+   */
   #isFaultFree: boolean
 
   /** @param plan the faults to inject. Defaults to the plan derived from the scenario's seed. */
@@ -901,7 +904,7 @@ export class Simulation {
 
   /**
    * Records a fault from outside the plan. The time at which the network heals is then unknown, so
-   * L2 and L4 are no longer checked.
+   * the checks for transaction inclusion (L2) and for waiting on timers (L4) are turned off.
    */
   #recordManualFault(): void {
     this.#isFaultFree = false

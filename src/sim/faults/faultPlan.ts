@@ -54,7 +54,8 @@ export type Fault =
   | ({ kind: 'break'; nodes: readonly number[]; writes: Writes } & Span)
   /**
    * The operator of node 0 forces a recovery checkpoint if that node reports no quorum. With
-   * `ifPaused`, the operator does so only if the node reports a pause.
+   * `ifPaused`, the operator acts only once the node shows the room as paused, which happens after
+   * automatic recovery has had time to work.
    */
   | { kind: 'anchor'; at: number; ifPaused?: boolean }
   /**

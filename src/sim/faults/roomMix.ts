@@ -1,8 +1,9 @@
 /**
- * Plans the simulator's default set of random faults, which stress recovery. The simulated room has
- * an authority and the genesis parameters of `npm start`. Without Byzantine nodes, the room is open
- * to anyone and uses the `crash-safe` recovery mode. With Byzantine nodes it is invitation-only,
- * because only the `proven` recovery mode tolerates them.
+ * Plans the simulator's default set of random faults, which stress recovery from a lost quorum. The
+ * simulated room has an authority and the genesis parameters of `npm start`. Without Byzantine
+ * nodes, the room is open to anyone and uses the `crash-safe` recovery mode, which tolerates only
+ * crashes and partitions. With Byzantine nodes it is invitation-only, so that it uses the `proven`
+ * mode, which also tolerates them.
  */
 import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'

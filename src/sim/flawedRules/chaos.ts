@@ -93,7 +93,10 @@ export const approvesInvalid = defineFlawedRule({
 /** The index of the proposer whose blocks the two `VETOING` nodes dislike. */
 const DISLIKED = 3
 const VETOING: readonly number[] = [0, 1]
-/** The longest vote delay that R8 allows, in slots. */
+/**
+ * The longest time, in slots, by which a validator may delay its vote for a block that it dislikes
+ * (R8).
+ */
 const MAX_TASTE_SLOTS = 7
 
 /** Rounds in which a node never votes for a block that it dislikes. */

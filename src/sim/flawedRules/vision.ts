@@ -56,8 +56,8 @@ interface SlotRules {
 }
 
 /**
- * Creates a family whose slots count from the parent's timestamp. A proposer's rank is its slot
- * number.
+ * Creates a consensus family in which proposers take turns in time slots that count from the
+ * parent's timestamp. A proposer's rank is the number of its slot.
  */
 function slotFamily(
   config: ChainConfig,
@@ -257,7 +257,8 @@ export const rerollsWithReplacement = defineFlawedRule({
 /** The height at which the salt from `findUnluckySalt` makes every draw pick the offline node. */
 const UNLUCKY_HEIGHT = 10
 /**
- * Maximum number of genesis salts that `findUnluckySalt` tries. One salt in 4⁷ = 16,384 qualifies.
+ * Maximum number of genesis salts that `findUnluckySalt` tries. All seven draws must pick the same
+ * one of four nodes, so one salt in 4⁷ = 16,384 qualifies.
  */
 const MAX_ROOMS = 1_000_000
 

@@ -37,7 +37,7 @@ const DISPATCH = `
   return call === 'names' ? Object.keys(own).filter(name => own[name] !== null) : args.map(each => own[call](...each))
 }`
 
-/** The longest time, in slots, by which R8 allows a validator to delay its vote. */
+/** The longest time, in slots, by which a validator may delay its vote (R8). */
 const MAX_TASTE_SLOTS = 7
 /** The longest delay that a script can add to a message. Longer delays are capped. */
 const MAX_DELAY_MS = 60_000

@@ -9,8 +9,8 @@
  *   replaying its steps. A room state is then three numbers, and following a choice is one lookup.
  * - Messages form a pool, and a sent message may arrive at any later time or never. The pool always
  *   contains two Byzantine blocks per parent and a Byzantine vote for every block.
- * - Votes arrive as whole quorums. Fewer votes only change a tally (R4 has no lower threshold), so
- *   all their orders are equivalent.
+ * - Votes arrive as whole quorums. No rule reacts to less than a quorum (R4), so the order in which
+ *   single votes arrive does not matter.
  * - A block arrives at a replica only once its parent is notarised there or a certificate names it.
  *   No rule reads the block before then.
  */
@@ -50,8 +50,8 @@ export interface ExploreOptions {
    */
   progress: 'every' | 'drained' | 'none'
   /**
-   * Continues past violations within a single replica (S2, S3, S5), to find out whether they lead
-   * to a fork.
+   * Continues past violations within a single replica, such as conflicting votes or an invalid
+   * certificate (S2, S3, S5), to find out whether they lead to a fork.
    */
   onlyForks?: boolean
   /** Polled periodically. Returning true ends the search. */
@@ -563,7 +563,10 @@ class Explorer {
     return after === before ? room : room.map(state => (state === before ? after : state))
   }
 
-  /** Returns a violation of S1, S2, S3 or S5 in this room state, or null. */
+  /**
+   * Returns a violation that a single replica has recorded (S2, S3, S5), or a fork between two
+   * replicas (S1), or null.
+   */
   #findViolation(room: RoomState): { invariant: CheckedInvariant; detail: string } | null {
     if (this.options.onlyForks !== true) for (const { problem } of room) if (problem !== null) return problem
     for (const { number, finals } of room) {
@@ -739,8 +742,8 @@ function keyOf(room: RoomState): number {
 }
 
 /**
- * Explores the reachable room states and checks S1, S2, S3, S5 and, if requested, L1 in each. Stops
- * at the first violation.
+ * Explores the reachable room states. Checks safety (S1, S2, S3, S5) in each and, if requested,
+ * liveness (L1). Stops at the first violation.
  */
 export function explore(options: ExploreOptions): ExploreReport {
   return new Explorer(options).run()

@@ -283,8 +283,8 @@ export class Replica {
   wakeAt = Infinity
   restarts = 0
   /**
-   * Everything that the replica has ever signed, including before a crash. S5 is checked against
-   * this list.
+   * Everything that the replica has ever signed, including before a crash. A new signature must not
+   * contradict this list (S5).
    */
   readonly signed: VoteRow[] = []
   /** The ids of the final blocks, by height. */
@@ -503,7 +503,8 @@ export class Replica {
       const record = this.#rounds.peek(height)
       if (entries.length === 0 && record === undefined) continue
       const entered = record?.enteredAt ?? null
-      // R2 depends on whether a better block arrived before the round began.
+      // Include whether each block arrived before the round began. A proposer waits longer if a
+      // better-ranked block did (R2).
       const early = (seenAt: number): string => (seenAt < (entered ?? this.now) ? '<' : '')
       const blocks = entries.map(
         ({ hash, seenAt, invalid }) => `${table.idOf(hash)}${early(seenAt)}${invalid === null ? '' : '!'}`

@@ -54,9 +54,9 @@ function longestPause(seed: number, family: string): number {
   return Math.max(...[...finalisedAt, simulation.now].map((time, i, all) => time - (all[i - 1] ?? time)))
 }
 
-// A validator that has offered to abstain for a recovery must vote again if the authority withdraws
-// its request, or if the validator's store rejects the abstention. Otherwise the room stalls until
-// the two-minute timeout of R14 expires.
+// Slow validators can look absent, so the authority may start a recovery and ask the others to stop
+// voting (abstain, R13). A validator whose store rejects its abstention is not bound by it and must
+// vote again. Otherwise the room could stall.
 it.each([1, 3, 8, 9, 31, 37])(
   'finality pauses only briefly when visitors on slow machines join together (seed %i)',
   seed => {

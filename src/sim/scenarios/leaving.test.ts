@@ -101,8 +101,8 @@ it.each([1, 2, 3, 4, 5, 6])(
     const { simulation, pass, untilFinal } = openRoom(seed, 4)
     pass(60_000)
     for (const node of [3, 4]) simulation.crash(node, null)
-    // By the time of at least one of these restarts, the remaining validators have signed
-    // abstentions.
+    // Restart the server (the authority) three times. At least one restart comes after the
+    // remaining validators have committed to stop voting for the recovery (their abstentions).
     for (let again = 0; again < 3; again++) {
       pass(2500 + 700 * seed)
       simulation.crash(0, null)
@@ -154,7 +154,8 @@ it('a server started with --anchor-after restarts an abandoned chain when the ne
   pass(50_000)
   expect(core.tree.final.height).toBeGreaterThan(stalledAt + 5)
   expect(core.tree.final.state!.rulesVersion).toBe(RULES_VERSION)
-  // The visitor becomes a validator again, after the epochs of the older rules have passed.
+  // Allow time for the visitor to become a validator again. Epochs under the older rules are
+  // longer, and those already decided must pass first.
   pass(60_000)
   expect(simulation.nodes[4]!.core.tree.final.height).toBeGreaterThan(core.tree.final.height - 3)
 })

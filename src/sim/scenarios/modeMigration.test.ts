@@ -23,8 +23,8 @@ describe('switching a running chain of the midnight family from a single leader 
   ] as const
   it.each(rooms)('a room %s changes its proposer selection at an epoch boundary without stalling', (_, byzantine) => {
     /**
-     * The variant (mode) of the midnight family that is in force after each final height. `modes`
-     * is followed by a map of the nodes that proposed at each height.
+     * The variant (mode) of the midnight family that is in force after each final height.
+     * `proposers` holds the nodes that proposed at each height.
      */
     const modes = new Map<number, number>()
     const proposers = new Map<number, Set<number>>()

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 /**
  * Tests state sync for late joiners whose peers prune blocks, serve corrupt snapshots or never
- * reply. The simulator checks S1 and S8 after each commit, so a fetched state must match a replay
- * from genesis byte for byte.
+ * reply. After each commit, the simulator checks that a fetched state belongs to the final chain
+ * (S1) and matches a replay from genesis byte for byte (S8).
  */
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'

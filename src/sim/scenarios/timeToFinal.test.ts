@@ -28,8 +28,8 @@ interface FinalitySample {
   sinceDue: number
   sinceTurn: number
   /**
-   * The number of ranks by which the offline node would have outranked this block's proposer, or 0
-   * if it ranked behind that proposer.
+   * The number of ranks that this block lost to the offline node: the block's rank minus that
+   * node's rank. It is 0 if the offline node did not rank better.
    */
   lostRanks: number
 }

@@ -83,8 +83,8 @@ export class SimPlayer {
         })
         if (messageEvent !== null) this.publisher.addPulse(messageEvent)
       },
-      // Keep running for the user's sake, and report the seed so that the violation can be
-      // reproduced.
+      // Keep the on-screen simulation running after a violation, and show the seed so that the
+      // violation can be reproduced.
       violation: ({ message }) => {
         const text = `The simulation violated an invariant (${message}). You can reproduce this with seed ${scenario.seed.toString(16)}.`
         this.#narrator.add({ kind: 'error', text }, this.#clock.now())

@@ -15,7 +15,7 @@ const PAUSE_LIMIT_MS = 30_000
  * The longest allowed time without a final block (L7) in runs where more than two thirds of the
  * voting weight may be absent. Only a timeout can detect such an absence. The absence arises when
  * whole groups disappear, or when a Sybil attacker registers keys that no node runs. Registration
- * is open, so such an attacker can exceed f.
+ * is open, so such an attacker is not limited to a third of the weight.
  */
 const CROWD_PAUSE_LIMIT_MS = 150_000
 const CROWD_HABITS: readonly HabitName[] = ['groups', 'class', 'tabs']
