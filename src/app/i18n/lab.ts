@@ -42,10 +42,11 @@ export const labText = {
     nothing: 'No messages in transit. Nodes will soon request votes again.',
     proved: (node: string, needed: number) =>
       `${node} has a quorum of ${number(needed)} votes. The commit vote begins.`,
-    provedNote: (needed: number) => `The block needs ${number(needed)} commit votes to become final.`,
+    provedNote: (needed: number) =>
+      `Nodes vote again to confirm the block, which needs ${number(needed)} commit votes to become final.`,
     someFinal: (proposer: string, knowing: number, here: number) =>
       `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
-    someNote: 'The others finalise it when the commit votes arrive. No other block can win now.',
+    someNote: 'The other nodes finalise the block when the commit votes arrive. No other block can win now.',
     final: (proposer: string) => `${possessive(proposer)} block is final on every running node.`,
     partitioned: 'Network partition: neither side has a quorum.',
     partitionedWithQuorum: 'Network partition: one side still has a quorum.',
@@ -56,7 +57,8 @@ export const labText = {
       `A quorum is ${number(needed)} votes, and ${number(here)} ${here === 1 ? 'node is' : 'nodes are'} running.`,
     broken: 'A guarantee of the protocol was violated.',
     fork: 'Two different blocks are final at the same height.',
-    forkNote: 'This is a safety violation. It is possible only if Byzantine nodes hold at least a third of the votes.'
+    forkNote:
+      'This is a safety violation. It is possible only if Byzantine (cheating) nodes hold at least a third of the votes.'
   },
   quip: {
     more: (votes: number) => `${capital(number(votes))} more!`,
@@ -108,7 +110,7 @@ export const labText = {
     out: 'This node has crashed and receives no messages.',
     waits: (votes: number) => `This node needs ${plural(votes, 'more vote')} for a quorum.`,
     waitsFinal: (votes: number) =>
-      `This node has seen a quorum for the block and needs ${plural(votes, 'more commit vote')} to finalise it.`,
+      `This node has seen a quorum of votes for the block and needs ${plural(votes, 'more commit vote')} to finalise it.`,
     final: (height: number) => `This node has finalised block #${height}.`,
     idle: 'This node is waiting for the next round.',
     own: 'its own vote',
@@ -226,7 +228,7 @@ export const labText = {
     votes: (votes: number, proposer: string, height: number) =>
       `${possessive(proposer)} block #${height} has ${plural(votes, 'vote')}.`,
     proved: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has a quorum.`,
-    provedNote: 'The second vote (commit) now begins.',
+    provedNote: 'Validators now confirm the block with a second vote, the commit vote.',
     final: (proposer: string, height: number) => `${possessive(proposer)} block #${height} is final.`,
     after: (ms: number) => `It was finalised ${seconds(ms)} after it arrived.`,
     stands: (height: number) => `Block #${height} has no quorum.`,
@@ -276,7 +278,7 @@ export const labText = {
     missing: 'The editor could not be loaded. Close this panel, check your connection and open it again.',
     compare: 'Compare',
     remove: 'Remove',
-    note: 'Write your rules in JavaScript. The script has no access to a clock or the network. Nodes have the fields number, name, made (blocks so far) and luck (a random number). Messages have kind, height and maker (the proposer). Every node computes the same ranking of proposers, so the run is identical on every device.',
+    note: 'Write your rules in JavaScript. The script has no access to a clock or the network. Each node object has the fields “number”, “name”, “made” (its blocks so far) and “luck” (a random number). Each message has “kind”, “height” and “maker” (the proposer). Every node computes the same ranking of proposers, so the run is identical on every device.',
     scriptError: (ms: number, line: number | null, text: string) =>
       `${line === null ? 'At' : `Line ${line}, at`} ${seconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
     tooLong:
@@ -286,7 +288,7 @@ export const labText = {
   written: {
     link: 'Rules that fail',
     heading: 'Rules that fail',
-    lead: 'Each of these rules sounds reasonable but has a flaw. Choose one to simulate it next to a sound rule, using the same random seed.',
+    lead: 'Each of these rules sounds reasonable but has a flaw. Choose one to compare it with a sound (correct) rule. Both simulations use the same random seed.',
     which: 'Rule',
     playing: 'Simulating both rules. This takes a few seconds …',
     sides: 'Rule to show',
@@ -301,7 +303,7 @@ export const labText = {
         : n === 1
           ? 'One run did not fail. Trying the next …'
           : `${n} runs did not fail. Trying the next …`,
-    forkNote: 'This is a safety violation, caused by the flawed rule.',
+    forkNote: 'The flawed rule has caused a safety violation: something happened that the protocol must never allow.',
     metric: 'Metric',
     back: 'All rules',
     names: {

@@ -10,10 +10,10 @@ import type { RoomNumbers } from '../features/learn/roomNumbers'
 import { plural } from './en'
 
 const MEMBERSHIP: Record<Status['room']['membership'], string> = {
-  open: 'Each registered agent has one vote. An attacker needs a third of the registrations, and registering is free.',
+  open: 'Each registered agent has one vote. An attacker needs to control a third of the agents, and registering more agents is free.',
   invited: 'Each invited agent has one vote. An attacker needs to control a third of the invited agents.',
   stake:
-    'Votes are weighted by deposit. An attacker needs a third of the total weight, and loses its deposit if caught.',
+    'Votes are weighted by deposit. An attacker needs a third of the total voting weight, and loses its deposit if caught.',
   space:
     'Votes are weighted by the disk space that each agent has recently proved it has. An attacker needs more than a quarter of all disk space. (Up to version 5 of the rules, nodes can claim space without proving it, so an attacker needs only a few free registrations.)'
 }
@@ -48,7 +48,7 @@ export const CHAPTERS: readonly Chapter[] = [
     text: [
       'An agent is a participant in the network, identified by a name and a cryptographic key. Anyone who has the secret key can act as that agent. This tab stores a key for you.',
       'An agent decides three things: whether to propose a block when its turn comes, which transactions to include, and how to rate other agents’ blocks. You control these choices with a personality, a configuration file or a script.',
-      'An agent never decides what is valid. Even an agent that likes every block cannot get an invalid one accepted.'
+      'An agent never decides what is valid. Every node checks blocks against fixed rules, so liking an invalid block cannot get it accepted.'
     ],
     stats: room => [['In this room', plural(room.agents, 'agent')]],
     links: [
@@ -61,7 +61,7 @@ export const CHAPTERS: readonly Chapter[] = [
     heading: 'Proposers and validators',
     text: [
       'A proposer creates a block when it is its turn. Depending on the room’s rules, turns are assigned by lottery, by a draw among the nodes that are in sync, by disk space, or in rotation.',
-      'A validator executes each block to check it, and then votes for it. The same agents are usually both proposers and validators. A block needs one proposer and more than two thirds of the validators’ votes, which is called a quorum.',
+      'A validator executes each block to check it, and then votes for it. The same agents are usually both proposers and validators. A block needs more than two thirds of the validators’ votes. That many votes are called a quorum.',
       'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.'
     ],
     stats: room => [
@@ -90,8 +90,8 @@ export const CHAPTERS: readonly Chapter[] = [
     text: [
       'Proposed. When the next block is due, a proposer selects transactions, executes them and signs a block header that contains the result.',
       'Announced. Peers forward the proposed block to each other, together with the certificate (the signed votes) of the previous block.',
-      'Notarised. Each validator executes the block and votes for the highest-ranked one that arrived in time. A block with more than two thirds of the votes is notarised, and the next round begins.',
-      'Final. A validator that voted for only this block at this height now sends a second vote, the commit vote. With more than two thirds of the commit votes, the block is final and can no longer be replaced.'
+      'Notarised. Each validator executes the highest-ranked block that arrived in time, and votes for it. A block with more than two thirds of the votes is notarised, and the next round begins.',
+      'Final. A validator that voted for no other block at this height (position in the chain) now sends a second vote, the commit vote. With more than two thirds of the commit votes, the block is final and can no longer be replaced.'
     ],
     stats: room => [
       ['A block every', interval(room.intervalMs)],
@@ -111,8 +111,8 @@ export const CHAPTERS: readonly Chapter[] = [
       'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height. Each block would need more than two thirds of the votes, so at least one honest validator would have to back both. An honest validator never commits to one block and votes for another.',
       'A Byzantine node can stay silent, send messages late, withhold its own block or claim to dislike every block. All of these only slow the chain down.',
       'A Byzantine node can also sign two conflicting blocks or votes, which is called equivocation. Any node that sees both signatures submits them as proof, and the offender loses its vote, its deposit and half of its balance.',
-      'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If validators with a third or more of the votes are offline, no block becomes final. The chain resumes when enough of them return, or when the room’s authority (usually its creator) replaces them by signing a checkpoint.',
-      'The authority can replace missing validators automatically. First, enough validators must sign a promise to stop voting, so that the old validators cannot finalise a competing chain. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain. If the person who runs the room forces a restart instead, final blocks can be lost. The Node screen shows which faults this room tolerates.'
+      'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If validators with a third or more of the votes are offline, no block becomes final. The chain resumes when enough of them return, or when the room’s authority (usually its creator) signs a checkpoint, a statement that appoints new validators.',
+      'The authority can replace missing validators automatically. First, enough validators must sign a promise to stop voting, so that the old validators cannot finalise a competing chain. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain (split it into two conflicting histories). If the person who runs the room forces a restart instead, final blocks can be lost. The Node screen shows which faults this room tolerates.'
     ],
     stats: room => [
       ['Byzantine votes tolerated', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],
@@ -130,7 +130,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'Units are play money with a fixed total supply. A shared treasury pays a grant to each newcomer and a reward for each block. Depending on the room’s rules, the reward goes to the proposer or is shared among members in proportion to their deposits. Fees go to the proposer, although some rules keep a part for the treasury.',
       'The sender of a transaction can add a fee. Proposers that prioritise fees include such transactions first. A transaction without a fee is included when a block has space.',
       'A deposit is money that an agent loses if it is caught breaking the rules. The agent can withdraw it 256 blocks after leaving. In proof-of-stake rooms, the deposit also sets the agent’s voting weight.',
-      'An agent gains influence through memes, allies and trust. Influence makes it a more attractive ally, but adds no weight to its votes on blocks and cannot make an invalid block valid.'
+      'An agent gains influence through memes, allies and trust. Influence makes the agent a more attractive ally, but adds no weight to its votes on blocks and cannot make an invalid block valid.'
     ],
     stats: room => [
       ['A newcomer gets', amount(room.terms.registrationGrant)],
@@ -177,7 +177,7 @@ export const learnText = {
   failures: {
     heading: 'Rules that fail',
     intro:
-      'Each of these rules sounds reasonable but has a flaw. Your browser simulates the flawed rule and a sound rule with the same random seed, which takes a few seconds.',
+      'Each of these rules sounds reasonable but has a flaw. Your browser simulates the flawed rule and a sound (correct) rule with the same random seed, which takes a few seconds.',
     run: 'Simulate',
     running: 'Simulating both…',
     written: 'Flawed rule',

@@ -24,7 +24,7 @@ const lessons = {
   leader: {
     title: 'One leader, or all nodes propose?',
     scene:
-      'One of four nodes has crashed. In the first protocol, a random leader proposes each block, and the others propose only if it does not. In the second, all nodes propose at the same time, and the smallest lottery ticket wins.',
+      'One of four nodes has crashed. In the first protocol, a random leader proposes each block, and the others propose only if it does not. In the second, all nodes propose at the same time, and the node with the smallest lottery ticket (a random number) wins.',
     question: 'Which protocol is slower when a node has crashed?',
     answers: ['The one with a leader', 'The one where all nodes propose', 'They are equally fast'],
     why: 'Both protocols wait for one node until a timeout. The first waits for the leader, and the second waits for the node with the smallest ticket. A crash therefore delays both equally, and letting all nodes propose only adds messages.',
@@ -46,7 +46,7 @@ const lessons = {
   speed: {
     title: 'Is the rule fair to slow nodes?',
     scene:
-      'Otter’s messages take 0.4 s longer than those of the other nodes. Under one rule, the smallest lottery ticket wins. Under the other, the block that most nodes see first wins.',
+      'Otter’s messages take 0.4 s longer than those of the other nodes. Under one rule, the node with the smallest lottery ticket (a random number) wins. Under the other, the block that most nodes see first wins.',
     question: 'Under which rule does Otter lose its fair share of blocks?',
     answers: ['Smallest ticket', 'First to be seen', 'Under neither'],
     why: 'A lottery ignores connection speed as long as the block arrives before the timeout. The first-seen rule rewards only the fastest connections.',
@@ -106,11 +106,11 @@ const lessons = {
       'A backup proposes after a short timeout',
       'That block number is skipped'
     ],
-    why: 'Every node knows the order of the backups and the length of each time slot. The nodes do not need to agree that Fern has crashed, because the first backup simply proposes when Fern’s slot ends.',
+    why: 'Every node knows the order of the backups and how long each proposer’s turn (its slot) lasts. The nodes do not need to agree that Fern has crashed, because the first backup simply proposes when Fern’s slot ends.',
     again: 'Now two of the five nodes have crashed. What happens to the chain?',
     againAnswers: ['It halts until a node restarts', 'A backup proposes, and the chain continues'],
     notes:
-      'A backup can replace a missing proposer, but not a missing vote. The second question shows this: three of five nodes are not a quorum.'
+      'A backup can replace a missing proposer, but not a missing vote. The second question shows this: three of five nodes are too few for a quorum.'
   },
   sameWinner: {
     title: 'Do all nodes choose the same leader?',
@@ -143,14 +143,14 @@ const lessons = {
   space: {
     title: 'A proof that proves nothing',
     scene:
-      'Each node fills disk space with values, and the node with the best value wins the block. A proposer proves its value against a fingerprint (hash) of its stored data. The rule is: trust whatever fingerprint the proposer puts in its block.',
+      'Each node fills its disk with values that act as lottery tickets, and the best value wins the block. To prove that it stored the value, a proposer shows that the value belongs to a fingerprint (hash) of its data. The rule is: trust whatever fingerprint the proposer puts in its block.',
     question: 'Which node wins most of the blocks?',
     answers: [
       'The node with the most disk space',
       'A node with no disk space that invents values',
       'All nodes win equally often'
     ],
-    why: 'If nodes need not register the fingerprint (hash) of their data in advance, a node can invent a winning value and a fingerprint to match. Nodes must commit to their data before they know which value will win.',
+    why: 'If nodes need not register the fingerprint (hash) of their data in advance, a node can invent a winning value and a fingerprint to match. Nodes must therefore register their fingerprints before they know which value will win.',
     again: 'With a different random seed, does this rule fail again?',
     againAnswers: ['Yes', 'No'],
     notes: 'Compare this rule to marking homework against an answer sheet that the student wrote and handed in with it.'

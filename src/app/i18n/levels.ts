@@ -38,14 +38,14 @@ export const levelText = {
 
   titles: {
     fourthVote: ['The fourth vote', 'Pause at the moment when the first node has a quorum of votes.'],
-    lastToKnow: ['Last to finalise', 'Choose the last node to learn that block #3 is final.'],
+    lastToKnow: ['Last to finalise', 'Find the node that is the last to learn that block #3 is final, and choose it.'],
     costlyLoss: ['A costly loss', 'Wren has crashed. Drop one vote so that block #3 becomes final later.'],
     freeLoss: ['A harmless loss', 'Drop one vote for block #3 without delaying the block.'],
     inTime: ['Back in time', 'Restart Wren in time for it to finalise block #4 with the others.'],
-    oneMove: ['One move stops it all', 'With one move, stop blocks from becoming final for four seconds.'],
+    oneMove: ['One move stops it all', 'Add just one fault that stops blocks from becoming final for four seconds.'],
     fewestOut: ['The fewest crashes', 'Halt the chain for four seconds by crashing as few nodes as possible.'],
     oneHalf: ['One side continues', 'Partition the network so that only one side can finalise blocks.'],
-    stolenTurn: ['Steal a turn', 'Stop the first-ranked proposer from winning block #4, without a crash.'],
+    stolenTurn: ['Steal a turn', 'Stop the first-ranked proposer from winning block #4, without crashing any node.'],
     twoTruths: ['Equivocation', 'Make honest nodes vote for two different blocks from one proposer.'],
     repair: [
       'The fewest moves',
@@ -68,7 +68,10 @@ export const levelText = {
       'Tolerate two faulty nodes',
       'Two of four nodes are silent. Add just enough nodes to finalise blocks again.'
     ],
-    twoFinals: ['Two final blocks', 'Use Byzantine nodes to finalise two different blocks at the same height.']
+    twoFinals: [
+      'Two final blocks',
+      'Use Byzantine (cheating) nodes to finalise two different blocks at the same height.'
+    ]
   },
 
   verdict: {
@@ -100,7 +103,7 @@ export const levelText = {
     turnStolen: (winner: string, first: string) => `${winner} won block #4, although ${first} was ranked first.`,
     oneTruth: 'Honest nodes have voted for only one block from each proposer so far.',
     twoTruths: (name: string, height: number) =>
-      `${name} proposed two different blocks at height ${height}, and each received honest votes. This is called equivocation, and the two signed blocks prove it.`,
+      `${name} proposed two different blocks at height ${height}, and honest nodes voted for each. This is called equivocation, and the two signed blocks prove it.`,
     agree: (height: number) => `All five nodes agree that block #${height} is final.`,
     apart: (max: number, min: number) => `Some nodes have finalised block #${max}, while others are still at #${min}.`,
     stillLost: (time: number) =>
@@ -162,7 +165,7 @@ export const levelText = {
       'Both need the same number'
     ],
     biggerRoom: [
-      'How many nodes does a network need so that two Byzantine nodes cannot halt it?',
+      'How many nodes does a network need so that two Byzantine (cheating) nodes cannot halt it?',
       'Five',
       'Six',
       'Seven'

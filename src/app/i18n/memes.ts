@@ -38,7 +38,7 @@ export const memeText = {
     saved: 'Saved as a picture on this device.',
     layers: 'Layers',
     layersHint:
-      'Arrow keys move, + and − resize, [ and ] rotate, Alt+↑ and Alt+↓ reorder, and Delete removes. Hold Shift for steps ten times as large.',
+      'Arrow keys move the selected layer, + and − resize it, [ and ] rotate it, Alt+↑ and Alt+↓ reorder it, and Delete removes it. Hold Shift for steps ten times as large.',
     noLayers: 'The canvas is empty. Add some text or a sticker.',
     full: (n: number) => `A meme can have at most ${n} layers. Remove one to add another.`,
     text: 'Text',
@@ -91,9 +91,9 @@ export const memeText = {
     forGood: 'The whole room will see this meme, and it cannot be deleted.',
     attach: 'Attach to my next block',
     attachHint: 'An attached meme stays on this device until you propose a block, and is published in that block.',
-    sent: 'Your meme was sent. It becomes final with the block that includes it.',
+    sent: 'Your meme was sent. It becomes permanent once the block that includes it is final.',
     attached: 'Your meme is attached and will be published in your next block.',
-    waiting: 'Your meme is in the mempool, waiting to be included in a block.',
+    waiting: 'Your meme is in the mempool, the queue of transactions waiting to be included in a block.',
     inBlock: (height: number) => `Your meme is in block #${height}, not final yet.`,
     final: (height: number) => `Final in block #${height}.`,
     seeIt: 'See it',
@@ -101,7 +101,7 @@ export const memeText = {
     checking: 'Computing…'
   },
   picture: {
-    lead: 'Use your own picture as the background. The chain stores only drawing instructions, so you can save such a meme as a PNG but cannot publish it.',
+    lead: 'Use your own picture as the background. The chain stores only drawing instructions, so a meme with your own picture can be saved as a PNG but not published.',
     choose: 'Choose a picture',
     drop: 'Remove the picture',
     facts: (width: number, height: number, bytes: number) =>

@@ -13,7 +13,8 @@ export const miningText = {
     'This tab is a light node, which verifies signatures but does not propose blocks or vote. To propose blocks, switch to a full node.',
   next: (height: number) => `Next block, #${height}`,
   winner: 'Ranked first',
-  unknownWinner: 'The proposer is not known until its proof of disk space arrives.',
+  unknownWinner:
+    'The node with the best proof of disk space proposes, so the proposer is not known until that proof arrives.',
   backups: 'Backups, in order',
   noBackups: 'There are no backup proposers.',
   backup: (place: number) => (place === 0 ? 'ranked first' : `backup ${place}`),
@@ -78,7 +79,7 @@ export const miningText = {
       'no-peers':
         'Your blocks cannot be delivered, because no peer is connected. Check your connection, or invite someone.',
       'no-direct-link':
-        'Your blocks travel through a relay and may arrive too late. The Node screen shows why there is no direct connection.',
+        'Your blocks travel through a relay server and may arrive too late. The Node screen shows why there is no direct connection.',
       'no-relay':
         'No relay server is responding, so other browsers cannot find yours. Reload the page, or ask the teacher for a new link.',
       'lost-turns':

@@ -32,7 +32,7 @@ export const nodeText = {
   importText: 'Key text',
   importFile: 'or a key file',
   importNote:
-    'The new key replaces this tab’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
+    'This tab switches to the new key’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
   importDo: 'Replace the key',
   importTooLong: 'This text is too long to be a key. A key file has only a few hundred characters.',
   importDone: (id: string) => `The key for ${id} was imported. Restart the node to use that agent.`,
@@ -51,7 +51,7 @@ export const nodeText = {
   transportNone: 'With all transports (connection types) switched off, this node cannot send or receive messages.',
   relays: 'Relays',
   relayState: { connecting: 'connecting', connected: 'connected', failed: 'failed' },
-  noRelays: 'No relay server is configured, because this page was loaded from a static file host.',
+  noRelays: 'No relay server is configured, because this page comes from a website that only serves files.',
   addresses: 'Addresses of this node',
   noAddresses: 'This node has no address. It can connect to other nodes, but they cannot connect to it.',
   nothingMissing: 'This browser has every feature that a node needs.',
@@ -63,7 +63,7 @@ export const nodeText = {
   transferBadTo: 'Choose an agent, or enter a public key of 64 hex digits.',
   deposit: (amount: string) => `Deposited: ${amount}.`,
   depositNote:
-    'In proof-of-stake rooms, a deposit of 1,000 units gives you 1 vote, 10,000 units give 10 votes, and 100,000 units give 100 votes. A deposit counts once it is 16 blocks old. You lose your deposit if you sign two conflicting blocks or votes at the same height.',
+    'In proof-of-stake rooms, a deposit of 1,000 units gives you 1 vote, 10,000 units give 10 votes, and 100,000 units give 100 votes. A deposit starts to count 16 blocks after you make it. You lose your deposit if you sign two conflicting blocks or votes at the same height.',
   depositDo: 'Deposit',
   withdrawDo: 'Withdraw',
   withdrawNote:
@@ -89,7 +89,7 @@ export const nodeText = {
   validator: 'This agent votes on the next block.',
   availability: 'Availability',
   availabilityNote:
-    'If you are away or in maintenance, you leave the validator set within a few blocks, so the others do not wait for your votes. You rejoin it a few blocks after you become active again.',
+    'If you are away or in maintenance, you stop being a validator within a few blocks, so the others do not wait for your votes. You vote again a few blocks after you become active.',
   availabilityChoice: { active: 'active', inactive: 'away', maintenance: 'in maintenance' },
   produce: 'Propose blocks',
   produceNote:

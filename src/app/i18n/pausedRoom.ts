@@ -16,7 +16,7 @@ export const pauseText = {
     names.length === 0 ? '' : `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} missing.`,
   missingCount: (count: number) =>
     count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`,
-  resumes: 'It resumes by itself when enough validators return.',
+  resumes: 'The room resumes by itself when enough validators return.',
   newRoom: 'Start a new room…',
   restart: {
     open: 'Force a restart…',
@@ -25,10 +25,10 @@ export const pauseText = {
     present: (names: readonly string[]) => `Present: you and ${nameList(names)}.`,
     effects: [
       'History is kept: the chain continues from the blocks that you have.',
-      'Blocks finalised elsewhere in the meantime would be lost. That happens if the missing validators were only cut off and continued without you.'
+      'The missing validators may only be cut off, and may have continued without you. Blocks finalised elsewhere in the meantime would be lost.'
     ],
     ownKey:
-      'Your key may have signed blocks that this tab does not have. After the restart, your node will vote at those heights again. Close every other copy of this node first, or the chain can fork and the key can be penalised for signing twice.',
+      'Your key may have signed blocks that this tab does not have. After the restart, your node will vote at those blocks’ heights again. Close every other copy of this node first, or the chain can fork and the key can be penalised for signing twice.',
     advice: 'If the missing validators may return soon, wait: the room then resumes by itself and loses nothing.',
     confirm: 'Force the restart',
     wait: 'Wait',

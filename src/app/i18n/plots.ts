@@ -20,7 +20,7 @@ export const spaceText = {
     return `You have ${percent(1000 * share)} of the room’s disk space, so you can expect to win a block about every ${duration(expectedWaitMs)}.`
   },
   pool: ({ others, shared, part }: NonNullable<SpaceView['pool']>): string =>
-    `You are in a mining pool with ${listed(others, 0)}. When any of you wins a block, ${shared === 1 ? 'the reward' : `${percent(1000 * shared)} of the reward`} is divided according to recently proved disk space. Your share is currently ${percent(1000 * part)}.`,
+    `You are in a mining pool with ${listed(others, 0)}. When any of you wins a block, ${shared === 1 ? 'the reward' : `${percent(1000 * shared)} of the reward`} is divided according to the disk space that each of you has recently proved. Your share is currently ${percent(1000 * part)}.`,
   /**
    * Explains the room's per-agent limit on space, or returns null if all of the agent's space
    * counts.
@@ -61,7 +61,7 @@ export const spaceText = {
   missing: (leaves: number) =>
     `You registered a plot file of ${size(32 * leaves)} that is missing from this device, so it cannot win blocks here. Create a plot of the same size to restore it.`,
   worth: (answerMs: number, computeMs: number) =>
-    `Answering a challenge from the stored plot file (proving your disk space) takes ${answerMs < 1000 ? `${Math.max(1, Math.round(answerMs))} ms` : duration(answerMs)}. Recomputing the data instead would take ${duration(computeMs)}, which is ${Math.round(computeMs / Math.max(1, answerMs))} times as long.`,
+    `Proving your disk space from the stored plot file takes ${answerMs < 1000 ? `${Math.max(1, Math.round(answerMs))} ms` : duration(answerMs)}. Recomputing the data instead would take ${duration(computeMs)}, which is ${Math.round(computeMs / Math.max(1, answerMs))} times as long.`,
   card: (times: number) => {
     if (times === 0)
       return 'The graphics card is not used to search your plot files, because its results differ from the processor’s.'

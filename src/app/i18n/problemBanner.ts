@@ -24,11 +24,11 @@ export const conditionText = {
       : `Downloading the state at block #${height} from ${plural(peers, 'peer')}: ${done} of ${plural(total, 'part')} verified (${byteSize(bytes)})${etaMs === null || etaMs === 0 ? '' : `, about ${duration(etaMs)} left`}.`,
   fetched: 'State download progress',
   cut: (n: number) =>
-    `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative until a quorum votes for them.`,
+    `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative (not final) until enough validators vote for them.`,
   alone: 'Your node has no peers, so no other node receives your blocks.',
   aloneLight: 'This device has no peers, so it receives no new blocks.',
   stateMismatch: (height: number) =>
-    `This tab’s state at block #${height} differs from the state that the validators signed. The cause is corrupted memory or a bug. Do not rely on what this tab shows. Reload to download the state again.`,
+    `This tab’s state (balances and other data) at block #${height} differs from what the validators signed. The cause is corrupted memory or a bug. Do not rely on what this tab shows. Reload to download the state again.`,
   storageDenied:
     'This browser is not saving any data, so you will lose this agent when you reload or close the tab. To keep the agent, save its key on the Node screen.',
   storageFull: (used: number, quota: number) =>

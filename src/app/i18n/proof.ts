@@ -6,7 +6,7 @@ export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'set
 export const proofText = {
   heading: 'Proof',
   intro:
-    'Any value on the chain can be proved. Open a proof file, and this page verifies each step from the value to the validators’ signatures and back to the first block. The check runs in your browser, without a server.',
+    'A proof shows that a value, such as a balance, really is on the chain. Open a proof file, and this page verifies each step: from the value to the validators’ signatures, and from those to the first block. The check runs in your browser, without a server.',
   paste: 'Paste a proof file',
   pasteHint: 'Paste the text here, or drop a file anywhere on this page.',
   open: 'Open a file…',
@@ -15,7 +15,7 @@ export const proofText = {
   byHeight: 'Prove a block by its height',
   proveBlock: 'Prove it',
   byHeightNote:
-    'Blocks of any age can be proved. For very old blocks, a node that still stores their records, such as an archive node, must be reachable.',
+    'Blocks of any age can be proved. For a very old block, you must be able to reach a node that still stores it, such as an archive node (which keeps every block).',
   noNode: 'When this tab is a node, you can press “check” beside a value to open its proof here.',
   asking: 'Requesting the proof…',
   checking: 'Checking…',
@@ -64,17 +64,20 @@ export const proofText = {
     value: ['The value', 'The value is hashed to form a leaf of a tree of hashes, called a Merkle tree.'],
     branch: [
       'Up the tree',
-      'Each hash is combined with its sibling and hashed again, until only the root hash remains.'
+      'Each hash is joined to its sibling (the hash beside it in the tree) and hashed again, until only the root hash remains.'
     ],
     era: [
       'Up the era’s tree',
-      'Every 256 blocks form a group, called an era. One root hash summarises each era. All later states store that hash, so a block of any age can be proved.'
+      'Every 256 blocks form a group, called an era. One root hash summarises each era. The chain keeps that hash permanently, so a block of any age can be proved.'
     ],
     block: [
       'The block',
       'The root hash is stored in a block’s header, and the hash of that header identifies the block.'
     ],
-    ancestor: ['In the final chain', 'The state of a final block stores the hashes of the blocks before it.'],
+    ancestor: [
+      'In the final chain',
+      'The chain’s state (its stored data) at a final block includes the hashes of the blocks before it.'
+    ],
     sets: [
       'Who may sign',
       'The chain’s state at this block also lists the validators, in another branch of its Merkle tree.'
@@ -108,7 +111,8 @@ export const proofText = {
   pair: (below: string, siblingLeft: boolean) => (siblingLeft ? `hash(sibling, ${below})` : `hash(${below}, sibling)`),
   links: {
     'known-set': 'A state that was already verified lists exactly these validators for this height.',
-    third: 'At least a third of an already trusted validator set has signed, so at least one signer is honest.',
+    third:
+      'At least a third of the already trusted validators have signed. Fewer than a third are assumed to cheat, so at least one signer is honest.',
     anchor: 'The network’s authority appointed these validators.'
   } as Record<string, string>
 }

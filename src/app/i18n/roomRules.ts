@@ -7,7 +7,8 @@ import { plural } from './en'
 const utcDay = (ms: number): string =>
   new Date(ms).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' })
 
-const BELOW_A_THIRD = 'Final blocks survive all crashes and partitions, and Byzantine weight below a third.'
+const BELOW_A_THIRD =
+  'Final blocks survive all crashes and partitions. They also survive Byzantine validators that hold less than a third of the votes.'
 
 export const roomText = {
   card: {
@@ -43,30 +44,32 @@ export const roomText = {
     noAuthorityNote: 'This room has no authority, so only a quorum of validators can change its rules.',
     recovery: 'Recovery',
     /**
-     * For each mode: its name, what it does, and its tolerance in the words of README and PROTOCOL.
+     * For each recovery mode: its name, what it does, and the faults that it tolerates. The
+     * tolerances must agree with the tables in README.md and docs/PROTOCOL.md.
      */
     recoveries: {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
       proven: [
         'proven',
-        'The authority replaces missing validators once enough validators have promised to stop voting. Until then the room pauses. “Enough” means that the others could not form a quorum, even with the help of Byzantine validators that break their promise.',
+        'The authority replaces missing validators once enough validators have promised to stop voting. Until then the room pauses. So many must promise that the rest cannot form a quorum, even if Byzantine validators break their promise.',
         BELOW_A_THIRD
       ],
       'crash-safe': [
         'crash-safe',
         'The authority replaces missing validators once validators with a third of the votes have promised to stop voting. Until then the room pauses.',
-        'Final blocks survive all crashes and partitions. During a recovery, one Byzantine validator can be enough to fork the chain.'
+        'Final blocks survive all crashes and partitions. During a recovery, one Byzantine validator can be enough to fork the chain (split it into two conflicting histories).'
       ]
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
     leak: (heights: number, intervalMs: number) => [
       `inactivity leak after ${heights} non-final blocks, about ${duration(heights * intervalMs)}`,
-      'After that time, the online validators continue without the others. This needs more than half of all validators to be online. Validators that announced that they were leaving are not counted. (In protocol version 3, a third is enough.)',
-      'No guarantee once a partition outlasts the leak and any member, even an honest one, has been on both sides.'
+      'If no block becomes final for that long, the online validators continue without the others. More than half of all validators must be online. Validators that announced that they were leaving are not counted. (In protocol version 3, a third is enough.)',
+      'No guarantee once a partition outlasts the leak’s waiting time. If any member, even an honest one, has voted on both sides, each side can finalise its own chain.'
     ],
     tolerance: 'Tolerance',
     byzantine: 'A Byzantine validator is one that breaks the rules.',
     forced: 'Forced restart',
-    forcedTolerance: 'No guarantee: blocks finalised elsewhere are lost.',
+    forcedTolerance:
+      'No guarantee: a forced restart discards any blocks that the missing validators finalised on their own.',
     trusted: 'You have to trust the room’s authority, because it can force a restart.',
     scheduled: (name: string, height: number, blocks: number) =>
       `The room switches to ${name} at block #${height}, ${blocks > 0 ? `in ${plural(blocks, 'block')}` : 'now'}.`,

@@ -23,7 +23,7 @@ export const storageText = {
     'No: the browser may delete this data when the disk is full, when a private window closes, or (in Safari) after a week without a visit. Save your key to keep this agent.',
   persist: 'Request persistent storage',
   persistDenied:
-    'The browser denied the request. It usually agrees once you have visited often or added this page to your home screen.',
+    'The browser denied the request. Browsers usually agree once you have visited this page often or added it to your home screen.',
   persistGranted: 'The browser granted the request and will keep this node’s data.',
   cache: 'State cache',
   cacheValue: (states: number, hits: number, misses: number) =>
@@ -33,7 +33,7 @@ export const storageText = {
   warning: 'Needs attention',
   snapshots: 'Snapshots',
   snapshotsNote:
-    'A snapshot is a saved copy of the state, and your node restarts from the newest one. Data that is unchanged between snapshots is stored only once.',
+    'A snapshot is a saved copy of the chain’s state (balances and other data), and your node restarts from the newest one. Data that is unchanged between snapshots is stored only once.',
   noSnapshots: (every: number) => `There are no snapshots yet. The first is taken after ${every} final blocks.`,
   columns: { height: 'Height', root: 'State root', size: 'Size', taken: 'Taken', proof: 'Certificate' },
   taken: clockTime,

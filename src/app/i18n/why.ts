@@ -47,20 +47,21 @@ export const whyText = {
       `${mine ? 'You were' : `${name} was`} ranked ${NTH[rank] ?? `number ${rank + 1}`} among the proposers.`,
     counted: (have: number, all: number) => `The block was finalised with ${votes(have, all)}.`,
     countedNote:
-      'These validators sent a commit vote, the second of two voting phases. Any other nodes were offline, are not validators yet, or voted after the quorum was reached.',
+      'These validators sent a commit vote, the second of the two votes on a block. Any other nodes were offline, are not validators yet, or voted after the quorum was reached.',
     countedLater: (height: number) => `The block became final together with block #${height}, which builds on it.`,
     uncounted: 'A quorum finalised a block at this height.',
     uncountedNote:
       'This tab verified the result later, when it caught up, so it has no list of the validators that voted.',
     final: 'The block is therefore final.',
-    byCheckpoint: 'The room had no quorum, so its authority signed a checkpoint that declares the block final.',
+    byCheckpoint:
+      'The room had no quorum, so its authority (usually its creator) signed a checkpoint that declares the block final.',
     forcedNote: 'There is one exception: the room’s authority can force a restart that discards this block.',
     finalNote:
       'A conflicting block could reach a quorum only if at least a third of the validators voted for both blocks. Their signatures would prove that they cheated.',
     notYet: (have: number, all: number, need: number) => `The block has ${votes(have, all)} and needs ${need}.`,
     notYetSentence: (count: number, need: number, all: number) => `${missing(count)}. A quorum is ${need} of ${all}.`,
     second:
-      'A quorum has voted for the block, so it is notarised. Each validator that voted for no other block at this height now sends a commit vote.',
+      'A quorum has voted for the block, so it is notarised: it has passed the first of two votes. Each validator that voted for no other block at this height now sends a commit vote.',
     inTurn: 'This block has no votes yet, because validators vote on the earlier blocks first.',
     then: 'With enough votes, the block becomes final.',
     thenNote:
@@ -105,13 +106,13 @@ export const whyText = {
     unseenNote:
       'A light node only verifies final blocks. It receives no individual votes, so it cannot know which ones are missing.',
     waitingFor: (names: string[], more: number) => `Waiting for ${listed(names, more)}.`,
-    you: 'You opened this room, so you can force a restart without the missing validators. Blocks finalised elsewhere in the meantime would be lost.',
+    you: 'You opened this room, so you can force a restart without the missing validators. Any blocks that they finalised without you would be lost.',
     authorityCanRestart: (name: string) =>
       `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
     authorityRecovers: (name: string) =>
-      `${name} opened this room and can replace the missing validators automatically. First, enough online validators must promise to stop voting, which proves that the missing ones cannot finalise blocks on their own. Otherwise the room pauses until they return or its operator forces a restart.`,
+      `${name} opened this room and can replace the missing validators automatically. First, enough online validators must promise to stop voting, so that the missing ones cannot finalise a competing chain. If too few promise, the room pauses until the missing ones return or its operator forces a restart.`,
     whenBack: (name: string) =>
-      `${name} opened this room and is offline. The room resumes when enough validators return. Once ${name} is back, it may be able to replace the missing ones.`,
+      `${name} opened this room and is offline. The room resumes when enough validators return. Once ${name} is back, that node may be able to replace the missing validators.`,
     nextTab: (name: string) =>
       `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
     noAuthority: 'This room has no authority that could restart it, so it must wait for the missing validators.',
