@@ -140,8 +140,9 @@ export type LoadedSnapshot = StoredSnapshot & { chunks: ReadonlyMap<string, Uint
 export interface StoredStateHeader {
   height: number
   /**
-   * The epoch in which this header's validator set took effect. Consecutive epochs with the same
-   * set share one value.
+   * The group within which the store retains only the first header. Despite its name, nodes set it
+   * to a block height, because one epoch can need two headers (see `toStoredHeader` and
+   * `toStoredHeaders`).
    */
   epoch: number
   bytes: Uint8Array
@@ -163,9 +164,9 @@ export interface FinalPointer {
 }
 
 /**
- * Returns the newer of two pointers to the final block. The stored pointer only advances, so a
- * second store handle that lags behind cannot move it back (S2). If both name the same block, the
- * offered pointer wins only if it carries a new recovery checkpoint.
+ * Returns the newer of two pointers to the final block. A node's final chain only grows (invariant
+ * S2), so a second store handle that lags behind must not move the pointer back. If both name the
+ * same block, the offered pointer wins only if it carries a new recovery checkpoint.
  */
 export function newerFinalPointer(stored: FinalPointer | null, offered: FinalPointer | null): FinalPointer | null {
   if (stored === null || offered === null) return offered ?? stored
@@ -267,8 +268,8 @@ export interface SealedKey {
 
 /**
  * Summarises all votes and proposals that one key has signed in one network. `promises` is the
- * total number of vote records. It reveals a stale database even when the height is unchanged,
- * because one height can have several records.
+ * total number of vote records. That count exposes a database restored from an old copy even when
+ * `height` matches, because one height can have several records.
  */
 export interface SigningWatermark {
   /**

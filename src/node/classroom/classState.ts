@@ -28,11 +28,11 @@ import type { Sides } from './experimentRun'
  */
 export const MAX_STUDENTS = 64
 /**
- * How long a student's page can go without reporting before the student is shown as asleep. The
- * next constant is the time until the student is shown as gone. Visible pages report every second,
- * and hidden pages less often.
+ * How long a student's page can go without reporting before the student is shown as asleep. Visible
+ * pages report every second, and hidden pages less often.
  */
 const ASLEEP_AFTER_MS = 6000
+/** How long a student's page can go without reporting before the student is shown as gone. */
 const GONE_AFTER_MS = 120_000
 /**
  * The delay that the slow-node experiment adds to a node's messages. It is long enough for the node
@@ -44,11 +44,9 @@ const SLOW_NODE_DELAY_MS = 2500
  * During this time, the room is not reported as paused even if no blocks become final.
  */
 const RECONNECT_MS = 12_000
-/**
- * The number of blocks that the projector view shows. The constants below limit the size of a
- * question that the teacher asks the class.
- */
+/** The number of blocks that the projector view shows. */
 const SHOWN_BLOCKS = 6
+/** Limits on the size of a multiple-choice question that the teacher asks the class. */
 const MAX_QUESTION_LENGTH = 200
 const MAX_OPTION_LENGTH = 60
 const MAX_OPTIONS = 6

@@ -6,8 +6,8 @@ import type { StudentReport } from '../../bridge/classroom'
 import type { ChainView, Status } from '../../bridge/views'
 
 /**
- * The maximum number of blocks in a student's report. No classroom experiment builds this many
- * blocks without a quorum.
+ * The maximum number of blocks in a student's report. It must cover all the unfinalised blocks that
+ * one side of a partition builds during a classroom experiment.
  */
 const REPORTED_BLOCKS = 48
 

@@ -107,9 +107,9 @@ export class Anchors {
   }
 
   /**
-   * Handles a recovery checkpoint transaction in a final block. If it is the active checkpoint,
-   * this clears it. An earlier checkpoint leaves the active one in place. That case arises when the
-   * active checkpoint finalises a block that includes the earlier one.
+   * Call this for each recovery checkpoint transaction in a final block. If it is the active
+   * checkpoint, no later block needs to include it, so `active` is cleared. It can also be an older
+   * checkpoint, included in a block that the active one finalised. `active` then stays set.
    */
   noteIncluded({ payload }: Transaction): void {
     if (this.active !== null && equalBytes(this.active.payload, payload)) this.active = null
@@ -214,9 +214,10 @@ export class Anchors {
   }
 
   /**
-   * Signs the active recovery checkpoint again if another transaction has used its nonce. That can
-   * happen if a block was proposed before the checkpoint was known. The checkpoint must still get
-   * into a block, because nodes that are catching up learn the new validator set from it.
+   * Signs the active recovery checkpoint again if another of the authority's transactions has used
+   * its nonce. That can happen if a block was proposed before the checkpoint was known. The
+   * checkpoint must still get into a block, because nodes that are catching up learn the new
+   * validator set from it.
    */
   renew(): void {
     const { context } = this
@@ -235,9 +236,9 @@ export class Anchors {
 
   /**
    * Signs and applies a recovery checkpoint as the authority. The checkpoint finalises a block and
-   * makes the recently seen agents the new validators. Under the recovery rules, it is published
-   * only after it is stored (see `publishStored`). Otherwise the authority could lose the
-   * checkpoint in a crash and then sign a conflicting one.
+   * makes the recently seen agents the new validators. In a room whose rules include automatic
+   * recovery, it is published only after it is stored (see `publishStored`). Otherwise the
+   * authority could lose the checkpoint in a crash and then sign a conflicting one.
    * @param request defaults to this node's head, with no agent excluded
    */
   submit(
@@ -293,17 +294,18 @@ export class Anchors {
     const present = state
       .agents()
       .filter(({ status, publicKey }) => status === AGENT_ACTIVE && isEligible(toHex(publicKey)))
-    // Keep only the agents that have voting weight under the room's membership rule. Where weight
-    // must be earned, a new key must not gain weight just because other validators have left.
+    // Keep only the agents that have voting weight under the room's membership rule. In a room
+    // where weight comes from an invitation, stake or disk space, a new key must not gain weight
+    // just because other validators have left.
     const voters = agentsWithWeight(present, spaceOf(state), head.height, context.genesis.membership).slice(
       0,
       MAX_VALIDATORS
     )
     const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
     const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
-    // If too few validators remain, the authority becomes the only one. A set of two or three would
-    // stall as soon as one more tab closed. Such a set would be no safer, because the authority can
-    // replace it with another checkpoint.
+    // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of
+    // two or three would lose its quorum as soon as one more member left. Nor would it be safer,
+    // because the authority can replace it with another checkpoint.
     const isTooFew = state.knowsLeaving && named.length < context.genesis.minCommittee && self.length > 0
     // If no agent qualifies, make the authority the only validator. The authority can always vote
     // at the heights after its own checkpoint, even if its protection against double signing has

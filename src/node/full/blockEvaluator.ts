@@ -132,9 +132,10 @@ export class BlockEvaluator {
   }
 
   /**
-   * Returns the agent's mood. A stalled round makes the agent frustrated. Otherwise the mood
-   * depends on recent events on this branch, and joining an alliance takes precedence over seeing a
-   * good meme. Anyone can recompute any mood except frustration from the public key and the chain.
+   * Returns the agent's mood, which is one input to its score for a block. A stalled round makes
+   * the agent frustrated. Otherwise a recent new alliance on this branch makes it excited, or else
+   * a recent good meme makes it happy. Every mood except frustration follows from the chain, so any
+   * node can recompute it.
    */
   #mood(parentState: WorldState | null): Mood {
     if (this.view.stalled()) return 'frustrated'
@@ -150,9 +151,10 @@ export class BlockEvaluator {
   }
 
   /**
-   * Collects the social inputs to a block's score. They are trust in the proposer, the block's
-   * meme, payments offered to this agent, and incidents between agents at this height. They also
-   * include any alliance with the proposer that has the `supportVote` term.
+   * Collects the social inputs to a block's score: this agent's trust in the proposer, whether the
+   * two are allies or rivals, the block's meme, the proposer's payments to this agent, and
+   * incidents between agents at this height. An alliance counts only if its members agreed to
+   * support each other's blocks (`supportVote`).
    */
   #socialFacts(
     entry: BlockEntry,
@@ -187,8 +189,8 @@ export class BlockEvaluator {
   }
 
   /**
-   * Returns how many blocks ago `agent` (a hex key) rejected one of this node's blocks, or null if
-   * it has not done so within SLIGHT_BLOCKS.
+   * Returns how many blocks ago `agent` (a hex key) published a negative opinion of one of this
+   * node's blocks, or null if it has not done so within the last SLIGHT_BLOCKS blocks.
    */
   #slightAge(height: number, agent: string): number | null {
     const { tree, signer } = this.view
@@ -234,9 +236,9 @@ export class BlockEvaluator {
 }
 
 /**
- * Returns the quality of the block's best meme, preferring the proposer's own memes. For a block
- * without a meme, the result is null if the chain has other memes, and a neutral value if it has
- * none.
+ * Returns the quality of the block's best meme, preferring the proposer's own memes. Returns null
+ * for a block without a meme, which some personalities hold against the block. Until the chain has
+ * its first meme, every block gets a neutral value instead.
  */
 function bestMemeQuality(state: WorldState, transactions: readonly Transaction[], proposer: Uint8Array): number | null {
   if (state.view.memes.count === 0) return NEUTRAL_FACTS.meme

@@ -69,8 +69,8 @@ export class ConsensusSigner {
     const { context } = this
     const { state } = parent
     assert(state !== null, 'the parent of a proposal must have been executed')
-    // Before building the block, record that this node is using its turn to propose. Do not propose
-    // if the turn cannot be claimed.
+    // Record the use of this turn before building the block. The claim fails if this node has
+    // already tried to propose on this parent.
     if (!this.turns.claim(parent, turn, now)) return
     const timestamp = context.rules.familyOf(state).timestamp(state, turn, now)
     const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }

@@ -49,9 +49,9 @@ export class Finality {
   /**
    * Stores the notarisation certificate that ended the round. The certificate must be written
    * before this node's finalisation vote, which bars the node from notarising again at this height.
-   * Otherwise a crash could lose the certificate but keep the vote. Other nodes cannot rebuild a
-   * certificate that contained a Byzantine vote, so the chain could then be stuck at this height
-   * permanently.
+   * Otherwise a crash could lose the certificate but keep the vote. If a Byzantine validator sent
+   * one of the certificate's votes only to this node, no other node could rebuild the certificate,
+   * and the chain could be stuck at this height permanently.
    */
   storeNotarisation({ height, hash }: BlockEntry): void {
     const proof = this.context.rounds.peek(height)?.notarisations.get(hash)
@@ -122,9 +122,9 @@ export class Finality {
   }
 
   #batch(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null): CommitBatch {
-    // Use the last block of this batch, not the tree's final block. The tree may already be further
-    // ahead if a recovery checkpoint was followed by a certificate. Those later blocks belong to
-    // the next batch.
+    // Use the last block of this batch, not the tree's final block. If a recovery checkpoint and
+    // then a certificate have each finalised blocks, the tree is already further ahead, and the
+    // certificate's blocks belong to the next batch.
     const { height, hash } = finals.at(-1)!
     const certificates = [
       ...(certificate === null ? [] : [certificate]),

@@ -159,8 +159,9 @@ export type CoreEvent =
   | { kind: 'abstained'; height: number; code: string }
   | { kind: 'refused-block'; height: number; hash: string; proposer: Uint8Array; failure: Failure }
   /**
-   * The node's assessment of whether it is in sync has changed. This event and the next two occur
-   * only in consensus families where a node must be in sync before it may propose.
+   * The node's assessment of whether it is in sync has changed. This event occurs only in consensus
+   * families where a node must be in sync before it may propose. The `turn` and `claim` events
+   * occur in those families, and wherever proposers wait for better-ranked ones.
    */
   | { kind: 'sync-state'; snapshot: NetworkSnapshot }
   /**
@@ -191,7 +192,7 @@ export type Effect =
    * reads). This takes as long as executing the block and needs only the core's current state.
    */
   | { type: 'serveWitness'; id: number; asked: WitnessRequest; packed: boolean }
-  /** Answer with a proof, reading old blocks from the store if necessary. */
+  /** Answer a peer's request for a Merkle proof, reading old blocks from the store if necessary. */
   | { type: 'serveProof'; id: number; subject: Uint8Array }
   /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
   | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }

@@ -23,8 +23,8 @@ import type { PeerId } from '../ports'
 import { AgentIndex, AgentTimes } from '../network/agentIndex'
 
 /**
- * The number of slots without a message after which a validator counts as absent. One block
- * interval is added to this time.
+ * A validator counts as absent once it has sent no message for one block interval plus this many
+ * slots.
  */
 const ABSENT_AFTER_SLOTS = 5
 
@@ -44,13 +44,15 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   readonly lastSeen: AgentTimes
   readonly clock: RoomClock
   /**
-   * The highest height at which the store refused to record this node's vote or proposal. The store
-   * refuses if this key may already have signed a conflicting message elsewhere (R6).
+   * The highest height at which the store refused to record this node's vote or proposal, because
+   * the key may already have signed a conflicting message elsewhere (R6). The node counts itself as
+   * absent until its round is above this height.
    */
   silentAt = 0
   /**
-   * The height up to which the store refuses to record votes and proposals, to prevent double
-   * signing. The value is updated at each refusal.
+   * The height up to which the store will refuse every vote and proposal, to prevent double
+   * signing. The store reports it with each refusal. Unlike `silentAt`, it can cover heights at
+   * which the node has not tried to sign yet.
    */
   closedUpTo = 0
   readonly publicKey: Uint8Array
@@ -113,7 +115,10 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   readonly isVoter = (publicKey: string): boolean =>
     this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
 
-  /** Whether this network's rules cover recovery after validators leave (R13 to R17). */
+  /**
+   * Whether the room's rules version includes automatic recovery after validators leave (R13 to
+   * R17). Rooms created by earlier releases may lack it.
+   */
   get hasRecoveryRules(): boolean {
     return this.tree.final.state!.knowsLeaving
   }

@@ -70,8 +70,8 @@ import { TurnTracker } from '../production/turnTracker'
 import type { AgentIndex } from '../network/agentIndex'
 
 /**
- * The interval at which a node rechecks whether it is in sync, while only that check keeps it from
- * using its turn to propose.
+ * How often a node rechecks whether it is in sync when its turn to propose has come but it must be
+ * in sync first.
  */
 const GATE_POLL_MS = 250
 /**
@@ -109,8 +109,9 @@ export interface NodeOptions extends RecoveryOptions {
   /** Encoded state headers from the store, in ascending order, to serve to light nodes. */
   stateHeaders?: readonly Uint8Array[]
   /**
-   * Replaces the implementation of the consensus rules. The simulator sets this option and the next
-   * three, which supply a cheaper VRF and caches shared by all nodes in the process.
+   * Replaces the implementation of the consensus rules. Only the simulator sets this option and the
+   * next three. It uses them to substitute deliberately flawed rules, a cheaper VRF, and caches
+   * that all nodes in the process share.
    */
   rounds?: typeof RankedRounds
   coordinator?: typeof RecoveryCoordinator
@@ -151,8 +152,8 @@ export class NodeCore {
    */
   readonly #recovery: RecoveryCoordinator | null
   /**
-   * The next time at which the recovery logic must run. That logic covers this validator's
-   * abstention from voting and the authority's coordinator.
+   * When the recovery logic must next run: `OwnAbstention` on any validator, and
+   * `RecoveryCoordinator` on the authority.
    */
   #recoveryAt = 0
   #wakeAt = Infinity
@@ -339,9 +340,9 @@ export class NodeCore {
   }
 
   /**
-   * The condition under which the authority signs a recovery checkpoint automatically. On other
-   * nodes, this is the condition that the genesis allows. The authority's own node may use a
-   * stricter one.
+   * The condition under which the authority signs a recovery checkpoint automatically. The genesis
+   * sets it, but the authority's operator may choose a stricter one. Other nodes do not know that
+   * choice and report the genesis setting.
    */
   get recoveryMode(): RecoveryMode {
     return this.#recovery?.mode ?? recoveryModeOf(this.genesis, this.tree.final.state!.rulesVersion)
@@ -483,8 +484,9 @@ export class NodeCore {
 
   /**
    * Returns the earliest time at which this node may propose. If the consensus family requires the
-   * node to be in sync, that check overrides the user's timing settings. A node that cannot sign in
-   * this round does not propose at later heights either. The other nodes then see it as absent.
+   * node to be in sync, that check overrides the user's timing settings. While the store refuses to
+   * let the node sign in this round, it proposes nothing, even at later heights, so that the other
+   * nodes see it as absent.
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
     if (!this.#context.canSign) return Infinity
@@ -774,7 +776,8 @@ export class NodeCore {
    * so that block processing can continue in between.
    */
   #writeSnapshot(now: number): void {
-    // Committing a snapshot may delete stored chunks that it does not reference.
+    // Committing a snapshot may delete chunks that it does not reference, so state sync can no
+    // longer assume that the chunks it stored are still there.
     if (this.#snapshots.writeSlice(now)) this.#stateSync.clearStoredRoots()
   }
 
@@ -797,8 +800,8 @@ export class NodeCore {
     this.#evaluator.forget(entry.height)
     for (const { transactions } of dropped)
       for (const transaction of transactions ?? []) this.#takeTransaction(transaction, now)
-    // Do not treat the dropped blocks as abandoned. Those above the downloaded state will be
-    // fetched again.
+    // Pass no orphaned blocks, because the dropped blocks did not lose to another branch. Those
+    // above the downloaded state will be fetched again.
     this.#ownTransactions.prune(this.tree.final, [])
     this.#snapshots.adopt(entry, outcome, storedChunkRoots, this.#finality.dropAll(dropped), now)
   }

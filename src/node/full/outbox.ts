@@ -20,9 +20,9 @@ export class Outbox<Own, Request extends SentRequest> {
   readonly #requests = new Map<number, Request>()
   #nextRequest = 1
   /**
-   * The queued effects, or null if there are none. Using null instead of an empty array saves
-   * memory. Most inputs produce one effect, but pushing onto an empty array allocates space for
-   * seventeen.
+   * The queued effects, or null if there are none. Most inputs produce one effect. Creating the
+   * array with that effect saves memory, because V8 allocates 17 elements on the first push onto an
+   * empty array.
    */
   #effects: (SharedEffect | Own)[] | null = null
 

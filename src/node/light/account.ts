@@ -34,8 +34,8 @@ const MAX_PENDING_TRANSACTIONS = 64
 /** Pending transactions are resubmitted to a peer after this many block intervals. */
 const RESUBMIT_INTERVALS = 2
 /**
- * The maximum number of peers that the node asks for the blocks that show which transaction used a
- * nonce. It asks one peer per block interval.
+ * Once the nonce of a pending transaction has been used, the node asks peers for the blocks that
+ * show which transaction used it. It gives up after this many requests.
  */
 const MAX_OUTCOME_REQUESTS = 5
 
@@ -79,9 +79,9 @@ export class Account {
   /** Pending transactions, whose nonces are not yet known to be used. */
   waiting: Transaction[] = []
   /**
-   * This node's transactions whose nonces were used after height `after`. Each nonce may have been
-   * used by this node's transaction or by a competing one. `asked` counts the requests sent to
-   * peers to find out which.
+   * This node's transactions whose nonces were used in the blocks above height `after`, up to the
+   * block `until`. Each nonce may have been used by this node's transaction or by a competing one.
+   * `asked` counts the requests sent to peers to find out which.
    */
   #used: { transactions: Transaction[]; after: number; until: BlockRef; asked: number } | null = null
   #resubmitAt = 0
@@ -232,8 +232,9 @@ export class Account {
   }
 
   /**
-   * Registers the agent so that it receives a balance, and then sends a leave transaction. A light
-   * node never votes, so it must stay out of the validator set.
+   * Registers the agent so that it receives a balance, and then sends a leave transaction, which
+   * gives up the agent's place as a validator. A light node never votes, so it must stay out of the
+   * validator set.
    */
   maintainMembership(now: number): void {
     if (this.name === null || this.known === null || this.waiting.length > 0) return

@@ -14,8 +14,9 @@ import type { LightNetwork } from '../../core/light/stateHeader'
 import type { Certificate, Header } from '../../core/schema'
 
 /**
- * The number of heights between blocks that can serve as trusted checkpoints. This is about half a
- * minute at 2 s per block. It must not exceed MAX_DESCENDANTS.
+ * The number of heights between blocks that can serve as trusted checkpoints, about half a minute
+ * at 2 s per block. It must not exceed MAX_DESCENDANTS, the number of block headers that a state
+ * header can carry between its block and a later certified block.
  */
 export const CHECKPOINT_INTERVAL = 16
 /**
@@ -29,8 +30,8 @@ export class CheckpointHeaders {
   /** Encoded headers by height, in ascending order. */
   readonly #headers = new Map<number, Uint8Array>()
   /**
-   * The newest checkpoint block, if it still lacks a certificate, together with the headers of its
-   * descendants.
+   * The newest checkpoint block, if no certificate proves it yet. `above` holds the headers of its
+   * final descendants, whose certificate can prove it too.
    */
   #pending: { entry: BlockEntry; above: Header[]; tip: string } | null = null
 

@@ -135,10 +135,9 @@ export class HeaderChain {
   }
 
   /**
-   * Returns a chain of verified headers from the root of trust to the block of `header`. Unlike
-   * `steps`, the result can include headers that only an older block needs. If the same block was
-   * verified with different signatures, the result ends with that verified header instead of
-   * `header`.
+   * Returns a chain of verified headers from genesis or the trusted checkpoint to the block of
+   * `header`. Unlike `steps`, which leads only to the head, it can lead to an older block. If this
+   * node has verified another header for the same block, the chain may end with that one instead.
    * @param header a header of a trusted block
    * @returns null if the necessary headers are no longer retained
    */

@@ -39,8 +39,8 @@ const CONFIG_PATH = ['blocks', 'config', 'active']
  */
 const REGISTRY_INTERVALS = 8
 /**
- * The node sends one in this many polls for the newest block to the room's authority. The replies
- * show whether this node's chain has diverged from the authority's chain.
+ * Of every this many polls for the newest block, one goes to the room's authority. The replies show
+ * whether this node's chain has diverged from the authority's chain.
  */
 const AUTHORITY_INTERVALS = 8
 /**
@@ -155,16 +155,17 @@ export class LightCore {
   }
 
   /**
-   * The room's shared clock minus this device's clock, in ms. It has the same meaning as the field
-   * in `Status`.
+   * The room's shared clock minus this device's clock, in ms. This is a rough estimate, and is 0
+   * unless the clocks differ by a minute or more.
    */
   get roomAheadMs(): number {
     return this.#clockSkew.ahead(this.config.blockIntervalMs)
   }
 
   /**
-   * The time at which the chain stopped finalising blocks, as in `Status`. It is null after a fork
-   * is detected, because the node then no longer waits for blocks.
+   * While finality is stalled, the time of the newest final block by this device's clock, and
+   * otherwise null. It is also null after a fork is detected, because the node then no longer waits
+   * for blocks.
    */
   get stalledSince(): number | null {
     const { config, genesis } = this
@@ -264,10 +265,11 @@ export class LightCore {
     request.take(result.ok ? { ok: true, value: result.value.value } : result)
   }
 
-  // ---- Start no new requests while a state header is being fetched, because verifying their replies may need that header.
+  // ---------------------------------------------------------------------------------------- upkeep
 
   #upkeep(now: number): void {
-    // Later requests may depend on a header that is still in flight, so they wait for it.
+    // Start no new requests while a state header is being fetched, because verifying their replies
+    // may need that header.
     const isIdle = !this.trust.isSyncing
     if (isIdle && this.trust.fork === null) this.#poll(now)
     this.account.maintainMembership(now)

@@ -165,8 +165,8 @@ export class LookupQueue {
       lookup.attempts++
       return trust.syncFrom(from, failure => {
         if (failure !== null) this.#retry(lookup, failure)
-        // The header sync has just verified this peer's chain up to the new head. The reply's
-        // header can be accepted without another request if it is not above that head.
+        // `syncFrom` has just proved that this peer's chain contains the trusted head. A header
+        // from the same peer that is not above that head therefore needs no further ancestry proof.
         else if (
           needsAncestry &&
           header.header.height <= trust.headerChain.head.height &&

@@ -33,8 +33,8 @@ export class StallDetector {
   }
 
   /**
-   * @param extraSlots the additional slots that a round may take under the room's proposer
-   *   selection rules
+   * @param extraSlots the slots that may pass in a healthy round before the first vote is possible
+   *   (the consensus family's `graceSlots`)
    * @returns whether the room appears to have stopped finalising blocks
    */
   isStalled({ blockIntervalMs, slotMs }: Pick<ChainConfig, 'blockIntervalMs' | 'slotMs'>, extraSlots: number): boolean {

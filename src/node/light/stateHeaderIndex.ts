@@ -120,8 +120,9 @@ export class StateHeaderIndex {
   }
 
   /**
-   * Returns true if the block's state has a validator set that differs from what the newest
-   * retained header implies.
+   * Returns true if a header must be retained for this block. That is the case after a recovery
+   * checkpoint, or if the block's state lists a validator set that a light node cannot infer from
+   * the newest retained header.
    */
   #hasNewSets({ state }: BlockEntry): boolean {
     if (state === null) return false
@@ -144,8 +145,9 @@ export class StateHeaderIndex {
   }
 
   /**
-   * Retains a header for the previous final block. As the last block of an epoch it could not be
-   * proved alone, but its descendants' certificate now proves it.
+   * Retains a header for the previous final block, to bridge the gap when the newest header cannot
+   * be verified from the last retained one. That block ended an epoch, so it could not be proved
+   * until this later certificate arrived.
    */
   #retainEpochEnd(previous: BlockEntry, finals: readonly BlockEntry[], certificate: Certificate): void {
     if (finals.length > MAX_DESCENDANTS || previous.state === null || previous.height === 0) return
@@ -179,8 +181,8 @@ export class StateHeaderIndex {
       this.#network,
       makeStateHeader(entry.header, entry.state, certificate, headers, anchor)
     )
-    // No valid header exists between a recovery checkpoint and the block that includes it. Until
-    // that block, no state lists the validators that are signing.
+    // Inspection fails for the blocks between a recovery checkpoint's target and the block that
+    // includes the checkpoint. Their states do not list the new validators that signed them.
     return inspected.ok ? inspected.value : null
   }
 

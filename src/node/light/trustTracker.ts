@@ -135,9 +135,9 @@ export class TrustTracker {
   }
 
   /**
-   * Returns true if the header is certified from genesis but is not the checkpoint's block,
-   * although it has the same height. In that case the checkpoint is not on this network's chain, or
-   * more than a third of the validators are Byzantine.
+   * Returns true if the header proves, starting from genesis, that a different block is final at
+   * the checkpoint's height. Either the checkpoint is not on this network's chain, or more than a
+   * third of the validators are Byzantine.
    */
   #contradictsCheckpoint(header: StateHeader): boolean {
     const { height, hash } = this.checkpoint!
@@ -148,8 +148,9 @@ export class TrustTracker {
   }
 
   /**
-   * Reports the error only after several peers, or all of them, have failed. A single peer may
-   * simply have joined too late.
+   * Records that a peer could not help the node to start from the checkpoint. The error is reported
+   * only after several peers, or all of them, have failed, because a single peer may simply have
+   * joined too late to have the header.
    */
   #noteCheckpointMiss(from: PeerId, error: CheckpointError): void {
     this.#checkpointMisses.add(from)
@@ -196,8 +197,8 @@ export class TrustTracker {
       else this.acceptIfOnChain(step, from)
     }
     if (!taken.ok) {
-      // `HeaderSync` just rejects a different block at a known height, but this node must check
-      // whether the header is evidence of a fork.
+      // `HeaderSync` treats a different block at a known height as an ordinary error. Check the
+      // header here too, because it may be evidence of a fork.
       const rejection = header === null ? null : this.acceptIfOnChain(header, from)
       if (rejection?.code === 'fork' || rejection === OTHER_HISTORY) return rejection
       if (LINK_FAILURES.has(taken.code)) this.context.reportMismatch(from, taken.code)
@@ -323,8 +324,9 @@ export class TrustTracker {
   }
 
   /**
-   * Returns true if the same validator set certified both blocks. Two quorums of one set overlap,
-   * so a recovery checkpoint cannot explain the conflict.
+   * Returns true if one validator set certified both `other` and the trusted block at its height.
+   * Two quorums of one set overlap, so some validators signed both blocks. Different sets could
+   * instead be the result of a recovery checkpoint.
    */
   #isEquivocation(other: InspectedHeader): boolean {
     const known = this.headerChain.headers.find(({ header }) => header.height === other.state.height)

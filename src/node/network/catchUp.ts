@@ -21,9 +21,9 @@ import type { PeerId } from '../ports'
 import type { StateSync } from './stateSync'
 
 /**
- * The maximum number of blocks in a range reply. A range must end at a certified block. After an
- * inactivity leak (R12), a whole chain of uncertified (tentative) blocks can come before that
- * block.
+ * The maximum number of blocks in a range reply, which must end at a certified block. The limit is
+ * higher in a room with an inactivity leak (R12), where validators go on building without a quorum
+ * and so leave long runs of blocks without certificates.
  */
 export const maxRangeLength = ({ leakAfter }: Pick<Genesis, 'leakAfter'>): number =>
   leakAfter > 0 ? HEIGHT_WINDOW : MAX_RANGE_BLOCKS
@@ -160,8 +160,8 @@ export class CatchUp {
     this.#buffered.clear()
     let from = final.height + 1
     for (let ahead = 0; ahead < MAX_PARALLEL_RANGES; ahead++) {
-      // The last height whose validator set follows from the final blocks before `from`. An
-      // ordinary range ends there.
+      // The last height whose validator set is decided by the blocks before `from`. An ordinary
+      // range ends there, because this node could not verify a later certificate.
       const lastKnown = (epochOf(from, epochLength) + lookahead + 1) * epochLength
       const isLongRange = this.#longRangeAbove === final.height
       const count = isLongRange ? maxRangeLength(context.genesis) : Math.min(lastKnown - from + 1, MAX_RANGE_BLOCKS)
@@ -206,8 +206,8 @@ export class CatchUp {
     const certificate = reply.certificate[0]
     const last = reply.blocks.at(-1)
     if (certificate === undefined || last === undefined) {
-      // Tentative blocks that a recovery checkpoint finalised have no certificates, so the next
-      // request asks for a longer range.
+      // The range may have been too short to reach a certificate, because blocks that a recovery
+      // checkpoint finalised have none. Alternate between long and ordinary ranges until one works.
       this.#longRangeAbove = this.#longRangeAbove === context.tree.final.height ? null : context.tree.final.height
       // The peer may also have pruned the blocks, in which case only state sync can help.
       this.stateSync.noteBlocksPruned(from)
@@ -232,16 +232,17 @@ export class CatchUp {
     if (leaks || reply.blocks.some(block => this.anchors.isIncludedIn(block)))
       this.intake.takeBlocks(reply.blocks, from, now)
     const failure = context.rounds.addCertificate(certificate)
-    // A recovery checkpoint in the range has finalised more blocks, so the peer was useful. The
-    // certificate's validator set is still unknown, and the next request starts above the new final
-    // block.
+    // The certificate cannot be verified yet, but a recovery checkpoint in the range has finalised
+    // more blocks. The peer's claim to be ahead was therefore true, and the next request starts
+    // above the new final block.
     if (failure?.code === 'unknown-set' && context.tree.final.height >= asked)
       return context.peers.noteClaim(from, true)
     // This node asked for more than it can verify, so the peer is not at fault.
     if (failure?.code === 'unknown-set' && wasLongRange) return
     if (failure !== null && failure.code !== 'duplicate' && failure.code !== 'below-final') {
-      // After a forced restart, an invalid certificate is not penalised. The peer may have missed
-      // the restart and still hold certificates of the replaced validator set.
+      // Do not penalise an invalid certificate while a recovery checkpoint is waiting to be
+      // included in a final block. The peer may have missed a forced restart and still hold
+      // certificates of the replaced validator set.
       return this.anchors.active === null ? reject(failure.code) : context.peers.noteClaim(from, false)
     }
     context.peers.noteClaim(from, true)

@@ -58,8 +58,8 @@ export class HeadTracker {
     let ancestor: BlockEntry | undefined = before
     while (ancestor !== undefined && !tree.isAncestor(ancestor, head)) ancestor = tree.get(ancestor.parent)
     const ancestorHeight = ancestor?.height ?? tree.final.height
-    // A lower head on the same branch means that a stalled round has ended, which is not a
-    // reorganisation.
+    // The head moves back along its own branch when a stalled round ends, because the blocks built
+    // during the stall are not notarised. That is not a reorganisation.
     if (ancestor === head) return
     this.context.event({
       kind: 'reorg',

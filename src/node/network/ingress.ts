@@ -94,8 +94,8 @@ const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.packedWitnessRequest.id]: WITNESS_COST_BYTES
 }
 /**
- * The maximum number of token buckets, one per peer. It exceeds the number of links that a relay
- * has.
+ * The maximum number of token buckets, one per peer. Even a relay server has fewer connections than
+ * this.
  */
 const MAX_BUCKETS = 512
 
@@ -191,8 +191,9 @@ function readReply(networkId: Uint8Array, request: RequestName, bytes: Uint8Arra
 export type SeenIds<Id = string> = Pick<GenerationMap<Id, true>, 'get' | 'set'>
 
 /**
- * One token bucket per peer. Each is stored as the value of `Ingress.#refilledBytes` at which it
- * will be full again.
+ * One token bucket per peer. All buckets refill at the same rate, so one shared counter,
+ * `Ingress.#refilledBytes`, tracks the refill. Each bucket is stored as the value of that counter
+ * at which the bucket will be full again.
  */
 export type Buckets = Pick<GenerationMap<PeerId, number>, 'get' | 'set'>
 

@@ -25,9 +25,9 @@ export interface PeerState {
   height: number
   finalHeight: number
   /**
-   * The peer's final height minus this node's at the time of the peer's report, capped at 0.
-   * Storing the difference stops this node's later progress from making the peer appear to fall
-   * behind.
+   * How far the peer was behind when it last reported: its final height minus this node's at that
+   * time, or 0 if it was not behind. Storing the difference stops this node's later progress from
+   * making the peer appear to fall behind.
    */
   lead: number
   /** The number of consecutive failed requests. */
@@ -147,7 +147,8 @@ export class PeerBook {
     { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>,
     ownFinal: number
   ): void {
-    // A lower final height means that the peer has discarded its history.
+    // A final height can only fall if the peer has discarded its history, so an earlier conflict no
+    // longer applies.
     if (finalHeight < note.finalHeight) note.conflicts = false
     note.height = height
     note.finalHeight = finalHeight
@@ -265,10 +266,10 @@ export class PeerBook {
    * A peer is ready if it has sent a hello and answers requests. Its claim to be ahead counts only
    * while it can supply the blocks.
    * @param reportsHeights whether the owner of a key sends presence messages. A newcomer sends none
-   *   until a block registers it, so its hello is stale. Counting it as behind would deadlock, with
-   *   the proposers and the newcomer waiting for each other.
-   * @param isVoter whether a public key (hex) has a vote. Keys are free to create, so if any voter
-   *   is ready, every non-voter is given the voters' median lead.
+   *   until a block registers it, so its known height is stale and it never counts as behind.
+   *   Otherwise proposers would wait for the newcomer, which is itself waiting for their block.
+   * @param isVoter whether a public key (hex) has a vote. If any voter is ready, every non-voter is
+   *   given the voters' median lead, so that an attacker cannot sway the result by creating keys.
    */
   leads(
     ownFinal: number,
@@ -297,9 +298,10 @@ export class PeerBook {
    * Estimates how many final blocks the room is ahead of `finalHeight`. It uses the median claim of
    * the credible peers, so one peer in three cannot skew it. Peers that have sent no hello, such as
    * frozen tabs, are ignored.
-   * Two rules stop other newcomers, who are also behind, from lowering the estimate. The
-   * validators' median takes precedence if it is far ahead. Peers that are not ahead are ignored if
-   * this node's final block is old.
+   *
+   * When many nodes join together, most peers are behind and would pull the median down. Two rules
+   * prevent that. If the validators' median lead is at least FAR_BEHIND_BLOCKS, the estimate is at
+   * least that lead. If `age` is at least FAR_BEHIND_BLOCKS, only the peers that are ahead count.
    * @param isVoter whether a public key (hex) has a vote
    * @param age the age of this node's final block, in block intervals
    */

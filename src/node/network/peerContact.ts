@@ -137,9 +137,9 @@ export class PeerContact {
   }
 
   /**
-   * Restarts polling at the shortest interval. By the time a node has caught up, its information
-   * about peers' heights is stale, and its source may itself have been behind. The next presence
-   * message could be seconds away.
+   * Restarts polling at the shortest interval. Call it after catching up, because the node may
+   * still be behind: the peers' known heights are stale by then, and the peer that supplied the
+   * blocks may have been behind too. The next presence message could be seconds away.
    */
   resetPollBackoff(): void {
     this.#pollAt = 0
@@ -189,9 +189,9 @@ export class PeerContact {
     const { peers, rounds, tree } = this.context
     const { slotMs } = tree.final.state!.config
     const maxBackoffMs = POLL_INTERVAL_SLOTS * slotMs
-    // A round is overdue one slot after its best-ranked block should have been notarised, or when
-    // finality lags behind the rounds. Just after joining or catching up, the time at which the
-    // node entered the round is meaningless. Only the final block's timestamp is used then.
+    // A round is overdue one block interval and two slots after this node entered it. Just after
+    // joining or catching up, while the backoff is still growing, the entry time says nothing about
+    // the room's progress. The delay is then measured from the final block's timestamp.
     const entered = this.#pollBackoffMs < maxBackoffMs ? 0 : (rounds.record(rounds.round).enteredAt ?? now)
     const late = Math.max(entered, tree.final.header.timestamp) + rounds.intervalMs + 2 * slotMs
     const due = Math.max(late, this.#pollAt)

@@ -118,8 +118,8 @@ function selectVotes(byHash: readonly Ballot[], budget: number): Vote[] {
 }
 
 /**
- * Builds the announcement of a block. It includes the parent's certificate whenever there is one
- * (R2, R7).
+ * Builds the announcement of a block. It includes the parent's certificate whenever there is one,
+ * so that a peer that missed the parent's votes can still accept the block (R2, R7).
  * @param isRequested false for a broadcast. If all proposers broadcast at the same time, only the
  *   first-ranked one includes its body.
  */

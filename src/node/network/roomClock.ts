@@ -72,8 +72,9 @@ export class RoomClock {
    */
   #hasSeenQuorum = false
   /**
-   * The validator weights for which every validator's clock was within the tolerance of room time,
-   * or null. While this is set, the median need not be recomputed.
+   * Caches the last result of `update`. If every validator's clock was within the tolerance of room
+   * time, this holds that validator set's weights, and otherwise null. While it is set, the median
+   * need not be recomputed for the same set.
    */
   #agreedWeights: ValidatorSet['weights'] | null = null
   /** The sender of the last accepted sample. */
@@ -104,8 +105,9 @@ export class RoomClock {
   }
 
   /**
-   * Updates chain time from a final block that has just arrived or has a future timestamp. A lead
-   * of up to one block interval is ignored, because waiting that long is harmless.
+   * Lets room time continue from a final block's timestamp if that is ahead of the validators'
+   * clocks. Call it for a final block that has just arrived or has a future timestamp. A lead of up
+   * to one block interval is ignored, because waiting that long is harmless.
    * @param own the local clock
    */
   follow(timestamp: number, own: number, { slotMs, intervalMs }: { slotMs: number; intervalMs: number }): void {
@@ -115,8 +117,8 @@ export class RoomClock {
       if (isNew) this.#chainAhead = -Infinity
       return
     }
-    // Ignore a timestamp that is at most one slot ahead, which any valid block is allowed to be
-    // (R10). Following those would let Byzantine proposers speed up time.
+    // Move forwards only for a timestamp that is more than one slot ahead. Any valid block may be
+    // one slot ahead (R10), and following those would let Byzantine proposers speed up time.
     if (ahead > this.#chainAhead + slotMs || (isNew && ahead < this.#chainAhead)) this.#chainAhead = ahead
     this.#followedTimestamp = timestamp
   }

@@ -88,14 +88,14 @@ export class StateSync {
 
   /**
    * Returns the lag in final blocks if state sync is worthwhile, or 0 if fetching blocks is enough.
-   * A sync also starts once every peer that claims to be ahead has failed to supply the missing
-   * blocks. One such peer is enough, since most peers may be as far behind as this node, for
-   * example when a class returns from a break.
+   * It is worthwhile if the lag is large, or if every peer that claims to be ahead has failed to
+   * supply the missing blocks. The second case applies even if only one peer is ahead, because most
+   * peers may be as far behind as this node, for example when a class returns from a break.
    */
   #lagForSync(): number {
     const { peers, tree } = this.context
     const { height } = tree.final
-    // This is the usual case, and it avoids scanning all peers several times.
+    // Usually no peer is ahead. Returning early avoids scanning all peers several times.
     if (peers.maxLead(height) < Math.min(MIN_LAG_BLOCKS, STATE_SYNC_FROM)) return 0
     const ahead = peers.aheadOf(height + MIN_LAG_BLOCKS - 1)
     if (ahead.length > 0 && ahead.every(peer => this.#prunedPeers.has(peer))) return peers.maxLead(height)

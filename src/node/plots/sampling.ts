@@ -10,8 +10,9 @@ import { PLOT_BYTES } from '../../core/limits'
 import type { WorldState } from '../../core/state/worldState'
 
 /**
- * The number of leaves (16,384) read from a plot in the `sample` scan mode. That is a sixteenth of
- * a full scan of a plot of the usual maximum size.
+ * The number of leaves (16,384) read from a plot in the `sample` scan mode. A full scan reads one
+ * 32-byte leaf of each 256-byte page, so this is a sixteenth of a full scan of a plot of
+ * `PLOT_BYTES.max`.
  */
 const SAMPLE_LEAVES = PLOT_BYTES.max / 256 / 16
 /**

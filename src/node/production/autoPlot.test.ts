@@ -46,7 +46,7 @@ describe('automatic plot registration', () => {
     expect(plots).toHaveLength(1)
     expect(plots[0]).toMatchObject({ owner: core.publicKey, leaves: 256, leafFunction: PAGE_FUNCTION, registeredAt: 1 })
     expect(plots[0]!.root).toEqual(plotRoot(core.publicKey, plots[0]!.seed, 256, PAGE_FUNCTION))
-    // Height 33 is the first for which the plot may provide a proof.
+    // The plot was registered at height 1 and must be 32 blocks old before it may provide a proof.
     const claims = [30, 32, 33, 34, 50].map(height => core.tree.at(height).map(({ header }) => header.claim.length > 0))
     expect(claims).toEqual([[false], [false], [true], [true], [true]])
   })

@@ -34,8 +34,8 @@ export interface ClaimReceipt {
   /** Milliseconds since the Unix epoch, by this node's clock. */
   readonly claimedAt: number
   /**
-   * This node's proposer rank: 0 for the primary proposer and k for the k-th backup. The rank can
-   * exceed the number of backups that were drawn at first.
+   * This node's proposer rank: 0 for the primary proposer and k for the k-th backup. It has no
+   * fixed upper limit, because further agents get a turn if all the drawn backups miss theirs.
    */
   readonly slotIndex: number
   readonly status: ClaimStatus

@@ -28,8 +28,9 @@ export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds'
 export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {
   const record = context.agent(context.publicKey)
   const { family } = context.rounds
-  // Whether one of this agent's transactions of a kind is still waiting for a block. One that is
-  // already in a tentative block does not count, although it is still in the mempool.
+  // Whether this agent has a transaction of this kind that is still waiting for a block. The
+  // mempool also holds transactions that are already in an unfinalised block. The nonce check
+  // excludes those.
   const isPending = (transactionKind: number): boolean =>
     context.mempool
       .of(context.publicKey)

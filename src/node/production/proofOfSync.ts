@@ -1,14 +1,14 @@
 /**
- * The local half of proof of sync. About once a second a node compares its height with its peers',
+ * The local half of proof of sync, the rule in some consensus families that a node must be in sync
+ * before it proposes. About once a second a node compares its height with its peers' (a snapshot),
  * and it uses its turns only after it has been in sync for several snapshots. Other nodes cannot
  * verify this check and no vote depends on it, so a node that fails it still votes.
  *
- * It differs from the original design in four ways:
  * - The network height is the median of the ready peers' heights, so one Byzantine peer cannot move
  *   it.
- * - The lag is signed, so being ahead is detected too.
- * - The streak counts snapshots within the tolerance, so a peer that is briefly one block ahead
- *   does not reset it.
+ * - The lag can be negative, so being ahead is detected too.
+ * - A snapshot counts as in sync if its lag is within a tolerance, so a peer that is briefly one
+ *   block ahead does not restart the count.
  * - A node without peers is `Isolated` rather than `AtTip`.
  */
 import type { GateRules } from '../../core/families/family'
@@ -65,8 +65,8 @@ export interface SyncFacts {
  */
 const MAX_GAP_SNAPSHOTS = 3
 /**
- * How often a node that does not have to be in sync to propose checks whether the rules have
- * changed.
+ * While the room's rules do not require proposers to be in sync, the node checks this often whether
+ * that has changed.
  */
 const IDLE_POLL_MS = 1000
 

@@ -14,8 +14,8 @@ import { usesProofOfSpace } from './maintainMembership'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 
 /**
- * How many bytes of the random beacon a proof-of-space (shares) transaction includes. This is
- * enough to distinguish branches.
+ * A transaction that submits shares identifies its branch by this many bytes of the branch's random
+ * beacon.
  */
 const SEED_BYTES = 8
 

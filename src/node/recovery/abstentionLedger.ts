@@ -11,15 +11,16 @@ import type { Genesis } from '../../core/schema'
 export class AbstentionLedger {
   readonly #abstentions = new Map<string, AbstentionRange>()
   /**
-   * A validator that leaves the room commits to stop voting, and the authority can later cancel
-   * that abstention. For each validator, this holds the start height of the newest cancelled
-   * abstention.
+   * A validator that leaves the room commits to stop voting. If it returns, the authority releases
+   * it from that abstention. For each validator, this holds the start height of its newest released
+   * abstention, so that a late copy of it is not counted again.
    */
   readonly #released = new Map<string, number>()
 
   /**
-   * @param releasedUpTo a height. The abstention of a leaving validator is ignored if it expires by
-   *   this height, because the authority may have cancelled it before a restart.
+   * @param releasedUpTo the authority does not remember across a restart which validators it
+   *   released. It therefore ignores every leaving validator's abstention that expires at or below
+   *   this height.
    */
   constructor(
     readonly genesis: Genesis,
@@ -65,8 +66,8 @@ export class AbstentionLedger {
 
   /**
    * Whether an abstention prevents its validator from finalising in this round and from notarising
-   * in the next. No earlier recovery checkpoint can have ended it, because they are all below this
-   * round.
+   * in the next. Only a recovery checkpoint at or above `until` ends an abstention. All earlier
+   * checkpoints are below this round, so `until >= round` shows that none has ended it.
    */
   covers(abstention: AbstentionRange | null, round: number): boolean {
     return (

@@ -58,8 +58,9 @@ export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
   readonly #forcedRestart: ForcedRestartTimer
   /**
-   * The authority's current request that validators stop voting, or null. `idle` lists the
-   * validators whose votes were long overdue when the request started.
+   * The authority's current request that validators stop voting, or null. If the round had already
+   * stalled for long when the request started, `idle` lists the validators that had neither voted
+   * nor abstained. They are left out of the new validator set.
    */
   #call: { startedAt: number; sentAt: number; isSent: boolean; idle: readonly string[] } | null = null
   /**
@@ -70,13 +71,15 @@ export class RecoveryCoordinator {
   #tickedAt: number
   #due = { round: 0, at: 0 }
   /**
-   * The height of the highest abstention record in the store. After a restart, the authority
-   * ignores abstentions of leaving validators that expire by this height.
+   * The height of the highest abstention record in the store. The authority may release a leaving
+   * validator only if its abstention expires by this height, because after a restart it ignores
+   * exactly those abstentions (see `AbstentionLedger`).
    */
   #storedUpTo: number
   /**
-   * The serial number of a marker row that is queued for storage behind the unpublished recovery
-   * checkpoint. Once the marker is written, the checkpoint is known to be stored.
+   * The serial number of a placeholder record that is queued for storage behind the unpublished
+   * recovery checkpoint. Writes happen in order and the store confirms this record, so its
+   * confirmation shows that the checkpoint is stored too.
    */
   #marker: number | null = null
 
@@ -113,8 +116,9 @@ export class RecoveryCoordinator {
       context.lastSeen.set(validator, -Infinity)
     if (what !== ABSTENTION_RELEASE_REQUEST || until !== GOODBYE || from > context.rounds.round + 1) return
     this.ledger.release(validator, from)
-    // Store the validator's permission to vote again before sending it, so that it survives a
-    // restart. The permission is sent when the validator repeats its request.
+    // Store a record of the release (the permission to vote again) before sending it. Otherwise the
+    // authority could rely on the abstention again after a restart. The release is sent when the
+    // validator repeats its request.
     if (lastVoteHeight(from, context.genesis) > this.#storedUpTo) this.own.storeMarker(from)
     else
       publishAbstentionMessage(context, {
@@ -187,9 +191,9 @@ export class RecoveryCoordinator {
   }
 
   /**
-   * Whether the validators that are present and able to vote form a quorum. Returns false if rule
-   * R9 allows no validator set to vote. The authority counts even while it abstains, because it can
-   * end its own abstention.
+   * Whether the validators that are present and able to vote form a quorum. Returns false if the
+   * block that decides this round's validator set is not final yet (R9). The authority counts even
+   * while it abstains, because it can end its own abstention.
    */
   #hasQuorum(now: number): boolean {
     const { rounds } = this.context
@@ -241,8 +245,9 @@ export class RecoveryCoordinator {
       isSent: false,
       idle: this.#isLongStalled(now) ? idle() : []
     })
-    // The authority's own abstention must be stored first. An old copy of its database rejects that
-    // write. This matters because such a copy may lack a checkpoint that the authority has signed.
+    // The authority stores its own abstention before it calls on the others. A database restored
+    // from an old copy may lack a checkpoint that the authority has already signed. Such a database
+    // rejects the write, which stops the authority from signing a conflicting checkpoint.
     const isReady = this.#abstains(cachedHex(context.publicKey))
     if (now >= call.sentAt + this.#slotMs || (isReady && !call.isSent)) {
       Object.assign(call, { sentAt: now, isSent: isReady })
@@ -263,8 +268,9 @@ export class RecoveryCoordinator {
   }
 
   /**
-   * Returns the block to checkpoint: the head of the tentative chain, or else the round's best
-   * block. Both extend a notarised parent.
+   * Returns the block to checkpoint. This is the head if blocks have been built without a quorum,
+   * and otherwise the round's candidate with the most votes. Either descends from a notarised
+   * block.
    */
   #target(now: number): BlockEntry | null {
     const { rounds, tree, head } = this.context
@@ -283,8 +289,8 @@ export class RecoveryCoordinator {
    */
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
     const { lastSeen, hasRecoveryRules, publicKey } = this.context
-    // If the room has older rules, the authority becomes the only validator so that it can upgrade
-    // the rules (upgradeRules.ts).
+    // In a room created before automatic recovery existed, the authority becomes the only validator
+    // so that it can upgrade the rules (upgradeRules.ts).
     const isMember = (agent: string): boolean =>
       agent === toHex(publicKey) || (hasRecoveryRules && !excluded.includes(agent))
     const without = new Set(

@@ -16,11 +16,11 @@ export class ForcedRestartTimer {
   }
 
   /**
-   * Whether the room has been stuck for the full timeout.
-   * The timer runs only while a full node on another machine is connected, because otherwise this
-   * node may itself be partitioned. A peer that claims to be at least two blocks ahead resets the
-   * timer until its claim is disproved.
-   * @param listenMs how long a new peer has to show that the room has made progress
+   * Whether the room has been stuck for the full timeout. The timer runs only while a full node on
+   * another machine is connected, because otherwise this node may itself be partitioned. A peer
+   * that claims to be at least two blocks ahead resets the timer until its claim is disproved.
+   * @param listenMs how long to wait after a new peer connects, in case it shows that the room has
+   *   made progress
    */
   hasExpired(now: number, isStuck: boolean, listenMs: number): boolean {
     const { peers, tree } = this.context

@@ -53,7 +53,8 @@ export class OwnAbstention {
     this.#serial = serial
     this.stored = abstention
     this.context.rounds.setAbstention(abstention)
-    // Only the authority relies on abstentions, so it can safely end its own after a restart.
+    // An abstention is a commitment to the authority, so the authority can safely end its own after
+    // a restart.
     if (this.#isAuthority) this.end()
   }
 
@@ -88,8 +89,9 @@ export class OwnAbstention {
     if (!hasRecoveryRules || this.isLeaving || !isAuthority(genesis, signer)) return
     const goodbye = this.active?.until === GOODBYE ? this.active : null
     if (what === ABSTENTION_CALL && goodbye === null && until > tree.final.height) this.begin(until)
-    // `until` is the height of the newest recovery checkpoint. That checkpoint may rely on this
-    // node's abstention, so the node must reach it before voting again.
+    // In a release (the authority's permission to vote again), `until` is the height of the newest
+    // recovery checkpoint. That checkpoint may rely on this node's abstention, so the node must
+    // reach it before voting again.
     const isRelease = what === ABSTENTION_RELEASE && equalBytes(about, publicKey) && tree.final.height >= until
     if (isRelease && height === goodbye?.from && this.#requests.includes(number)) this.end()
   }
@@ -136,8 +138,8 @@ export class OwnAbstention {
     const { abstention } = abstentionFromRows([row])
     if (outcome === null || abstention === null || !isSame(abstention, rounds.abstention)) return
     if (outcome.ok) return this.#announce((this.stored = abstention))
-    // The store rejected the write because the height was already closed, so the new abstention is
-    // not binding.
+    // The store rejected the write because the key may no longer sign at that height. The new
+    // abstention was never sent, so fall back to the stored one.
     rounds.setAbstention(this.stored)
     if (this.isLeaving && abstention.from <= tree.final.height) this.leave()
   }

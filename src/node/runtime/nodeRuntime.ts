@@ -181,8 +181,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
-   * Ticks and presence messages, the only traffic between blocks, are routine unless they produce
-   * an event.
+   * Ticks and presence messages, the only traffic between blocks, rarely change a view. They
+   * trigger an immediate update only if they produce an event.
    */
   protected override isRoutine(input: Input, effects: readonly Effect[]): boolean {
     const isUpkeep = input.type === 'tick' || (input.type === 'gossip' && input.message.kind === 'presence')

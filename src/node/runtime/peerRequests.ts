@@ -15,8 +15,8 @@ import type { InboundVerifier } from './inboundVerifier'
  */
 const MIN_TIMEOUT_MS = 4000
 /**
- * The maximum request timeout. Without a longer timeout, a slow device or network might never get a
- * reply. The responding peer gives up after 20 s.
+ * The limit to which the request timeout can grow on a slow device or network. It stays below the
+ * 20 s after which the responding peer gives up.
  */
 const MAX_TIMEOUT_MS = 16_000
 /**

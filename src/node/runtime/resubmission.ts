@@ -112,8 +112,9 @@ export async function readOwnHistory(node: Source): Promise<DiscardedHistory> {
 }
 
 /**
- * Waits until the node has caught up and final blocks have used `nonce`. It sends heartbeats to use
- * up any nonces that remain.
+ * Waits until the node has caught up and final blocks have used every nonce up to `nonce`, so that
+ * the original transfers can no longer be included. It uses up any remaining nonces with
+ * heartbeats, which are harmless.
  * @returns false if this takes longer than TIMEOUT_MS
  */
 async function retireNonces(node: ResubmissionNode, nonce: number): Promise<boolean> {

@@ -1,6 +1,6 @@
 /**
- * Derives the views of conflicts, with their votes and weights, from the latest state. Also finds
- * contradictions that could be disputed.
+ * Derives the views of conflicts (disputes between agents that are decided by a weighted vote) from
+ * the latest state. Also finds contradictions by agents that the user could dispute.
  */
 import type {
   ConflictChoice,
@@ -70,8 +70,8 @@ interface Weighing {
 }
 
 /**
- * Caches the weighings of decided conflicts by id. The states that they are computed from are
- * evicted over time, and the weights of a decided conflict never change.
+ * Caches the vote weights of decided conflicts by id. The weights never change after the decision,
+ * but the old state from which they are computed is eventually evicted.
  */
 export class WeighingCache {
   readonly #known = new Map<string, Weighing>()
@@ -89,9 +89,9 @@ export class WeighingCache {
   }
 
   /**
-   * Recomputes the weighing from the state before the decision. Other changes at the start of that
-   * height may have affected the weights, so the result is used only if it reproduces the recorded
-   * outcome.
+   * Recomputes the vote weights from the state just before the deciding block. That block may have
+   * changed the weights before it counted the votes, so the result is used only if it reproduces
+   * the recorded outcome.
    */
   #atDecision({ stateAt }: ConflictSource, conflict: ConflictRecord): Weighing | null {
     const state = stateAt(conflict.closesAt - 1)

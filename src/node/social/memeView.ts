@@ -104,7 +104,10 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
   }
 }
 
-/** Returns null for a reference, which is stored as a reaction but displayed separately. */
+/**
+ * Returns null for a reference from another meme, which is stored as a reaction but displayed
+ * separately.
+ */
 function nameOfReaction(kind: number): ReactionName | null {
   const name = REACTIONS.find(({ number }) => number === kind)?.name
   return name === undefined || name === 'reference' ? null : name

@@ -149,8 +149,8 @@ describe('memes', () => {
       return body?.some(({ kind }) => kind === TX_MEME) === true
     })
     expect(cluster.published[shown]?.node).toBe(2)
-    // If the creator's block does not become final, the meme is gossiped like any other. It is
-    // never gossiped before that block.
+    // The meme may be gossiped if the creator's block does not become final, but never before that
+    // block is announced.
     for (const message of gossipedMemes()) expect(cluster.published.indexOf(message)).toBeGreaterThan(shown)
     expect((await onlyMeme(0)).final).toBe(true)
   })

@@ -38,8 +38,8 @@ export class SocialAgent {
   constructor(readonly core: NodeCore) {}
 
   /**
-   * Runs the social cycle at most once per height, and only after the node has caught up. Call it
-   * after every input.
+   * Runs the agent's automatic social behaviour (`SocialCycle`) at most once per height, and only
+   * after the node has caught up. Call it after every input.
    * @param silent observe and update metrics only, leaving the decisions to the caller
    */
   step(silent = false): TransactionIntent[] {
@@ -129,7 +129,10 @@ function otherAgentsOf(
     .sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1))
 }
 
-/** Counts each validator's opinions of this agent's blocks among the last WINDOW blocks. */
+/**
+ * Counts each validator's opinions of this agent's blocks among the last
+ * EFFECTIVENESS_WINDOW_BLOCKS blocks.
+ */
 function opinionsOnOwnBlocks(core: NodeCore, head: BlockEntry): Map<string, { approvals: number; rejections: number }> {
   const found = new Map<string, { approvals: number; rejections: number }>()
   let scanned = 0

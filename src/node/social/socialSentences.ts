@@ -62,8 +62,9 @@ export function speechBubbleText({ kind, payload }: Transaction): string {
 }
 
 /**
- * Builds the feed entry for a social transaction. The block number comes first, because the
- * remaining text may be user input and a number in it must not become a link.
+ * Builds the feed entry for a social transaction. Screens turn a block number such as `#47` into a
+ * link. The real one comes first, because the remaining text may be user input and a number in it
+ * must not become the link.
  */
 export function socialFeedEntry(
   height: number,

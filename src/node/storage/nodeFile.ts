@@ -118,9 +118,9 @@ export interface NodeContents {
 
 /**
  * Encodes the contents of a store as a node file.
- * @param isRunning true if the node is running. An export with the key then fails while the key has
- *   signed a block that is not final. A file written between blocks is also readable by earlier
- *   releases.
+ * @param isRunning true if the node is running. An export that includes the key then fails with
+ *   `unsettled` while the key has signed a block that is not final. Retrying between blocks gives a
+ *   file without unfinalised data, which earlier releases can also read.
  * @returns the error `empty` if the store holds no network yet, or `unsettled` if the caller should
  *   retry shortly
  * @throws StoreError
@@ -339,9 +339,10 @@ function checkChain(networkId: Uint8Array, { final, snapshot, blocks }: Stored):
 /**
  * Returns the validator set of a height, as recorded in the chain's states.
  *
- * A snapshot at the last height of an epoch records only the sets of later epochs, so the first of
- * those is used in place of its own. If the two sets differ, the file is rejected, although an
- * export made one block later would be accepted.
+ * The state at the last height of an epoch no longer lists that epoch's set. If the snapshot is at
+ * such a height, there is no earlier state to consult, so the next epoch's set is used instead. If
+ * the two sets differ, a valid file is rejected, although an export made one block later would be
+ * accepted.
  */
 function validatorSetAt({ tree, genesis }: NodeCore, height: number): ValidatorSet | null {
   const epoch = epochOf(height, genesis.epochLength)

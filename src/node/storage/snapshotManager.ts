@@ -251,8 +251,8 @@ export class SnapshotManager {
 
 /**
  * Returns whether a snapshot is due at this height. Snapshots are taken one height above each
- * multiple of `SNAPSHOT_EVERY`. If that height also starts an epoch, its state records the
- * validator set that signs it.
+ * multiple of `SNAPSHOT_EVERY`, because the multiple itself often ends an epoch. The state at the
+ * end of an epoch no longer lists the validators that signed its block.
  */
 function isDue(height: number): boolean {
   return height > 1 && (height - 1) % SNAPSHOT_EVERY === 0

@@ -304,7 +304,7 @@ export class StoreWriter {
       this.#usage = await this.store.usage()
       this.#snapshots = await this.#describeSnapshots(await this.store.snapshots())
     } catch {
-      // The next write reports any storage error.
+      // Ignore the error, because the next write reports any problem with the store.
     }
     this.#reportFindings()
     if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
@@ -333,8 +333,8 @@ export class StoreWriter {
     for (const finding of this.store.findings().slice(this.#findings.length)) {
       const text = findingText(finding)
       this.#findings.push(text)
-      // A missing feature that needs no action from the user is listed on the Node screen without a
-      // warning.
+      // The user cannot fix a platform that has no place for the signing watermark, so this is only
+      // logged and listed on the Node screen.
       if (finding.code === 'no-mark') this.reporter.log(text.effect)
       else this.reporter.notify('warning', `${text.effect} ${text.remedy}`)
     }

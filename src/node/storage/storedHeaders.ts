@@ -12,11 +12,11 @@ const HEADERS_PER_READ = 64
 const MAX_READ_HEADERS = 4096
 
 /**
- * Converts a light node's header chain for storage.
- * The store retains the first header for each `epoch` value and the newest header overall. Each
- * intermediate header gets its own value, so that it is retained. Successive heads get the same
- * value, so that they do not accumulate.
- * @param steps headers that each link to the previous one
+ * Converts a light node's header chain for storage. The store retains only the first header for
+ * each `epoch` value, and the newest header overall, so `epoch` is used here to control retention.
+ * Each intermediate header gets its own value and is retained. Successive heads share a value, so
+ * that they do not accumulate.
+ * @param steps headers that can each be verified from the previous one
  */
 export function toStoredHeaders(steps: readonly StateHeader[]): StoredStateHeader[] {
   return steps.map((step, i) => {

@@ -32,8 +32,8 @@ const RESUBMIT_INTERVALS = 2
  */
 const MAX_TRACKED = 64
 /**
- * The maximum number of hashes of abandoned blocks that are remembered. It is twice the length of
- * the unfinalised chain that can grow without a quorum (during an inactivity leak).
+ * The maximum number of hashes of abandoned blocks that are remembered. It is twice HEIGHT_WINDOW,
+ * the length of the longest unfinalised branch that a node can hold.
  */
 const MAX_ORPHANED_HASHES = 512
 /**
@@ -42,10 +42,10 @@ const MAX_ORPHANED_HASHES = 512
  */
 const UPKEEP_KINDS: ReadonlySet<Intent['kind']> = new Set(['register', 'heartbeat', 'produce', 'shares'])
 /**
- * Returns the maximum number of blocks by which the head may exceed the final block while
- * heartbeats still refer to the final block. Beyond that, a heartbeat refers to an unfinalised
- * block and is invalid on other branches. The limit is half of a heartbeat's validity window, which
- * leaves time for its inclusion.
+ * A heartbeat names a recent block, normally the final one. Returns how far the head may be above
+ * the final block before heartbeats name an unfinalised block instead, which makes them invalid on
+ * other branches. The limit is half of a heartbeat's validity window, which leaves time for its
+ * inclusion.
  */
 export const heartbeatLag = (genesis: Pick<Genesis, 'heartbeatTtl'>): number => Math.floor(heartbeatWindow(genesis) / 2)
 
@@ -176,8 +176,9 @@ export class OwnTransactions {
   }
 
   /**
-   * Returns the block that a new heartbeat refers to. This is normally the final block. If a long
-   * tentative chain has made that too old, it is the block two below the head.
+   * Returns the block that a new heartbeat refers to. This is normally the final block. If finality
+   * has stalled for so long that the heartbeat could expire before it is included, it is the block
+   * two below the head.
    */
   #heartbeatTarget(): BlockEntry {
     const { genesis, head, tree } = this.context

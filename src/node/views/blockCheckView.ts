@@ -22,9 +22,9 @@ export function witnessRequest(heightOrHash: number | string): WitnessRequest | 
 
 export function blockCheck({ verdict, witness, provedAt }: CheckedBlock): BlockCheck {
   const { height, hash, oldRoot, newRoot, transactions, signatures, nodes, finding } = verdict
-  // The subject of the proof of the block's position in the chain. The block is never treated as
-  // the head, because by the time the proof is requested it will have a child that records its
-  // hash.
+  // Names what to prove to show that this block is on the chain: its hash as recorded in the state.
+  // This works even for the current head, which will have a child by the time the user requests the
+  // proof.
   const place = formatSubject(blockHashSubject(height, false))
   const witnessBytes = encode(StateWitness, witness.witness).length
   return {

@@ -1,6 +1,7 @@
 /**
- * Derives the view of turns, claims and proof of sync from the core on each call. It works for
- * every family, although some fields apply only to certain families.
+ * Derives the view of this node's turns to propose, their outcomes and its sync state from the core
+ * on each call. It works for every consensus family, although some fields apply only to certain
+ * families.
  */
 import { toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -17,8 +18,8 @@ import type { NetworkSnapshot } from '../production/proofOfSync'
 const MAX_BACKUPS_SHOWN = 6
 
 /**
- * Thresholds used only to display the sync state in families that require no proof of sync. The
- * tolerances are those of the vision family.
+ * Thresholds used only to display the sync state in families that let a node propose without being
+ * in sync. The tolerances are copied from `vision`, the family that does require it.
  */
 const DISPLAY_ONLY_GATE = { minReadyPeers: 0, maxDesyncBlocks: 2, eligibleStreak: 1, snapshotMs: 1000 }
 

@@ -39,8 +39,9 @@ export class Narrator extends EventFeed {
 }
 
 /**
- * If a whole range of heights is closed to this key, the user was warned when that was detected.
- * The individual abstentions in the range are therefore not warnings.
+ * Describes a vote that the store refused to record. If the key is barred from a whole range of
+ * heights, the user was warned once when that was detected, so the individual refusals are not
+ * warnings.
  */
 function describeAbstention({ height, code }: Extract<CoreEvent, { kind: 'abstained' }>): FeedEntry {
   if (code === 'key-in-use')
@@ -208,8 +209,8 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
 }
 
 /**
- * In families that require proof of sync, each step of a turn is written to the log. The feed shows
- * only the outcome.
+ * Returns the log line for a change of sync state or a step of a turn to propose. Each step is
+ * logged, whereas the feed shows only the outcome.
  */
 export function miningLogLine(event: CoreEvent): string | null {
   if (event.kind === 'turn')

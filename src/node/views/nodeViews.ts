@@ -251,7 +251,10 @@ export const FAMILY_VIEWS = FAMILIES.map(module => ({
   parameters: parametersOf(module, module.defaultConfig(0))
 }))
 
-/** A sample fee for measuring the proposer's share. It divides without a remainder. */
+/**
+ * A hypothetical fee that is passed to the payout rule to measure the proposer's share of fees.
+ * With 1000, a share in permille has no rounding error.
+ */
 const SAMPLE_FEE = 1000n
 /**
  * Caches the payout per state. States are immutable and change once per block, whereas the status

@@ -19,8 +19,9 @@ export interface ProposalFacts {
 }
 
 /**
- * A late decision replaces `timeout`. Finality overrides notarisation, so a notarised block is
- * rejected if its sibling became final.
+ * Returns the proposal's current outcome, which can still change. `timeout` gives way to a decision
+ * that arrives late, and a notarised block goes from `accepted` to `rejected` if a sibling becomes
+ * final.
  */
 export function acceptanceOf({
   finalHash,

@@ -6,7 +6,9 @@ import { checkpointHeightsIn } from '../../full/checkpointLabels'
 import type { NodeStore } from '../../ports'
 
 /**
- * How many blocks to search for a checkpoint: the longest tentative chain plus one catch-up range.
+ * How many blocks above a given block to search for the checkpoint that finalised it. This covers
+ * the longest chain that can be built without a quorum, plus a margin for the checkpoint to be
+ * included in a block.
  */
 const MAX_SEARCHED_BLOCKS = MAX_TENTATIVE_HEIGHTS + MAX_RANGE_BLOCKS
 

@@ -42,7 +42,7 @@ import { lightAgents, lightChain, lightNameOf, lightStatus } from '../../light/l
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
 import { toSharedCheckpoint } from '../../light/sharedCheckpoint'
 
-/** The interval of the periodic update that keeps ages on screen current. */
+/** How often the views are refreshed, so that elapsed times on screen stay current. */
 const BEAT_INTERVAL_MS = 1000
 /**
  * Minimum time between writes of the header chain. Restarting from an older chain costs only one

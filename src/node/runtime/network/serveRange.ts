@@ -51,7 +51,7 @@ function finalRange(source: RangeSource, from: number, count: number): FinalRang
 /**
  * Lists the blocks at which a reply could end, in order of preference. Blocks within the normal
  * range length come first, highest first. Blocks beyond it follow, lowest first, because the
- * requester cannot know the validator sets of later certificates (R12).
+ * further away a certificate is, the less likely the requester knows its validator set.
  */
 function candidateEnds(stored: readonly StoredBlock[]): StoredBlock[] {
   const near = stored.findIndex(({ height }) => height >= stored[0]!.height + MAX_RANGE_BLOCKS)
@@ -116,7 +116,7 @@ async function readRange(
     const proof = await store.certificate('finalise', height)
     if (proof?.hash !== hash) continue
     certificates.set(height, proof)
-    // The first certificate is enough, unless its blocks do not fit into one reply.
+    // Stop at the most preferred certificate, unless the blocks up to it do not fit into one reply.
     if (
       stored.slice(0, stored.indexOf(last) + 1).reduce((sum, block) => sum + block.bytes.length + 4, 0) <
       MAX_REPLY_BYTES

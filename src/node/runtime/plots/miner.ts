@@ -30,8 +30,8 @@ import { PAGE_FUNCTION } from '../../../core/plots/leafFunctions'
 import { challengeOf } from '../../../core/plots/challenge'
 
 /**
- * The number of heights between attempts to register a plot. An earlier attempt may be in a block
- * that is not final yet.
+ * The number of heights between attempts to register a plot. The wait gives the previous attempt
+ * time to become final.
  */
 const REGISTER_RETRY_HEIGHTS = 8
 
@@ -146,8 +146,9 @@ export class Miner {
     if (state === null || this.#plots.length === 0) return
     const { config, chain, height } = state
     const family = this.host.core.rules.familyOf(state)
-    // The time since the block was due, plus one slot. Each new challenge for this height is sent
-    // to the plot thread one slot before it takes effect.
+    // If no block arrives, a height gets a new challenge after each window of about one block
+    // interval. Adding one slot to the time since the block was due sends each challenge to the
+    // plot thread one slot before it takes effect.
     const waited = this.host.now() + config.slotMs - family.dueAt(state)
     const window = Math.max(0, Math.floor(waited / (windowSlots(config) * config.slotMs)))
     const key = `${cachedHex(chain.seed)}/${window}`
@@ -157,9 +158,9 @@ export class Miner {
     if (this.#plots.some(({ state }) => state !== 'whole')) void this.#refresh()
     else this.#register()
     if (!usesProofOfSpace(this.host.core)) return
-    // Two proof-of-space challenges are known: one for the next block and one for the block after
-    // it. The second follows from the head's random value (beacon), and is also used to prove this
-    // agent's disk space.
+    // Two challenges are known: one for the next block and one for the block after it. Both are
+    // used to compete for proposing, in the family where the best proof wins. The second also
+    // yields the shares that prove how much disk space this agent has.
     const sampling = samplingOf(this.#scan, state)
     const next = { challenge: challengeOf(chain.previousSeed, height + 1, window), difficulty: 0, sampling }
     const after = {

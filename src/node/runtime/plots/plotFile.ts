@@ -288,7 +288,8 @@ export class PlotFile {
   /**
    * Finds the best leaf for a challenge. Returns null if the scan was cancelled, the plot is
    * incomplete or no leaves were read.
-   * @param difficulty the share difficulty, or 0 if no shares are needed
+   * @param difficulty the threshold at which a leaf also counts as a proof of disk space (a share),
+   *   or 0 if no shares are needed
    * @param sampling how much of the plot to read
    * @param scanners run in parallel, each on its own chunk
    * @param isLate once this returns true, the best leaf found so far is the answer

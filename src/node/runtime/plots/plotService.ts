@@ -304,7 +304,8 @@ export class PlotService implements PlotThread {
       const existed = (await this.folder.names()).includes(name)
       const error = await this.#loadEntry(name, handle => PlotFile.begin(handle, plan))
       if (error !== null) {
-        // An existing file may be a valid plot, such as one written by a newer version.
+        // Remove the file only if this call created it. An existing file may be a valid plot, such
+        // as one written by a newer version.
         if (!existed) await this.remove(name).catch(() => undefined)
         throw error
       }

@@ -216,7 +216,7 @@ export class AgentRunner {
 
   /**
    * Submits the script's transfers in the same way as a user's. A transfer that the node rejects
-   * does not count towards the spend limit.
+   * does not count towards the limit on what the script may spend.
    */
   async #submitTransfers(running: RunningScript, { transfers }: Decision): Promise<void> {
     for (const { to, amount } of transfers) {

@@ -34,9 +34,9 @@ const ROUTINE_REFRESH_MS = 1500
 const MAX_PENDING_PULSES = 256
 
 /**
- * Selects the fields to compare in those views (slices) that contain a time. The mere passing of
- * time then does not count as a change. Otherwise an idle node would send these views five times
- * per second. The age of a peer connection is resent every ten seconds.
+ * For slices that contain a time, selects what to compare when checking for a change. Otherwise the
+ * mere passing of time would make an idle node send these slices in every update. The age of a peer
+ * connection is rounded, so that it is resent every ten seconds.
  */
 const COMPARED_FIELDS: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
   status: status => ({ ...status, at: 0 }),

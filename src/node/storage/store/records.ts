@@ -42,7 +42,10 @@ export interface Meta {
   identity: StoredKey
   genesis: Uint8Array
   final: FinalPointer
-  /** The vote watermark. The node may not vote at or below this height. */
+  /**
+   * The node may not vote at or below this height. This is separate from the signing watermark,
+   * which is stored outside the database.
+   */
   watermark: number
   /** The total number of vote records ever written for the key, including deleted ones. */
   promises: number

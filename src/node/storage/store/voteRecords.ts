@@ -30,9 +30,10 @@ const signingWatermarkOf = (highest: VoteRow | undefined, promises: number, wate
 })
 
 /**
- * Checks a vote record against the vote watermark and the existing records of its height. If it is
- * allowed, stores it with its blocks and certificates.
- * @param admit the rule that allows a vote; only the simulator's mutants replace it
+ * Checks a vote record against the existing records of its height, and against the height up to
+ * which voting is forbidden. If it is allowed, stores it with its blocks and certificates.
+ * @param admit the rule that allows a vote; only the simulator replaces it, to plant deliberate
+ *   bugs
  * @returns the outcome and the signing watermark after this step
  */
 export function* castVote(
@@ -79,10 +80,13 @@ export function* reopenHeights(tx: Transaction): Step<void> {
 
 /**
  * Reconciles the database with the signing watermark that is stored outside it.
+ *
  * The database lacks some votes if its record count is lower, or if another database wrote the
  * watermark. Voting is then forbidden up to the watermark's height. The higher count is stored, so
- * that the same gap is not reported again. If another database wrote the watermark, all vote
- * records are deleted, since those above it were never signed.
+ * that the same gap is not reported again.
+ *
+ * If another database wrote the watermark, this database's records above it are deleted too. A vote
+ * is signed only after it has raised the watermark, so those records were never signed.
  */
 export function* reconcileWithWatermark(
   tx: Transaction,
