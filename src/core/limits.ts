@@ -143,28 +143,22 @@ export const SKETCH_BYTES = 64 * 4
 export const MAX_RECIPE_BYTES = 4096
 /** Maximum size of a caption: it has up to 280 characters of up to four bytes each. */
 export const MAX_CAPTION_BYTES = 4 * 280
-/**
- * Maximum number of tags per meme. The next constant is the maximum size of one tag, which has up
- * to 24 characters of up to four bytes each.
- */
+/** Maximum number of tags per meme. */
 export const MAX_MEME_TAGS = 4
+/** Maximum size of a meme's tag: it has up to 24 characters of up to four bytes each. */
 export const MAX_TAG_BYTES = 4 * 24
-/**
- * Maximum number of other memes that one meme can reference. The next constant is the maximum
- * number of agents that a meme can target. Each reference and each target costs a state write.
- */
+/** Maximum number of other memes that one meme can reference: each costs a state write. */
 export const MAX_MEME_REFERENCES = 8
+/** Maximum number of agents that one meme can target: each costs a state write. */
 export const MAX_MEME_TARGETS = 8
 /**
  * Maximum number of drama events (notable incidents between agents) in the state: older events are
  * folded into a single hash.
  */
 export const MAX_DRAMA_EVENTS = 256
-/**
- * Maximum number of agents involved in one drama event (a notable incident between agents). The
- * next constant is the maximum number of ids that the event can refer to.
- */
+/** Maximum number of agents involved in one drama event (a notable incident between agents). */
 export const MAX_DRAMA_PARTICIPANTS = 8
+/** Maximum number of ids, such as those of memes or alliances, that one drama event refers to. */
 export const MAX_DRAMA_REFS = 4
 /**
  * Maximum number of conflicts (disputes between agents) in the state: when the list is full, a new
@@ -191,13 +185,13 @@ export const MAX_RECORD_BRANCH = 32
  * dispute between agents needs one for its decision.
  */
 export const MAX_AGENDA = MAX_ALLIANCES + MAX_CONFLICTS
-/**
- * Maximum number of custom transaction kinds that store data. The next two constants limit the size
- * of one kind's stored data and the size of one custom action. A kind can store as many bytes as
- * one meme.
- */
+/** Maximum number of custom transaction kinds, such as polls, that store data in the state. */
 export const MAX_CUSTOM_KINDS = 16
+/**
+ * Maximum size of the data that one custom transaction kind stores: this is as much as one meme.
+ */
 export const MAX_CUSTOM_BYTES = 4096
+/** Maximum size of the action that one custom transaction carries. */
 export const MAX_CUSTOM_ACTION_BYTES = 2048
 /**
  * Maximum size of a block body that is sent with its announcement. Peers request larger bodies by
@@ -325,14 +319,12 @@ export const MAX_REQUESTS = 16
  * transfers in a second.
  */
 export const MAX_CHUNK_REQUEST = 32
-/**
- * Maximum size of a poll's question (140 characters), in bytes. The next constants limit the size
- * of each option (40 characters), the number of options and the number of answers. The whole poll
- * stays below `MAX_CUSTOM_BYTES`.
- */
+/** Maximum size of a poll's question: it has up to 140 characters of up to four bytes each. */
 export const MAX_POLL_QUESTION_BYTES = 4 * 140
+/** Maximum size of one option of a poll: it has up to 40 characters of up to four bytes each. */
 export const MAX_POLL_OPTION_BYTES = 4 * 40
 export const MAX_POLL_OPTIONS = 6
+/** Maximum number of answers to a poll: the whole poll then stays below `MAX_CUSTOM_BYTES`. */
 export const MAX_POLL_ANSWERS = 480
 /**
  * Maximum number of Merkle tree nodes in a block's witness (the part of the state that the block

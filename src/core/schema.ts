@@ -159,9 +159,9 @@ export const Genesis = new ContainerType({
   /** The number of blocks without a heartbeat after which an agent is considered absent. */
   heartbeatTtl: U32,
   /**
-   * The minimum size of a validator set. If fewer agents are available, the longest-registered
-   * agent is the only validator. A set of two or three would halt as soon as one browser tab
-   * closed.
+   * The minimum size of a validator set, because a set of two or three would halt as soon as one
+   * browser tab closed. With fewer agents present, the previous set stays or the longest-registered
+   * agent validates alone (see `selectCommittee`).
    */
   minCommittee: U16,
   /**
@@ -805,7 +805,7 @@ export const State = new ContainerType({
 })
 export type State = ValueOf<typeof State>
 
-/** The payload schemas of the transaction kinds start here. A leave transaction has no payload. */
+/** Registers the sender as an agent, with a name and a personality (see `AgentRecord`). */
 export const RegisterPayload = new ContainerType({ name: Bytes32, personality: U8, traitsHash: Bytes32 })
 /** Sets the sender's status (active, inactive or maintenance) and personality. */
 export const ProfilePayload = new ContainerType({ status: U8, personality: U8, traitsHash: Bytes32 })

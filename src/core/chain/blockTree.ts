@@ -195,12 +195,13 @@ export class BlockTree {
 
   /**
    * Evicts one block to make space for a new one, so that a flood cannot shut out the block that
-   * should win.
-   * Invalid blocks and blocks whose proposer has no right to its rank are evicted first. Next is
-   * the block least likely to get votes: one on an unexecuted parent, then one from the proposer
-   * with the most blocks, then one with the worst rank. An executed block is spared if it has
-   * children or if the new block's rank is not verified. An evicted block is accepted again if a
-   * quorum votes for it.
+   * should win. The order of eviction is:
+   * 1. a block that is invalid or claims a rank that its proposer does not hold
+   * 2. a block whose parent has not been executed
+   * 3. a block from the proposer with the most blocks
+   * 4. the block with the worst rank
+   * An executed block is spared if it has children or if the new block's rank is not verified. An
+   * evicted block is accepted again if a quorum votes for it.
    * @returns False if the new block is no better than any block that could be evicted.
    */
   #evictFor(rivals: readonly BlockEntry[], parent: BlockEntry, header: Header): boolean {
@@ -330,9 +331,11 @@ export class BlockTree {
   }
 
   /**
-   * Advances finality to `to` (S2). Removes higher blocks that do not descend from it, and blocks
-   * that fall out of the retention window below it.
-   * @returns The newly final blocks in ascending order, and the blocks that became stale.
+   * Makes `to` and its ancestors final. `to` must descend from the current final block, because the
+   * final chain only grows (S2). Removes higher blocks that do not descend from `to`, and final
+   * blocks that are more than `RETAINED_FINAL_BLOCKS` below it.
+   * @returns The newly final blocks in ascending order, and the stale blocks, which are on branches
+   *   that lost.
    */
   finalise(to: BlockEntry): { finals: BlockEntry[]; stale: BlockEntry[] } {
     const finals = this.path(this.#final, to)

@@ -14,21 +14,21 @@ import { CHAIN_LIMITS, OFFSET_BYTES } from './execute'
 import type { BodyLimits } from './execute'
 
 /**
- * The transaction kinds that count as duties. A duty is a free transaction, such as a heartbeat,
- * that keeps the validator sets accurate.
+ * The transaction kinds that count as duties. A duty is a free transaction that keeps the validator
+ * sets accurate: a heartbeat, a proof of disk space or evidence of equivocation.
  */
 const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
 
 const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 
 /**
- * Returns the public keys (hex) of the senders whose heartbeats and other membership transactions
- * (duties) have priority. These senders are the members of all decided validator sets, plus some
- * absent agents that would qualify if they sent a heartbeat.
- * Absent agents must be able to return. Otherwise an attacker who pays fees could push out the
- * validators one by one. The earliest registered absent agents are included, because a flood of new
- * keys cannot displace them. The most recently active ones are included too, in case the earliest
- * have left permanently.
+ * Returns the public keys (hex) of the senders whose duties, such as heartbeats, have priority.
+ * They are the members of all decided validator sets, plus some other agents that have voting
+ * weight. Those agents must be able to rejoin with a heartbeat, or an attacker who fills blocks
+ * with paid transactions could push out the validators one by one.
+ * Two groups of up to `MAX_VALIDATORS` such agents are included: the earliest registered, which a
+ * flood of new keys cannot displace, and those with the latest heartbeats, in case the first group
+ * has left permanently.
  * @param state The state of a final block or of a block to build on.
  */
 export function prioritySenders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {

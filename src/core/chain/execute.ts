@@ -26,8 +26,8 @@ import { activeAlliances } from '../state/trust'
 import type { StateEdit, WorldState } from '../state/worldState'
 
 /**
- * The minimum gap between two blocks, in block intervals, that the state records as a healed
- * partition. Such a long gap means that the chain lacked a quorum or was isolated.
+ * If a block comes at least this many block intervals after its parent, the state records a
+ * `partitionHealed` event. Such a long gap suggests that the chain lacked a quorum or was isolated.
  */
 const SILENT_INTERVALS = 15
 
@@ -68,8 +68,9 @@ export interface ExecutionCache {
   get(hash: string): Result<WorldState> | undefined
   set(hash: string, result: Result<WorldState>): void
   /**
-   * Reports the state that the proposer computed while building this block. Other nodes must not
-   * use this state in place of validating the block themselves.
+   * Offers the cache the state that a proposer computed while building this block. That state has
+   * not been validated, so the cache may serve it to other nodes only if they all run the same
+   * rules.
    */
   made(hash: string, state: WorldState): void
 }

@@ -38,10 +38,10 @@ const PLAYGROUND_INTERVAL_MS = 2000
 /** Parameters of networks that were opened under version 3 of the rules. */
 export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
 /**
- * Parameters of a network that recovers automatically when validators leave. Its administrator (the
- * authority) then replaces the validator set with a recovery checkpoint. Such a network can decide
- * its validator sets only a short time ahead. A newcomer therefore votes four to six blocks after
- * it registers.
+ * Parameters of a network that recovers automatically when validators leave: its administrator (the
+ * authority) replaces the validator set with a recovery checkpoint. Epochs and look-ahead are
+ * short, so that a newcomer votes four to six blocks after it registers. If the chain runs out of
+ * decided validator sets, a recovery checkpoint restarts it.
  */
 export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
 
@@ -182,9 +182,9 @@ function checkLeak(genesis: Genesis): string | null {
   const { leakAfter, minCommittee, authority } = genesis
   if (leakAfter === 0) return null
   if (!isZeroKey(authority)) return 'a room can have an authority or a leak, but not both'
-  // An inactivity leak requires a minimum committee size of 1. With a higher minimum, the validator
-  // set could shrink to its longest-registered member while the other members still form their own
-  // quorum.
+  // When fewer than `minCommittee` agents are present, the longest-registered one may validate
+  // alone. During an inactivity leak, it could do so on one side of a partition while the other
+  // side still forms a quorum. A minimum of 1 rules this out.
   if (minCommittee !== 1) return `a room with a leak needs a minimum committee size of 1 (got ${minCommittee})`
   const minHeights = minLeakHeights(genesis)
   return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS

@@ -12,9 +12,9 @@ import type { VoteRow } from './voteGuard'
 export type { AbstentionRange } from './abstentionRow'
 
 /**
- * The `until` value that marks a validator's commitment to stop voting (its abstention) when it
- * leaves the room. A recovery checkpoint does not end such an abstention. Only an explicit release
- * by the room's authority ends it.
+ * A validator that leaves the room commits to stop voting (abstains) with this value as `until`. No
+ * recovery checkpoint reaches this height, so only an explicit release by the room's authority ends
+ * the abstention.
  */
 export const GOODBYE = 0xffff_ffff
 

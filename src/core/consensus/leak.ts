@@ -97,11 +97,11 @@ export class Leak {
 
   /**
    * Returns the validator set that votes on this block's children, or null if an inactivity leak
-   * cannot start at this block.
-   * The block must be at least `leakAfter` − `LEAK_SLACK_HEIGHTS` heights above the final block.
-   * The set must also hold more than half of the last decided set's weight, so that only one side
-   * of a partition can continue. Older rule versions require only a third. Members that left
-   * explicitly on this branch do not count towards the last decided set's weight.
+   * cannot start at this block. A leak has two conditions:
+   * - The block is at least `leakAfter` − `LEAK_SLACK_HEIGHTS` heights above the final block.
+   * - The set's members hold more than half of the weight of the final block's set, so that only
+   *   one side of a partition can continue. Members that announced their departure on this branch
+   *   are left out of that total. Rules version 3 instead requires a third of the full weight.
    */
   #setOn(parent: BlockEntry): ValidatorSet | null {
     const { final } = this.tree

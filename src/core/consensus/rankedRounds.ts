@@ -51,14 +51,15 @@ import type { VoteRow } from './voteGuard'
 export type { ConsensusAction } from './consensusAction'
 
 /**
- * Limits how long a proposer waits when a better-ranked block already exists, as happens after a
- * partition heals. The proposer waits one slot, plus one slot per rank up to this number of slots.
+ * A proposer delays its block if a better-ranked one already exists, as happens after a partition
+ * heals. A proposer of rank r then waits min(r, MAX_DEFERRAL_SLOTS) + 1 extra slots.
  */
 const MAX_DEFERRAL_SLOTS = 7
 
 /**
- * The maximum number of slots that a sole validator waits for better-ranked proposers. A larger
- * validator set has no such limit, because its members would otherwise vote for different blocks.
+ * The maximum number of slots that a sole validator waits for better-ranked proposers. Larger
+ * validator sets have no such limit. All ranks beyond it would be due at once, so the validators
+ * would vote for different blocks.
  */
 const MAX_SOLO_WAIT_SLOTS = 2
 
@@ -69,9 +70,9 @@ const MAX_SOLO_WAIT_SLOTS = 2
 export const TENTATIVE_AFTER_SLOTS = 6
 
 /**
- * The maximum number of unfinalised rounds at which validators may still vote for blocks in order
- * of arrival. Above this number they vote by rank. Blocks reach validators in different orders, so
- * voting by arrival can split the votes and prevent finalisation.
+ * In a mode where validators vote for blocks in order of arrival, they switch to voting by rank
+ * once more than this many ended rounds are not final. Blocks reach validators in different orders,
+ * so voting by arrival can split the votes and prevent finalisation.
  */
 const MAX_ARRIVAL_LAG = 1
 
@@ -136,9 +137,8 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Whether two newer rules apply: voting only on branches that contain the pending recovery
-   * checkpoint (R15), and proposing only once per round (R16). Networks on older rule versions run
-   * without them until they are upgraded.
+   * Whether the network is on rules version 4 or later. A validator then votes only on branches
+   * that contain the pending recovery checkpoint (R15), and proposes only once per round (R16).
    */
   get #hasLeavingRules(): boolean {
     return this.tree.final.state!.knowsLeaving
@@ -750,9 +750,10 @@ export class RankedRounds extends KnownRounds {
       this.record(height).proposedOn.has(parent.hash)
     )
       return
-    // No node has entered the round of this provisional block. The proposers' slots therefore count
-    // from when this node could first have built the block. The node skips any turns to propose
-    // that passed while it was offline, because the parent may have only just arrived.
+    // Slots normally count from when the node entered the round, but it never enters the round of a
+    // tentative block. They count instead from when it could first have built the block. That is no
+    // earlier than the parent's arrival, so turns that passed while the node was offline are
+    // skipped.
     const anchor = this.dueAt(parent)
     const clock = { start: Math.max(stalled, anchor, parent.seenAt), anchor, slotMs: parent.state!.config.slotMs }
     const family = this.#familyOn(parent)

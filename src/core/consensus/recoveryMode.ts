@@ -16,7 +16,8 @@ export type RecoveryMode = (typeof RECOVERY_MODES)[number]
  * automatically. The genesis fixes the most permissive mode allowed, so every node knows how many
  * Byzantine validators the room tolerates.
  * The `crash-safe` mode assumes that no validator is Byzantine. Only rooms with open membership
- * allow it, because one user could register a third of the keys there anyway.
+ * allow it. They lose nothing by that assumption, because any user could already register enough
+ * keys to hold a third of the weight.
  * @param limit the operator's choice, which can only make the mode stricter
  */
 export function recoveryModeOf(
@@ -30,9 +31,9 @@ export function recoveryModeOf(
 
 /**
  * Returns whether so much voting weight has committed to stop voting (abstain) that the other
- * validators cannot form a quorum. Honest abstainers must hold a third of the total weight. The
- * `proven` mode also allows for Byzantine validators that only pretend to abstain. It assumes that
- * they hold just under a third of the total weight.
+ * validators cannot form a quorum. In `crash-safe` mode this takes a third of the total weight. In
+ * `proven` mode it takes about two thirds, because just under a third may be Byzantine validators
+ * that only pretend to abstain.
  */
 export function blocksQuorum(mode: RecoveryMode, abstaining: number, total: number): boolean {
   const byzantine = mode === 'proven' ? Math.ceil(total / 3) - 1 : 0

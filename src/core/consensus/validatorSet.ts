@@ -44,10 +44,10 @@ export const LEAVES_PER_WEIGHT = 64
 const MAX_SPACE_MEDIANS = 2
 
 /**
- * The data from which voting weights by disk space are computed. Older rule versions use the list
- * of registered plots (proof-of-space files). Newer versions use `proved`, which maps each public
- * key (hex) to the number of plot pages that it has recently proved. `proved` is null until enough
- * proofs exist.
+ * The disk space from which voting weights are computed. Before rules version 6, it is the list of
+ * registered plots (proof-of-space files). From version 6, `proved` maps each public key (hex) to
+ * the number of plot pages that the agent has recently proved to store. `proved` is null until
+ * enough proofs exist.
  */
 export type Space = readonly Plot[] | { readonly proved: ReadonlyMap<string, number> | null }
 
@@ -138,15 +138,15 @@ export function agentsWithWeight(
 }
 
 /**
- * Selects the members of a future validator set.
+ * Selects the members of a future validator set. If fewer than `minCommittee` present agents have
+ * voting weight, it returns `last`, provided that one of its members is present. A departure
+ * therefore does not leave one agent to decide alone. Failing that, it returns only the first
+ * agent.
  * @param present The agents that are currently live.
  * @param height The height of the block whose registry is being read.
- * @param last The previous set. It is reused while too few agents are present for a new set and one
- *   of its members remains. This prevents a departure from leaving one agent to decide alone. If
- *   null, the longest-registered agent takes over instead.
- * @returns At most MAX_VALIDATORS entries. The longest-registered agents come first or, if weight
- *   is proved disk space, the largest. The result is empty only if no present agent has weight, in
- *   which case the caller reuses the old set.
+ * @param last The previous set, or null if it must not be reused.
+ * @returns At most MAX_VALIDATORS entries, longest-registered first. If weight comes from proved
+ *   disk space, the largest come first. If the result is empty, the caller reuses the old set.
  */
 export function selectCommittee(
   present: readonly AgentRecord[],

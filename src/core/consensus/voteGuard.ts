@@ -38,8 +38,8 @@ export type VoteOutcome =
     }
 
 /**
- * The outcome that reports that another node, with its own database, has signed with the same key.
- * The vote record is already written by then, but the message must not be signed.
+ * The outcome when another node, with its own database, has signed with the same key. This node has
+ * already written its vote record when it finds out, but it must not sign the message.
  */
 export const KEY_IN_USE: VoteOutcome = { ok: false, code: 'key-in-use', existing: null }
 
@@ -73,10 +73,10 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
 }
 
 /**
- * Decides whether a commitment to stop voting (an abstention) may be stored. The watermark is the
- * height up to which vote records may have been pruned. An abstention that starts above the
- * watermark is always safe. At or below the watermark, the validator may already have voted. An
- * abstention that starts there must extend an unended abstention with the same start height.
+ * Decides whether a commitment to stop voting (an abstention) may be stored. It is always admitted
+ * if it starts above the watermark, the height up to which vote records may have been pruned. If it
+ * starts lower, a pruned vote could contradict it. It is then admitted only if it continues the
+ * abstention in force, with the same start height.
  */
 function admitAbstention(rows: readonly VoteRow[], { hash }: VoteRow, watermark: number): VoteOutcome {
   const { from, until } = decodeAbstention(hash)

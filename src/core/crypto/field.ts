@@ -104,9 +104,9 @@ export const isZero = (a: number): boolean => pack(a).every(byte => byte === 0)
 export const signOf = (a: number): number => pack(a)[0]! & 1
 
 /**
- * Raises `a` to an exponent whose binary form is 250 ones followed by the bits in `tail`. The run
- * of ones is built from the bits of the number 250. Each step doubles the length of the run, and
- * adds a further one if the current bit of 250 is set.
+ * Raises `a` to an exponent whose binary form is 250 ones followed by the bits in `tail`. The
+ * exponents for inversion and square roots have this form. The run of ones grows through the
+ * lengths 1, 3, 7, 15, 31, 62, 125 and 250: each step doubles it and, where needed, appends a one.
  */
 function power(out: number, a: number, tail: readonly number[]): void {
   const append = (bit: number): void => {

@@ -1,10 +1,11 @@
 /**
  * Generates WebAssembly code for arithmetic modulo p = 2²⁵⁵ − 19. An element is ten signed 32-bit
- * limbs, where limb i has the weight 2^⌈25.5·i⌉.
+ * limbs, where limb i has the weight 2^⌈25.5·i⌉, so the limbs are alternately 26 and 25 bits wide.
  *
  * Multiplication leaves each limb within its width, apart from a carry of a few bits. Addition and
- * subtraction do not propagate carries. If two operands are sums of j and k products, multiplying
- * them fits in 64 bits as long as j·k ≤ 16, because the largest column is below 124.5 · 2⁵² · j·k.
+ * subtraction do not propagate carries, so their limbs grow. Suppose that one operand is the sum of
+ * j multiplication results and the other of k. Each limb of their product is then below 124.5 · 2⁵²
+ * · j·k before carrying, which fits in a signed 64-bit integer as long as j·k ≤ 16.
  */
 import { ADD, assemble, constant, get, I64, set } from './wasm/assembler'
 import type { Code, FunctionCode } from './wasm/assembler'

@@ -101,10 +101,9 @@ function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): Last
 }
 
 /**
- * Orders the fallback proposers, which are the unpenalised agents outside the normal proposer
- * ranking. A non-validator's position depends only on its index in the agent registry, so the order
- * has gaps for all other agents. Looking up a position therefore does not need the records of other
- * non-validators.
+ * Implements `lastResort` without reading the whole agent registry. Validators come first. Every
+ * other fallback proposer's position is their number plus its own registry index. The positions of
+ * ranked agents, validators and penalised agents stay unused.
  */
 function lastResortByRegistryIndex(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
   const validators = (parent.decidedSets().sets[0] ?? []).map(({ publicKey }) => publicKey)
@@ -151,13 +150,13 @@ function nextInSteps(start: number, step: number, min: number): number {
 type RankLookup = (publicKey: Uint8Array, minRank?: number) => number | null
 
 /**
- * Gives every unpenalised agent a turn to propose (R1). The agents in the normal proposer ranking
- * come first, and all others follow as fallback proposers. Fallback proposers are needed in case
- * all ranked agents leave. Joining the normal ranking takes a transaction, and that requires a
- * block.
- * The ranking repeats without end, because under some consensus rules a rank is a point in time.
- * Each pass through the ranked agents is followed by at most the same number of fallback turns.
- * Neither group therefore waits long for the other, however many agents have left.
+ * Gives every unpenalised agent a turn to propose (R1). The ranked agents come first, and all
+ * others follow as fallback proposers. Without those, the chain would halt if all ranked agents
+ * left, because an agent can join the ranking only through a transaction in a new block.
+ * The order repeats without end, because in some families a rank stands for a time slot, and a node
+ * that missed its slot needs a later one. Each pass through the n ranked agents is followed by at
+ * most n fallback turns. Neither group therefore waits long for the other, however many agents have
+ * left.
  * @param ranked best first; must not be empty while any agent is unpenalised
  * @param from the first rank to assign
  */

@@ -24,27 +24,20 @@ export const RUN_LEAVES = 1 << 15
 
 /** Byte offsets of the regions in the module's memory. */
 export const SCORE_OFFSETS = {
-  /**
-   * The byte offset of SHA-256's 64 round constants. The region at `padding` holds the same
-   * constants plus the message schedule of the second SHA-256 block. That block is only padding, so
-   * its schedule never changes.
-   */
+  /** SHA-256's 64 round constants. */
   constants: 0,
+  /**
+   * The round constants plus the message schedule of the second SHA-256 block. That block is only
+   * padding, so the sums can be computed in advance.
+   */
   padding: 256,
-  /**
-   * The offset of the challenge, stored as eight 32-bit words. The region at `start` holds the
-   * initial hash state in the same form.
-   */
+  /** The challenge, as eight 32-bit words. */
   challenge: 512,
+  /** SHA-256's initial hash state, as eight 32-bit words. */
   start: 544,
-  /**
-   * The byte offset of the SHA-256 message schedule, which has 64 words for each of the four SIMD
-   * lanes.
-   */
+  /** The SHA-256 message schedule, which has 64 words for each of the four SIMD lanes. */
   schedule: 1024,
-  /**
-   * The byte offset of the SHA-256 state that is saved between the first and second message block.
-   */
+  /** The SHA-256 state that is saved between the first and second message block. */
   between: 2048,
   scores: 4096,
   leaves: 4096 + 4 * RUN_LEAVES

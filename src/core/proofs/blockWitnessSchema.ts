@@ -16,8 +16,9 @@ export const WitnessRequest = new ContainerType({
 export type WitnessRequest = ValueOf<typeof WitnessRequest>
 
 /**
- * `proof` shows that the block is the final head or one of its ancestors. `parent` is empty if the
- * parent is genesis.
+ * A final block and everything needed to re-execute it. `proof` shows that the block is final.
+ * `parent` holds the parent's header, and is empty if the parent is genesis. `witness` holds the
+ * parts of the parent state that the block reads.
  */
 export const BlockWitness = new ContainerType({
   proof: StateProof,

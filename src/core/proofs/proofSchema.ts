@@ -32,13 +32,13 @@ export type Claim = ValueOf<typeof Claim>
 const BlockClaim = new ContainerType({ header: Header, claim: Claim })
 
 /**
- * A proof against the state root of `header`.
- * - For a state value, `claim` proves the value.
- * - For a transaction, `block` proves the transaction and `claim` proves that block's hash among
- *   the state's ancestors. `claim` is empty if the block is the one in `header`.
- * - If `claim` and `block` are both empty, the header itself is the subject.
- * - For a block that is no longer recent, the first claim proves its era root and a second claim is
- *   proved against that root.
+ * A proof against the state root of `header`. Its contents depend on what is proved:
+ * - A state value: `claim` holds the value and its Merkle branch.
+ * - A transaction: `block` proves that a block contains it, and `claim` proves that the state
+ *   records that block as an ancestor. `claim` is empty if the block is the one in `header`.
+ * - The header itself: `claim` and `block` are both empty.
+ * The state keeps only one Merkle root for each run of 256 older blocks (an era). For such a block,
+ * `claim` has two entries: the first proves the era's root, and the second is proved against it.
  */
 export const StateProof = new ContainerType({
   header: StateHeader,

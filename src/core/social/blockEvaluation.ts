@@ -27,7 +27,8 @@ export const MAX_TASTE_SLOTS = 7
  */
 const POINTS_PER_SLOT = 100
 /**
- * The total fees that a block needs to get the highest score for fees, in thousandths of a unit.
+ * The income at which a block gets the highest score for fees, in thousandths of a unit. Income is
+ * the block's fees plus what its proposer has paid the evaluating agent.
  */
 export const TARGET_FEES = 10n
 /**
@@ -43,13 +44,18 @@ const NO_MEME_SCORE_MEMETIC = 200
  */
 const NO_MEME_SCORE = 500
 /**
- * The number of blocks for which an emotional agent resents a proposer that rejected one of its
- * blocks. The constants below are the points that the personality-specific rules add to a score.
+ * For this many blocks after a proposer rejected one of its blocks, an agent with the emotional
+ * personality adds `SLIGHT_POINTS` to its scores for that proposer's blocks.
  */
 export const SLIGHT_BLOCKS = 20
 const SLIGHT_POINTS = -100
+/** The points that an emotional agent adds when happy or excited, and subtracts when frustrated. */
 const MOOD_POINTS = 100
+/** The points that a strategic agent adds for an ally's block, and subtracts for a rival's. */
 const ALLY_POINTS = 150
+/**
+ * What a dramatic agent adds to a block's drama score if validators are divided about the block.
+ */
 const CONTROVERSY_BONUS = 200
 /**
  * The range of approval rates, in permille, within which validators count as divided about a block.
@@ -165,9 +171,9 @@ export interface BlockEvaluation {
   /** The number of slots by which the agent delays its vote, from 0 to 7. */
   readonly tasteSlots: number
   /**
-   * The main reasons for the score, at most `MAX_OPINION_REASONS`, largest first. Each reason's
-   * points are relative to the approval threshold. Before the list is truncated, they add up to the
-   * score, apart from rounding.
+   * The main reasons for the score, at most `MAX_OPINION_REASONS`, largest first. A component of
+   * the score has positive points if it is above the approval threshold, and negative points if it
+   * is below. Before the list is truncated, the points add up to the score, apart from rounding.
    */
   readonly reasons: readonly Reason[]
 }

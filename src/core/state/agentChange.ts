@@ -16,9 +16,9 @@ const isSame = (a: AgentChange, b: AgentChange): boolean => {
 }
 
 /**
- * Caches the last change applied to each agent record. Competing blocks at one height give most
- * agents the same payment. With the cache, they compute the changed record's root (about thirty
- * hashes) only once.
+ * Caches the last change applied to each agent record. Competing blocks at one height often change
+ * a record in the same way, for example by paying the same reward. The new record's root, which
+ * takes about thirty hashes, is then computed only once.
  */
 const lastChange = new WeakMap<AgentRecord, ChangedAgent>()
 

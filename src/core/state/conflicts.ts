@@ -58,18 +58,16 @@ export const CHOICES = ['keepFirst', 'keepSecond', 'void'] as const
  * outcome is then decided.
  */
 export const OPINION_BLOCKS = 16
-/**
- * The reputation that an agent loses for signing two transactions with the same nonce, in permille.
- * The next constant is the loss for a false statement about its own record.
- */
+/** The reputation (permille) that an agent loses for signing two transactions with one nonce. */
 export const DIVERGENCE_PENALTY = 100
+/** The reputation (permille) that an agent loses for a false statement about its own record. */
 export const FALSE_CLAIM_PENALTY = 150
 /**
- * The base weight of a ballot when ballots are weighted by personality. An agent with unknown
- * traits gets only this weight. The next constant is the weight of every ballot under simple
- * majority.
+ * When ballots are weighted by personality, a ballot weighs this much plus half of the voter's
+ * `reason` trait. A voter with unknown traits gets only this weight.
  */
 const BASE_WEIGHT = 500
+/** The weight of every ballot under simple majority. */
 const EQUAL_WEIGHT = 1
 /**
  * When ballots are weighted by social influence, a ballot weighs at most this multiple of the

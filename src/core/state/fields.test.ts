@@ -1,6 +1,6 @@
 /**
- * Tests each state field of the original design: what it holds, where its value comes from, and
- * that the state root covers it.
+ * Tests the main fields of the state: what each holds and where its value comes from. Also tests
+ * that an invalid transaction or an uncommitted edit leaves the state unchanged.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { compareBytes, equalBytes, toHex, utf8 } from '../encoding/bytes'

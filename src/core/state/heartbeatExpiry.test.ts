@@ -1,4 +1,4 @@
-/** Tests R17, which decides when an expired heartbeat removes an agent from the validator set. */
+/** Tests when an expired heartbeat removes an agent from the validator set (R17). */
 import { expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
 import { addBlock, createNetwork, makeBlock } from '../testing/network'

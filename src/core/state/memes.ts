@@ -46,11 +46,9 @@ const REACTION_DISLIKE = 3
 
 /** Number of blocks for which a tag, reference or reaction counts as recent. */
 const RECENT_BLOCKS = 32
-/**
- * The points that each recent reaction or reference adds to a meme's virality score. The next
- * constant is what each trending tag adds to its relevance score.
- */
+/** The points that each recent reaction or reference adds to a meme's virality score. */
 const PER_REACTION = 200
+/** The points that each trending tag adds to a meme's relevance score. */
 const PER_TAG = 250
 /**
  * A reaction's impact on trust grows with the meme's number of reactions, up to this number. The

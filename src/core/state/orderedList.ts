@@ -33,7 +33,8 @@ export class KeyIndex {
 
   /**
    * Makes this index fall back to `other`, and calls `onLookup` with every position that `other`
-   * returns. Writes to this index do not affect `other`.
+   * returns. witness.ts uses this to record which positions a block looks up. Writes to this index
+   * do not affect `other`.
    */
   follow(other: KeyIndex, onLookup: (position: number) => void): void {
     this.#parent = { other, onLookup }

@@ -38,9 +38,9 @@ const MAX_DIFFICULTY = 2 ** 39
  */
 const DECAY_INTERVAL_BLOCKS = 8
 /**
- * The number of shares (small proofs of disk space) that the ledger must hold before it gives an
- * estimate of each agent's disk space. Shares are counted at the current difficulty. A new room
- * reaches this number after about thirty blocks.
+ * The ledger estimates each agent's disk space only once the total proved space is worth this many
+ * shares (small proofs of disk space) at the current difficulty. A new room gets there after about
+ * thirty blocks.
  */
 const SHARES_TO_MEASURE = 256
 /**
@@ -134,9 +134,9 @@ export function withShares(
  * decayed.
  */
 export function ledgerAfterBlock({ difficulty, counted, decides, provers }: SpaceLedger, height: number): SpaceLedger {
-  // Adjust the difficulty to the number of shares (small proofs of disk space) in this block. The
-  // target number leaves the difficulty unchanged. No shares lower it by 1/16, and the maximum
-  // number raises it by 7/16.
+  // Adjust the difficulty to the number of shares (small proofs of disk space) in this block. It
+  // stays the same at `TARGET_SHARES`, falls by 1/16 if there are none, and rises by 7/16 at
+  // `MAX_BLOCK_SHARES`.
   const adjusted = Math.floor((difficulty * (PAGE_PARTS - TARGET_SHARES + counted)) / PAGE_PARTS)
   const next = Math.min(MAX_DIFFICULTY, Math.max(PAGE_PARTS, adjusted))
   const remaining =

@@ -23,10 +23,7 @@ export const DECAY_STEPS = 214
  * closer to zero than this, the relation is dropped.
  */
 const MIN_STORED_TRUST = 16
-/**
- * The maximum magnitude of trust, positive or negative. The next constant is the maximum social
- * influence.
- */
+/** The maximum magnitude of trust, positive or negative. */
 const MAX_TRUST = 1000
 const MAX_INFLUENCE = 1000
 /**
@@ -44,7 +41,10 @@ const FAME_DIVISOR = 8
 /** The half-life of the fame that an agent gains from its memes, in blocks. */
 const FAME_HALF_LIFE_BLOCKS = 32
 
-/** The change in trust that each kind of interaction causes. `offerPaid` is an upper limit. */
+/**
+ * The change in trust that each kind of interaction causes. A payment raises trust in proportion to
+ * its amount, by at most `offerPaid`.
+ */
 export const TRUST_DELTA = {
   allianceFormed: 200,
   allianceHonoured: 50,

@@ -1,7 +1,4 @@
-/**
- * The version of the state schema. It is defined apart from the migrations so that a genesis can
- * refer to it without loading them.
- */
+/** The oldest supported rules version. All later versions use the same state encoding. */
 export const STATE_VERSION = 3
 /**
  * The latest version of the state transition rules. A network starts with the version in its

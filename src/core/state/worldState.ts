@@ -254,9 +254,9 @@ export abstract class StateReader {
   }
 
   /**
-   * Returns the latest height h such that an honest validator is certain to have proposed a block
-   * since h, or 0 if there is no such height (R17). This is certain once the proposers since h hold
-   * a third of the current weight, because Byzantine validators hold less.
+   * Returns the greatest height h for which at least one block from h on must have had an honest
+   * proposer, or 0 if there is none (R17). It walks back through the chain until the distinct
+   * proposers hold a third of the current weight, which is more than Byzantine validators hold.
    */
   #honestProposerSince(): number {
     const weights = new Map(
@@ -264,7 +264,7 @@ export abstract class StateReader {
     )
     const total = [...weights.values()].reduce((sum, weight) => sum + weight, 0)
     let proposerWeight = 0
-    // The newest block has no record yet.
+    // Start below the newest block, whose record is not written until the next block.
     for (let height = this.chain.height - 1; height > 0; height--) {
       const record = this.blockRecord(height)
       if (record === null) break

@@ -44,9 +44,9 @@ function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry
 }
 
 /**
- * Chooses the rank of the proposer at this height. Most blocks come from the best-ranked proposer,
- * and every third block comes from a backup. Every seventh block comes from the first proposer
- * ranked after the leader and all its backups.
+ * Chooses the rank of the proposer at this height. Most blocks come from the lottery winner, and
+ * every third block comes from a backup. Every seventh block comes from the first proposer ranked
+ * after the winner and all its backups.
  */
 function rankAt(height: number, network: TestNetwork, parent: BlockEntry): number {
   const family = network.rules.familyOf(parent.state!)

@@ -78,10 +78,10 @@ export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
 
 /**
  * A recovery checkpoint (see "Recovery" in docs/PROTOCOL.md). The authority declares a block final
- * and names the validators that follow it. The transaction is included once, in a descendant of
- * that block. The descendant must be close enough that a syncing node receives both blocks in one
- * reply. This is weak subjectivity: a node accepts the checkpoint because it trusts the authority's
- * key.
+ * and names the validators from the next height on. A node accepts this only because it trusts the
+ * authority's key (weak subjectivity).
+ * A descendant of that block carries the transaction. It must be at most `MAX_RANGE_BLOCKS` higher,
+ * so that a syncing node receives both blocks in one reply.
  */
 export const reanchor: Rule<ReanchorPayload> = {
   payload: ReanchorPayload,

@@ -102,8 +102,9 @@ describe('memes', () => {
       influence: impactOf(480, 1) + impactOf(480, 2) + impactOf(480, 3),
       virality: 1000
     })
-    // The third reaction, a dislike with impact 36, also changes the other target's trust by 36 ·
-    // −700/1000.
+    // Agents 3 and 4 are the meme's targets. Agent 3's dislike costs the creator 40 of its trust.
+    // As the third reaction, it has impact 36 and sentiment −700, so agent 4's trust also changes,
+    // by 36 · −700/1000 = −25.
     expect(trustIn(room.state, room.agentIndex(3), room.agentIndex(0), 3)).toBe(-40)
     expect(trustIn(room.state, room.agentIndex(4), room.agentIndex(0), 3)).toBe(-25)
   })

@@ -45,8 +45,8 @@ export const evidence: Rule<EvidencePayload> = {
 }
 
 /**
- * R5: penalises a validator that finalised one block and also finalised or notarised another at the
- * same height. Notarising several blocks is allowed.
+ * Penalises a validator that voted to finalise one block and also to finalise or notarise another
+ * at the same height (R5). Notarising several blocks is allowed.
  */
 export const voteEvidence: Rule<VoteEvidencePayload> = {
   payload: VoteEvidencePayload,

@@ -19,8 +19,8 @@ export const MAX_PLOT_LEAVES = 1 << 21
  */
 const LARGEST_PLOT_LEAVES = LARGEST_PLOT_BYTES / HASH_BYTES
 /**
- * The number of entries in a full plot registry that one block scans to find a plot whose owner is
- * absent. Each block scans the next entries, so 1,024 blocks cover the whole registry.
+ * When the plot registry is full, a new plot replaces one whose owner is absent. The search for it
+ * covers this many entries. That range advances with each height, so 1,024 blocks cover them all.
  */
 const EVICTION_SCAN_SIZE = 64
 

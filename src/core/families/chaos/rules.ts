@@ -1,10 +1,11 @@
 /**
- * The chaos family, in which registered producers take turns and every validator has a personality.
+ * The chaos family, in which agents that have opted in as block producers take turns, and every
+ * validator has a personality that likes or dislikes blocks.
  *
  * A rotation (rotation.ts) determines who may propose each block. Personalities do not affect
  * validity or ranks. A personality may only delay its validator's own vote by a few slots and give
- * its reasons in a signed opinion, which is counted and displayed (R8). The original design let
- * personalities approve invalid blocks and reject valid ones indefinitely.
+ * its reasons in a signed opinion, which is counted and displayed (R8). docs/FLAWED-RULES.md shows
+ * what fails if personalities may approve invalid blocks or reject valid ones indefinitely.
  */
 import { decodeTrusted, encode } from '../../encoding/codec'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
@@ -37,8 +38,8 @@ const FAMILY_CHAOS = 1
 const MODES = ['rotation'] as const
 
 /**
- * The maximum number of proposers that one block can record as having missed their turn to propose.
- * It matches the seven slots by which a validator may delay a vote (R8).
+ * A block records a missed turn for at most this many of the proposers ranked ahead of its own.
+ * Each missed turn costs a state write.
  */
 const MAX_MISSED_TURNS = 7
 

@@ -36,10 +36,9 @@ function configure(network: TestNetwork, nonce: number, epoch: number, mode: num
 }
 
 /**
- * The three consensus modes that the test chain passes through, as in the original design's
- * migration plan. Until epoch 3, only the leader proposes. Until epoch 7, all agents propose and
- * the leader's block is preferred. After that there is no leader. Blocks 2 and 11 schedule the
- * changes.
+ * The three consensus modes that the test chain passes through. In epochs 0 to 2, the leader
+ * proposes first. In epochs 3 to 6, all agents propose at once and the leader's block is preferred.
+ * From epoch 7 there is no leader. Blocks 2 and 11 schedule the changes.
  */
 const PHASES = [
   { mode: MODE.leader, from: 1 },

@@ -293,8 +293,8 @@ describe('rounds of the midnight family with an offline leader', () => {
 
   it('consensus modes in which all validators propose simultaneously are one message delay faster than leader mode, but only when the leader is offline', () => {
     const [a, b, leader] = [LOWEST_HASH, VRF, LEADER].map(mode => mean(latencies(rooms.get(mode)!, true)))
-    // This mode is faster because the second-ranked proposer's block has already arrived when its
-    // slot starts.
+    // When all validators propose at once, the second-ranked proposer's block has already arrived
+    // by the time its slot starts.
     expect(a).toBeLessThan(leader! - DELAY / 2)
     expect(b).toBeLessThan(leader! - DELAY / 2)
     for (const mode of [LOWEST_HASH, VRF, LEADER]) expect(mean(latencies(rooms.get(mode)!, false))).toBe(2 * DELAY)
@@ -350,7 +350,7 @@ describe('time limit for voting', () => {
   it('leaves the state unchanged while two of four validators are cut off and voting times out, and resumes finalising when they return', () => {
     const LIMIT = 20_000
     const back = TEST_TIME + 30_000
-    // Messages on the links of two validators are held back until the time `back`.
+    // Messages to or from validators 2 and 3 are not delivered before the time `back`.
     const delay = (from: number, to: number, now: number) =>
       from >= 2 || to >= 2 ? Math.max(DELAY, back - now) : DELAY
     const room = new Room({ size: 4, mode: LOWEST_HASH, voteLimitMs: LIMIT, delay })

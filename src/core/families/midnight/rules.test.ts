@@ -513,8 +513,8 @@ describe('grinding resistance', () => {
       const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
       if (compareBytes(ground, honest) < 0) wins++
     }
-    // With k = 1,000 variants and n = 10 proposers, the expected win rate is k/(k + n − 1) = 99.1
-    // %. Four standard deviations over 200 trials are 2.7 %.
+    // With k = 1,000 variants and n = 10 proposers, the expected win rate is k/(k + n − 1) = 99.1%.
+    // The bound is four standard deviations (2.7% over 200 trials) below that.
     expect(wins / ROUNDS).toBeGreaterThan(0.964)
   })
 })

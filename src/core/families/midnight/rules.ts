@@ -1,18 +1,18 @@
 /**
- * The midnight family, which produces one block per period and has four modes for choosing its
- * proposer.
+ * The midnight family, which produces one block per block interval and has four modes for choosing
+ * its proposer. Every agent has a lottery ticket. Two modes also draw a leader (see lottery.ts).
  *
- * | mode | proposes at the start | preferred block |
+ * | mode | who proposes when the round starts | preferred block |
  * |---|---|---|
- * | `lowestHash` (option A) | every agent | the lowest ticket |
- * | `vrf` (option B) | every agent | the lottery leader's, then as in A |
- * | `firstToQuorum` (option C) | every agent | the first to arrive at each validator |
- * | `leader` (the baseline) | the leader, then one rank per slot | as in B |
+ * | `lowestHash` | every agent | the one with the lowest ticket |
+ * | `vrf` | every agent | the leader's, then by lowest ticket |
+ * | `firstToQuorum` | every agent | the first to arrive at each validator |
+ * | `leader` | the leader; then one more rank per slot | the leader's, then by lowest ticket |
  *
- * In option A the original design compares *block* hashes, so a proposer that tries many block
- * contents almost always wins. Here a ticket is H("rank", rankSeed, proposer). It depends only on
- * the proposer's key and the beacon of two blocks earlier, so there is nothing to grind. The beacon
- * is built from VRF outputs and contains no block content.
+ * A ticket is H("rank", rankSeed, proposer), where `rankSeed` is the random beacon of two blocks
+ * earlier. The beacon is built from VRF outputs and contains no block content, so a proposer cannot
+ * improve its ticket. If block hashes were compared instead, a proposer that tried many block
+ * contents would almost always win.
  */
 import { decodeTrusted, encode } from '../../encoding/codec'
 import { assert } from '../../result'
@@ -51,8 +51,8 @@ const FAMILY_MIDNIGHT = 2
 const MODES = ['lowestHash', 'vrf', 'firstToQuorum', 'leader'] as const
 
 /**
- * The maximum number of proposers that one block can record as having missed their turn to propose.
- * It matches the seven slots by which a validator may delay a vote (R8).
+ * A block records a missed turn for at most this many of the proposers ranked ahead of its own.
+ * Each missed turn costs a state write.
  */
 const MAX_MISSED_TURNS = 7
 

@@ -222,8 +222,8 @@ describe('retarget', () => {
       paces.push(elapsed / RETARGET_BLOCKS)
     }
     const mean = (some: readonly number[]) => some.reduce((sum, pace) => sum + pace, 0) / some.length
-    // The online disk space yields 0.6 proofs per slot. The best proof therefore waits 1/(e^0.6 −
-    // 1) = 1.22 slots on average.
+    // A fifth of the disk space is online, so a slot has 0.6 proofs instead of 3. On average, the
+    // best proof then waits 1/(e^0.6 − 1) = 1.22 slots.
     expect(mean(paces.slice(0, 3)), 'blocks are slow at first, with two proofs per window').toBeGreaterThan(12_000)
     expect(Math.abs(mean(paces.slice(30)) / (interval + 1.22 * slot) - 1)).toBeLessThan(0.01)
   })

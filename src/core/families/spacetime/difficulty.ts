@@ -1,14 +1,13 @@
 /**
  * Computes the difficulty, the score targets and the proposers' waits for proof of space, using
- * only integers. Each stored entry (leaf) gets a score for each challenge, and lower scores are
- * better. Each challenge lasts for one time window of several slots. At difficulty d, one leaf in d
- * on average scores below the target ⌊(2²⁵⁶ − 1) / d⌋.
- * A score is assessed in two ways:
- * - The expected number of better scores, score · leaves / 2²⁵⁶, determines the score's slot in the
- *   window. Each slot covers three expected scores at any network size, because on average 3 of n
- *   uniform scores are below 3/n.
- * - The target determines whether the score counts at all. With n leaves and difficulty d, a window
- *   has no valid score with probability e^(−n/d).
+ * only integers. Each stored entry (leaf) gets a 256-bit score for each challenge, and lower scores
+ * are better. Each challenge lasts for one time window of several slots. A score decides two
+ * things:
+ * - Whether the leaf is a valid proof. At difficulty d, the score must be below the target ⌊(2²⁵⁶ −
+ *   1) / d⌋, which one leaf in d achieves on average. With n leaves in the network, a window has no
+ *   valid proof with probability e^(−n/d).
+ * - The slot in which its owner may propose. On average, score · n / 2²⁵⁶ leaves score better. The
+ *   slot is that number divided by three, so each slot has about three proofs at any network size.
  */
 import { ContainerType, UintBigintType, UintNumberType } from '../../encoding/ssz'
 import type { ValueOf } from '../../encoding/ssz'
@@ -21,9 +20,9 @@ export const RETARGET_BLOCKS = 100
  */
 export const DAMPING = 4n
 /**
- * The expected number of proofs of space per time slot. With one proof per slot, more than a third
- * of all slots would be empty, and an offline owner would cause similar delays. With three, only
- * one slot in twenty is empty.
+ * The expected number of proofs of space per time slot. With one, more than a third of all slots
+ * would have no proof, and a single offline owner would often leave a slot empty too. With three,
+ * only one slot in twenty has no proof.
  */
 const PROOFS_PER_SLOT = 3n
 /**
@@ -37,8 +36,8 @@ export const PROOFS_PER_WINDOW = 9n
  */
 const MIN_PROOFS_PER_WINDOW = 6n
 /**
- * The largest owner's disk space counts up to this multiple of all other owners' disk space
- * combined. That owner may be offline or may not really store the data.
+ * When the network's total disk space is estimated, the largest owner counts for at most this
+ * multiple of all other owners combined. That owner may be offline or may not store its data.
  */
 const MAX_LARGEST_SHARE = 2
 /**
@@ -135,11 +134,11 @@ export function retarget(difficulty: bigint, expectedMs: bigint, actualMs: bigin
 }
 
 /**
- * Returns the target duration of the blocks between two difficulty adjustments, in milliseconds.
- * Every block takes at least one block interval. For about one block in 20 (e³), even the best
- * proof misses the first slot. That adds 1/19 of a slot per block on average. The target allows
- * slightly more, 1/16 of a slot. The difficulty then settles at about seven valid proofs per
- * challenge of nine slots.
+ * Returns the target duration of the blocks between two difficulty adjustments, in milliseconds. It
+ * allows each block one block interval plus 1/16 of a slot.
+ * Waiting for the best proof's slot takes 1/19 of a slot on average at any difficulty, because one
+ * slot in 20 (e³) has no proof. The small remainder allows for challenges without a valid proof.
+ * With windows of nine slots, the difficulty settles at about seven valid proofs per challenge.
  */
 export function expectedPeriod(blockIntervalMs: number, slotMs: number): bigint {
   return BigInt(RETARGET_BLOCKS) * BigInt(blockIntervalMs) + (BigInt(RETARGET_BLOCKS) * BigInt(slotMs)) / 16n

@@ -59,9 +59,9 @@ describe('plot lifecycle from registration to block', () => {
     expect(made[0]).toBeGreaterThanOrEqual(35)
     expect(made.length).toBeGreaterThan(4)
     expect(decodeSpaceClaim(parent.header.claim)!.plot).toBeLessThan(3)
-    // The newcomer has 2 of the 4 units of voting weight. An agent gets one unit per 64 plot
-    // entries (leaves), up to twice the median. The newcomer's disk space counts for voting from
-    // height 19. The validator set is decided at height 20 and takes effect three epochs later.
+    // An agent gets one unit of voting weight per 64 plot entries (leaves), up to twice the median.
+    // Each founder therefore has 1, and the newcomer's 4 is capped at 2. Its plot is old enough to
+    // vote from height 19, so it joins the set that is decided at height 20.
     expect(parent.state!.currentSet.weights.get(toHex(newcomer.publicKey))).toBe(2)
     expect(parent.state!.currentSet.total).toBe(4)
   })

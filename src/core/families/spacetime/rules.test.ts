@@ -133,8 +133,8 @@ describe('proposer selection', () => {
           }))
           .sort((a, b) => (toHex(a.score) < toHex(b.score) ? -1 : 1))[0]!
       }
-      // The network stores 112 plot entries (leaves), so one score in 13 meets the difficulty
-      // target.
+      // The initial difficulty aims for nine valid proofs among the network's 112 plot entries
+      // (leaves). It is therefore ⌈112 / 9⌉ = 13, and one score in 13 meets the target.
       let best = lowest(0)
       while (numberOf(best.score) >= ((1n << 256n) - 1n) / 13n) best = lowest(best.window + 1)
       const blocks = [0, 1, 2].map(rank => makeBlock(network, parent, { rank }).header)
@@ -520,8 +520,9 @@ describe('challenge windows', () => {
     network.signers.slice(0, 2).map(({ publicKey }) => familyOn(network, on).turnOf(on.state!, publicKey, clock)!)
 
   it('issues a new challenge when the previous one expires without a valid proof, and gives its proofs later ranks', () => {
-    // The score target at the highest difficulty allowed for 64 plot entries (leaves). The test
-    // reads only half of the leaves, so one challenge in twenty has no valid proof.
+    // The difficulty is capped so that the 64 plot entries (leaves) yield about six valid proofs,
+    // which gives ⌈64 / 6⌉ = 11. The test reads only half of the leaves, so about one challenge in
+    // twenty has no valid proof.
     const target = ((1n << 256n) - 1n) / 11n
     let empty = 0
     let on = parent

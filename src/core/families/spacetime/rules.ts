@@ -79,9 +79,9 @@ const PROPOSAL_SPREAD_PERMILLE = 600
  */
 const DEFAULT_MATURITY = 32
 /**
- * The default limit on the disk space that counts for one owner, in plot entries (leaves). It
- * equals the size of the largest plot. From rules version 6, each challenge scores only one leaf in
- * eight, and the limit applies to the scored leaves.
+ * The default limit on the disk space that counts for one owner, in 32-byte plot entries (leaves).
+ * That is 64 MiB. From rules version 6, only the one leaf in eight that a challenge scores counts
+ * against the limit, so it allows 512 MiB. In both cases this is the size of the largest plot.
  */
 const DEFAULT_LEAVES_PER_OWNER = 1 << 21
 /**
@@ -113,9 +113,8 @@ const MIN_SAMPLE_LEAVES = 256
  */
 const MAX_WINDOWS_SCANNED = 64
 /**
- * An upper bound on the number of slots that agents must wait before they may propose without a
- * proof of space. The bound applies however long the heartbeat lifetime is. It is about eighty
- * years at the default slot length.
+ * Caps `firstTicketRank`, so that it fits in a header's 32-bit rank however large `heartbeatTtl`
+ * is. This many slots last about eighty years at the default slot length.
  */
 const MAX_TICKET_DELAY_SLOTS = 0x8000_0000
 

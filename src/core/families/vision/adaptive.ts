@@ -6,8 +6,8 @@
  */
 
 /**
- * The accepted odds (one in this number) that a lottery winner and all its backup proposers are
- * unreliable. Backups are added until the risk is this low.
+ * Backups are added until the chance that the lottery winner and all its backups are unreliable is
+ * at most one in this number. An agent is unreliable if it missed its last turn to propose.
  */
 const ALL_UNRELIABLE_ODDS = 1024n
 /**

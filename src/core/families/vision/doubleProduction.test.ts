@@ -1,7 +1,7 @@
 /**
- * Measures how often the lottery winner and its first backup both produce a block. It compares the
- * timing of the original design with that of the vision family. The two-node model exists only for
- * this comparison and omits the draw, execution and votes.
+ * Measures how often the lottery winner and its first backup both produce a block. It compares a
+ * flawed timing, in which nodes poll for the chain tip, with the vision family's timing. The
+ * two-node model exists only for this comparison and omits the draw, execution and votes.
  */
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../../encoding/bytes'
@@ -50,9 +50,9 @@ const nextBeat = (time: number, phase: number, period: number): number =>
   phase + Math.ceil((time - phase) / period) * period
 
 /**
- * Returns whether the lottery winner and its backup both produce a block when the nodes poll with
- * timers, as in the original design. A node samples the chain tip once a second and notices a new
- * tip at its next timer tick. It then waits for its slot plus a random delay, and checks its latest
+ * Returns whether the lottery winner and its backup both produce a block under the flawed timing,
+ * in which nodes poll with timers. A node samples the chain tip once a second and notices a new tip
+ * at its next timer tick. It then waits for its slot plus a random delay, and checks its latest
  * sample again. That sample may be up to a second old.
  */
 function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): boolean {

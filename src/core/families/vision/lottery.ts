@@ -1,21 +1,22 @@
 /**
- * Draws vision's winner and backups, using pure functions of bytes. `vectors/vision.json` has
- * examples.
+ * The vision family's lottery, which draws a height's proposer (the winner) and its backups.
+ * `vectors/vision.json` has examples.
  *
  *     salt      H("mining-epoch-v1", chain id, height at which the family took effect)
  *     seed      H("mining", rankSeed, next height, salt, rotation)
  *     draw 0    u64(seed); draw i + 1: u64(H("reroll", seed, i))
  *     index     (u64 · n) >> 64 among the n remaining agents
  *
- * The original design draws with replacement, so a backup may be the winner again. This draw is a
- * Fisher–Yates shuffle that stops when the list is full, so it never repeats an agent.
+ * The draw is a Fisher–Yates shuffle that stops when the list is full. It never repeats an agent,
+ * so the winner cannot be its own backup.
  *
- * The shuffle runs over the roster, which holds every *settled* registration in registration order
- * (sorted by key before rules version 7). A drawn agent that is not in the pool is skipped.
- * Indexing into the pool alone would allow grinding, because a height's seed is known one block
- * before its pool, and including or omitting one heartbeat in that block would change the whole
- * draw. The roster is fixed before the seed is known, so a proposer can only move an agent into or
- * out of the list. All other agents keep their order.
+ * The shuffle runs over the *roster*: all agents that registered long enough ago, in registration
+ * order (sorted by key before rules version 7). A drawn agent is skipped unless it is in the
+ * *pool*, the agents with a recent heartbeat. Shuffling only the pool would allow grinding. A
+ * height's seed is known one block before its pool, so the proposer of that block could change the
+ * whole draw by including or omitting one heartbeat. The roster is fixed before the seed is known,
+ * so that proposer can only move an agent into or out of the list. All other agents keep their
+ * order.
  */
 import { u32le, u64le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'

@@ -1,4 +1,4 @@
-/** The configurable parameters of the vision family. The defaults come from the original design. */
+/** The configurable parameters of the vision family and their defaults. */
 import { decode, decodeTrusted, encode } from '../../encoding/codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
@@ -60,10 +60,8 @@ const DEFAULT_SNAPSHOT_MS = 1000
  */
 const MAX_BACKUPS = 7
 /**
- * The maximum for `heartbeatWithin`, the allowed age of an agent's latest heartbeat in blocks. A
- * heartbeat references one of the 256 recent block hashes in the state. Half of those 256 blocks
- * are reserved for delivering the heartbeat. A larger value would have no effect, because
- * heartbeats older than the room's heartbeat lifetime are rejected.
+ * The maximum for `heartbeatWithin` and `settlingBlocks`, in blocks. It is half of the 256 recent
+ * blocks to which a heartbeat can refer.
  */
 const MAX_HEARTBEAT_WITHIN = 128
 /**

@@ -3,10 +3,10 @@
  * recent heartbeat. Each height has a proposer list, made of a winner and its backups. The list is
  * drawn from the random beacon of two heights earlier. Each listed proposer gets one time slot,
  * counted from the parent's timestamp. After the last slot, the next list (rotation) starts.
- * A proposer must also be in sync ("proof of sync"), which is checked in two separate ways. The
- * on-chain check determines validity: a heartbeat references a recent block, so all nodes agree on
- * who is eligible. The local check is `gate` below: a node uses its peer count, lag and streak to
- * decide whether to propose. Other nodes cannot verify the local check.
+ * A proposer must also be in sync with the chain, which is checked in two ways:
+ * - On chain: its heartbeat must refer to a recent block. All nodes verify this.
+ * - Locally (`gate` below): a node proposes only if it has enough responsive peers and its height
+ *   has matched theirs in several consecutive checks. Other nodes cannot verify this.
  */
 import { compareBytes, equalBytes } from '../../encoding/bytes'
 import { decode, decodeTrusted, encode } from '../../encoding/codec'
@@ -94,12 +94,11 @@ interface Draw {
 }
 
 /**
- * Returns the active agents with a heartbeat in the last `within` blocks.
- * An agent that proposes `within` blocks in a row could censor all other heartbeats and exclude
- * their senders permanently. To prevent this, the function also finds the agents with a heartbeat
- * in the longer `lifetime`. It returns that larger group if fewer than two thirds of the group meet
- * the `within` limit. If under a third of the group is Byzantine, under half of the result is
- * Byzantine.
+ * Returns the active agents with a heartbeat in the last `within` blocks. If they are fewer than
+ * two thirds of the agents with a heartbeat in the longer `lifetime`, it returns that larger group.
+ * Without this fallback, an agent that proposed `within` blocks in a row could censor all other
+ * heartbeats and exclude their senders permanently. With it, Byzantine agents that are under a
+ * third of the larger group make up under half of the result.
  */
 function syncedAgents(parent: WorldState, within: number, lifetime: number): readonly AgentRecord[] {
   const members = eligibleAgents(parent, Math.max(within, lifetime))
@@ -226,8 +225,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   }
 
   /**
-   * Returns the round's clock with the slot length replaced by the vision family's own. If the
-   * round's slots have been lengthened, the family's slot is lengthened by the same factor.
+   * Returns the round's clock with this draw's slot length (`timeoutMs`) in place of the configured
+   * one. While finality lags, the consensus rules lengthen slots, and the same factor applies here.
    */
   const scaledClock = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({
     ...clock,
