@@ -8,7 +8,7 @@ const utcDay = (ms: number): string =>
   new Date(ms).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' })
 
 const BELOW_A_THIRD =
-  'Final blocks survive all crashes and partitions. They also survive Byzantine validators that hold less than a third of the votes.'
+  'Final blocks survive all crashes and partitions. They also survive Byzantine validators that hold less than a third of the voting weight.'
 
 export const roomText = {
   card: {
@@ -63,7 +63,7 @@ export const roomText = {
     leak: (heights: number, intervalMs: number) => [
       `inactivity leak after ${heights} non-final blocks, about ${duration(heights * intervalMs)}`,
       'If no block becomes final for that long, the online validators continue without the others. More than half of all validators must be online. Validators that announced that they were leaving are not counted. (In protocol version 3, a third is enough.)',
-      'No guarantee once a partition outlasts the leak’s waiting time. If any member, even an honest one, has voted on both sides, each side can finalise its own chain.'
+      'No guarantee once a partition outlasts the leak’s waiting time. If any member, even an honest one, has been on both sides, each side can finalise its own chain.'
     ],
     tolerance: 'Tolerance',
     byzantine: 'A Byzantine validator is one that breaks the rules.',

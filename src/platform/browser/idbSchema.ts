@@ -57,9 +57,9 @@ export async function upgrade(db: IDBPDatabase<Schema>, from: number, tx: Upgrad
 
 /**
  * Migrates a version 1 database. That version stored one unchunked snapshot, never pruned, did not
- * count signing records, and did not index blocks by agent or meme. The snapshot is dropped,
+ * count vote records, and did not index blocks by agent or meme. The snapshot is dropped,
  * because the state can be rebuilt from the blocks. Existing blocks are not added to the new index,
- * so they can be found only by height and hash. Each remaining vote counts as one signing record.
+ * so they can be found only by height and hash. Each remaining vote counts as one vote record.
  */
 async function migrateFromVersion1(tx: Upgrade): Promise<void> {
   await tx.objectStore('snapshots').clear()

@@ -158,7 +158,7 @@ describe('IdbStore', () => {
     await afterErase.close()
   })
 
-  it('keeps the blocks, certificates, key and signing records but drops the snapshot when it migrates a version 1 database', async () => {
+  it('keeps the blocks, certificates, key and vote records but drops the snapshot when it migrates a version 1 database', async () => {
     const network = freshNetwork()
     const old = await openDB(databaseName(network, 0), 1, {
       upgrade(db) {
@@ -314,7 +314,7 @@ describe('IdbStore after WebKit has suspended the page', () => {
       await store.close()
     }))
 
-  it('does not recreate a deleted database, because a new one would lack the signing records', () =>
+  it('does not recreate a deleted database, because a new one would lack the vote records', () =>
     trackConnections(async opened => {
       const name = '6e'.repeat(32)
       const store = await openIdbStore(name, 0, externalFiles())

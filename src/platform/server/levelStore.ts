@@ -108,7 +108,7 @@ class LevelBackend implements StorageBackend {
 
   /**
    * Upgrades a version 1 database. Version 1 stored one unchunked snapshot, never pruned and did
-   * not count signing records. The snapshot can be deleted because all blocks are still present,
+   * not count vote records. The snapshot can be deleted because all blocks are still present,
    * and the count starts at the number of stored votes.
    */
   private async migrate(): Promise<void> {

@@ -132,7 +132,7 @@ describe('safety checkers', () => {
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     for (const node of [0, 1]) checkers.checkSigningRecord(node, row)
     expect(() => commit(0, batch([first], [a, b, c]))).toThrow(/^S3.*node 2 never cast/)
-    // The checkers do not know the signing records of a Byzantine node, so they accept its vote.
+    // The checkers do not know the vote records of a Byzantine node, so they accept its vote.
     commit(1, batch([first], [a, b, d]))
     const ahead = stored(certificateFor(network, [a, b, d], second), second.hash)
     expect(() => commit(0, { ...EMPTY_BATCH, certificates: [ahead] })).toThrow(/^S3.*node \d never cast/)
@@ -211,7 +211,7 @@ describe('safety checkers', () => {
     expect(() =>
       checkers.checkPublished(3, d.publicKey, { kind: 'vote', value: voteFor(network, d, first) } as never)
     ).toThrow(/^S5.*disk/)
-    // A node needs no signing record to relay another validator's vote.
+    // A node needs no vote record to relay another validator's vote.
     checkers.checkPublished(1, b.publicKey, { kind: 'vote', value: voteFor(network, c, rival, VOTE_FINALISE) } as never)
     const propose = (block: BlockEntry) => ({
       kind: 'propose' as const,

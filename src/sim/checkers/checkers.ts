@@ -103,8 +103,8 @@ export interface CheckerOptions {
    */
   reachMs?: number
   /**
-   * Returns true for nodes whose signing records are all reported to the checkers. If omitted,
-   * certificates are not compared with signing records.
+   * Returns true for nodes whose vote records are all reported to the checkers. If omitted,
+   * certificates are not compared with vote records.
    */
   isHonest?: (node: number) => boolean
   /** The public keys of all nodes, by node index. Defaults to the agents in the genesis. */
@@ -673,7 +673,7 @@ export class Checkers {
   #failUnstoredSignature(node: number, height: number): never {
     throw new Violation(
       'S5',
-      `node ${node} published a signature for height ${height} before its signing record was on disk`
+      `node ${node} published a signature for height ${height} before its vote record was on disk`
     )
   }
 

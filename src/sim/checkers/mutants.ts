@@ -173,7 +173,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'votes-forgotten',
-    breaks: 'R6: signing records are lost in a crash',
+    breaks: 'R6: vote records are lost in a crash',
     finds: ['S1', 'S5'],
     forgetVotes: true
   },

@@ -99,9 +99,9 @@ export interface Mutant {
    * is a second line of defence, which would otherwise hide a bug in the voting rules.
    */
   blindStore?: boolean
-  /** The store acknowledges a signing record before writing it. */
+  /** The store acknowledges a vote record before writing it. */
   hastyStore?: boolean
-  /** The store loses all signing records in a crash. */
+  /** The store loses all vote records in a crash. */
   forgetVotes?: boolean
   /**
    * Makes the signing watermark (simStore.ts) wrongly record the final height. It should record the

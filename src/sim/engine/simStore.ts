@@ -2,7 +2,7 @@
  * The store of a simulated node. It runs the same operations as every real store
  * (src/node/storage/store) on a disk that can fail.
  *
- * A watermark outside the database holds the number of signing records ever stored with this key,
+ * A watermark outside the database holds the number of vote records ever stored with this key,
  * and their greatest height. A database with fewer records is outdated (wiped or restored from a
  * backup), so its node abstains up to that height.
  */
@@ -29,11 +29,11 @@ import type { Writes } from '../faults/faultPlan'
 
 /** Deliberate bugs that a mutant can enable in `SimStore`. */
 export interface StoreOptions {
-  /** Accepts every signing record without checking it against earlier ones. */
+  /** Accepts every vote record without checking it against earlier ones. */
   blind?: boolean
-  /** Loses all signing records in a crash. */
+  /** Loses all vote records in a crash. */
   forgetful?: boolean
-  /** Makes the watermark track the final height instead of the highest signing record. */
+  /** Makes the watermark track the final height instead of the highest vote record. */
   laggingWatermark?: boolean
 }
 

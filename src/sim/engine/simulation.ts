@@ -703,7 +703,7 @@ export class Simulation {
   }
 
   /**
-   * Stores a signing record once the node has opened its signing watermark. The record is validated
+   * Stores a vote record once the node has opened its signing watermark. The record is validated
    * only then, so it is rejected if its height was finalised in the meantime.
    */
   #storeOnceOpen(node: SimNode, effect: Extract<Effect, { type: 'store' }>): void {
@@ -961,7 +961,7 @@ export class Simulation {
     if (node.adversary === null) {
       const rows = node.store.peek()?.votes ?? []
       this.checkers.recordRestart(index, node.core.tree.final.height, rows)
-      // Report the stored signing records to the checkers. This includes a record that was stored
+      // Report the stored vote records to the checkers. This includes a record that was stored
       // but not acknowledged before the crash, because the node signs that vote after the restart.
       for (const row of rows) if (row.kind !== 'rest') this.#check(() => this.checkers.checkSigningRecord(index, row))
     }

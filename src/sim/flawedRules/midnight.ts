@@ -80,7 +80,7 @@ export const ownBlockOnly = defineFlawedRule({
   failed: ({ heights, approvals }) => heights === 0 && approvals === 1
 })
 
-// --------------------------------------------------------------------------- option A: lowest hash
+// ------------------------------------------------------------------------------------- lowest hash
 
 /** The index of the node that tries many variants of its block to get a low hash (grinding). */
 const GRINDER = 0
@@ -126,7 +126,7 @@ function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boole
 export const lowestBlockHash = defineFlawedRule({
   id: 'lowest-block-hash',
   family: 'midnight',
-  flawedRule: 'Every node proposes a block, and the block with the lowest hash wins (option A).',
+  flawedRule: 'Every node proposes a block, and the block with the lowest hash wins.',
   soundRule:
     'The lowest hash of the chain’s random beacon and the proposer’s key wins. A proposer can change neither (R1).',
   symptom: `One of ten nodes tries ${VARIANTS} variants of each block, publishes the one with the lowest hash, and almost always wins.`,
@@ -151,7 +151,7 @@ export const lowestBlockHash = defineFlawedRule({
   failed: ({ share }) => share > 75
 })
 
-// ------------------------------------------------------------------------- option B: single leader
+// ----------------------------------------------------------------------------------- single leader
 
 /** The node that is switched off for the whole run. */
 const OFFLINE_NODE = 3
@@ -159,8 +159,7 @@ const OFFLINE_NODE = 3
 export const leaderOnly = defineFlawedRule({
   id: 'leader-only',
   family: 'midnight',
-  flawedRule:
-    'Only the block of a randomly drawn leader can win. If that block is missing, selection fails (option B).',
+  flawedRule: 'Only the block of a randomly drawn leader can win. If that block is missing, selection fails.',
   soundRule: 'The leader has rank 0, and the other nodes follow as backups, one per slot (R2).',
   symptom:
     'One of four nodes is switched off. The chain halts permanently the first time that node is drawn as leader.',
@@ -185,13 +184,12 @@ export const leaderOnly = defineFlawedRule({
   failed: ({ silent }) => silent > 20
 })
 
-// -------------------------------------------------------------------------- option C: first quorum
+// ------------------------------------------------------------------------------------ first quorum
 
 export const revoteWithoutLock = defineFlawedRule({
   id: 'revote-without-lock',
   family: 'midnight',
-  flawedRule:
-    'The first block to reach a quorum is final. A node that sees no quorum votes again, for another block (option C).',
+  flawedRule: 'The first block to reach a quorum is final. A node that sees no quorum votes again, for another block.',
   soundRule: 'A node may vote for a second block, but then it must not vote to finalise at that height (R5).',
   symptom:
     'Two blocks at the same height each reach a quorum, and different nodes finalise different blocks. Every node is honest.',

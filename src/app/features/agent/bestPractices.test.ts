@@ -35,7 +35,7 @@ describe('best practices for agents', () => {
       for (const text of agentText.practice.tips[practice]) expect(text.length).toBeGreaterThan(3)
     expect(agentText.practice.network(1, 2, false)).toBe('1 peer, 2 blocks behind, cannot propose now')
     expect(agentText.practice.selection(2, 3, 168)).toBe(
-      'In your last 2 blocks, 3 transactions were left out for lack of space. On average you used 17\u00A0% of the limit.'
+      'In your last 2 blocks, 3 transactions were left out for lack of space. On average your blocks used 17\u00A0% of the transaction limit.'
     )
   })
 

@@ -15,8 +15,8 @@ export interface PracticeStats {
    */
   selection: { blocks: number; leftOut: number; fillPermille: number } | null
   /**
-   * The number of memes since the agent started, and the reactions per meme in recent blocks, in
-   * thousandths.
+   * The number of memes since the agent started, and their average reaction score in recent
+   * blocks, in thousandths of a point.
    */
   memes: { made: number; effect: number } | null
   /**

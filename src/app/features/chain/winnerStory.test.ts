@@ -29,7 +29,7 @@ describe('explaining why a block won (R1)', () => {
     const me = { ...moth, mine: true }
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
     expect(winnerText([], { ...proposedBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe(
-      'Moth’s block became final through a recovery checkpoint.'
+      'Moth’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.'
     )
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })

@@ -135,7 +135,7 @@ describe('explanation of a block’s status', () => {
 
   it('explains that a recovery checkpoint, and not votes, made a block final', () => {
     const { sentence, steps } = about({ block: { ...block, checkpointHeight: 99 } })
-    expect(sentence).toBe('The authority’s checkpoint at #99 made it final, not a quorum.')
+    expect(sentence).toBe('This block became final by the authority’s checkpoint at #99, not by a quorum of votes.')
     expect(steps.filter(({ numbers }) => numbers === 'votes')).toEqual([])
   })
 

@@ -1,6 +1,6 @@
 /**
  * Runs a light node behind the same interface as a full node. Calls for data that a light node
- * lacks (rounds, blocks and signing records) report that it is unavailable.
+ * lacks (rounds, blocks and vote records) report that it is unavailable.
  */
 import { toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
