@@ -149,6 +149,14 @@ describe('StoreWriter', () => {
     expect(await store.certificate('notarise', 2)).toEqual(proof)
   })
 
+  it('stores a certificate even if the finalise vote that follows it is rejected', async () => {
+    const { store, writer } = await setUpFailing('commit')
+    await writer.castVote({ ...row('notarise', 2), hash: 'ff' }, [])
+    writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
+    expect(await writer.castVote(row('finalise', 2), [])).toMatchObject({ ok: false })
+    await vi.waitFor(async () => expect(await store.certificate('notarise', 2)).toEqual(proof))
+  })
+
   it('stores a certificate on its own if no finalise vote follows', async () => {
     const { store, writer } = await setUpFailing('commit')
     writer.commit({ ...EMPTY_BATCH, certificates: [proof] })

@@ -118,7 +118,18 @@ export class StoreWriter {
       !this.#lastWriteFailed &&
       this.#queue.length === 1 &&
       isCertificatesOnly(this.#queue[0]!)
-    const proofs = includesCertificates ? this.#queue.pop()!.certificates : []
+    const batch = includesCertificates ? this.#queue.pop()! : null
+    const outcome = await this.#storeVote(row, blocks, batch?.certificates ?? [])
+    // The certificates are valid even if the vote was not stored.
+    if (batch !== null && outcome?.ok !== true) this.commit(batch)
+    return outcome
+  }
+
+  async #storeVote(
+    row: VoteRow,
+    blocks: StoredBlock[],
+    proofs: CommitBatch['certificates']
+  ): Promise<VoteOutcome | null> {
     let wasClosed = false
     for (;;) {
       // A finalise vote depends on the certificate queued before it, so the queue must be written
