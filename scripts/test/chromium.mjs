@@ -4,10 +4,11 @@
  * before any packages are installed.
  */
 import { spawnSync } from 'node:child_process'
-import { accessSync, constants, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { accessSync, constants, existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
+import { installOnDebian, rootPrefix, runInstaller, which } from './systemPackages.mjs'
 
 /** The command names that distributions use for Chromium, in order of preference. */
 const SYSTEM_NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
@@ -22,13 +23,6 @@ const isExecutable = path => {
   }
 }
 
-/** @param {string} name a command @returns {string | null} its path */
-const findOnPath = name =>
-  (process.env.PATH ?? '')
-    .split(delimiter)
-    .map(folder => join(folder, name))
-    .find(isExecutable) ?? null
-
 /**
  * Finds the Chromium to use: CHROMIUM_PATH if it is set, then the system's, then Playwright's.
  * @returns {Promise<string | null>} the path of the executable, or null if there is none
@@ -42,10 +36,8 @@ export async function findChromium() {
       throw new Error(`CHROMIUM_PATH is "${configured}", which is not an executable. Correct the variable or unset it.`)
     return configured
   }
-  for (const name of SYSTEM_NAMES) {
-    const path = findOnPath(name)
-    if (path) return path
-  }
+  const installed = which(SYSTEM_NAMES)
+  if (installed) return installed
   const { chromium } = await import('playwright-core')
   const playwrightPath = chromium.executablePath()
   return playwrightPath && existsSync(playwrightPath) ? playwrightPath : null
@@ -86,51 +78,10 @@ export function hasUsableSandbox(executable) {
   )
 }
 
-/** @param {string} command @param {string[]} args @returns {boolean} whether it succeeded */
-function run(command, args) {
-  console.log(`  $ ${command} ${args.join(' ')}`)
-  return (
-    spawnSync(command, args, {
-      stdio: ['ignore', 'inherit', 'inherit'],
-      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-    }).status === 0
-  )
-}
-
-/**
- * Returns the command prefix that gains root without a password prompt.
- * @returns {string[] | null} an empty list for root, `sudo -n` if that is allowed, and otherwise
- *   null
- */
-function rootPrefix() {
-  if (process.getuid?.() === 0) return []
-  return findOnPath('sudo') && spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0
-    ? ['sudo', '-n']
-    : null
-}
-
-/** Matches only Debian itself, because Ubuntu's chromium package is just a stub for a snap. */
-const isDebian = () =>
-  existsSync('/etc/os-release') &&
-  /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8')) &&
-  findOnPath('apt-get') !== null
-
-/** @param {string[]} prefix */
-function installFromDebian(prefix) {
-  const apt = (/** @type {string[]} */ ...args) => {
-    const [command = 'apt-get', ...rest] = [...prefix, 'apt-get', ...args]
-    return run(command, rest)
-  }
-  return apt('update') && apt('install', '-y', '--no-install-recommends', 'chromium')
-}
-
-/**
- * @param {boolean} withLibraries whether to install the required system libraries too, which needs
- *   root
- */
-function installFromPlaywright(withLibraries) {
+/** Installs the required system libraries too, if that needs no password. */
+function installFromPlaywright() {
   const cli = join(dirname(createRequire(import.meta.url).resolve('playwright-core/package.json')), 'cli.js')
-  return run(process.execPath, [cli, 'install', ...(withLibraries ? ['--with-deps'] : []), 'chromium'])
+  runInstaller([process.execPath, cli, 'install', ...(rootPrefix() === null ? [] : ['--with-deps']), 'chromium'])
 }
 
 /**
@@ -144,14 +95,10 @@ export async function ensureChromium() {
     console.log(`Chromium: ${found}`)
     return found
   }
-  const prefix = rootPrefix()
-  if (prefix && isDebian()) {
-    console.log('No Chromium found: installing the Debian package.')
-    installFromDebian(prefix)
-  }
+  installOnDebian(['chromium'])
   if (!(await findChromium())) {
     console.log('No Chromium found: downloading it with Playwright.')
-    installFromPlaywright(prefix !== null)
+    installFromPlaywright()
   }
   const path = await findChromium()
   if (!path)

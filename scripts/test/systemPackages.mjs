@@ -13,24 +13,33 @@ export function which(commands) {
   return commands.flatMap(command => folders.map(folder => join(folder, command))).find(path => existsSync(path))
 }
 
-/** @param {string[]} args @returns {boolean} whether it succeeded; it never asks for a password */
-function aptGet(args) {
-  const [file = '', ...commandArgs] = [...(process.getuid?.() === 0 ? [] : ['sudo', '-n']), 'apt-get', ...args]
-  console.log(`  $ ${file} ${commandArgs.join(' ')}`)
-  return (
-    spawnSync(file, commandArgs, {
-      stdio: ['ignore', 'inherit', 'inherit'],
-      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-    }).status === 0
-  )
+/**
+ * Returns the command prefix that gains root without a password prompt.
+ * @returns {string[] | null} an empty list for root, `sudo -n` if that is allowed, and otherwise
+ *   null
+ */
+export function rootPrefix() {
+  if (process.getuid?.() === 0) return []
+  return spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
+}
+
+/** @param {string[]} command @returns {boolean} whether it succeeded */
+export function runInstaller([file = '', ...args]) {
+  console.log(`  $ ${file} ${args.join(' ')}`)
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
+  return spawnSync(file, args, { stdio: ['ignore', 'inherit', 'inherit'], env }).status === 0
 }
 
 /**
- * Does nothing on other systems, including Ubuntu, which has no firefox-esr package.
+ * Does nothing without root, or on other systems. That includes Ubuntu, which has no firefox-esr
+ * package and whose chromium package is a stub for a snap.
  * @param {string[]} packages
  */
 export function installOnDebian(packages) {
   if (!existsSync('/etc/os-release') || !/^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))) return
+  const prefix = rootPrefix()
+  if (prefix === null) return
   console.log(`Installing the Debian packages ${packages.join(', ')}.`)
-  if (aptGet(['update'])) aptGet(['install', '-y', '--no-install-recommends', ...packages])
+  if (runInstaller([...prefix, 'apt-get', 'update']))
+    runInstaller([...prefix, 'apt-get', 'install', '-y', '--no-install-recommends', ...packages])
 }

@@ -1,7 +1,7 @@
 /**
  * Records the outcome of this node's turns to propose a block. Each turn gets a receipt before the
  * node proposes. The receipt is closed with the outcome and then retained for display.
- * Receipts exist only in memory. Equivocation is prevented by the signing record in the store (R6),
+ * Receipts exist only in memory. Equivocation is prevented by the vote record in the store (R6),
  * not by this ledger.
  */
 

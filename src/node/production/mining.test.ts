@@ -148,7 +148,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
     expect(claims.length).toBeGreaterThan(8)
   })
 
-  it('records its proposer turn, then stores the signing record, then publishes the block', () => {
+  it('records its proposer turn, then stores the vote record, then publishes the block', () => {
     const node = new StandaloneNode()
     node.run(6000)
     const steps = node.effects.flatMap(effect => {
@@ -168,7 +168,7 @@ describe('a node that must be in sync with its peers before it proposes', () => 
     expect(new Set(claimKeys).size).toBe(claimKeys.length)
   })
 
-  it('records its proposer turn as failed, with the reason, when the store rejects the signing record', () => {
+  it('records its proposer turn as failed, with the reason, when the store rejects the vote record', () => {
     const node = new StandaloneNode()
     node.storeFails = true
     node.run(6000)

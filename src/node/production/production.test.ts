@@ -157,7 +157,7 @@ describe('the trace of an attempt to produce a block', () => {
 
   it('ends the attempt with the reason when a step fails', () => {
     const cluster = new Cluster()
-    // The store fails to persist the next signing record.
+    // The store fails to persist the next vote record.
     const core = cluster.cores[0]!
     const wakeAt = cluster.wakes[0]!
     cluster.now = wakeAt

@@ -172,7 +172,7 @@ export class Production {
     this.#recordStep(attempt, 'build', now)
   }
 
-  /** Records that the signing record was persisted (R6) and the block was published. */
+  /** Records that the vote record was persisted (R6) and the block was published. */
   announced(position: Pick<AttemptPosition, 'height' | 'tip'>, now: number): void {
     const attempt = this.#attempts.get(keyOf(position))
     if (attempt === undefined) return
