@@ -27,7 +27,7 @@ const lessons = {
       'One of four nodes has crashed. In the first protocol, a random leader proposes each block, and the others propose only if it does not. In the second, all nodes propose at the same time, and the node with the smallest lottery ticket (a random number) wins.',
     question: 'Which protocol is slower when a node has crashed?',
     answers: ['The one with a leader', 'The one where all nodes propose', 'They are equally fast'],
-    why: 'Both protocols wait for one node until a timeout. The first waits for the leader, and the second waits for the node with the smallest ticket. A crash therefore delays both equally, and letting all nodes propose only adds messages.',
+    why: 'Both protocols wait for one node until a timeout. With a leader, the nodes wait for the leader. When all propose, they wait for the winner of the lottery. A crash therefore delays both equally, and letting all nodes propose only adds messages.',
     again: 'Now two of seven nodes have crashed, and the random seed is different. Which protocol is slower?',
     notes:
       'Many students expect that having all nodes propose avoids the wait. Ask which node the others are waiting for, and why they cannot yet know that it has crashed.'

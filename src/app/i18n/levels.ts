@@ -11,7 +11,7 @@ export const levelText = {
       ? `There are ${all} levels. You can play them in any order.`
       : `You have solved ${solved} of ${all} levels. You can play them in any order.`,
   chapters: {
-    look: ['Observe', 'Watch how nodes agree.'],
+    look: ['Observe', 'Watch how nodes agree on a block.'],
     break: ['Break', 'Attack the network.'],
     mend: ['Repair', 'Get the network working again.'],
     design: ['Design', 'Choose the rules.']
@@ -78,7 +78,7 @@ export const levelText = {
     fourthVote: (name: string, time: number, off: number) =>
       Math.abs(off) < 1
         ? `${name} reached a quorum at ${at(time)}.`
-        : `${name} reaches a quorum at ${at(time)}. You are ${ms(Math.abs(off))} too ${off < 0 ? 'early' : 'late'}.`,
+        : `${name} reaches a quorum at ${at(time)}. You paused ${ms(Math.abs(off))} too ${off < 0 ? 'early' : 'late'}.`,
     noHeight: 'Move forward in time until the nodes start voting.',
     choose: 'Choose a node.',
     last: (name: string, time: number) => `${name} is the last node to finalise the block, at ${at(time)}.`,

@@ -7,7 +7,7 @@ export const roleText = {
   lightText:
     'A light node stores no blocks. It uses the validators’ signatures to verify the newest final block and every value that it shows. Verifying uses a few kilobytes of data a minute. A light node cannot propose blocks or vote, but can do everything else.',
   takePart:
-    'Memes, alliances and transfers all work on a light node. To propose blocks and vote, this device must store the chain, which takes a few megabytes an hour. You can switch back at any time.',
+    'Memes, alliances and transfers all work on a light node. To propose blocks and vote, this device must download and check every block and vote, which uses tens of megabytes of data an hour. You can switch back at any time.',
   fullText: 'A full node stores the chain, executes every block, proposes blocks and votes.',
   become: 'Become a full node',
   takePartNow: 'Vote, too',

@@ -91,12 +91,13 @@ export const whyText = {
     calledNote:
       'A recovery replaces missing validators. Until it finishes, the other validators promise not to vote. Otherwise the room could finalise two conflicting chains.',
     then: 'When enough validators are online, the waiting blocks become final automatically.',
-    ask: (names: string[], more: number) => `ask ${listed(names, more)} to reopen the page or wake their device.`,
-    bringBack: (name: string) => `ask the person who runs ${name} to start it again.`,
-    openTab: 'open another tab, which takes over from one of the missing validators.',
+    ask: (names: string[], more: number) => `Ask ${listed(names, more)} to reopen the page or wake their device.`,
+    bringBack: (name: string) => `Ask the person who runs ${name} to start it again.`,
+    openTab:
+      'Open another tab. The missing validators are tabs that you closed, and each new tab restarts one of them.',
     cut: 'You cut yourself off, so your node cannot send or receive votes.',
-    reconnect: 'press “Reconnect” on the Live screen. Your node then synchronises its chain with the others.',
-    waitOrRestart: 'wait for the missing validators, or force a restart with those present.',
+    reconnect: 'Press “Reconnect” on the Live screen. Your node then synchronises its chain with the others.',
+    waitOrRestart: 'Wait for the missing validators, or force a restart with those present.',
     nothingFinal,
     banner: (since: string | null, count: number, need: number, all: number) =>
       `${nothingFinal(since)}: ${missing(count).toLowerCase()}.${all === 1 ? '' : ` A quorum is ${need} of ${all}.`}`,
@@ -139,6 +140,7 @@ export const whyText = {
     light: 'This device is a light node, which verifies final blocks but does not vote.',
     lightStep: 'A light node does not store the chain, so it cannot check new blocks before they are final.',
     lightNote: 'You can still use memes, reactions, alliances and transfers.',
-    lightHelp: 'choose “Vote, too” on the Live screen. Voting uses a few megabytes of data an hour.'
+    lightHelp:
+      'Choose “Vote, too” on the Live screen. Voting uses tens of megabytes of data an hour, and more in a large room.'
   }
 }

@@ -206,7 +206,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(made.tree.get(honest.hash)).toBeDefined()
   })
 
-  it('evicts an executed block when its height is at capacity and a new block has a better, verified rank', () => {
+  it('drops a stored block to make room for a better-ranked one when a height holds the maximum number of blocks', () => {
     const made = network()
     const first = makeBlock(made, made.tree.final, { rank: 0 })
     const last = makeBlock(made, made.tree.final, { rank: 3 })

@@ -22,8 +22,8 @@ import type { Personality, PersonalityType } from './personalities'
  */
 export const MAX_TASTE_SLOTS = 7
 /**
- * The number of score points per slot of vote delay. The delay grows as a block's score falls
- * further below the approval threshold.
+ * A validator delays its vote by one more slot for each step of this many points that the block's
+ * score lies below the approval threshold.
  */
 const POINTS_PER_SLOT = 100
 /**

@@ -56,7 +56,8 @@ it('after a fork, a node resubmits only the transfers that the surviving chain l
   sim.heal(partition)
   join([1, 2, 3, 4])
   run(30)
-  // One of the two equal transfers reaches the surviving chain by another route.
+  // The discarded chain has two transfers of this amount. The user resends one by hand, so
+  // resubmission must repeat only the other.
   pay(2n)
   run(10)
   const result = await resubmit(node, discarded)

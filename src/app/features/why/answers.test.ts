@@ -177,7 +177,7 @@ describe('explanation of a stalled room', () => {
   it('reports that the stalled room’s authority is offline', () =>
     expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/))
   it('suggests opening another tab to recover a stalled room that has no server', () =>
-    expect(about(founder(5), true).help).toContain('open another tab'))
+    expect(about(founder(5), true).help).toContain('Open another tab'))
   it('gives reconnecting as the only advice when the user has disconnected this tab from its peers', () => {
     const { sentence, help, steps } = explainRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
     expect(sentence).toMatch(/^You cut yourself off/)
@@ -197,9 +197,9 @@ describe('explanation of a stalled room', () => {
     expect(help).toContain('Otter-61')
   })
   it('advises restarting the room’s offline authority, or opening another tab if the room has no server', () => {
-    expect(about(founder(5)).help).toBe('ask the person who runs Otter-61 to start it again.')
+    expect(about(founder(5)).help).toBe('Ask the person who runs Otter-61 to start it again.')
     const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
-    expect(explainRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
+    expect(explainRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('Open another tab')
   })
   it('on a light node, attributes a stall to the room’s authority if it is offline, and otherwise says the cause is unknown', () => {
     const light: Status = {

@@ -291,7 +291,7 @@ describe('rounds of the midnight family with an offline leader', () => {
     for (const ms of latencies(room, true)) expect(ms).toBeGreaterThanOrEqual(SLOT + 2 * DELAY)
   })
 
-  it('consensus modes in which all validators propose simultaneously are one message delay faster than leader mode, but only when the leader is offline', () => {
+  it('finishes one message delay sooner if all validators propose than if only the leader does, and no sooner once the leader is online', () => {
     const [a, b, leader] = [LOWEST_HASH, VRF, LEADER].map(mode => mean(latencies(rooms.get(mode)!, true)))
     // When all validators propose at once, the second-ranked proposer's block has already arrived
     // by the time its slot starts.

@@ -117,7 +117,7 @@ export interface StorageBackend {
    * all changes are durable; if it rejects, none was applied.
    */
   write<T>(step: (tx: Transaction) => Step<T>): Promise<T>
-  /** Returns a random positive id for a database that has none yet. */
+  /** Returns a random id that tells this database from others that record votes for the same key. */
   newWriterId(): number
   usage(): Promise<StoreUsage>
   /** Clears the tables in CHAIN_TABLES and deletes the final pointer. */
