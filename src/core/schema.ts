@@ -720,8 +720,8 @@ export const CustomRecord = new ContainerType({ kind: U16, data: new ByteListTyp
 
 /**
  * The disk space that one agent has proved. `agent` is a registry index, and `last` is the height
- * of the latest challenge for which it submitted proofs. `space` is measured in 1/256 plot pages
- * and decays over time.
+ * of the latest challenge for which it submitted proofs. `space` decays over time. Its unit is
+ * 1/256 of a page, the smallest part of a plot file that can be proved.
  */
 const Prover = new ContainerType({ agent: U32, last: U32, space: Count })
 

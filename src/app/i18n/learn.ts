@@ -109,7 +109,7 @@ export const CHAPTERS: readonly Chapter[] = [
     heading: 'What a Byzantine node can do',
     text: [
       'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height. Each block would need more than two thirds of the votes, so at least one honest validator would have to back both. An honest validator never commits to one block and votes for another.',
-      'A Byzantine node can stay silent, send messages late, withhold its own block or claim to dislike every block. All of these only slow the chain down.',
+      'A Byzantine node can stay silent, send messages late, withhold its own block or delay its vote on every block. All of these only slow the chain down.',
       'A Byzantine node can also sign two conflicting blocks or votes, which is called equivocation. Any node that sees both signatures submits them as proof, and the offender loses its vote, its deposit and half of its balance.',
       'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If validators with a third or more of the votes are offline, no block becomes final. The chain resumes when enough of them return, or when the room’s authority (usually its creator) signs a checkpoint, a statement that appoints new validators.',
       'The authority can replace missing validators automatically. First, enough validators must sign a promise to stop voting, so that the old validators cannot finalise a competing chain. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain (split it into two conflicting histories). If the person who runs the room forces a restart instead, final blocks can be lost. The Node screen shows which faults this room tolerates.'
@@ -214,7 +214,7 @@ export const learnText = {
     span: { at: 'Offset', field: 'Field', value: 'Value', bytes: 'Bytes' },
     offset: (at: number) => `starts at byte ${at}`,
     empty: 'empty',
-    more: (n: number) => `${n} more groups of bytes are not shown.`,
+    more: (n: number) => `The last ${n} rows of this message are not shown.`,
     longer: (n: number) => `and ${n.toLocaleString('en-US')} more`,
     note: 'Numbers are little-endian (lowest byte first). A variable-length field is stored after the fixed-length fields, and a four-byte offset points to it.',
     groups: {

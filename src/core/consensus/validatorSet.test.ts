@@ -155,7 +155,7 @@ describe('voting weight by registered disk space', () => {
     ])
   })
 
-  it('gives voting weight for disk space only 16 blocks after its registration, unless the genesis registered the disk space', () => {
+  it('gives disk space no voting weight until 16 blocks after its registration, unless the genesis registered the disk space', () => {
     const plots = [plot(1, 64), plot(2, 64, 5)]
     expect(bySpace(plots, 4 + STAKE_MATURITY_BLOCKS)).toEqual([[1, 1]])
     expect(bySpace(plots, 5 + STAKE_MATURITY_BLOCKS)).toEqual([

@@ -80,7 +80,7 @@ describe("an agent's proof-of-space plot files", () => {
     expect((await thread.plots()).reduce((sum, { proofs }) => sum + proofs, 0)).toBe(5)
   })
 
-  it('move up in the reading order after being skipped many times', () => {
+  it('are scanned earlier after being skipped many times, so that none is starved', () => {
     const [first, second] = [{ record: new PlotRecord() }, { record: new PlotRecord() }]
     first.record.read(1000, 10)
     second.record.read(1000, 15)

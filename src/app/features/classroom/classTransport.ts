@@ -24,8 +24,8 @@ export function setHasServer(has: boolean): void {
 
 let resolveServerAbsent = (): void => undefined
 /**
- * Resolves once the page is known to have no server. A class can then only be at another address or
- * among this browser's tabs.
+ * Resolves once the page is known to have no server. A teacher's class must then be hosted by
+ * another server or by a tab of this browser.
  */
 export const serverAbsent = new Promise<void>(resolve => (resolveServerAbsent = resolve))
 

@@ -147,8 +147,8 @@ export class Miner {
     const { config, chain, height } = state
     const family = this.host.core.rules.familyOf(state)
     // If no block arrives, a height gets a new challenge after each window of about one block
-    // interval. Adding one slot to the time since the block was due sends each challenge to the
-    // plot thread one slot before it takes effect.
+    // interval. Look one slot ahead, so that the plot thread gets each challenge before it takes
+    // effect.
     const waited = this.host.now() + config.slotMs - family.dueAt(state)
     const window = Math.max(0, Math.floor(waited / (windowSlots(config) * config.slotMs)))
     const key = `${cachedHex(chain.seed)}/${window}`
