@@ -42,11 +42,10 @@ export const labText = {
     nothing: 'No messages in transit. Nodes will soon request votes again.',
     proved: (node: string, needed: number) =>
       `${node} has a quorum of ${number(needed)} votes. The commit vote begins.`,
-    provedNote: (needed: number) =>
-      `Nodes vote again to confirm the block, which needs ${number(needed)} commit votes to become final.`,
+    provedNote: (needed: number) => `The block needs ${number(needed)} commit votes to become final.`,
     someFinal: (proposer: string, knowing: number, here: number) =>
       `${possessive(proposer)} block is final on ${number(knowing)} of ${number(here)} nodes.`,
-    someNote: 'The other nodes finalise the block when the commit votes arrive. No other block can win now.',
+    someNote: 'The others finalise it when the commit votes arrive. No other block can win now.',
     final: (proposer: string) => `${possessive(proposer)} block is final on every running node.`,
     partitioned: 'Network partition: neither side has a quorum.',
     partitionedWithQuorum: 'Network partition: one side still has a quorum.',
@@ -57,8 +56,7 @@ export const labText = {
       `A quorum is ${number(needed)} votes, and ${number(here)} ${here === 1 ? 'node is' : 'nodes are'} running.`,
     broken: 'A guarantee of the protocol was violated.',
     fork: 'Two different blocks are final at the same height.',
-    forkNote:
-      'This is a safety violation. It is possible only if Byzantine (cheating) nodes hold at least a third of the votes.'
+    forkNote: 'This is a safety violation. It is possible only if Byzantine nodes hold at least a third of the votes.'
   },
   quip: {
     more: (votes: number) => `${capital(number(votes))} more!`,
@@ -303,7 +301,7 @@ export const labText = {
         : n === 1
           ? 'One run did not fail. Trying the next …'
           : `${n} runs did not fail. Trying the next …`,
-    forkNote: 'The flawed rule has caused a safety violation: something happened that the protocol must never allow.',
+    forkNote: 'The flawed rule has broken the protocol’s safety guarantee.',
     metric: 'Metric',
     back: 'All rules',
     names: {
