@@ -20,13 +20,7 @@ it('every screen reports that a class has lost its quorum, and the page labels t
   try {
     await report('paused', async () => {
       const { teacher } = room
-      const voters = [
-        await room.enter('Anna'),
-        await room.enter('Ben'),
-        await room.enter(
-          'Disconnect all three students at once, so that none can announce its departure and the room has no time to recover between departures.'
-        )
-      ]
+      const voters = [await room.enter('Anna'), await room.enter('Ben'), await room.enter('Mira')]
       await room.waitForStates('voting', voters.length)
       const phone = await room.enter('Omar', { phone: true })
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)

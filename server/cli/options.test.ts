@@ -239,6 +239,8 @@ describe('readOptions', () => {
       mode: null,
       parameters: {}
     })
+    const [, example] = /--family\s+(vision\S+)/.exec(HELP)
+    expect(readOptions(['--family', example], {})?.family?.parameters).toEqual({ backups: 3, jitterMaxMs: 200 })
     for (const text of ['vision,backups', 'vision,backups=x', 'vision:a:b', ',backups=3'])
       expect(() => readOptions(['--family', text], {})).toThrow('--family is')
   })

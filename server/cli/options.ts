@@ -171,7 +171,7 @@ export const SERVER_FLAGS = {
     env: 'QUORUMBLE_FAMILY',
     help:
       'chaos, midnight, spacetime or vision; an existing room switches to it. ' +
-      'Earlier releases may have misread this file. The first candidate is the raw bytes read as UTF-8. The second is what they read from a file in a legacy encoding that has since been converted to UTF-8.'
+      'Parameters may follow: --family vision,backups=3,jitterMaxMs=200'
   },
   membership: {
     value: '<kind>',
