@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { request as httpRequest } from 'node:http'
 import type { IncomingHttpHeaders } from 'node:http'
@@ -6,7 +7,8 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { FrontServer } from './frontServer'
 import { StartError } from '../cli/startError'
 import { RelayGate } from './relayGate'
@@ -197,6 +199,52 @@ describe('FrontServer: limits and errors', () => {
 })
 
 describe('FrontServer: slow clients', () => {
+  const GET = 'GET / HTTP/1.1\r\nhost: a\r\n\r\n'
+
+  /** Starts a server that answers every request with `body`, and counts its responses. */
+  async function serve(body: Buffer | string, maxConnections?: number) {
+    const handler = vi.fn(async (_, response) => (response.end(body), true))
+    const front = new FrontServer({ files: new Map(), handler, gate: new RelayGate(() => null), maxConnections })
+    const at = await front.listen('127.0.0.1', 0)
+    onTestFinished(() => front.close())
+    const send = async (text: string) => {
+      const socket = connect(at, '127.0.0.1').on('error', () => undefined)
+      await once(socket, 'connect')
+      socket.write(text)
+      return socket
+    }
+    return { handler, send, url: `http://127.0.0.1:${at}/` }
+  }
+
+  it('serves a new visitor while unfinished requests hold every connection', async () => {
+    const { send, url } = await serve('hello', 4)
+    const slow = []
+    for (let i = 0; i < 4; i++) slow.push((await send('GET / HTTP/1.1\r\n')).resume())
+    expect(await (await fetch(url)).text()).toBe('hello')
+    await vi.waitFor(
+      () => expect(slow.map(each => each.closed)).toEqual([true, false, false, false]),
+      scaledTimeout(5000)
+    )
+  })
+
+  it('prepares one response at a time for a client that pipelines requests, and sends them all', async () => {
+    // The response must be larger than the socket buffers.
+    const large = Buffer.alloc(32 * 1024 * 1024)
+    const { handler, send } = await serve(large)
+    const socket = (await send(GET.repeat(4))).pause()
+    await vi.waitFor(() => expect(handler).toHaveBeenCalled(), scaledTimeout(5000))
+    expect(handler).toHaveBeenCalledOnce()
+    socket.resume()
+    await vi.waitFor(() => expect(socket.bytesRead).toBeGreaterThan(4 * large.length), scaledTimeout(10_000))
+  })
+
+  it('disconnects a client that pipelines hundreds of requests', async () => {
+    const { handler, send } = await serve('hello')
+    const socket = (await send(GET.repeat(200))).resume()
+    await vi.waitFor(() => expect(socket.closed).toBe(true), scaledTimeout(5000))
+    expect(handler.mock.calls.length).toBeLessThan(200)
+  })
+
   it('disconnects a client that stops reading its response, and keeps a client that continues reading', async () => {
     // The response must be larger than the socket buffers.
     const large = Buffer.alloc(64 * 1024 * 1024)

@@ -5,6 +5,7 @@
 import { createServer } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
+import type { Duplex } from 'node:stream'
 import { POST_PATHS } from './endpoints'
 import { StartError } from '../cli/startError'
 import type { RelayGate } from './relayGate'
@@ -28,11 +29,19 @@ const REQUEST_TIMEOUT_MS = 30_000
 const IDLE_TIMEOUT_MS = 30_000
 /** How long an idle connection stays open for the page's next request. */
 const KEEP_ALIVE_MS = 5_000
+/** How often requests are checked against the two sending timeouts. Node's default is 30 s. */
+const TIMEOUT_CHECK_MS = 1_000
 /**
  * The maximum number of concurrent TCP connections. Half is enough for all relay sockets, which
- * leaves the other half for HTTP clients.
+ * leaves the other half for HTTP clients. At the limit, a new connection replaces the HTTP
+ * connection with the oldest request, so slow clients cannot lock others out.
  */
 const MAX_CONNECTIONS = 2_048
+/**
+ * The maximum number of requests that may wait behind a response on one connection. More close the
+ * connection. Browsers do not pipeline requests.
+ */
+const MAX_PIPELINED_REQUESTS = 16
 
 /**
  * Handles requests that are not for static files.
@@ -47,30 +56,48 @@ export interface FrontServerInit {
   gate: RelayGate
   /** Defaults to `IDLE_TIMEOUT_MS`. */
   idleTimeoutMs?: number
+  /** Defaults to `MAX_CONNECTIONS`. */
+  maxConnections?: number
 }
 
 export class FrontServer {
   private readonly server: Server
-  private readonly sockets = new Set<Socket>()
+  private readonly sockets = new Set<Duplex>()
+  /** The sockets that have not been handed to the relay, least recently used first. */
+  private readonly httpSockets = new Set<Duplex>()
+  private readonly waitingRequests = new WeakMap<Socket, number>()
 
   constructor(private readonly init: FrontServerInit) {
     this.server = createServer({
       maxHeaderSize: MAX_HEADER_BYTES,
       headersTimeout: HEADERS_TIMEOUT_MS,
       requestTimeout: REQUEST_TIMEOUT_MS,
-      keepAliveTimeout: KEEP_ALIVE_MS
+      keepAliveTimeout: KEEP_ALIVE_MS,
+      connectionsCheckingInterval: TIMEOUT_CHECK_MS
     })
-    this.server.maxConnections = MAX_CONNECTIONS
     // The relay gate sets a separate timeout on relayed sockets.
     this.server.timeout = init.idleTimeoutMs ?? IDLE_TIMEOUT_MS
-    this.server.on('connection', (socket: Socket) => {
-      this.sockets.add(socket)
-      socket.once('close', () => this.sockets.delete(socket))
+    this.server.on('connection', (socket: Socket) => this.admit(socket))
+    this.server.on('request', (request, response) => this.answerInTurn(request, response))
+    this.server.on('upgrade', (request, socket, head) => {
+      this.httpSockets.delete(socket)
+      init.gate.upgrade(request, socket, head)
     })
-    this.server.on('request', (request, response) => {
-      void this.answer(request, response)
-    })
-    this.server.on('upgrade', (request, socket, head) => init.gate.upgrade(request, socket, head))
+  }
+
+  private admit(socket: Socket): void {
+    this.sockets.add(socket)
+    this.httpSockets.add(socket)
+    socket.once('close', () => this.forget(socket))
+    if (this.sockets.size <= (this.init.maxConnections ?? MAX_CONNECTIONS)) return
+    const [oldest = socket] = this.httpSockets
+    this.forget(oldest)
+    oldest.destroy()
+  }
+
+  private forget(socket: Duplex): void {
+    this.sockets.delete(socket)
+    this.httpSockets.delete(socket)
   }
 
   /**
@@ -97,6 +124,23 @@ export class FrontServer {
     })
     for (const socket of this.sockets) socket.destroy()
     await closed
+  }
+
+  /**
+   * Answers a pipelined request only after the previous response has been sent. Answering sooner
+   * would buffer responses for a client that reads none of them.
+   */
+  private answerInTurn(request: IncomingMessage, response: ServerResponse): void {
+    const { socket } = request
+    if (this.httpSockets.delete(socket)) this.httpSockets.add(socket)
+    if (response.socket !== null) return void this.answer(request, response)
+    const waiting = (this.waitingRequests.get(socket) ?? 0) + 1
+    if (waiting > MAX_PIPELINED_REQUESTS) return void socket.destroy()
+    this.waitingRequests.set(socket, waiting)
+    response.once('socket', () => {
+      this.waitingRequests.set(socket, this.waitingRequests.get(socket)! - 1)
+      void this.answer(request, response)
+    })
   }
 
   private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
