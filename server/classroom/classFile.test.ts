@@ -1,13 +1,20 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { ClassFile } from './classFile'
 
 const savedClass = taughtAt => ({
   taughtAt,
-  class: { networkId: 'ab', members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]] }
+  class: {
+    networkId: 'ab',
+    members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]],
+    question: { id: 1, about: null, text: 'Which?', options: ['a', 'b'], isRevealed: false },
+    hidden: [],
+    order: { studioLocked: false, namesHidden: false },
+    isOver: false
+  }
 })
 
 describe('ClassFile', () => {
@@ -29,11 +36,20 @@ describe('ClassFile', () => {
   it.each([
     ['is truncated', text => text.slice(0, -9)],
     ['has an unknown version', text => text.replace('"version":1', '"version":99')],
-    ['is not a JSON object', () => 'null']
-  ])('ignores a file that %s', async (_, corrupt) => {
+    ['is not a JSON object', () => 'null'],
+    ...['taughtAt', 'members', 'chosen', 'question', 'options', 'hidden', 'order'].map(field => [
+      `lacks the field "${field}"`,
+      text => text.replace(`"${field}"`, '"other"')
+    ])
+  ])('reports and sets aside a file that %s', async (_, corrupt) => {
     new ClassFile(folder).write(savedClass(1))
     await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'), scaledTimeout(5000))
-    await writeFile(path(), corrupt(await readFile(path(), 'utf8')))
+    const damaged = corrupt(await readFile(path(), 'utf8'))
+    await writeFile(path(), damaged)
+    const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    onTestFinished(() => log.mockRestore())
     expect(new ClassFile(folder).read()).toBeNull()
+    expect(log.mock.calls).toEqual([[expect.stringContaining(`${path()} is damaged`)]])
+    expect(await readFile(`${path()}.damaged`, 'utf8')).toBe(damaged)
   })
 })

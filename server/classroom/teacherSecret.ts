@@ -13,8 +13,10 @@ const SECRET_BYTES = 16
 
 export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<string> {
   const path = join(dataDirectory, FILE_NAME)
-  const stored = await readFile(path, 'utf8').catch(() => '')
-  if (SECRET_PATTERN.test(stored.trim())) return stored.trim()
+  const stored = await readFile(path, 'utf8').catch(() => null)
+  if (stored !== null && SECRET_PATTERN.test(stored.trim())) return stored.trim()
+  if (stored !== null)
+    console.error(`${path} is damaged, so the teacher has a new address. The old one no longer works.`)
   const secret = randomBytes(SECRET_BYTES).toString('base64url')
   await mkdir(dataDirectory, { recursive: true })
   await writeFile(path, `${secret}\n`, { mode: 0o600 })

@@ -28,12 +28,36 @@ export function createClassRecordWriter(write: (text: string) => Promise<unknown
   }
 }
 
-/** Returns null if the text is not valid JSON or has an unsupported version. */
+/** Returns null if the text is damaged or has an unsupported version. */
 export function parseClassRecord(text: string): ClassRecord | null {
   try {
     const { version, ...record } = JSON.parse(text) as ClassRecord & { version: number }
-    return version === VERSION ? record : null
+    return version === VERSION && isWellFormed(record) ? record : null
   } catch {
     return null
   }
+}
+
+const isString = (value: unknown): boolean => typeof value === 'string'
+const isBoolean = (value: unknown): boolean => typeof value === 'boolean'
+
+/** @throws TypeError if an object or a list is missing */
+function isWellFormed({ taughtAt, class: saved }: ClassRecord): boolean {
+  const { networkId, members, question, hidden, order, isOver } = saved
+  return (
+    Number.isFinite(taughtAt) &&
+    [networkId, ...hidden.values()].every(isString) &&
+    [isOver, order.studioLocked, order.namesHidden].every(isBoolean) &&
+    members.every(
+      ([key, { chosen, called, isRemoved, option }]) =>
+        isString(key) &&
+        [chosen, called].every(name => name === null || isString(name)) &&
+        isBoolean(isRemoved) &&
+        (option === null || Number.isInteger(option))
+    ) &&
+    (question === null ||
+      (Number.isFinite(question.id) &&
+        isBoolean(question.isRevealed) &&
+        [question.text, ...question.options.values()].every(isString)))
+  )
 }
