@@ -4,6 +4,7 @@ import { toHex } from '../../src/core/encoding/bytes'
 import { classMessageHash } from '../../src/core/classroom/classSigning'
 import { verifyZip215 } from '../../src/core/crypto/ed25519'
 import { signerAt } from '../../src/core/testing/network'
+import { MAX_STUDENTS } from '../../src/node/classroom/classState'
 import { ClassService } from './classService'
 import { FrontServer } from '../http/frontServer'
 import { createHttpApi } from '../http/httpApi'
@@ -190,7 +191,7 @@ describe('/api/class', () => {
     await teach({ kind: 'remove', who: toHex(eve.publicKey), back: false })
     await teach({ kind: 'order', studioLocked: true })
     await teach({ kind: 'ask', about: 'pause', text: 'And now?', options: ['This', 'That'] })
-    const { token, board } = await post(signedGreeting(ada))
+    const { token, board } = await post(signedGreeting(ada, ++now))
     await post({ token, since: 0, answer: { question: board.question.id, option: 1 } })
     const before = (await teach({ kind: 'begin', name: 'split' })).board
     expect([before.experiment.name, suspendCalls]).toEqual(['split', [true]])
@@ -254,4 +255,81 @@ describe('/api/class', () => {
     await post({ teacher: SECRET, do: { kind: 'next' } })
     expect(next).toBe(1)
   })
+})
+
+describe('a mischievous student', () => {
+  const teach = command => post({ teacher: SECRET, do: command })
+  const enter = async number => {
+    const greeting = signedGreeting(signerAt(number), ++now)
+    return { greeting, key: greeting.publicKey, ...(await post(greeting)) }
+  }
+  const names = async () => (await get()).board.pupils.map(({ name }) => name)
+  beforeEach(async () => void (await get('?wall')))
+
+  it('cannot use a copy of another student’s greeting, even with the key in upper case', async () => {
+    const { greeting, key, token } = await enter(5)
+    for (const publicKey of [key, key.toUpperCase()])
+      expect(await post({ ...greeting, publicKey })).toMatchObject({ status: 403, code: 'bad-signature' })
+    expect(await post({ token })).toMatchObject({ status: 200 })
+  })
+
+  it('cannot sign others out by greeting again and again', { tags: 'slow' }, async () => {
+    const { token } = await enter(5)
+    for (let i = 0; i < 260; i++) await enter(6)
+    expect(await post({ token })).toMatchObject({ status: 200 })
+  })
+
+  it('cannot undo a name that the teacher has set, even after a restart', async () => {
+    const { key } = await enter(5)
+    await teach({ kind: 'rename', who: key, name: 'Polite' })
+    service.end()
+    start()
+    expect(await post({ token: (await enter(5)).token, name: 'Rude' })).toMatchObject({
+      status: 400,
+      code: 'name-locked'
+    })
+    await teach({ kind: 'rename', who: key, name: 'Ben' })
+    expect(await names()).toEqual(['Ben'])
+  })
+
+  it('cannot answer, volunteer, report blocks or return once removed', async () => {
+    const [ben, anna] = [await enter(5), await enter(6)]
+    const { question } = (await teach({ kind: 'ask', about: null, text: 'Which?', options: ['a', 'b'] })).board
+    await post({ token: ben.token, answer: { question: question.id, option: 0 } })
+    await teach({ kind: 'remove', who: ben.key, back: false })
+    await post({ token: ben.token, answer: { question: question.id, option: 1 } })
+    expect((await teach({ kind: 'reveal' })).board.question.counts).toEqual([0, 0])
+
+    await teach({ kind: 'begin', name: 'lie' })
+    const madeUp = { height: 5000, hash: 'ab'.repeat(32), maker: ben.key, final: true }
+    await post({ token: ben.token, follows: true, report: { finalHeight: 5000, blocks: [madeUp] } })
+    const { board, wish: command } = await post({ token: anna.token, follows: true })
+    expect(JSON.parse(command.text).liars).toEqual([anna.key])
+    expect(board.blocks).not.toContainEqual(madeUp)
+
+    await post({ ...signedGreeting(signerAt(5), ++now), publicKey: ben.key.toUpperCase() })
+    expect((await get()).board.pupils.map(({ publicKey }) => publicKey)).toEqual([anna.key])
+  })
+
+  it('gives up a place in a full class when removed, and stays removed after a long absence', async () => {
+    const members = []
+    for (let i = 0; i < MAX_STUDENTS; i++) members.push(await enter(10 + i))
+    expect(await enter(5)).toMatchObject({ status: 429, code: 'class-full' })
+    const who = members[0].key
+    await teach({ kind: 'remove', who, back: false })
+    expect(await enter(5)).toMatchObject({ status: 200 })
+    expect(await teach({ kind: 'remove', who, back: true })).toMatchObject({ status: 409, code: 'class-full' })
+    now += 600_000
+    expect((await enter(6)).board.removed).toMatchObject([{ publicKey: who }])
+  })
+})
+
+it('serves the history of the class, whole or after a given time', async () => {
+  expect(await get('/past')).toEqual([])
+  await get('?wall')
+  now += 1000
+  await post(signedGreeting(signerAt(5)))
+  const frames = await get('/past')
+  expect(frames.map(({ board }) => board.pupils.length)).toEqual([0, 1])
+  expect(await get(`/past?after=${frames[0].at}`)).toEqual([frames[1]])
 })

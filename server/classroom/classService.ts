@@ -4,13 +4,13 @@
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { ClassCall } from '../../src/bridge/classroom'
+import type { ClassCall, ClassFrame } from '../../src/bridge/classroom'
 import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '../../src/node/runtime/classroom/classHost'
 import type { ClassInit } from '../../src/node/runtime/classroom/classHost'
 import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
 import { readRequestBody } from '../http/requestBody'
-import { sendJson } from '../http/responses'
+import { sendJson, sendJsonArray } from '../http/responses'
 import { isTeacher } from './teacherSecret'
 
 /**
@@ -62,10 +62,20 @@ export class ClassService {
   async answer(request: IncomingMessage, response: ServerResponse, path: string, node: ServerNode): Promise<void> {
     const call = await readClassCall(request, path)
     const { body, status } = call === null ? BODY_TOO_LARGE : await this.#host.answer(call, node)
+    if (call?.ask === 'past') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
     // Close the connection after an oversized body, or its unread part would be parsed as the next
     // request.
     sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
   }
+}
+
+const encodedFrames = new WeakMap<ClassFrame, Buffer>()
+
+/** Encodes each frame of the history once, so that all responses share its bytes. */
+function encodedFrame(frame: ClassFrame): Buffer {
+  const bytes = encodedFrames.get(frame) ?? Buffer.from(JSON.stringify(frame))
+  encodedFrames.set(frame, bytes)
+  return bytes
 }
 
 /**

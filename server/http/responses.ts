@@ -1,5 +1,6 @@
 /** Helpers that send HTTP responses and add the security headers to each of them. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
+import { pipeline } from 'node:stream/promises'
 import type { StaticFile } from './staticFiles'
 
 /**
@@ -37,6 +38,8 @@ const SECURITY_HEADERS: OutgoingHttpHeaders = {
   'referrer-policy': 'no-referrer'
 }
 
+const JSON_HEADERS: OutgoingHttpHeaders = { 'content-type': 'application/json', 'cache-control': 'no-store' }
+
 /** An API error, with a stable code and a message that gives the cause and the remedy. */
 export interface ApiError {
   code: string
@@ -62,13 +65,22 @@ export function sendJson(
   value: unknown,
   headers: OutgoingHttpHeaders = {}
 ): void {
-  send(
-    request,
-    response,
-    status,
-    { 'content-type': 'application/json', 'cache-control': 'no-store', ...headers },
-    JSON.stringify(value)
-  )
+  send(request, response, status, { ...JSON_HEADERS, ...headers }, JSON.stringify(value))
+}
+
+/**
+ * Sends a JSON array of items that are already encoded. It writes only as fast as the client reads,
+ * so a long array costs almost no memory per client.
+ */
+export async function sendJsonArray(
+  request: IncomingMessage,
+  response: ServerResponse,
+  items: readonly Buffer[]
+): Promise<void> {
+  const parts = ['[', ...items.flatMap((item, index) => (index === 0 ? [item] : [',', item])), ']']
+  const length = parts.reduce((sum, part) => sum + part.length, 0)
+  response.writeHead(200, { ...SECURITY_HEADERS, ...JSON_HEADERS, 'content-length': length })
+  await pipeline(request.method === 'HEAD' ? [] : parts, response)
 }
 
 export function sendError(

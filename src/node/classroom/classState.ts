@@ -28,6 +28,11 @@ import type { Sides } from './experimentRun'
  */
 export const MAX_STUDENTS = 64
 /**
+ * The number of removed students that a class remembers. They take no place in the class. Beyond
+ * this limit, the one who joined first is forgotten and can join again.
+ */
+const MAX_REMOVED = 128
+/**
  * How long a student's page can go without reporting before the student is shown as asleep. Visible
  * pages report every second, and hidden pages less often.
  */
@@ -74,6 +79,8 @@ export interface RoomSnapshot extends StudentReport {
 
 interface Member {
   chosen: string | null
+  /** Whether the teacher set the name, which the student then cannot change. */
+  isNameLocked?: boolean
   /** The name reported by the student's node, used until the node is registered on the chain. */
   called: string | null
   seenAt: number
@@ -90,7 +97,7 @@ interface Member {
  */
 export interface SavedClass {
   networkId: Hex
-  members: [Hex, Pick<Member, 'chosen' | 'called' | 'isRemoved' | 'option'>][]
+  members: [Hex, Pick<Member, 'chosen' | 'isNameLocked' | 'called' | 'isRemoved' | 'option'>][]
   question: AskedQuestion | null
   hidden: Hex[]
   order: { studioLocked: boolean; namesHidden: boolean }
@@ -149,9 +156,9 @@ export class ClassState {
   get saved(): SavedClass {
     return {
       networkId: this.snapshot.networkId,
-      members: [...this.#members].map(([key, { called, chosen, isRemoved, option }]) => [
+      members: [...this.#members].map(([key, { called, chosen, isNameLocked, isRemoved, option }]) => [
         key,
-        { called, chosen, isRemoved, option }
+        { called, chosen, isNameLocked, isRemoved, option }
       ]),
       question: this.#question,
       hidden: [...this.#hidden],
@@ -182,9 +189,7 @@ export class ClassState {
     const known = this.#members.get(publicKey)
     if (known !== undefined) known.seenAt = now
     else {
-      for (const [key, { seenAt }] of this.#members)
-        if (this.#members.size >= MAX_STUDENTS && now - seenAt > GONE_AFTER_MS) this.#members.delete(key)
-      if (this.#members.size >= MAX_STUDENTS) return false
+      if (!this.#makeRoom(now)) return false
       this.#members.set(publicKey, {
         chosen: null,
         called: validNameOf(called),
@@ -194,8 +199,27 @@ export class ClassState {
         option: null
       })
     }
-    this.#experiment?.admit(publicKey)
+    if (known?.isRemoved !== true) this.#experiment?.admit(publicKey)
     return true
+  }
+
+  /**
+   * Frees a place in a full class by forgetting a student who has gone.
+   * @returns false if the class is still full
+   */
+  #makeRoom(now: number): boolean {
+    const enrolled = [...this.#members].filter(([, { isRemoved }]) => !isRemoved)
+    if (enrolled.length < MAX_STUDENTS) return true
+    const gone = enrolled.find(([, { seenAt }]) => now - seenAt > GONE_AFTER_MS)
+    return gone !== undefined && this.#members.delete(gone[0])
+  }
+
+  isMember(publicKey: Hex): boolean {
+    return this.#members.has(publicKey)
+  }
+
+  isRemoved(publicKey: Hex): boolean {
+    return this.#members.get(publicKey)?.isRemoved === true
   }
 
   report(publicKey: Hex, report: StudentReport, now: number): void {
@@ -205,10 +229,14 @@ export class ClassState {
     this.#finals.record(report, now)
   }
 
-  name(publicKey: Hex, name: string): Result<null> {
+  name(publicKey: Hex, name: string, isFromTeacher = false): Result<null> {
+    const member = this.#members.get(publicKey)!
+    if (member.isNameLocked === true && !isFromTeacher)
+      return fail('name-locked', 'the teacher has set your name, so ask the teacher to change it')
     const checked = checkName(name)
     if (!checked.ok) return checked
-    this.#members.get(publicKey)!.chosen = checked.value
+    member.chosen = checked.value
+    if (isFromTeacher) member.isNameLocked = true
     return ok(null)
   }
 
@@ -266,15 +294,10 @@ export class ClassState {
         const member = this.#members.get(command.who)
         return member === undefined
           ? fail('unknown-agent', 'no student in this class has that public key')
-          : this.name(command.who, command.name)
+          : this.name(command.who, command.name, true)
       }
-      case 'remove': {
-        const member = this.#members.get(command.who)
-        if (member === undefined) return fail('unknown-agent', 'no student in this class has that public key')
-        member.isRemoved = !command.back
-        this.#commandSerial++
-        return ok(null)
-      }
+      case 'remove':
+        return this.#remove(command, now)
       case 'hide':
         if (command.back) this.#hidden.delete(command.meme)
         else if (this.#hidden.size < MAX_HIDDEN_MEMES && /^[0-9a-f]{64}$/.test(command.meme))
@@ -295,6 +318,19 @@ export class ClassState {
       default:
         return fail('unknown-wish', 'this class command is not supported')
     }
+  }
+
+  #remove({ who, back }: Extract<TeacherCommand, { kind: 'remove' }>, now: number): Result<null> {
+    const member = this.#members.get(who)
+    if (member === undefined) return fail('unknown-agent', 'no student in this class has that public key')
+    if (back && member.isRemoved && !this.#makeRoom(now))
+      return fail('class-full', `the class already has ${MAX_STUDENTS} members, so remove one first`)
+    member.isRemoved = !back
+    if (!back) member.option = null
+    const others = [...this.#members.keys()].filter(key => key !== who && this.isRemoved(key))
+    if (!back && others.length >= MAX_REMOVED) this.#members.delete(others[0]!)
+    this.#commandSerial++
+    return ok(null)
   }
 
   #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {

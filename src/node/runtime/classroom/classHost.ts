@@ -106,7 +106,11 @@ export class ClassHost {
   #board: ClassBoard | null = null
   #cachedCommand: { message: SignedPayload; at: number } | null = null
   #history: ClassFrame[] = []
-  readonly #tokens = new Map<string, Hex>()
+  /**
+   * Each student's session token, and the time in the greeting that earned it. A later greeting
+   * replaces the session, and the same or an earlier one is a replay.
+   */
+  readonly #sessions = new Map<Hex, { token: string; greetedAt: number }>()
   /** The time of the last request from a teacher or a projector view. */
   #taughtAt = -Infinity
   #stopPolling: (() => void) | null = null
@@ -128,7 +132,7 @@ export class ClassHost {
   forget(): void {
     this.#setSuspended(false)
     this.#state = this.#board = this.#cachedCommand = null
-    this.#tokens.clear()
+    this.#sessions.clear()
     this.#history = []
   }
 
@@ -184,46 +188,50 @@ export class ClassHost {
 
   // ------------------------------------------------------------------------------ Request handlers
 
-  #handleGreeting(state: ClassState, { publicKey, signature, text }: SignedPayload): ClassReply {
+  #handleGreeting(state: ClassState, { publicKey: keyText, signature, text }: SignedPayload): ClassReply {
     const { networkId } = state.snapshot
-    const [key, signed] = [parseHex(publicKey, 32), parseHex(signature, 64)]
+    const [key, signed] = [parseHex(keyText, 32), parseHex(signature, 64)]
     const greeting = typeof text === 'string' ? parseJsonObject(text) : null
-    const isFresh =
-      typeof greeting?.['at'] === 'number' && Math.abs(greeting['at'] - this.init.now()) < MAX_GREETING_AGE_MS
+    const greetedAt = typeof greeting?.['at'] === 'number' ? greeting['at'] : NaN
+    const isFresh = Math.abs(greetedAt - this.init.now()) < MAX_GREETING_AGE_MS
     if (
       key === null ||
       signed === null ||
       !isFresh ||
       !verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed })
     )
-      return errorReply(
-        403,
-        'bad-signature',
-        'The greeting has expired or is not validly signed for this room. Reload the page.'
-      )
-    if (!state.checkIn(publicKey, this.init.now(), greeting['name']))
+      return BAD_GREETING
+    // Encode the key again, so that upper-case digits cannot make it a second student.
+    const publicKey = toHex(key)
+    if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
+    if (!state.checkIn(publicKey, this.init.now(), greeting?.['name']))
       return errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`)
+    for (const former of this.#sessions.keys()) if (!state.isMember(former)) this.#sessions.delete(former)
     const token = this.init.token()
-    for (const old of this.#tokens.keys()) if (this.#tokens.size >= 4 * MAX_STUDENTS) this.#tokens.delete(old)
-    this.#tokens.set(token, publicKey)
+    this.#sessions.set(publicKey, { token, greetedAt })
     this.#refresh()
     return reply({ ...this.#updateSince(0), token })
   }
 
   #handleStudent(state: ClassState, message: StudentMessage): ClassReply {
-    const publicKey = this.#tokens.get(message.token)
+    const publicKey = [...this.#sessions].find(([, { token }]) => token === message.token)?.[0]
     if (publicKey === undefined || !state.checkIn(publicKey, this.init.now()))
       return errorReply(
         403,
         'unknown-pupil',
         'The class does not recognise this page. The page will join again automatically.'
       )
+    // A removed student's page keeps polling, so that it notices when the teacher brings it back.
+    if (state.isRemoved(publicKey)) return reply(this.#updateSince(message.since))
     const report = readReport(message.report)
     if (report !== null) state.report(publicKey, report, this.init.now())
     if (typeof message.follows === 'boolean') state.setParticipation(publicKey, message.follows)
     if (isObject(message.answer)) state.answer(publicKey, message.answer.question, message.answer.option)
     const named = typeof message.name === 'string' ? state.name(publicKey, message.name) : null
-    if (named?.ok === false) return errorReply(400, named.code, `Choose another name: ${named.detail}.`)
+    if (named?.ok === false) {
+      const lead = named.code === 'name-locked' ? 'Your name was not changed' : 'Choose another name'
+      return errorReply(400, named.code, `${lead}: ${named.detail}.`)
+    }
     // Update the teacher's view of the class immediately after a student's action. A student's
     // report of blocks is shown only after the next poll.
     if (message.answer !== undefined || message.name !== undefined || message.follows !== undefined) this.#refresh()
@@ -357,6 +365,12 @@ export class ClassHost {
 
 const reply = (body: unknown): ClassReply => ({ status: 200, body })
 const errorReply = (status: number, code: string, message: string): ClassReply => ({ status, body: { code, message } })
+
+const BAD_GREETING = errorReply(
+  403,
+  'bad-signature',
+  'The greeting has expired, was already used or is not validly signed for this room. Reload the page.'
+)
 
 /** Exported for transports that reject an oversized body before they have read all of it. */
 export const BODY_TOO_LARGE = errorReply(
