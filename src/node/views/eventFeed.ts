@@ -27,6 +27,8 @@ export class EventFeed {
       seq: ++this.#seq,
       at: now,
       ...entry,
+      // Events quote captions. In a terminal, a caption's second line would pass for another event.
+      text: entry.text.replaceAll('\n', ' '),
       height: height ?? null,
       hash: hash ?? null,
       agents: agents ?? []
