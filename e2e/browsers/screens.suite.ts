@@ -95,6 +95,11 @@ const SCREENS: Screen[] = [
     async reach(tab, room) {
       await tab.click(/^Split the room/)
       await tab.click(/^Ask the class/)
+      // Leaving the page would cancel a request that the browser has not sent yet.
+      await tab.until('the server to have the question', async () => {
+        const { board } = (await (await fetch('/api/class')).json()) as { board: { question: object | null } }
+        return board.question
+      })
       await load(tab, room, 'student', '#/')
     },
     ready: '.options'

@@ -52,6 +52,8 @@ export async function takeScreenshots(tab: Tab, folder: string, screen: string, 
 /** Puts the engines' screenshots of each screen side by side, in `<folder>/sheets`. */
 export async function makeContactSheets(folder: string): Promise<void> {
   const files = await readdir(folder)
+  // ImageMagick's default font, Helvetica, is not installed on a minimal system.
+  const { stdout: font } = await promisify(execFile)('fc-match', ['--format=%{file}', 'sans-serif'])
   await mkdir(join(folder, 'sheets'), { recursive: true })
   for (const [device, { tile, geometry }] of Object.entries(SHEETS)) {
     for (const prefix of [`${device}-light`, `${device}-dark`]) {
@@ -62,7 +64,7 @@ export async function makeContactSheets(folder: string): Promise<void> {
         .flatMap(view =>
           ENGINES.map(engine => `${view}.${engine}.png`).map(file => (files.includes(file) ? file : 'null:'))
         )
-      const options = ['-background', '#999', '-tile', tile, '-geometry', geometry, '-quality', '85']
+      const options = ['-font', font, '-background', '#999', '-tile', tile, '-geometry', geometry, '-quality', '85']
       // One call per sheet: ImageMagick holds all of its inputs in memory.
       for (let sheet = 0; sheet * CELLS < cells.length; sheet++) {
         const inputs = cells.slice(sheet * CELLS, (sheet + 1) * CELLS)
