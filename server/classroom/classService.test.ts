@@ -264,7 +264,9 @@ describe('a mischievous student', () => {
     return { greeting, key: greeting.publicKey, ...(await post(greeting)) }
   }
   const names = async () => (await get()).board.pupils.map(({ name }) => name)
-  beforeEach(async () => void (await get('?wall')))
+  beforeEach(async () => {
+    await get('?wall')
+  })
 
   it('cannot use a copy of another student’s greeting, even with the key in upper case', async () => {
     const { greeting, key, token } = await enter(5)
