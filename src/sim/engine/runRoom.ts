@@ -1,5 +1,5 @@
 /**
- * Runs a room until the scenario ends or the room has stalled for good, and reports its
+ * Runs a room until the scenario ends or the room has stalled permanently, and reports its
  * availability. Violations of the availability limits (L5–L8, see roomWatch.ts) are recorded and
  * the run continues, whereas any other violation ends it.
  */

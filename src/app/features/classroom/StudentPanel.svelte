@@ -19,7 +19,7 @@
    * sets `hidesBanner` during an experiment and after the student has been removed from the class.
    */
   let { hidesBanner = $bindable() }: { hidesBanner: boolean } = $props()
-  const { session, clock } = useApp()
+  const { announcer, session, clock } = useApp()
   const { student: s } = c
   const client = new StudentClient(session.tab, () => {
     session.settings.change({ name: null })
@@ -57,7 +57,11 @@
   async function saveName(event: SubmitEvent) {
     event.preventDefault()
     await client.send({ name })
-    if (client.rejection !== '') return
+    if (client.rejection !== '') {
+      if (!client.isNameLocked) return
+      // No other name would be accepted either, so explain why and close the form.
+      announcer.announceNow(client.rejection)
+    }
     namedRoomId = board!.networkId
     rememberNamedRoom(namedRoomId)
     editing = false

@@ -79,6 +79,8 @@ export class StudentClient {
   board = $state.raw<ClassBoard | null>(null)
   /** Why the class rejected the last message, or empty if it was accepted. */
   rejection = $state('')
+  /** Whether the class has rejected a name because the teacher has set this student's name. */
+  isNameLocked = false
   aheadMs = $state(0)
   follows = $state(true)
   /** Whether the last request to the class failed. */
@@ -160,11 +162,16 @@ export class StudentClient {
     const report = result.ok && result.value !== null && 'blocks' in result.value ? result.value : undefined
     const reply = await request(toClassCall({ token, since: this.#since, report, ...message }))
     if (reply.status === 200) await this.#applyUpdate(reply.body as ClassUpdate)
-    else if (reply.status === 400) this.rejection = (reply.body as { message: string }).message
+    else if (reply.status === 400) this.#noteRejection(reply.body as { code: string; message: string })
     // The class has restarted or no longer knows this token, so the page must register again.
     else if (reply.status === 403) this.#token = null
     else this.#reset()
     return reply.status === 200 || reply.status === 400
+  }
+
+  #noteRejection({ code, message }: { code: string; message: string }): void {
+    this.rejection = message
+    this.isNameLocked = code === 'name-locked'
   }
 
   /** Polls the class that this tab's own node hosts. */

@@ -1,0 +1,26 @@
+/** Tests what a student sees after the teacher has set their name. */
+import { expect, it, onTestFinished } from 'vitest'
+import { Classroom } from './support/classroom'
+import { startServer } from './support/server'
+
+it('tells a renamed student that the teacher has set the name, and closes the name form', async () => {
+  const server = await startServer({ intervalMs: 2000 })
+  onTestFinished(() => server.stop())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  const student = await room.enter('Rude')
+  await room.teacher.getByRole('button', { name: 'More about Rude' }).click()
+  await room.teacher.getByRole('textbox', { name: /Rude/ }).fill('Ben')
+  await room.teacher.keyboard.press('Enter')
+  await room.projector.getByText('Ben', { exact: true }).first().waitFor()
+
+  await room.asStudent(student, async () => {
+    await student.getByRole('button', { name: 'Change my name' }).click()
+    const field = student.getByLabel('Your name, shown to the class')
+    await field.fill('Rude')
+    await field.press('Enter')
+    await field.waitFor({ state: 'detached' })
+    await student.getByText('the teacher has set your name').first().waitFor()
+  })
+  expect(await room.projector.locator('.projector .name').allInnerTexts()).toEqual(['Ben'])
+})
