@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import { classText as c } from '../../i18n/classroom'
+  import { studentText } from '../../i18n/student'
   import { keepScreenOn } from '../../ui/wakeLock'
   import ProjectorView from './ProjectorView.svelte'
   import { ClassClient } from './classClient.svelte'
@@ -66,7 +67,7 @@
   />
 {:else}
   <main class="message">
-    <h1 tabindex="-1">{view === 'past' ? c.student.watching : c.title}</h1>
+    <h1 tabindex="-1">{view === 'past' ? studentText.watching : c.title}</h1>
     <p role="status">
       {view === 'past' ? c.noPast : client?.error === 'teacher' ? c.notTeacher : client?.error ? c.noServer : c.loading}
     </p>

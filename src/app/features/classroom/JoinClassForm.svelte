@@ -9,7 +9,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassUpdate } from '../../../bridge/classroom'
   import { useApp } from '../../shell/appContext'
-  import { classText as c } from '../../i18n/classroom'
+  import { studentText } from '../../i18n/student'
   import { askClass } from './classTransport'
   import { rememberNamedRoom } from './namedRoom'
   import { rememberDiscoveredClass, announceName } from './studentClient.svelte'
@@ -60,8 +60,8 @@
 {#if board}
   <form class="card" onsubmit={join}>
     <label for="class-name"
-      ><span class="small muted below">{c.student.in(board.letters, board.pupils.length + 1)}</span>
-      <strong>{c.student.name}</strong></label
+      ><span class="small muted below">{studentText.in(board.letters, board.pupils.length + 1)}</span>
+      <strong>{studentText.name}</strong></label
     >
     <div class="actions">
       <input
@@ -72,10 +72,10 @@
         bind:value={name}
         {@attach input =>
           input.setCustomValidity(
-            new TextEncoder().encode(name.trim()).length > MAX_NAME_BYTES ? c.student.tooLong(MAX_NAME_BYTES) : ''
+            new TextEncoder().encode(name.trim()).length > MAX_NAME_BYTES ? studentText.tooLong(MAX_NAME_BYTES) : ''
           )}
       />
-      <button class="button primary" type="submit">{c.student.join(name.trim())}</button>
+      <button class="button primary" type="submit">{studentText.join(name.trim())}</button>
     </div>
   </form>
 {/if}

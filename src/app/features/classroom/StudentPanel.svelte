@@ -2,6 +2,7 @@
   import { onDestroy } from 'svelte'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
+  import { studentText as s } from '../../i18n/student'
   import { pauseText } from '../../i18n/pausedRoom'
   import { classModeration } from '../memes/classModeration.svelte'
   import { eraseAgent } from '../../session/node/replaceNode'
@@ -20,7 +21,6 @@
    */
   let { hidesBanner = $bindable() }: { hidesBanner: boolean } = $props()
   const { announcer, session, clock } = useApp()
-  const { student: s } = c
   const client = new StudentClient(session.tab, () => {
     session.settings.change({ name: null })
     void session.tab.restart()

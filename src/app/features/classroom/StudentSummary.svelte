@@ -3,12 +3,12 @@
   import type { MemeView } from '../../../bridge/memes'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
+  import { studentText as s } from '../../i18n/student'
   import MemeImage from '../memes/MemeImage.svelte'
 
   /** A printable summary of what the student did in class. */
   let { board, score }: { board: ClassBoard; score: { right: number; all: number } } = $props()
   const { session } = useApp()
-  const { student: s } = c
   /** This many memes fit into two rows on a printed page. */
   const MAX_MEMES_SHOWN = 8
   /**
