@@ -29,6 +29,13 @@ export interface ClassStudent {
    * unaffected.
    */
   part: 'left' | 'right' | 'out' | 'slow' | 'liar' | null
+  /** Set if the host of the class runs this student's node. */
+  isSimulated?: boolean
+  /**
+   * Set if the student's key has neither registered in the room nor connected to the host's node,
+   * although it has had time to. A script can create such entries in any number.
+   */
+  lacksNode?: boolean
 }
 
 /** A summary of a block for the class views. */
@@ -132,6 +139,8 @@ export interface ClassBoard {
   pupils: ClassStudent[]
   /** The students that the teacher has removed from the class and not yet readmitted. */
   removed: Pick<ClassStudent, 'publicKey' | 'name'>[]
+  /** Whether the teacher has closed the class to new students. */
+  isClosed?: boolean
   /** The server's own node, which proposes blocks like any other node. */
   server: Pick<ClassStudent, 'publicKey' | 'name' | 'place'>
   /**
@@ -237,6 +246,10 @@ export type TeacherCommand =
   | { kind: 'clear' }
   | { kind: 'rename'; who: Hex; name: string }
   | { kind: 'remove'; who: Hex; back: boolean }
+  /** Closes the class to new students, or opens it again. */
+  | { kind: 'close'; back: boolean }
+  /** Deletes the entries of all students who have no node. */
+  | { kind: 'prune' }
   | { kind: 'hide'; meme: Hex; back: boolean }
   | { kind: 'order'; studioLocked?: boolean; namesHidden?: boolean }
   | { kind: 'wind'; to: number | null }

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { ClassState, MAX_STUDENTS } from './classState'
+import { ClassState } from './classState'
 import { pronounceableCodeOf } from './pronounceableCode'
+import { MAX_STUDENTS } from './roster'
 
 const key = n => n.toString(16).padStart(64, '0')
 const SERVER = key(0)
@@ -76,8 +77,8 @@ describe('ClassState', () => {
   }
 
   it('numbers duplicate student names, and shows a silent student first as asleep and later as gone', () => {
-    for (const n of [1, 2]) expect(classState.name(key(n), ' Anna ').ok).toBe(true)
-    expect(classState.name(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)
+    for (const n of [1, 2]) expect(classState.roster.rename(key(n), ' Anna ').ok).toBe(true)
+    expect(classState.roster.rename(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)
     expect(
       classState
         .board(now)
@@ -160,7 +161,7 @@ describe('ClassState', () => {
   })
 
   it('names the missing validators while the chain is stalled, unless a partition experiment caused the stall', () => {
-    classState.name(key(1), 'Ada')
+    classState.roster.rename(key(1), 'Ada')
     classState.update(
       { ...snapshot(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) },
       now
@@ -247,7 +248,7 @@ describe('ClassState', () => {
   it('increments the version number of the class overview only when its contents change', () => {
     const board = classState.refreshBoard(now, null)
     expect(classState.refreshBoard(now + 100, board)).toBe(board)
-    classState.name(key(1), 'Ada')
+    classState.roster.rename(key(1), 'Ada')
     expect(classState.refreshBoard(now + 200, board).serial).toBe(board.serial + 1)
   })
 })

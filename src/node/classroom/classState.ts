@@ -14,31 +14,15 @@ import type {
 } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import { joinCodeOfAddress } from '../../core/classroom/joinCode'
-import { checkName } from '../../core/names'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import { FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { ExperimentRun } from './experimentRun'
 import type { Sides } from './experimentRun'
+import { ASLEEP_AFTER_MS, Roster } from './roster'
+import type { Newcomer, SavedRoster } from './roster'
 
-/**
- * The maximum number of people in a class, enough for two school classes and their teachers. The
- * limit comes from how many the projector view can list, not from the server.
- */
-export const MAX_STUDENTS = 64
-/**
- * The number of removed students that a class remembers. They take no place in the class. Beyond
- * this limit, the one who joined first is forgotten and can join again.
- */
-const MAX_REMOVED = 128
-/**
- * How long a student's page can go without reporting before the student is shown as asleep. Visible
- * pages report every second, and hidden pages less often.
- */
-const ASLEEP_AFTER_MS = 6000
-/** How long a student's page can go without reporting before the student is shown as gone. */
-const GONE_AFTER_MS = 120_000
 /**
  * The delay that the slow-node experiment adds to a node's messages. It is long enough for the node
  * to miss two turns to propose.
@@ -77,27 +61,12 @@ export interface RoomSnapshot extends StudentReport {
   checkpointHeight: number
 }
 
-interface Member {
-  chosen: string | null
-  /** Whether the teacher set the name, which the student then cannot change. */
-  isNameLocked?: boolean
-  /** The name reported by the student's node, used until the node is registered on the chain. */
-  called: string | null
-  seenAt: number
-  /** Whether the student takes part in the current experiment. */
-  follows: boolean
-  isRemoved: boolean
-  /** The option that the student chose for the teacher's current question. */
-  option: number | null
-}
-
 /**
  * The part of a class that survives a server restart. Experiments are not saved, because their
  * network commands expire on their own.
  */
-export interface SavedClass {
+export interface SavedClass extends SavedRoster {
   networkId: Hex
-  members: [Hex, Pick<Member, 'chosen' | 'isNameLocked' | 'called' | 'isRemoved' | 'option'>][]
   question: AskedQuestion | null
   hidden: Hex[]
   order: { studioLocked: boolean; namesHidden: boolean }
@@ -110,7 +79,7 @@ const isText = (value: unknown, maxLength: number): value is string =>
   typeof value === 'string' && value.trim().length > 0 && value.length <= maxLength
 
 export class ClassState {
-  readonly #members = new Map<Hex, Member>()
+  readonly roster: Roster
   readonly #finals = new FinalBlockLog()
   #experiment: ExperimentRun | null = null
   #question: AskedQuestion | null = null
@@ -144,9 +113,8 @@ export class ClassState {
     saved: SavedClass | null = null
   ) {
     this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
+    this.roster = new Roster(now, saved)
     if (saved === null) return
-    for (const [key, member] of saved.members)
-      this.#members.set(key, { ...member, seenAt: now - ASLEEP_AFTER_MS - 1, follows: true })
     for (const meme of saved.hidden) this.#hidden.add(meme)
     this.#question = saved.question
     this.#order = saved.order
@@ -156,10 +124,7 @@ export class ClassState {
   get saved(): SavedClass {
     return {
       networkId: this.snapshot.networkId,
-      members: [...this.#members].map(([key, { called, chosen, isNameLocked, isRemoved, option }]) => [
-        key,
-        { called, chosen, isNameLocked, isRemoved, option }
-      ]),
+      ...this.roster.saved,
       question: this.#question,
       hidden: [...this.#hidden],
       order: this.#order,
@@ -182,44 +147,12 @@ export class ClassState {
 
   /**
    * Adds a student, or records that a known student is still present.
-   * @param called the name reported by the student's node, not yet validated
-   * @returns false if the class is full
+   * @returns false if the class is full or closed
    */
-  checkIn(publicKey: Hex, now: number, called: unknown = null): boolean {
-    const known = this.#members.get(publicKey)
-    if (known !== undefined) known.seenAt = now
-    else {
-      if (!this.#makeRoom(now)) return false
-      this.#members.set(publicKey, {
-        chosen: null,
-        called: validNameOf(called),
-        seenAt: now,
-        follows: true,
-        isRemoved: false,
-        option: null
-      })
-    }
-    if (known?.isRemoved !== true) this.#experiment?.admit(publicKey)
+  checkIn(publicKey: Hex, now: number, newcomer?: Newcomer): boolean {
+    if (!this.roster.checkIn(publicKey, now, newcomer)) return false
+    if (!this.roster.isRemoved(publicKey)) this.#experiment?.admit(publicKey)
     return true
-  }
-
-  /**
-   * Frees a place in a full class by forgetting a student who has gone.
-   * @returns false if the class is still full
-   */
-  #makeRoom(now: number): boolean {
-    const enrolled = [...this.#members].filter(([, { isRemoved }]) => !isRemoved)
-    if (enrolled.length < MAX_STUDENTS) return true
-    const gone = enrolled.find(([, { seenAt }]) => now - seenAt > GONE_AFTER_MS)
-    return gone !== undefined && this.#members.delete(gone[0])
-  }
-
-  isMember(publicKey: Hex): boolean {
-    return this.#members.has(publicKey)
-  }
-
-  isRemoved(publicKey: Hex): boolean {
-    return this.#members.get(publicKey)?.isRemoved === true
   }
 
   report(publicKey: Hex, report: StudentReport, now: number): void {
@@ -227,17 +160,6 @@ export class ClassState {
     // finalise blocks. If the report is false, the server's own node overrides it later.
     this.#experiment?.recordReport(publicKey, report, now)
     this.#finals.record(report, now)
-  }
-
-  name(publicKey: Hex, name: string, isFromTeacher = false): Result<null> {
-    const member = this.#members.get(publicKey)!
-    if (member.isNameLocked === true && !isFromTeacher)
-      return fail('name-locked', 'the teacher has set your name, so ask the teacher to change it')
-    const checked = checkName(name)
-    if (!checked.ok) return checked
-    member.chosen = checked.value
-    if (isFromTeacher) member.isNameLocked = true
-    return ok(null)
   }
 
   answer(publicKey: Hex, question: number, option: number): void {
@@ -254,7 +176,7 @@ export class ClassState {
       option >= open.options.length
     )
       return
-    this.#members.get(publicKey)!.option = option
+    this.roster.members.get(publicKey)!.option = option
   }
 
   /**
@@ -262,7 +184,7 @@ export class ClassState {
    * equivocates.
    */
   setParticipation(publicKey: Hex, follows: boolean): void {
-    this.#members.get(publicKey)!.follows = follows
+    this.roster.members.get(publicKey)!.follows = follows
     if (follows && this.#experiment?.name === 'lie' && !this.#experiment.isOver) this.#experiment.volunteer(publicKey)
     this.#commandSerial++
   }
@@ -290,14 +212,17 @@ export class ClassState {
         this.#question = null
         if (this.#experiment?.isOver === true) this.#experiment = null
         return ok(null)
-      case 'rename': {
-        const member = this.#members.get(command.who)
-        return member === undefined
-          ? fail('unknown-agent', 'no student in this class has that public key')
-          : this.name(command.who, command.name, true)
-      }
+      case 'rename':
+        return this.roster.rename(command.who, command.name, true)
       case 'remove':
-        return this.#remove(command, now)
+        this.#commandSerial++
+        return command.back ? this.roster.bringBack(command.who, now) : this.roster.remove(command.who)
+      case 'close':
+        this.roster.isClosed = !command.back
+        return ok(null)
+      case 'prune':
+        this.roster.forgetWithoutNode(now)
+        return ok(null)
       case 'hide':
         if (command.back) this.#hidden.delete(command.meme)
         else if (this.#hidden.size < MAX_HIDDEN_MEMES && /^[0-9a-f]{64}$/.test(command.meme))
@@ -320,19 +245,6 @@ export class ClassState {
     }
   }
 
-  #remove({ who, back }: Extract<TeacherCommand, { kind: 'remove' }>, now: number): Result<null> {
-    const member = this.#members.get(who)
-    if (member === undefined) return fail('unknown-agent', 'no student in this class has that public key')
-    if (back && member.isRemoved && !this.#makeRoom(now))
-      return fail('class-full', `the class already has ${MAX_STUDENTS} members, so remove one first`)
-    member.isRemoved = !back
-    if (!back) member.option = null
-    const others = [...this.#members.keys()].filter(key => key !== who && this.isRemoved(key))
-    if (!back && others.length >= MAX_REMOVED) this.#members.delete(others[0]!)
-    this.#commandSerial++
-    return ok(null)
-  }
-
   #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
     if (this.#experiment?.isOver === false) return fail('busy', 'an experiment is still running, so end it first')
     const isValid =
@@ -350,14 +262,14 @@ export class ClassState {
       isRevealed: false
     }
     this.#experiment = null
-    for (const member of this.#members.values()) member.option = null
+    for (const member of this.roster.members.values()) member.option = null
     return ok(null)
   }
 
   #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
     if (!Object.hasOwn(EXPERIMENT_ROLES, name)) return fail('unknown-wish', 'there is no experiment with that name')
     if (this.#experiment?.isOver === false) return fail('busy', 'another experiment is still running, so end it first')
-    const present = this.#presentKeys(now)
+    const present = this.roster.presentKeys(now)
     const chosen = present.filter(key => Array.isArray(who) && who.includes(key))
     let [hit, sides]: [Hex[], Sides | null] = [chosen, null]
     if (name === 'split') {
@@ -380,7 +292,7 @@ export class ClassState {
     }
     this.#convictedBefore = this.#convictedCount
     this.#experiment = new ExperimentRun(name, new Set(hit), sides, now, this.#finals)
-    for (const member of this.#members.values()) member.follows = true
+    for (const member of this.roster.members.values()) member.follows = true
     this.#commandSerial++
     return ok(null)
   }
@@ -406,12 +318,6 @@ export class ClassState {
     return this.snapshot.agents.filter(({ isConvicted }) => isConvicted).length
   }
 
-  #presentKeys(now: number): Hex[] {
-    return [...this.#members].flatMap(([key, { seenAt, isRemoved }]) =>
-      now - seenAt <= ASLEEP_AFTER_MS && !isRemoved ? [key] : []
-    )
-  }
-
   /**
    * Whether the server's own node must be suspended, which is the case during a partition or pause
    * experiment. That node belongs to neither side of a partition. If it kept running, it would
@@ -428,9 +334,9 @@ export class ClassState {
    */
   networkCommand(now: number): NetworkCommand | null {
     const experiment = this.#experiment?.isOver === false ? this.#experiment : null
-    const removed = [...this.#members].flatMap(([key, { isRemoved }]) => (isRemoved ? [key] : []))
+    const removed = this.roster.removedKeys
     if (experiment === null && removed.length === 0) return null
-    const hasOptedOut = (key: Hex): boolean => this.#members.get(key)?.follows === false
+    const hasOptedOut = (key: Hex): boolean => this.roster.members.get(key)?.follows === false
     const hit = (...names: string[]): Hex[] =>
       experiment !== null && names.includes(experiment.name)
         ? [...experiment.affected].filter(key => !hasOptedOut(key))
@@ -448,34 +354,18 @@ export class ClassState {
     }
   }
 
-  /**
-   * Lists all students, including removed ones. Duplicate names are numbered, so omitting a removed
-   * student could change another student's displayed name.
-   */
+  /** Lists all students, including removed ones. */
   #students(now: number): ClassStudent[] {
-    const places = new Map(this.snapshot.agents.map(({ publicKey }, place) => [publicKey, place]))
-    const names = new Map(this.snapshot.agents.map(({ publicKey, name }) => [publicKey, name]))
     const votes = this.#voterKeys
     const experiment = this.#experiment?.isOver === false ? this.#experiment : null
-    // Students who are not registered yet get the indexes after the last registered agent.
-    let next = places.size
-    const members = [...this.#members].map(([publicKey, member]) => ({
-      publicKey,
-      member,
-      place: places.get(publicKey) ?? next++
-    }))
-    const taken = new Set<string>()
-    return members
-      .sort((a, b) => a.place - b.place)
-      .map(({ publicKey, member, place }): ClassStudent => {
-        const silentMs = now - member.seenAt
-        const name = uniqueName(member.chosen ?? names.get(publicKey) ?? member.called ?? 'Student', taken)
-        const isAffected = experiment?.affected.has(publicKey) === true && member.follows
-        const part =
-          experiment === null ? null : isAffected ? EXPERIMENT_ROLES[experiment.name] : experiment.sideOf(publicKey)
-        const state = silentMs > GONE_AFTER_MS ? 'gone' : silentMs > ASLEEP_AFTER_MS ? 'asleep' : 'here'
-        return { publicKey, name, place, state, votes: votes.has(publicKey), answered: member.option !== null, part }
-      })
+    return this.roster.list(this.snapshot.agents, now).map(entry => {
+      const { publicKey } = entry
+      const { follows, option } = this.roster.members.get(publicKey)!
+      const isAffected = experiment?.affected.has(publicKey) === true && follows
+      const part =
+        experiment === null ? null : isAffected ? EXPERIMENT_ROLES[experiment.name] : experiment.sideOf(publicKey)
+      return { ...entry, votes: votes.has(publicKey), answered: option !== null, part }
+    })
   }
 
   #server(): ClassBoard['server'] {
@@ -501,10 +391,10 @@ export class ClassState {
     const { address, blockIntervalMs, family, needed, networkId } = this.snapshot
     const votes = this.#voterKeys
     const experiment = this.#experiment
-    const options = [...this.#members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
+    const options = [...this.roster.members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
     const open = this.#question
     const allStudents = this.#students(now)
-    const isRemoved = ({ publicKey }: ClassStudent): boolean => this.#members.get(publicKey)!.isRemoved
+    const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
     return {
       networkId,
       serial: this.#boardSerial,
@@ -513,6 +403,7 @@ export class ClassState {
       address,
       pupils: allStudents.filter(student => !isRemoved(student)),
       removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
+      isClosed: this.roster.isClosed,
       server: this.#server(),
       voters: votes.size,
       needed,
@@ -550,11 +441,6 @@ export class ClassState {
   }
 }
 
-function validNameOf(called: unknown): string | null {
-  const checked = typeof called === 'string' ? checkName(called) : null
-  return checked?.ok === true ? checked.value : null
-}
-
 const EXPERIMENT_ROLES = { split: null, pause: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
 
 const publicQuestionFields = ({
@@ -566,11 +452,3 @@ const publicQuestionFields = ({
 
 const sameBoard = (a: ClassBoard, b: ClassBoard): boolean =>
   JSON.stringify({ ...a, serial: 0, at: 0 }) === JSON.stringify({ ...b, serial: 0, at: 0 })
-
-/** Appends a number to a name that is already taken, so two Annas become "Anna" and "Anna 2". */
-function uniqueName(name: string, taken: Set<string>): string {
-  let found = name
-  for (let number = 2; taken.has(found); number++) found = `${name} ${number}`
-  taken.add(found)
-  return found
-}

@@ -18,14 +18,15 @@ import type {
 } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
 import type { NodeSlices, Status } from '../../../bridge/views'
-import { fromHex, toHex } from '../../../core/encoding/bytes'
+import { toHex } from '../../../core/encoding/bytes'
 import { classMessageHash } from '../../../core/classroom/classSigning'
-import { verifyZip215 } from '../../../core/crypto/ed25519'
 import type { Signer } from '../../../core/crypto/ed25519'
-import { ClassState, MAX_STUDENTS } from '../../classroom/classState'
+import { ClassState } from '../../classroom/classState'
 import type { RoomSnapshot, SavedClass } from '../../classroom/classState'
+import { errorReply, isObject, parseHex, parseJsonObject, reply } from './classMessages'
 import type { ClassRecord } from './classRecord'
 import { studentReportOf } from '../../classroom/studentReport'
+import { StudentSessions, UNKNOWN_SESSION } from './studentSessions'
 
 /**
  * The maximum length of a request in characters. It is enough for a student's report of recent
@@ -41,11 +42,6 @@ const POLL_INTERVAL_MS = 500
  * the last one. The timeout allows for a laptop that sleeps through a break.
  */
 const CLASS_IDLE_TIMEOUT_MS = 1_800_000
-/**
- * How long a student's signed sign-in message (greeting) stays valid. The message includes the
- * server's time, which limits replay by another page.
- */
-const MAX_GREETING_AGE_MS = 60_000
 /**
  * How often the teacher's current command is signed again. The signed text includes the command's
  * remaining duration, which keeps changing.
@@ -64,7 +60,7 @@ const SAVED_TIME_RESOLUTION_MS = 60_000
 export interface HostNode {
   readonly networkId: string
   status(): Status
-  slices(): Pick<NodeSlices, 'agents' | 'chain'>
+  slices(): Pick<NodeSlices, 'agents' | 'chain' | 'peers'>
 }
 
 /** The operations that a class can perform on the host's node. */
@@ -106,18 +102,16 @@ export class ClassHost {
   #board: ClassBoard | null = null
   #cachedCommand: { message: SignedPayload; at: number } | null = null
   #history: ClassFrame[] = []
-  /**
-   * Each student's session token, and the time in the greeting that earned it. A later greeting
-   * replaces the session, and the same or an earlier one is a replay.
-   */
-  readonly #sessions = new Map<Hex, { token: string; greetedAt: number }>()
+  readonly #sessions: StudentSessions
   /** The time of the last request from a teacher or a projector view. */
   #taughtAt = -Infinity
   #stopPolling: (() => void) | null = null
   #isSuspended = false
   #isResumed = false
 
-  constructor(readonly init: ClassInit) {}
+  constructor(readonly init: ClassInit) {
+    this.#sessions = new StudentSessions(init.token)
+  }
 
   get isOpen(): boolean {
     return this.#state !== null
@@ -137,6 +131,7 @@ export class ClassHost {
   }
 
   end(): void {
+    this.#save()
     this.#stopPolling?.()
     this.#stopPolling = null
   }
@@ -169,7 +164,9 @@ export class ClassHost {
   #open(node: HostNode, saved: SavedClass | null): ClassState {
     this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#poll())
     this.#state = new ClassState(roomSnapshotOf(node, this.init.address()), this.init.draw, this.init.now(), saved)
+    this.#state.roster.recordNodes(nodeKeysOf(node))
     this.#refresh()
+    this.#save()
     return this.#state
   }
 
@@ -188,46 +185,23 @@ export class ClassHost {
 
   // ------------------------------------------------------------------------------ Request handlers
 
-  #handleGreeting(state: ClassState, { publicKey: keyText, signature, text }: SignedPayload): ClassReply {
-    const { networkId } = state.snapshot
-    const [key, signed] = [parseHex(keyText, 32), parseHex(signature, 64)]
-    const greeting = typeof text === 'string' ? parseJsonObject(text) : null
-    const greetedAt = typeof greeting?.['at'] === 'number' ? greeting['at'] : NaN
-    const isFresh = Math.abs(greetedAt - this.init.now()) < MAX_GREETING_AGE_MS
-    if (
-      key === null ||
-      signed === null ||
-      !isFresh ||
-      !verifyZip215({ publicKey: key, message: classMessageHash(networkId, text), signature: signed })
-    )
-      return BAD_GREETING
-    // Encode the key again, so that upper-case digits cannot make it a second student.
-    const publicKey = toHex(key)
-    if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
-    if (!state.checkIn(publicKey, this.init.now(), greeting?.['name']))
-      return errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`)
-    for (const former of this.#sessions.keys()) if (!state.isMember(former)) this.#sessions.delete(former)
-    const token = this.init.token()
-    this.#sessions.set(publicKey, { token, greetedAt })
+  #handleGreeting(state: ClassState, greeting: SignedPayload): ClassReply {
+    const token = this.#sessions.greet(state, greeting, this.init.now())
+    if (typeof token !== 'string') return token
     this.#refresh()
     return reply({ ...this.#updateSince(0), token })
   }
 
   #handleStudent(state: ClassState, message: StudentMessage): ClassReply {
-    const publicKey = [...this.#sessions].find(([, { token }]) => token === message.token)?.[0]
-    if (publicKey === undefined || !state.checkIn(publicKey, this.init.now()))
-      return errorReply(
-        403,
-        'unknown-pupil',
-        'The class does not recognise this page. The page will join again automatically.'
-      )
+    const publicKey = this.#sessions.checkIn(state, message.token, this.init.now())
+    if (publicKey === null) return UNKNOWN_SESSION
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
-    if (state.isRemoved(publicKey)) return reply(this.#updateSince(message.since))
+    if (state.roster.isRemoved(publicKey)) return reply(this.#updateSince(message.since))
     const report = readReport(message.report)
     if (report !== null) state.report(publicKey, report, this.init.now())
     if (typeof message.follows === 'boolean') state.setParticipation(publicKey, message.follows)
     if (isObject(message.answer)) state.answer(publicKey, message.answer.question, message.answer.option)
-    const named = typeof message.name === 'string' ? state.name(publicKey, message.name) : null
+    const named = typeof message.name === 'string' ? state.roster.rename(publicKey, message.name) : null
     if (named?.ok === false) {
       const lead = named.code === 'name-locked' ? 'Your name was not changed' : 'Choose another name'
       return errorReply(400, named.code, `${lead}: ${named.detail}.`)
@@ -251,6 +225,7 @@ export class ClassHost {
       const failure = await this.#execute(state, command)
       if (failure !== null) return { status: 409, body: failure }
       this.#refresh()
+      this.#save()
     }
     return reply(this.#updateSince(since))
   }
@@ -312,7 +287,19 @@ export class ClassHost {
       return this.end()
     }
     state.update(this.#isSuspended ? state.snapshot : roomSnapshotOf(node, this.init.address()), now)
+    // The snapshot is frozen while the node is suspended, but the roster needs its current peers.
+    state.roster.recordNodes(nodeKeysOf(node))
     this.#refresh()
+    this.#save()
+  }
+
+  /** A student's request never calls this, so students cannot cause more than one write per poll. */
+  #save(): void {
+    if (this.#state === null) return
+    this.init.file.write({
+      taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
+      class: this.#state.saved
+    })
   }
 
   #refresh(): void {
@@ -321,10 +308,6 @@ export class ClassHost {
     const now = this.init.now()
     this.#setSuspended(state.shouldSuspendHost)
     this.#board = state.refreshBoard(now, this.#board)
-    this.init.file.write({
-      taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
-      class: state.saved
-    })
     const last = this.#history.at(-1)
     if (last?.board === this.#board || (last !== undefined && now - last.at < FRAME_MS) || this.#board.woundTo !== null)
       return
@@ -363,15 +346,6 @@ export class ClassHost {
   }
 }
 
-const reply = (body: unknown): ClassReply => ({ status: 200, body })
-const errorReply = (status: number, code: string, message: string): ClassReply => ({ status, body: { code, message } })
-
-const BAD_GREETING = errorReply(
-  403,
-  'bad-signature',
-  'The greeting has expired, was already used or is not validly signed for this room. Reload the page.'
-)
-
 /** Exported for transports that reject an oversized body before they have read all of it. */
 export const BODY_TOO_LARGE = errorReply(
   413,
@@ -401,21 +375,9 @@ function roomSnapshotOf(node: HostNode, address: string): RoomSnapshot {
   }
 }
 
-const parseHex = (text: unknown, bytes: number): Uint8Array | null => {
-  const read = typeof text === 'string' ? fromHex(text) : null
-  return read?.length === bytes ? read : null
-}
-
-const isObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
-function parseJsonObject(text: string): Record<string, unknown> | null {
-  try {
-    const value: unknown = JSON.parse(text)
-    return isObject(value) ? (value as Record<string, unknown>) : null
-  } catch {
-    return null
-  }
+function nodeKeysOf(node: HostNode): Hex[] {
+  const { agents, peers } = node.slices()
+  return [...agents, ...peers].flatMap(({ publicKey }) => publicKey ?? [])
 }
 
 function readReport(report: unknown): StudentReport | null {

@@ -1,0 +1,269 @@
+/**
+ * The members of a class: who has a place, under which name, and who has been removed.
+ *
+ * Keys cost nothing and a whole class can share one IP address, so neither identifies a student.
+ * When places run out, the roster therefore prefers keys that belong to a node in the room.
+ */
+import type { ClassStudent } from '../../bridge/classroom'
+import type { Hex } from '../../bridge/hex'
+import { checkName } from '../../core/names'
+import { fail, ok } from '../../core/result'
+import type { Result } from '../../core/result'
+
+/**
+ * The maximum number of people in a class, enough for two school classes and their teachers. The
+ * limit comes from how many the projector view can list, not from the server.
+ */
+export const MAX_STUDENTS = 64
+/**
+ * The number of removed students that a class remembers. They take no place in the class. Beyond
+ * this limit, one is forgotten and can join again, starting with those who have no node.
+ */
+export const MAX_REMOVED = 128
+/**
+ * How long a student's page can go without reporting before the student is shown as asleep. Visible
+ * pages report every second, and hidden pages less often.
+ */
+export const ASLEEP_AFTER_MS = 6000
+/** How long a student's page can go without reporting before the student is shown as gone. */
+const GONE_AFTER_MS = 120_000
+/**
+ * How long a new student's node has to connect before the teacher sees the student as having no
+ * node. A page joins the class while its node is still starting.
+ */
+export const NODE_START_MS = 15_000
+
+export interface Member {
+  chosen: string | null
+  /** Whether the teacher set the name, which the student then cannot change. */
+  isNameLocked?: boolean
+  /** The name reported by the student's node, used until the node is registered on the chain. */
+  called: string | null
+  joinedAt: number
+  seenAt: number
+  /** Whether the key has ever been seen as a registered agent or as a peer of the host's node. */
+  hasNode: boolean
+  /** Whether the host runs this student's node. Simulated students are not saved. */
+  isSimulated: boolean
+  /** Whether the student takes part in the current experiment. */
+  follows: boolean
+  isRemoved: boolean
+  /** The option that the student chose for the teacher's current question. */
+  option: number | null
+}
+
+export interface SavedRoster {
+  members: [Hex, Pick<Member, 'chosen' | 'isNameLocked' | 'called' | 'isRemoved' | 'option'>][]
+  /** Classes saved by older versions do not have this field. */
+  isClosed?: boolean
+}
+
+export interface Newcomer {
+  /** The name reported by the student's node, not yet validated. */
+  called?: unknown
+  isSimulated?: boolean
+}
+
+export type Refusal = 'class-closed' | 'class-full'
+
+/** The fields of a student's entry on the board that do not depend on the lesson. */
+export type RosterEntry = Omit<ClassStudent, 'votes' | 'answered' | 'part'>
+
+const UNKNOWN_STUDENT = fail('unknown-agent', 'no student in this class has that public key')
+
+export class Roster {
+  readonly #members = new Map<Hex, Member>()
+  #nodeKeys: ReadonlySet<Hex> = new Set()
+  /** Whether the teacher has closed the class to new students. Members can always return. */
+  isClosed: boolean
+
+  /** @param saved the roster before a restart. Its members are asleep until they report again. */
+  constructor(now: number, saved: SavedRoster | null = null) {
+    this.isClosed = saved?.isClosed === true
+    for (const [key, member] of saved?.members ?? [])
+      this.#members.set(key, { ...newMember(now), ...member, seenAt: now - ASLEEP_AFTER_MS - 1 })
+  }
+
+  get saved(): SavedRoster {
+    return {
+      members: [...this.#members]
+        .filter(([, { isSimulated }]) => !isSimulated)
+        .map(([key, { called, chosen, isNameLocked, isRemoved, option }]) => [
+          key,
+          { called, chosen, isNameLocked, isRemoved, option }
+        ]),
+      isClosed: this.isClosed
+    }
+  }
+
+  /** All members in order of joining, including removed ones. */
+  get members(): ReadonlyMap<Hex, Member> {
+    return this.#members
+  }
+
+  get removedKeys(): Hex[] {
+    return this.#keysWhere(({ isRemoved }) => isRemoved)
+  }
+
+  presentKeys(now: number): Hex[] {
+    return this.#keysWhere(member => !member.isRemoved && stateOf(member, now) === 'here')
+  }
+
+  isRemoved(publicKey: Hex): boolean {
+    return this.#members.get(publicKey)?.isRemoved === true
+  }
+
+  /** Records the keys of the room's registered agents and of the peers of the host's node. */
+  recordNodes(keys: Iterable<Hex>): void {
+    this.#nodeKeys = new Set(keys)
+    for (const [key, member] of this.#members) member.hasNode ||= this.#nodeKeys.has(key)
+  }
+
+  /** Returns why `checkIn` would refuse this student, or null if it would not. */
+  refusalOf(publicKey: Hex, now: number): Refusal | null {
+    if (this.#members.has(publicKey)) return null
+    if (this.isClosed) return 'class-closed'
+    return this.#isFull && this.#replaceableKey(this.#nodeKeys.has(publicKey), now) === undefined ? 'class-full' : null
+  }
+
+  /**
+   * Adds a student, or records that a known student is still present. A simulated student can join
+   * a closed class, because the teacher adds it.
+   * @returns false if the class is full or closed
+   */
+  checkIn(publicKey: Hex, now: number, { called, isSimulated = false }: Newcomer = {}): boolean {
+    const known = this.#members.get(publicKey)
+    if (known !== undefined) {
+      known.seenAt = now
+      return true
+    }
+    const hasNode = isSimulated || this.#nodeKeys.has(publicKey)
+    if ((this.isClosed && !isSimulated) || !this.#makeRoom(hasNode, now)) return false
+    this.#members.set(publicKey, { ...newMember(now), called: validNameOf(called), hasNode, isSimulated })
+    return true
+  }
+
+  /** Deletes a member's entry. Unlike a removed student, a forgotten one can join again. */
+  forget(publicKey: Hex): void {
+    this.#members.delete(publicKey)
+  }
+
+  /** Forgets every student who is listed as having no node. */
+  forgetWithoutNode(now: number): void {
+    for (const key of this.#keysWhere(member => !member.isRemoved && lacksNode(member, now))) this.forget(key)
+  }
+
+  /** Frees the student's place and discards their answer. The student cannot join again. */
+  remove(publicKey: Hex): Result<null> {
+    const member = this.#members.get(publicKey)
+    if (member === undefined) return UNKNOWN_STUDENT
+    const others = this.removedKeys.filter(key => key !== publicKey)
+    if (others.length >= MAX_REMOVED) this.forget(others.find(key => !this.#members.get(key)!.hasNode) ?? others[0]!)
+    member.isRemoved = true
+    member.option = null
+    return ok(null)
+  }
+
+  bringBack(publicKey: Hex, now: number): Result<null> {
+    const member = this.#members.get(publicKey)
+    if (member === undefined) return UNKNOWN_STUDENT
+    if (member.isRemoved && !this.#makeRoom(member.hasNode, now))
+      return fail('class-full', `the class already has ${MAX_STUDENTS} members, so remove one first`)
+    member.isRemoved = false
+    return ok(null)
+  }
+
+  rename(publicKey: Hex, name: string, isFromTeacher = false): Result<null> {
+    const member = this.#members.get(publicKey)
+    if (member === undefined) return UNKNOWN_STUDENT
+    if (member.isNameLocked === true && !isFromTeacher)
+      return fail('name-locked', 'the teacher has set your name, so ask the teacher to change it')
+    const checked = checkName(name)
+    if (!checked.ok) return checked
+    member.chosen = checked.value
+    if (isFromTeacher) member.isNameLocked = true
+    return ok(null)
+  }
+
+  /**
+   * Lists all students, including removed ones. Duplicate names are numbered, so omitting a removed
+   * student could change another student's displayed name.
+   * @param agents the room's registered agents, in order of registration
+   */
+  list(agents: readonly { publicKey: Hex; name: string }[], now: number): RosterEntry[] {
+    const places = new Map(agents.map(({ publicKey }, place) => [publicKey, place]))
+    // Students who are not registered yet get the indexes after the last registered agent.
+    let next = places.size
+    const taken = new Set<string>()
+    return [...this.#members]
+      .map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
+      .sort((a, b) => a.place - b.place)
+      .map(({ publicKey, member, place }) => ({
+        publicKey,
+        name: uniqueName(member.chosen ?? agents[place]?.name ?? member.called ?? 'Student', taken),
+        place,
+        state: stateOf(member, now),
+        ...(member.isSimulated && { isSimulated: true }),
+        ...(lacksNode(member, now) && { lacksNode: true })
+      }))
+  }
+
+  #keysWhere(matches: (member: Member) => boolean): Hex[] {
+    return [...this.#members].flatMap(([key, member]) => (matches(member) ? [key] : []))
+  }
+
+  get #isFull(): boolean {
+    return this.#members.size - this.removedKeys.length >= MAX_STUDENTS
+  }
+
+  /** @returns false if the class is full and no member has to give way to this newcomer */
+  #makeRoom(hasNode: boolean, now: number): boolean {
+    if (!this.#isFull) return true
+    const replaced = this.#replaceableKey(hasNode, now)
+    return replaced !== undefined && this.#members.delete(replaced)
+  }
+
+  /**
+   * Returns the member who gives way to a newcomer in a full class. A newcomer with a node replaces
+   * a member without one, or else a member who has gone. A newcomer without a node only replaces a
+   * member who has gone and has no node either.
+   */
+  #replaceableKey(hasNode: boolean, now: number): Hex | undefined {
+    const first = (matches: (member: Member) => boolean): Hex | undefined =>
+      this.#keysWhere(member => !member.isRemoved && matches(member))[0]
+    const isGone = (member: Member): boolean => stateOf(member, now) === 'gone'
+    return hasNode
+      ? (first(member => !member.hasNode) ?? first(isGone))
+      : first(member => !member.hasNode && isGone(member))
+  }
+}
+
+const newMember = (now: number): Member => ({
+  chosen: null,
+  called: null,
+  joinedAt: now,
+  seenAt: now,
+  hasNode: false,
+  isSimulated: false,
+  follows: true,
+  isRemoved: false,
+  option: null
+})
+
+const stateOf = ({ seenAt }: Member, now: number): ClassStudent['state'] =>
+  now - seenAt > GONE_AFTER_MS ? 'gone' : now - seenAt > ASLEEP_AFTER_MS ? 'asleep' : 'here'
+
+const lacksNode = ({ hasNode, joinedAt }: Member, now: number): boolean => !hasNode && now - joinedAt >= NODE_START_MS
+
+function validNameOf(called: unknown): string | null {
+  const checked = typeof called === 'string' ? checkName(called) : null
+  return checked?.ok === true ? checked.value : null
+}
+
+/** Appends a number to a name that is already taken, so two Annas become "Anna" and "Anna 2". */
+function uniqueName(name: string, taken: Set<string>): string {
+  let found = name
+  for (let number = 2; taken.has(found); number++) found = `${name} ${number}`
+  taken.add(found)
+  return found
+}

@@ -1,0 +1,87 @@
+/**
+ * Authenticates students. A page signs a greeting once with its node's key, and receives a session
+ * token for its later messages.
+ */
+import type { ClassReply, SignedPayload } from '../../../bridge/classroom'
+import type { Hex } from '../../../bridge/hex'
+import { classMessageHash } from '../../../core/classroom/classSigning'
+import { verifyZip215 } from '../../../core/crypto/ed25519'
+import { toHex } from '../../../core/encoding/bytes'
+import type { ClassState } from '../../classroom/classState'
+import { MAX_STUDENTS } from '../../classroom/roster'
+import type { Refusal } from '../../classroom/roster'
+import { errorReply, parseHex, parseJsonObject } from './classMessages'
+
+/**
+ * How long a student's signed sign-in message (greeting) stays valid. The message includes the
+ * server's time, which limits replay by another page.
+ */
+const MAX_GREETING_AGE_MS = 60_000
+
+const BAD_GREETING = errorReply(
+  403,
+  'bad-signature',
+  'The greeting has expired, was already used or is not validly signed for this room. Reload the page.'
+)
+
+const REFUSALS: Record<Refusal, ClassReply> = {
+  'class-full': errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`),
+  'class-closed': errorReply(403, 'class-closed', 'The class is closed to new students. Ask the teacher to open it.')
+}
+
+export const UNKNOWN_SESSION = errorReply(
+  403,
+  'unknown-pupil',
+  'The class does not recognise this page. The page will join again automatically.'
+)
+
+export class StudentSessions {
+  /**
+   * Each member's session token, and the time in the greeting that earned it. A later greeting
+   * replaces the session, and the same or an earlier one is a replay.
+   */
+  readonly #sessions = new Map<Hex, { token: string; greetedAt: number }>()
+
+  /** @param newToken returns an unguessable session token */
+  constructor(readonly newToken: () => string) {}
+
+  clear(): void {
+    this.#sessions.clear()
+  }
+
+  /**
+   * Checks in the student who signed this greeting. The signature is verified last, because that is
+   * the only expensive step.
+   * @returns the new session's token, or the reply that refuses the greeting
+   */
+  greet(state: ClassState, { publicKey: keyText, signature, text }: SignedPayload, now: number): string | ClassReply {
+    const [key, signed] = [parseHex(keyText, 32), parseHex(signature, 64)]
+    const greeting = typeof text === 'string' ? parseJsonObject(text) : null
+    const greetedAt = typeof greeting?.['at'] === 'number' ? greeting['at'] : NaN
+    const isFresh = Math.abs(greetedAt - now) < MAX_GREETING_AGE_MS
+    if (key === null || signed === null || !isFresh) return BAD_GREETING
+    // Encode the key again, so that upper-case digits cannot make it a second student.
+    const publicKey = toHex(key)
+    if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
+    const refusal = state.roster.refusalOf(publicKey, now)
+    if (refusal !== null) return REFUSALS[refusal]
+    const message = classMessageHash(state.snapshot.networkId, text)
+    if (!verifyZip215({ publicKey: key, message, signature: signed })) return BAD_GREETING
+    state.checkIn(publicKey, now, { called: greeting?.['name'] })
+    for (const former of this.#sessions.keys()) if (!state.roster.members.has(former)) this.#sessions.delete(former)
+    const token = this.newToken()
+    this.#sessions.set(publicKey, { token, greetedAt })
+    return token
+  }
+
+  /**
+   * Records that the student with this token is still present.
+   * @returns the student's public key, or null if the token does not belong to a member
+   */
+  checkIn(state: ClassState, token: unknown, now: number): Hex | null {
+    const publicKey = [...this.#sessions].find(([, session]) => session.token === token)?.[0]
+    if (publicKey === undefined || !state.roster.members.has(publicKey)) return null
+    state.checkIn(publicKey, now)
+    return publicKey
+  }
+}
