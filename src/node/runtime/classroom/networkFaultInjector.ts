@@ -1,0 +1,158 @@
+/**
+ * Applies the teacher's signed commands to a student's node, in a tab or on a server. They act only
+ * at the node's network interface, so the node still decides what it votes for and stores. Every
+ * command expires by itself, even if its sender disappears.
+ */
+import type { NetworkCommand, SignedPayload } from '../../../bridge/classroom'
+import type { PeerView, Status } from '../../../bridge/views'
+import { classMessageHash } from '../../../core/classroom/classSigning'
+import { KEY_BYTES, verifyZip215 } from '../../../core/crypto/ed25519'
+import type { SignatureCheck, Signer } from '../../../core/crypto/ed25519'
+import { blockHash, proposalBytes } from '../../../core/crypto/signing'
+import { fromHex, toHex } from '../../../core/encoding/bytes'
+import { decodeMessage, encodeMessage } from '../../../core/encoding/wire'
+import type { Clock } from '../../clock'
+import { publicKeyOfPeerId } from '../../peerIds'
+import type { Network, PeerId } from '../../ports'
+import { peersCutByOwner } from '../suspendNode'
+import { suspendTimers } from '../suspendTimers'
+
+/** How often an active command is reapplied, because links open and close while it is in force. */
+const REAPPLY_INTERVAL_MS = 500
+/**
+ * How long the teacher's command stays active without being received again. The page normally
+ * receives it every second. After this much silence, the host of the lesson is presumed gone and
+ * the command ends.
+ */
+const HOST_TIMEOUT_MS = 20_000
+
+/** The parts of a student's node that a teacher's command acts on. */
+export interface StudentNode {
+  network: Network
+  runtime: {
+    readonly networkId: string
+    status(): Pick<Status, 'publicKey'>
+    slices(): { peers: readonly Pick<PeerView, 'cut' | 'peerId'>[] }
+  }
+  /** The clock that drives the node. A pause holds back its timers. */
+  clock: Clock
+  signer(): Promise<Signer>
+}
+
+/** Applies the current command to the node's network. Each command replaces the previous one. */
+export class NetworkFaultInjector {
+  #command: NetworkCommand | null = null
+  #expiresAt = 0
+  #lastReceivedAt = 0
+  #cancelTimer: (() => void) | null = null
+  #resume: (() => void) | null = null
+  readonly #publish: Network['publish']
+  readonly #ownKey: string
+  /** A copy of the node's clock, so that the injector's own timers run during a pause. */
+  readonly #clock: Clock
+
+  constructor(
+    readonly node: StudentNode,
+    readonly verify: (check: SignatureCheck) => boolean = verifyZip215
+  ) {
+    this.#clock = { ...node.clock }
+    this.#publish = node.network.publish
+    this.#ownKey = node.runtime.status().publicKey
+  }
+
+  /**
+   * Verifies and applies a command, or ends the current one if `signed` is null.
+   * @param isHost returns whether a public key belongs to the host of the class
+   * @returns false if the host did not sign the command
+   */
+  follow(signed: SignedPayload | null, isHost: (publicKey: Uint8Array) => boolean): boolean {
+    if (signed === null) {
+      this.#replace(null)
+      return true
+    }
+    const { networkId } = this.node.runtime
+    const [publicKey, signature] = [fromHex(signed.publicKey), fromHex(signed.signature)]
+    if (publicKey?.length !== KEY_BYTES || signature === null || !isHost(publicKey)) return false
+    if (!this.verify({ publicKey, message: classMessageHash(networkId, signed.text), signature })) return false
+    const command = JSON.parse(signed.text) as NetworkCommand
+    if (command.networkId === networkId) this.#replace(command)
+    return true
+  }
+
+  #replace(command: NetworkCommand | null): void {
+    const now = this.#clock.now()
+    this.#lastReceivedAt = now
+    this.#expiresAt = command === null ? 0 : now + command.forMs
+    if (this.#command?.serial === command?.serial) return
+    this.#command = command
+    this.#apply()
+  }
+
+  #apply(): void {
+    const now = this.#clock.now()
+    const command = now < this.#expiresAt && now < this.#lastReceivedAt + HOST_TIMEOUT_MS ? this.#command : null
+    const { network } = this.node
+    this.#cancelTimer?.()
+    this.#cancelTimer = command === null ? null : this.#clock.after(REAPPLY_INTERVAL_MS, () => this.#apply())
+    if (command === null) {
+      this.#command = null
+      network.publish = this.#publish
+      network.cut(peersCutByOwner(this.node))
+    } else {
+      network.cut(this.#peersToCut(command))
+      const [isSlow, isByzantine] = [command.slow.includes(this.#ownKey), command.liars.includes(this.#ownKey)]
+      network.publish = isSlow
+        ? this.#delayedPublish(command.slowMs)
+        : isByzantine
+          ? this.#equivocatingPublish
+          : this.#publish
+    }
+    if ((command?.pause === true) === (this.#resume !== null)) return
+    this.#resume?.()
+    this.#resume = command?.pause === true ? suspendTimers(this.node.clock) : null
+  }
+
+  #peersToCut({ groups, out, pause }: NetworkCommand): PeerId[] {
+    const linked = [...new Set(this.node.network.links().map(({ peerId }) => peerId))]
+    if (pause || out.includes(this.#ownKey)) return linked
+    const ownGroup = groups.find(group => group.includes(this.#ownKey))
+    const keyOf = (peer: PeerId): string => toHex(publicKeyOfPeerId(peer) ?? new Uint8Array(0))
+    return linked.filter(
+      peer => out.includes(keyOf(peer)) || (ownGroup !== undefined && !ownGroup.includes(keyOf(peer)))
+    )
+  }
+
+  /** Returns a `publish` function that delays every message by `ms`. */
+  #delayedPublish(ms: number): Network['publish'] {
+    return async (topic, bytes) => {
+      await new Promise<void>(resolve => this.#clock.after(ms, resolve))
+      return this.#publish.call(this.node.network, topic, bytes)
+    }
+  }
+
+  /**
+   * A `publish` function that equivocates: for each of the node's own proposals it also publishes a
+   * conflicting block at the same height.
+   */
+  readonly #equivocatingPublish: Network['publish'] = async (topic, bytes) => {
+    const { network } = this.node
+    const conflicting = topic === 'announce' ? await conflictingProposal(this.node, bytes) : null
+    if (conflicting !== null) void this.#publish.call(network, topic, conflicting)
+    return this.#publish.call(network, topic, bytes)
+  }
+}
+
+/**
+ * Returns a signed copy of the announced block with a different state root, or null if this node is
+ * not its proposer.
+ */
+async function conflictingProposal(node: StudentNode, bytes: Uint8Array): Promise<Uint8Array | null> {
+  const { publicKey } = node.runtime.status()
+  const message = decodeMessage(bytes, ['announce'])
+  if (!message.ok || toHex(message.value.value.header.proposer) !== publicKey) return null
+  const { value } = message.value
+  const header = { ...value.header, stateRoot: value.header.stateRoot.map((byte, i) => (i === 0 ? byte ^ 1 : byte)) }
+  const networkId = fromHex(node.runtime.networkId)!
+  const signature = (await node.signer()).sign(proposalBytes(networkId, blockHash(networkId, header)))
+  return encodeMessage('announce', { ...value, header, signature })
+}
