@@ -35,7 +35,7 @@ describe('a WebKit tab whose database is busy', () => {
       if (round % 4 === 0) await tab.reload()
       else {
         await tab.driver.goto(`${room.url}favicon.svg`)
-        await tab.run(() => void setTimeout(() => history.back()))
+        await tab.driver.back()
       }
       const later = await waitFor(
         `a new final block after return ${round}`,

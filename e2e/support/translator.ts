@@ -31,11 +31,13 @@ const TRANSLATOR = `{
     while (walker.nextNode()) texts.push(walker.currentNode)
     return texts
   }
-  const later = texts => setTimeout(() => texts.forEach(translate))
+  let isOn = true
+  const later = texts => setTimeout(() => isOn && texts.forEach(translate))
   const observer = new MutationObserver(changes => later(changes.flatMap(({ type, target, addedNodes }) => (type === 'characterData' ? [target] : [...addedNodes].flatMap(textsIn)))))
   observer.observe(document.body, { childList: true, subtree: true, characterData: true })
   later(textsIn(document.body))
   window.untranslate = () => {
+    isOn = false
     observer.disconnect()
     for (const [font, text] of originals) if (font.isConnected) font.replaceWith(text)
   }

@@ -18,6 +18,7 @@ export async function launchChromium(proxyPort: number): Promise<Driver> {
     version: browser.version(),
     goto: url => page.goto(url),
     reload: () => page.reload(),
+    back: () => page.goBack(),
     evaluate: expression => page.evaluate<string>(expression),
     resize: size => page.setViewportSize(size),
     click: (x, y) => page.mouse.click(x, y),

@@ -21,6 +21,11 @@ export interface Driver {
   readonly version: string
   goto(url: string): Promise<unknown>
   reload(): Promise<unknown>
+  /**
+   * Presses the Back button and waits for the page. Do not call `history.back()` instead: WebKit
+   * never answers a script that it received just before its page was replaced.
+   */
+  back(): Promise<unknown>
   /** Evaluates an expression that yields a promise of a string. */
   evaluate(expression: string): Promise<string>
   /** Sets the size of the viewport in CSS pixels. */

@@ -39,6 +39,7 @@ export async function launchFirefox(proxyPort: number): Promise<Driver> {
     version: (await browser.version()).replace(/^.*\//, ''),
     goto: url => page.goto(url),
     reload: () => page.reload(),
+    back: () => page.goBack(),
     evaluate: expression => page.evaluate(expression) as Promise<string>,
     resize: size => page.setViewport(size),
     click: (x, y) => page.mouse.click(x, y),

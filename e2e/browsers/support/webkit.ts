@@ -129,6 +129,7 @@ export async function launchWebKit(proxyPort: number): Promise<Driver> {
       version: String((await session.getCapabilities()).getBrowserVersion()),
       goto: address => command(session.get(address)),
       reload: () => command(session.navigate().refresh()),
+      back: () => command(session.navigate().back()),
       evaluate: expression => command(session.executeScript<string>(`return ${expression}`)),
       resize: size => resize(session, size),
       click: (x, y) =>
