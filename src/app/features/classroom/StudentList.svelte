@@ -3,12 +3,14 @@
   import type { Hex } from '../../../bridge/hex'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { classText as c } from '../../i18n/classroom'
+  import { rosterText } from '../../i18n/roster'
   import { avatarAt } from '../../ui/avatars/avatars'
+  import AdmissionControls from './AdmissionControls.svelte'
   import { eyesOf, stateText } from './boardText'
 
   /**
-   * The teacher's list of students, with those who may need help first. `chosen` holds the students
-   * selected for the next experiment.
+   * The teacher's list of students, with those who may need help first and entries without a node last.
+   * `chosen` holds the students selected for the next experiment.
    */
   let {
     board,
@@ -28,6 +30,7 @@
   const students = $derived(
     [...board.pupils].sort(
       (a, b) =>
+        Number(a.lacksNode === true) - Number(b.lacksNode === true) ||
         SORT_ORDER[a.state] - SORT_ORDER[b.state] ||
         Number(hasYetToAnswer(b.answered)) - Number(hasYetToAnswer(a.answered)) ||
         a.place - b.place
@@ -46,6 +49,7 @@
 
 <section aria-label={c.students}>
   <h2>{c.students}</h2>
+  <AdmissionControls {board} {sendCommand} />
   {#if selectionPrompt}<p class="small muted">{selectionPrompt}</p>{/if}
   {#if students.length === 0}<p class="muted">{c.noStudents}</p>{/if}
   <ul>
@@ -59,8 +63,11 @@
               bind:group={chosen}
             />{/if}
           <Avatar known={avatarAt(student.place)} size="30px" eyes={eyesOf(student)} />
-          <strong translate="no">{student.name}</strong>
-          <span class="small muted">{stateText(student, board)}</span>
+          <span class="name">
+            <strong translate="no">{student.name}</strong>
+            {#if student.isSimulated}<span class="small muted">{rosterText.simulated}</span>{/if}
+          </span>
+          <span class="small muted">{student.lacksNode ? rosterText.noNode : stateText(student, board)}</span>
           <button
             class="button plain icon"
             type="button"
@@ -114,12 +121,17 @@
     gap: var(--gap-3);
     min-height: var(--target);
   }
+  .name {
+    display: grid;
+    min-width: 0;
+    line-height: 1.2;
+  }
   .row strong {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .row .small {
+  .row > .small {
     margin-inline-start: auto;
     white-space: nowrap;
   }

@@ -1,0 +1,87 @@
+import { beforeEach, describe, expect, it } from 'vitest'
+import type { ClassUpdate, TeacherCommand } from '../../src/bridge/classroom'
+import { classMessageHash } from '../../src/core/classroom/classSigning'
+import { toHex } from '../../src/core/encoding/bytes'
+import { signerAt } from '../../src/core/testing/network'
+import { MAX_STUDENTS, NODE_START_MS } from '../../src/node/classroom/roster'
+import { ClassHost } from '../../src/node/runtime/classroom/classHost'
+import { parseClassRecord, createClassRecordWriter } from '../../src/node/runtime/classroom/classRecord'
+import { FakeNode, fakeSlices } from '../testing/fakeNode'
+
+let host: ClassHost, node: FakeNode, poll: () => void
+let [now, writes, savedText] = [0, 0, '']
+
+/** Starts the class host. Calling it again simulates a server restart. */
+function start(): void {
+  const write = createClassRecordWriter(async text => (savedText = text))
+  host = new ClassHost({
+    node: () => node,
+    controls: () => ({ signer: signerAt(1), setSuspended: () => undefined, submit: () => Promise.reject(new Error()) }),
+    isTeacher: secret => secret === 'secret',
+    address: () => '',
+    now: () => now,
+    every: (_, callback) => ((poll = callback), () => undefined),
+    draw: () => 0,
+    token: () => crypto.randomUUID(),
+    file: { read: () => parseClassRecord(savedText), write: record => (writes++, write(record)) },
+    next: async () => undefined
+  })
+}
+
+async function post(body: object): Promise<ClassUpdate & { code?: string }> {
+  return (await host.answer({ ask: 'words', text: JSON.stringify(body) }, node)).body as ClassUpdate
+}
+const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: command })
+const keyOf = (student: number): string => toHex(signerAt(student).publicKey)
+
+function greet(student: number) {
+  const text = JSON.stringify({ at: ++now })
+  const signature = toHex(signerAt(student).sign(classMessageHash(node.networkId, text)))
+  return post({ text, publicKey: keyOf(student), signature })
+}
+
+function connectNode(student: number): void {
+  const peer = { peerId: 'p', transport: 'websocket', name: null, finalHeight: null, sinceS: 0, cut: false } as const
+  node.slicesNow = { ...fakeSlices, peers: [{ ...peer, publicKey: keyOf(student) }] }
+  poll()
+}
+
+beforeEach(async () => {
+  node = new FakeNode()
+  now = 1_000_000
+  savedText = ''
+  start()
+  await teach()
+})
+
+describe('a class that one device floods with throw-away keys', () => {
+  it('admits a student whose node connects, even while the host’s node is suspended', async () => {
+    for (let i = 0; i < MAX_STUDENTS; i++) await greet(10 + i)
+    await teach({ kind: 'begin', name: 'pause' })
+    expect([host.isSuspended, (await greet(5)).code]).toEqual([true, 'class-full'])
+    connectNode(5)
+    expect((await greet(5)).board!.pupils.map(({ publicKey }) => publicKey)).toContain(keyOf(5))
+  })
+
+  it('stays clear once the teacher has closed it and removed the entries, also after a restart', async () => {
+    connectNode(5)
+    const [, { token }] = [await greet(5), await greet(10), await greet(11)]
+    now += NODE_START_MS
+    await teach({ kind: 'close', back: false })
+    expect((await teach({ kind: 'prune' })).board).toMatchObject({ pupils: [{ publicKey: keyOf(5) }], removed: [] })
+    expect((await post({ token })).code).toBe('unknown-pupil')
+    await expect.poll(() => savedText).not.toContain(keyOf(10))
+    start()
+    expect([(await greet(10)).code, (await greet(5)).board!.isClosed]).toEqual(['class-closed', true])
+    await teach({ kind: 'close', back: true })
+    expect((await greet(10)).board!.pupils).toHaveLength(2)
+  })
+
+  it('is saved once per poll, however many requests students send', async () => {
+    writes = 0
+    for (let i = 0; i < 5; i++) await post({ token: (await greet(10 + i)).token, name: `Name ${i}` })
+    poll()
+    expect(writes).toBe(1)
+    await expect.poll(() => savedText).toContain('Name 4')
+  })
+})

@@ -1,0 +1,39 @@
+<script lang="ts">
+  import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
+  import { rosterText } from '../../i18n/roster'
+
+  /** Lets the teacher close the class to new students and remove the entries that have no node. */
+  let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
+    $props()
+  const isClosed = $derived(board.isClosed === true)
+  const withoutNode = $derived(board.pupils.filter(({ lacksNode }) => lacksNode).length)
+
+  async function setClosed(checkbox: HTMLInputElement) {
+    if (!(await sendCommand({ kind: 'close', back: !checkbox.checked }))) checkbox.checked = isClosed
+  }
+</script>
+
+<label class="check"
+  ><input type="checkbox" checked={isClosed} onchange={event => setClosed(event.currentTarget)} />
+  {rosterText.close}</label
+>
+{#if isClosed}<p class="small muted">{rosterText.closed}</p>{/if}
+{#if withoutNode > 0}
+  <div class="without-node">
+    <p class="small" role="status">{rosterText.withoutNode(withoutNode)} {isClosed ? '' : rosterText.closeFirst}</p>
+    <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'prune' })}
+      >{rosterText.prune(withoutNode)}</button
+    >
+  </div>
+{/if}
+
+<style>
+  .without-node {
+    display: grid;
+    gap: var(--gap-2);
+    justify-items: start;
+    padding: var(--gap-3);
+    border: 1px solid var(--warn);
+    border-radius: var(--radius-small);
+  }
+</style>

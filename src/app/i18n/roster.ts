@@ -1,0 +1,13 @@
+/** Text for the controls with which the teacher decides who has a place in the class. */
+export const rosterText = {
+  close: 'Close the class to new students',
+  closed: 'Students on this list can still return. Anyone who rejoins as a new node counts as new.',
+  simulated: 'simulated',
+  noNode: 'no node',
+  withoutNode: (count: number) =>
+    count === 1
+      ? 'One entry has no node in the room. Its device cannot connect, or a script added it.'
+      : `${count} entries have no node in the room. Their devices cannot connect, or a script added them.`,
+  closeFirst: 'Close the class first, or they can join again.',
+  prune: (count: number) => (count === 1 ? 'Remove this entry' : `Remove these ${count} entries`)
+}

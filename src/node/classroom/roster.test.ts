@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest'
+import { MAX_REMOVED, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
+
+const key = (n: number): string => n.toString(16).padStart(64, '0')
+const keys = (from: number, count: number): string[] => Array.from({ length: count }, (_, i) => key(from + i))
+const ANNA = key(1)
+const MUCH_LATER = 600_000
+
+function rosterOf(members: readonly string[], nodes: readonly string[] = []): Roster {
+  const roster = new Roster(0)
+  roster.recordNodes(nodes)
+  for (const member of members) expect(roster.checkIn(member, 0)).toBe(true)
+  return roster
+}
+
+describe('Roster', () => {
+  it('admits a whole class with nodes after throw-away keys have taken every place', () => {
+    const students = keys(1, MAX_STUDENTS)
+    const roster = rosterOf(keys(1000, MAX_STUDENTS))
+    expect(roster.refusalOf(ANNA, 0), 'her node has not connected yet').toBe('class-full')
+    roster.recordNodes([...students, key(500)])
+    for (const student of students)
+      expect([roster.refusalOf(student, 0), roster.checkIn(student, 0)]).toEqual([null, true])
+    expect([...roster.members.keys()]).toEqual(students)
+    expect(roster.checkIn(key(500), 0), 'a node does not displace a student who is present').toBe(false)
+    expect(roster.checkIn(key(500), MUCH_LATER)).toBe(true)
+  })
+
+  it('keeps the place of a student whose node has disconnected from a throw-away key', () => {
+    const roster = rosterOf(keys(1, MAX_STUDENTS))
+    roster.recordNodes(keys(1, MAX_STUDENTS))
+    roster.recordNodes([])
+    expect(roster.checkIn(key(1000), MUCH_LATER)).toBe(false)
+  })
+
+  it('lists and forgets the entries without a node, but gives a new node time to start', () => {
+    const roster = rosterOf([ANNA, key(1000), key(1001)], [ANNA])
+    roster.remove(key(1001))
+    roster.checkIn(key(2), NODE_START_MS)
+    expect(roster.list([], NODE_START_MS).map(({ lacksNode }) => lacksNode === true)).toEqual([
+      false,
+      true,
+      true,
+      false
+    ])
+    roster.forgetWithoutNode(NODE_START_MS)
+    expect([...roster.members.keys()], 'a removed entry stays removed').toEqual([ANNA, key(1001), key(2)])
+  })
+
+  it('lets only members into a closed class, also after a restart', () => {
+    const before = rosterOf([ANNA])
+    before.isClosed = true
+    const roster = new Roster(0, JSON.parse(JSON.stringify(before.saved)))
+    roster.recordNodes([key(2)])
+    expect([roster.refusalOf(key(2), 0), roster.checkIn(key(2), 0)]).toEqual(['class-closed', false])
+    expect([roster.refusalOf(ANNA, 0), roster.checkIn(ANNA, 0)]).toEqual([null, true])
+    expect(new Roster(0, { members: [] }).isClosed, 'a class saved by an older version is open').toBe(false)
+  })
+
+  it('remembers a removed student however many throw-away keys are removed afterwards', () => {
+    const roster = rosterOf([ANNA], [ANNA])
+    roster.remove(ANNA)
+    for (const other of keys(1000, 2 * MAX_REMOVED)) {
+      roster.checkIn(other, 0)
+      roster.remove(other)
+    }
+    expect([roster.isRemoved(ANNA), roster.members.size]).toEqual([true, MAX_REMOVED])
+  })
+
+  it('admits a simulated student to a closed class, marks it and does not save it', () => {
+    const roster = rosterOf([])
+    roster.isClosed = true
+    expect(roster.checkIn(ANNA, 0, { called: 'Anna', isSimulated: true })).toBe(true)
+    expect(roster.list([], NODE_START_MS)).toEqual([
+      { publicKey: ANNA, name: 'Anna', place: 0, state: 'asleep', isSimulated: true }
+    ])
+    expect(roster.saved.members).toEqual([])
+  })
+})
