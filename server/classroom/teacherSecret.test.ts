@@ -1,0 +1,31 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { isTeacher, loadOrCreateTeacherSecret } from './teacherSecret'
+
+describe('loadOrCreateTeacherSecret', () => {
+  let folder = ''
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'quorumble-teacher-'))
+    const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    return () => log.mockRestore()
+  })
+  afterEach(() => rm(folder, { recursive: true, force: true }))
+  const path = (): string => join(folder, 'teacher')
+
+  it('creates a secret silently and keeps it across restarts', async () => {
+    const secret = await loadOrCreateTeacherSecret(folder)
+    expect(await loadOrCreateTeacherSecret(folder)).toBe(secret)
+    expect(isTeacher(secret, secret)).toBe(true)
+    expect(console.error).not.toHaveBeenCalled()
+  })
+
+  it.each(['', 'abcdefghijk', '\0'.repeat(22)])('reports and replaces the damaged secret %j', async damaged => {
+    await writeFile(path(), damaged)
+    const secret = await loadOrCreateTeacherSecret(folder)
+    expect(vi.mocked(console.error).mock.calls).toEqual([[expect.stringContaining(`${path()} is damaged`)]])
+    expect([isTeacher(secret, secret), isTeacher(secret, damaged)]).toEqual([true, false])
+    expect(await readFile(path(), 'utf8')).toBe(`${secret}\n`)
+  })
+})
