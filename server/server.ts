@@ -1,4 +1,5 @@
 /** Starts and stops the parts of the server in the correct order. */
+import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Status } from '../src/bridge/views'
@@ -12,6 +13,7 @@ import type { NodeStore } from '../src/node/ports'
 import { WATERMARKS_FOLDER, reopenRoom, setRoomAside, storeDirectory } from './node/dataDirectory'
 import { ClassFile } from './classroom/classFile'
 import { ClassService } from './classroom/classService'
+import { ClassAccess } from './http/classAccess'
 import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
 import { createMetrics } from './http/metrics'
@@ -22,7 +24,7 @@ import type { ServerOptions } from './cli/options'
 import { RelayGate } from './http/relayGate'
 import { loadStaticFiles } from './http/staticFiles'
 import { supervise } from './node/supervisor'
-import { loadOrCreateTeacherSecret } from './classroom/teacherSecret'
+import { isTeacher, loadOrCreateTeacherSecret } from './classroom/teacherSecret'
 import { pageUrls } from './cli/terminal'
 
 /**
@@ -117,10 +119,14 @@ export async function startServer(
     next: () => changeRoom(nextRoomOptions(options)),
     file: new ClassFile(options.dataDirectory)
   })
+  const classAccess = new ClassAccess({
+    hosts: [hostname(), options.host, ...(options.allowedHosts ?? [])],
+    isTeacher: given => isTeacher(secret, given)
+  })
   const front = new FrontServer({
     files,
     gate,
-    handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom })
+    handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom, classAccess })
   })
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode

@@ -12,6 +12,7 @@ describe('readOptions', () => {
     expect(readOptions([], {})).toEqual({
       host: '127.0.0.1',
       port: 8080,
+      allowedHosts: [],
       dataDirectory: './data',
       newNetwork: false,
       reopen: null,
@@ -33,6 +34,15 @@ describe('readOptions', () => {
       passphrase: null,
       openKey: false
     })
+  })
+
+  it('parses the names given with --allow-host, and rejects anything but a host name', () => {
+    expect(readOptions(['--allow-host', 'Class.example, bücher.example'], {})).toMatchObject({
+      allowedHosts: ['class.example', 'xn--bcher-kva.example']
+    })
+    expect(readOptions([], { QUORUMBLE_ALLOW_HOST: 'a.example' })).toMatchObject({ allowedHosts: ['a.example'] })
+    for (const wrong of ['http://a.example', 'a.example:8080', '*.example', 'a.example,'])
+      expect(() => readOptions(['--allow-host', wrong], {})).toThrow('is not a host name')
   })
 
   it('parses the recovery options --carry-on and --anchor-after', () => {
@@ -111,6 +121,7 @@ describe('readOptions', () => {
       QUORUMBLE_BLOCK_INTERVAL: '500'
     }
     expect(readOptions([], env)).toEqual({
+      allowedHosts: [],
       reopen: null,
       autoNewRoom: true,
       host: '0.0.0.0',

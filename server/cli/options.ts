@@ -3,6 +3,7 @@
  * each error states the cause and the remedy.
  */
 import { readFileSync, statSync } from 'node:fs'
+import { domainToASCII } from 'node:url'
 import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
 import { RECOVERY_MODES } from '../../src/core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../src/core/consensus/recoveryMode'
@@ -15,6 +16,8 @@ import { StartError } from './startError'
 export interface ServerOptions {
   host: string
   port: number
+  /** Further host names under which the class is served over plain http. */
+  allowedHosts?: readonly string[]
   dataDirectory: string
   /** Whether to archive the current room's data and create a new room. */
   newNetwork: boolean
@@ -141,6 +144,11 @@ export const SERVER_FLAGS = {
     value: '<address>',
     env: 'HOST',
     help: 'address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network'
+  },
+  'allow-host': {
+    value: '<name,...>',
+    env: 'QUORUMBLE_ALLOW_HOST',
+    help: 'serve the class under these domain names over plain http; IP addresses and local names always work'
   },
   data: {
     value: '<folder>',
@@ -275,6 +283,7 @@ export function readOptions(
   const options: ServerOptions = {
     host: readHost(flags.host),
     port: readPort(flags.port),
+    allowedHosts: readAllowedHosts(flags['allow-host']),
     dataDirectory: flags.data || dataDirectory,
     newNetwork: flags['new-network'] ?? false,
     reopen: flags.reopen ?? null,
@@ -398,6 +407,18 @@ function readHost(text: string | undefined): string {
       `HOST is "${host}", which is not an address. Give 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`
     )
   return host
+}
+
+function readAllowedHosts(text: string | undefined): string[] {
+  if (!text) return []
+  return text.split(',').map(part => {
+    // Browsers send an international name in its ASCII form.
+    const name = /[/:]/.test(part) ? '' : domainToASCII(part.trim())
+    if (/^[\w.-]+$/.test(name)) return name
+    throw new StartError(
+      `--allow-host has "${part}", which is not a host name. Give names without a scheme, port or wildcard, for example --allow-host class.example.`
+    )
+  })
 }
 
 function readInterval(text: string): number {

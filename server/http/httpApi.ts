@@ -9,6 +9,7 @@ import type { Candidate, Hex, ListName, MiningStatus, ReasonCode } from '../../s
 import { fromHex } from '../../src/core/encoding/bytes'
 import { relayMultiaddr, requestedAddress } from './requestAddress'
 import type { ClassService } from '../classroom/classService'
+import type { ClassAccess } from './classAccess'
 import { CLASS_PATH, ENDPOINTS, LIST_NAMES } from './endpoints'
 import type { Handler } from './frontServer'
 import type { ServerNode } from '../node/serverNode'
@@ -70,6 +71,8 @@ export interface HttpApiInit {
   now: () => number
   /** If omitted, the class endpoints are not served. */
   classroom?: ClassService
+  /** Decides which requests reach the class. If omitted, all do. */
+  classAccess?: ClassAccess
 }
 
 type Route = (context: {
@@ -130,8 +133,12 @@ export function createHttpApi(init: HttpApiInit): Handler {
         { code: 'starting', message: 'The node is still starting. Try again in a second.' },
         { ...CORS_HEADERS, 'retry-after': '1' }
       )
-    } else if (isClass) await init.classroom!.answer(request, response, path, node)
-    else {
+    } else if (isClass) {
+      const refusal = await init.classAccess?.refusalOf(request)
+      // The body of a refused request may be unread, so the connection cannot be reused.
+      if (refusal) sendError(request, response, 403, refusal, { connection: 'close' })
+      else await init.classroom!.answer(request, response, path, node)
+    } else {
       await (route ?? (proof ? proofFile : witness ? blockWitness : blockDetail))({
         request,
         response,

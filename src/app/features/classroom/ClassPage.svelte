@@ -69,7 +69,10 @@
   <main class="message">
     <h1 tabindex="-1">{view === 'past' ? studentText.watching : c.title}</h1>
     <p role="status">
-      {view === 'past' ? c.noPast : client?.error === 'teacher' ? c.notTeacher : client?.error ? c.noServer : c.loading}
+      {#if view === 'past'}{c.noPast}
+      {:else if client?.error === 'teacher'}{c.notTeacher}
+      {:else if client?.error === 'refused'}{client.refusal}
+      {:else}{client?.error ? c.noServer : c.loading}{/if}
     </p>
     <div class="actions">
       <a class="button" href="#/">{t.title}</a>

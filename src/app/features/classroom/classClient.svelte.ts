@@ -24,8 +24,10 @@ export class ClassClient {
    * - `server`: no class server responds.
    * - `lost`: the server has stopped responding.
    * - `teacher`: the teacher's secret is wrong.
+   * - `refused`: the server does not serve the class to this page, for the reason in `refusal`.
    */
-  error = $state<'server' | 'lost' | 'teacher' | null>(null)
+  error = $state<'server' | 'lost' | 'teacher' | 'refused' | null>(null)
+  refusal = $state('')
   /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
   #isStopped = false
@@ -67,7 +69,7 @@ export class ClassClient {
         call,
         command?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS
       )
-      if (status === 403) this.error = 'teacher'
+      if (status === 403) this.#noteRefusal(body as { code: string; message: string })
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
       const { board, now } = body as ClassUpdate
       this.error = null
@@ -77,6 +79,11 @@ export class ClassClient {
     } catch {
       return this.#fail(this.board === null ? 'server' : 'lost')
     }
+  }
+
+  #noteRefusal({ code, message }: { code: string; message: string }): void {
+    this.error = code === 'not-teacher' ? 'teacher' : 'refused'
+    this.refusal = message
   }
 
   #fail(error: 'server' | 'lost'): string {
