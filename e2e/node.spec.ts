@@ -238,7 +238,7 @@ describe('four tabs and a server', () => {
       await waitFor(
         'the second tab’s departure to be recorded in a block',
         () => pages[0]!.evaluate(() => window.quorumble!.log()),
-        log => (log as { text: string }[]).some(({ text }) => text === `${b.name} left.`),
+        log => (log as { text: string }[]).some(({ text }) => text === `${b.name} no longer votes.`),
         SET_CHANGE_MS
       )
     }))

@@ -243,6 +243,7 @@ describe('event feed', () => {
     expect(shouldAnnounce(event(1, 'no-quorum'), 1500)).toBe(true)
     expect(shouldAnnounce(event(1, 'won'), 60_000)).toBe(false)
     expect(shouldAnnounce(event(1, 'final'), 1500)).toBe(false)
+    expect(shouldAnnounce(event(1, 'reorg'), 1500)).toBe(false)
   })
 
   it('turns the block number in an event’s text into a link, without matching part of a longer number', () => {

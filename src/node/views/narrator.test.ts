@@ -63,7 +63,7 @@ describe('toast notifications', () => {
   })
 })
 
-it('does not report an agent as having left when it stays connected as a light node', () => {
+it('does not report an agent as having left when it may still be present as a light node', () => {
   const core = new TestCluster({ verify: () => true, founders: 2, parameters: {} }).cores[0]!
   const feedText = (): string => {
     const narrator = new Narrator('owner')
@@ -71,7 +71,7 @@ it('does not report an agent as having left when it stays connected as a light n
     return narrator.lastText
   }
   const key = core.head().state!.agents()[1]!.publicKey
-  expect(feedText()).toMatch(/ left\.$/)
+  expect(feedText()).toBe('Agent 1 no longer votes.')
   core.peers.replaceLinks(['1'])
   core.peers.noteHello(
     '1',

@@ -148,11 +148,12 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
       }
     case 'left': {
       const key = toHex(event.agent)
-      // An agent that switches to a light node gives up its vote but stays connected.
+      // A Leave transaction only gives up the vote. Its sender may still be in the room as a light
+      // node, with or without a link to this node.
       const staysAsLightNode = core.peers.all().some(({ light, publicKey }) => light && publicKey === key)
       const text = staysAsLightNode
         ? `${nameOf(core, event.agent)} is now a light node and no longer votes.`
-        : `${nameOf(core, event.agent)} left.`
+        : `${nameOf(core, event.agent)} no longer votes.`
       return { kind: 'left', text, height: event.height, agents: [key] }
     }
     case 'social':

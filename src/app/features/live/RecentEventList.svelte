@@ -12,7 +12,6 @@
 
   const view = $derived(session.node)
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
-  const events = $derived(view.status ? recentEvents(view.events, view.status, head) : [])
   /**
    * The resolution of the displayed event ages. The ages normally advance with the node's updates,
    * which cause a repaint anyway. They follow the page's clock only when no update arrives for this
@@ -20,6 +19,7 @@
    */
   const AGE_STEP_MS = 10_000
   const now = $derived(clock.seconds - view.updatedAt < AGE_STEP_MS ? view.updatedAt : clock.seconds)
+  const events = $derived(view.status ? recentEvents(view.events, view.status, head, view.agents, now) : [])
 </script>
 
 {#if view.status}<p class="muted">{text.lead(view.status.name, countReachableNodes(nodes, view.peers))}</p>{/if}

@@ -71,11 +71,14 @@ export const speechBubbles = (events: readonly EventView[], now: number): Map<st
   )
 
 /**
- * Whether an event is recent and important enough for a toast and a screen reader announcement.
+ * Whether an event is recent and important enough for a toast and a screen reader announcement. A
+ * resolved fork is routine, so it appears only in the feed.
  * @param now Unix time in milliseconds
  */
 export const shouldAnnounce = (event: EventView, now: number) =>
-  now - event.at < RECENT_EVENT_MS && (event.kind === 'won' || FILTER_BY_KIND[event.kind] === 'faults')
+  now - event.at < RECENT_EVENT_MS &&
+  event.kind !== 'reorg' &&
+  (event.kind === 'won' || FILTER_BY_KIND[event.kind] === 'faults')
 
 /** Splits an event's text around its block number, so that the number can be rendered as a link. */
 export function linkParts(event: EventView): { before: string; label: string; after: string } | null {

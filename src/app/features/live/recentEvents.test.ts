@@ -4,7 +4,8 @@ import { recentEvents } from './recentEvents'
 const me = { publicKey: 'me', name: 'Moth-42' }
 const events = overrides =>
   overrides.map((event, i) => ({ seq: i, at: i, height: i, hash: `h${i}`, agents: ['fern'], text: '', ...event }))
-const texts = overrides => recentEvents(events(overrides), me, { hash: 'head' }).map(({ text }) => text)
+const texts = (overrides, agents = [], now = 0) =>
+  recentEvents(events(overrides), me, { hash: 'head' }, agents, now).map(({ text }) => text)
 
 describe('recent events near the headline', () => {
   it('lists the node’s latest winning block and the latest event of each other agent', () => {
@@ -29,6 +30,12 @@ describe('recent events near the headline', () => {
         { kind: 'no-quorum', agents: [] }
       ])
     ).toEqual(['Fern-7 proposes an alliance to you.'])
+  })
+  it('drops a departure after a minute, or as soon as the agent is back', () => {
+    const departure = [{ kind: 'left', text: 'Fern-7 no longer votes.' }]
+    expect(texts(departure, [{ publicKey: 'fern', status: 'left' }])).toHaveLength(1)
+    expect(texts(departure, [{ publicKey: 'fern', status: 'left' }], 61_000)).toEqual([])
+    expect(texts(departure, [{ publicKey: 'fern', status: 'active' }])).toEqual([])
   })
   it.each([
     ['Moth-42 2 accepts an alliance.', 'Moth-42 2 accepts an alliance.'],

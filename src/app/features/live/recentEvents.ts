@@ -1,7 +1,7 @@
 /**
  * Selects the recent events shown near the headline: a win by this node, and what other nodes did.
  */
-import type { BlockView, EventView, Hex } from '../../../bridge/views'
+import type { AgentView, BlockView, EventView, Hex } from '../../../bridge/views'
 import { liveText } from '../../i18n/live'
 
 export interface RecentEvent {
@@ -15,22 +15,30 @@ export interface RecentEvent {
  * the clock.
  */
 const MAX_RECENT_EVENTS = 3
+/** Older events are no longer news, and remain only in the feed. */
+const MAX_AGE_MS = 60_000
 
 /**
  * Returns the events to show, newest first, with at most one per agent.
  * @param events the node's events, oldest first
  * @param head the block that the headline describes, whose events are skipped
+ * @param now Unix time in milliseconds
  */
 export function recentEvents(
   events: readonly EventView[],
   me: { publicKey: Hex; name: string },
-  head: Pick<BlockView, 'hash'> | null
+  head: Pick<BlockView, 'hash'> | null,
+  agents: readonly Pick<AgentView, 'publicKey' | 'status'>[],
+  now: number
 ): RecentEvent[] {
   const listedAgents = new Set<Hex>()
   const recent: RecentEvent[] = []
   for (const event of events.toReversed()) {
-    if (recent.length === MAX_RECENT_EVENTS) break
+    if (recent.length === MAX_RECENT_EVENTS || now - event.at > MAX_AGE_MS) break
     const agent = event.agents[0]
+    // A reload gives up the vote too, and the chain reports no event when the agent takes it back.
+    if (event.kind === 'left' && agents.some(({ publicKey, status }) => publicKey === agent && status === 'active'))
+      continue
     const text =
       agent === undefined || listedAgents.has(agent) || event.hash === head?.hash ? null : textOf(event, agent, me)
     if (text === null) continue
