@@ -80,7 +80,11 @@ export class NodeState {
     // assume that it will get the next index.
     const index =
       this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
-    return index === undefined ? fallbackAvatar(publicKey) : avatarAt(index)
+    return index === undefined ? fallbackAvatar(publicKey) : this.avatarAt(index)
+  }
+
+  protected avatarAt(index: number): Avatar {
+    return avatarAt(index)
   }
 
   /** Returns the time in milliseconds on the clock that `round.startAt` and message events use. */

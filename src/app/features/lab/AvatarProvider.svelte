@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { provideApp, useApp } from '../../shell/appContext'
-  import { avatarAt } from '../../ui/avatars/avatars'
+  import { avatarAt, simulatedAvatarAt } from '../../ui/avatars/avatars'
 
   /**
    * Gives child components an avatar lookup for lab nodes, which have numbers instead of public
@@ -11,7 +11,10 @@
   let { joinIndices = [], children }: { joinIndices?: readonly number[]; children: Snippet } = $props()
 
   const app = useApp()
-  const avatarOf = (node: string) => avatarAt(joinIndices[Number(node)] ?? Number(node))
+  const avatarOf = (node: string) => {
+    const joinIndex = joinIndices[Number(node)]
+    return joinIndex === undefined ? simulatedAvatarAt(Number(node)) : avatarAt(joinIndex)
+  }
   provideApp({ ...app, session: Object.create(app.session, { view: { value: { avatarOf } } }) as typeof app.session })
 </script>
 

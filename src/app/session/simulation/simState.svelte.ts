@@ -4,6 +4,7 @@
  */
 import type { SimNodeView, SimStart, SimUpdate } from '../../../bridge/api'
 import type { FamilyRules } from '../../../bridge/views'
+import { simulatedAvatarAt, type Avatar } from '../../ui/avatars/avatars'
 import { NodeState } from '../nodeState.svelte'
 
 /**
@@ -41,6 +42,10 @@ export class SimState extends NodeState {
 
   override get speed(): number {
     return DEFAULT_SIMULATION.speed
+  }
+
+  protected override avatarAt(index: number): Avatar {
+    return simulatedAvatarAt(index)
   }
 
   applySim(update: SimUpdate): void {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { fakeHash } from '../../testing/fakeBackend'
-import { avatarAt, fallbackAvatar, AVATARS } from './avatars'
+import { avatarAt, fallbackAvatar, simulatedAvatarAt, AVATARS } from './avatars'
 import { OUTLINES } from './outlines'
 
 const countDistinct = (avatars: typeof AVATARS) =>
@@ -16,6 +16,12 @@ describe('avatars', () => {
   it('gives any five consecutive nodes different colours', () => {
     for (let joinIndex = 0; joinIndex < 32; joinIndex++)
       expect(new Set([0, 1, 2, 3, 4].map(next => avatarAt(joinIndex + next).fill)).size).toBe(5)
+  })
+
+  it('gives no simulated node the avatar of a room’s server', () => {
+    const simulated = Array.from({ length: 32 }, (_, index) => simulatedAvatarAt(index))
+    expect(countDistinct([avatarAt(0), ...simulated])).toBe(33)
+    expect(simulated.map(({ outline }) => outline)).not.toContain(avatarAt(0).outline)
   })
 
   it('provides 512 distinct avatars', () => {

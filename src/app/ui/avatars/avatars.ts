@@ -48,6 +48,14 @@ export const AVATARS: readonly Avatar[] = HUES.flatMap((_, rotation) =>
 export const avatarAt = (joinIndex: number): Avatar => AVATARS[joinIndex % AVATARS.length]!
 
 /**
+ * Returns the avatar of a node in a simulation. The first avatar of a real room is its server's, so
+ * the first simulated node gets another outline in the same colour.
+ */
+export const simulatedAvatarAt = (index: number): Avatar => (index === 0 ? FIRST_SIMULATED_AVATAR : avatarAt(index))
+
+const FIRST_SIMULATED_AVATAR = AVATARS.find(({ outline, fill }) => outline.name === 'moth' && fill === HUES[0]!.fill)!
+
+/**
  * Derives an avatar from the public key of a node that is unknown in this room, so that it looks
  * the same on every device.
  * @param publicKey an Ed25519 key in lower-case hex; a value that is not hex gets the first avatar
