@@ -19,7 +19,7 @@ export const VOTES_MS = 60_000
 export const FINAL_MS = 40_000
 /** Enough Tab presses to reach any control on the teacher's screen with a full class. */
 const MAX_TAB_PRESSES = 200
-const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 844 } }
+export const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 844 } }
 
 export class Classroom {
   readonly students: Page[] = []
@@ -71,10 +71,7 @@ export class Classroom {
       await press(student, /^Join as/)
       // Wait until the student has joined. The projector view keeps listing the student after the
       // tab is hidden again.
-      await student
-        .getByText(/^Class [A-Z]{6}, /)
-        .first()
-        .waitFor()
+      await student.getByRole('region', { name: 'Class', exact: true }).waitFor()
     })
     await this.waitForProjector(`${name} on the projector view`, name)
     return student

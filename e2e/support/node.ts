@@ -19,6 +19,7 @@ const DUMP_MS = 5_000
 export interface NodeStatus {
   networkId: string
   agentId: string
+  role: 'light' | 'full' | 'archive'
   peerId: string
   name: string
   /** The consensus family (the rule that ranks proposers) for the next block. */

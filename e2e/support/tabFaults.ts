@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
+import { hideTab, showTab } from './page'
 
 interface WorkerControls {
   /** Pauses the workers in the debugger, so that no timer fires and no message is handled. */
@@ -47,6 +48,26 @@ export async function freezeWorkers(page: Page): Promise<() => Promise<void>> {
   const workers = await attachToWorkers(page)
   await workers.pause()
   return () => workers.release()
+}
+
+/**
+ * Locks the phone that shows a tab opened as `unseen`: hides the tab, and then freezes the page and
+ * its workers.
+ * @returns a function that unlocks the phone
+ */
+export async function lockPhone(page: Page): Promise<() => Promise<void>> {
+  await hideTab(page)
+  const resumeWorkers = await freezeWorkers(page)
+  const session = await page.context().newCDPSession(page)
+  await session.send('Debugger.enable')
+  await session.send('Debugger.pause')
+  return async () => {
+    // Disabling the debugger also resumes the page.
+    await session.send('Debugger.disable')
+    await session.detach()
+    await resumeWorkers()
+    await showTab(page)
+  }
 }
 
 /**

@@ -17,6 +17,7 @@
   import SectionTabs from './shell/SectionTabs.svelte'
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
+  import { openClass } from './features/classroom/openClass.svelte'
   import LiveScreen from './features/live/LiveScreen.svelte'
   import RejoinCard from './features/room/RejoinCard.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
@@ -86,6 +87,8 @@
   }
 
   function announceEvents(events: readonly EventView[]) {
+    // These screens show a simulated chain, to which the user would attribute the events.
+    if (route.screen === 'experiment' || route.screen === 'lab') return
     for (const event of events) {
       if (!shouldAnnounce(event, Date.now()) || (event.kind === 'won' && hasAnnouncedWin)) continue
       if (event.kind !== 'won') app.announcer.announce(event.text)
@@ -206,6 +209,10 @@
     {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
         problem={wasmProblem}
       />{/await}
+  {:else if route.screen === 'now' && !session.live && openClass.board}
+    {#await LAZY_COMPONENTS.joinClassScreen() then { default: JoinClass }}<JoinClass
+        board={openClass.board}
+      />{:catch}<LiveScreen />{/await}
   {:else if route.screen === 'now'}
     <LiveScreen />
   {:else if route.screen === 'unknown'}

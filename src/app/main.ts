@@ -30,6 +30,12 @@ function isSmallDevice(): boolean {
   return connection?.saveData === true || matchMedia('(pointer: coarse) and (max-width: 719px)').matches
 }
 
+async function findRunningClass(): Promise<string | null> {
+  const { findClass } = await import('./features/classroom/findClass')
+  const board = (await findClass())?.board
+  return board && !board.isOver ? board.networkId : null
+}
+
 const storage = browserStorage()
 const settings = new Settings(storage, location.search, browserStorage('sessionStorage'))
 const session = new Session({
@@ -47,6 +53,7 @@ const session = new Session({
   settings,
   programs: async () => new (await import('./session/node/agentPrograms')).AgentPrograms(storage),
   isSmallDevice: isSmallDevice(),
+  findClass: () => findRunningClass().catch(() => null),
   seed: seedFromQuery(location.search),
   rules: rulesFromQuery(location.search)
 })

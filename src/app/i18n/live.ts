@@ -28,6 +28,7 @@ export const liveText = {
 
   actions: 'What you can do now',
   meme: ['Make a meme', 'For your next block'],
+  memeForRoom: ['Make a meme', 'For the whole room'],
   memeForNext: ['Make a meme', 'For the next visitor'],
   answer: (name: string) => [`Answer ${name}`, 'Alliance offered'],
   ally: ['Find an ally', 'See who is compatible'],

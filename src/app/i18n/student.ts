@@ -2,9 +2,34 @@
 import { plural } from './en'
 
 export const studentText = {
-  in: (letters: string, n: number) => `Class ${letters}, ${n === 1 ? 'you are the first' : `${n} students`}`,
+  in: (letters: string, n: number) =>
+    `Class ${letters}, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
+  joinHeading: 'Join the class',
+  joinLead: 'Your device becomes a node in the class’s network. It will propose blocks and vote on them.',
+  alreadyHere: 'Already here',
+  server: 'the server',
+  hostTab: 'the host',
+  watchChoice: 'Only watch, without voting',
+  watchChoiceMore: 'This uses less data and battery. You can still answer questions, and change your mind later.',
+  vote: {
+    votes: 'This device votes.',
+    soon: 'This device will vote soon.',
+    watches: 'This device only watches.',
+    not: 'This device does not vote.'
+  },
+  votesWhy: (validators: number) =>
+    validators === 1
+      ? 'It is the only validator (voting node).'
+      : `It is one of ${validators} validators (voting nodes).`,
+  watchesWhy: 'It is set to run as a light node, which checks final blocks but does not vote.',
+  penalisedWhy: 'Its node signed conflicting messages and was excluded.',
+  watch: 'Only watch',
+  keepScreenOn: 'Keep the screen on: a locked device cannot vote.',
   name: 'Your name, shown to the class',
-  tooLong: (n: number) => `Choose a shorter name. The limit is ${n} English letters, or fewer in most other alphabets.`,
+  noName: 'Type your name first.',
+  tooLong: (bytes: number) =>
+    `This name is too long. Shorten it to ${bytes} English letters; accented letters, other alphabets and emoji count as two to four each.`,
+  invisible: 'This name contains an invisible character, as some emoji do. Type it again without emoji.',
   join: (name: string) => (name === '' ? 'Join' : `Join as ${name}`),
   keep: 'That’s me',
   changeName: 'Change my name',
@@ -15,8 +40,8 @@ export const studentText = {
     `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
   canMake: (needed: number, have: number) =>
     have >= needed
-      ? 'Your half has a quorum, so it can propose and finalise blocks.'
-      : `Your half can propose blocks but cannot finalise them. It is ${plural(needed - have, 'vote')} short of a quorum.`,
+      ? 'Your half has a quorum, so it can finalise blocks.'
+      : `Your half is ${plural(needed - have, 'vote')} short of a quorum, so it cannot finalise blocks.`,
   out: 'You are disconnected.',
   outMore: 'Your node cannot send or receive messages. It will reconnect automatically.',
   slow: 'Your node is slow.',
@@ -27,6 +52,7 @@ export const studentText = {
     'Your node will sign two different blocks. Its signatures will prove that it cheated, so it will be permanently excluded. You can then rejoin as a new node.',
   volunteerPrompt:
     'Will you let your node break the rules? It will be caught and lose its deposit (play money) and its right to vote, but you can rejoin as a new node.',
+  cannotVolunteer: 'Only a device that votes can volunteer, because the node must propose a block.',
   volunteer: 'I volunteer',
   stepOut: 'Leave this experiment',
   stepIn: 'Take part again',

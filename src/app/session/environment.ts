@@ -18,8 +18,13 @@ export interface SessionEnvironment {
   /** Asks the browser not to evict this site's data. Null if the browser has no such API. */
   requestPersistence: (() => Promise<boolean>) | null
   seed: number
-  /** Whether the device is a phone or is set to save data. Such a device starts as a light node. */
+  /**
+   * Whether the device is a phone or is set to save data. Outside a class, such a device starts as a
+   * light node.
+   */
   isSmallDevice: boolean
+  /** Asks the server for the network id of its running class. Resolves to null if it has none. */
+  findClass(): Promise<string | null>
   /**
    * The consensus family and its variant (mode) that the URL names. If null, the user's last choice
    * applies.

@@ -7,6 +7,7 @@ import { fakeStorage } from '../testing/fakeStorage'
 import { AgentPrograms } from './node/agentPrograms'
 import { MAX_EVENTS, NodeState, MAX_CACHED_RANKINGS } from './nodeState.svelte'
 import { MAX_UPDATE_LISTENERS } from './node/tabNode.svelte'
+import type { SessionEnvironment } from './environment'
 import { Session } from './session.svelte'
 import { Settings } from './settings.svelte'
 import { DEFAULT_RULES, rulesFromQuery, seedFromQuery, simulationQuery } from './simulation/simState.svelte'
@@ -21,7 +22,8 @@ function session(
   server: Bootstrap = SERVER,
   search = '',
   rules: FamilyRules | null = null,
-  rtcWire: () => Promise<null> = async () => null
+  rtcWire: () => Promise<null> = async () => null,
+  device: Partial<SessionEnvironment> = {}
 ): Session {
   return new Session({
     backend: workers.backend(),
@@ -32,14 +34,45 @@ function session(
     page: { secureContext: true, origin: 'http://host' },
     settings: loadSettings(search),
     isSmallDevice: false,
+    findClass: async () => null,
     seed: 0x7f3,
-    rules
+    rules,
+    ...device
   })
 }
 
 beforeEach(() => {
   workers = new FakeWorkers()
   storage = fakeStorage()
+})
+
+describe('the role of a phone', () => {
+  const phone = (classNetworkId: string | null) =>
+    session(SERVER, '', null, undefined, { isSmallDevice: true, findClass: async () => classNetworkId })
+
+  it('is light outside a class, and full from the first start in a class', async () => {
+    await phone(null).tab.join()
+    expect(workers.options).toMatchObject({ role: 'light' })
+    await phone(SERVER.networkId).tab.join()
+    expect(workers.options).toMatchObject({ role: 'full' })
+    await phone(null).tab.join()
+    expect(workers.options).toMatchObject({ role: 'light' })
+  })
+
+  it('is light in a linked room while the server runs a class in its own room', async () => {
+    await phone(SERVER.networkId).tab.join({ networkId: 'bb'.repeat(32), relays: [] })
+    expect(workers.options).toMatchObject({ role: 'light' })
+  })
+
+  it('stays light in a class if the user has chosen that, until the user takes the choice back', async () => {
+    await phone(null).tab.changeRole('light')
+    const { tab } = phone(SERVER.networkId)
+    await tab.join()
+    await tab.enterClass(SERVER.networkId!)
+    expect(workers.options).toMatchObject({ role: 'light' })
+    await tab.changeRole(null)
+    expect(workers.options).toMatchObject({ role: 'full' })
+  })
 })
 
 describe('starting and stopping the tab’s node', () => {

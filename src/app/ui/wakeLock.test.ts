@@ -38,11 +38,13 @@ it('holds one screen wake lock, and requests a new one when the page becomes vis
 it('retries a rejected wake lock request on the next tap', async () => {
   const { locks, request, fire } = browser()
   request.mockRejectedValueOnce(new DOMException('no user activation', 'NotAllowedError'))
-  keepScreenOn()
+  const onResult = vi.fn()
+  keepScreenOn(onResult)
   await settle()
   expect(locks).toHaveLength(0)
   await fire('click')
   expect(locks).toHaveLength(1)
+  expect(onResult.mock.calls).toEqual([[false], [true]])
 })
 
 it('releases a wake lock that is granted after the caller has already cancelled it', async () => {
@@ -54,7 +56,9 @@ it('releases a wake lock that is granted after the caller has already cancelled 
   expect(locks[0].release).toHaveBeenCalled()
 })
 
-it('does nothing in a browser without the Wake Lock API', () => {
+it('reports that the screen may lock in a browser without the Wake Lock API', () => {
   vi.stubGlobal('navigator', {})
-  expect(() => keepScreenOn()()).not.toThrow()
+  const onResult = vi.fn()
+  keepScreenOn(onResult)()
+  expect(onResult.mock.calls).toEqual([[false]])
 })

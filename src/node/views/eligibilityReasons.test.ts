@@ -14,7 +14,7 @@ const REASONS = [
   reasonOf('no-turn'),
   reasonOf('no-quorum', 1, 4, 3),
   reasonOf('called', 'Lighthouse'),
-  reasonOf('left'),
+  reasonOf('left', false),
   reasonOf('resting'),
   reasonOf('penalised'),
   reasonOf('store-doubtful'),

@@ -19,7 +19,10 @@ const REASONS = {
     `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
   called: (authority: string) =>
     `No block can become final until ${authority} is back. Validators have promised to stop voting while missing validators are replaced, and only ${authority} can let them vote again.`,
-  left: 'This agent has left. Rejoin on the Node screen.',
+  left: (isRejoining: boolean) =>
+    isRejoining
+      ? 'This agent was away and lost its vote. It is rejoining automatically, which takes a few blocks.'
+      : 'This agent has left. Rejoin on the Node screen.',
   resting:
     'This agent is marked as away or under maintenance, so it does not propose or vote. Set it to active on the Node screen.',
   penalised:

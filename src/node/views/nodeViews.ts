@@ -106,7 +106,7 @@ function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): P
   if (record === null)
     return invited && environment.peers.length === 0 ? reasonOf('alone') : reasonOf('not-registered', invited)
   if (record.status === AGENT_PENALISED) return reasonOf('penalised')
-  if (core.leaving || record.status === AGENT_LEFT) return reasonOf('left')
+  if (core.leaving || record.status === AGENT_LEFT) return reasonOf('left', !core.leaving)
   if (record.status === AGENT_INACTIVE || record.status === AGENT_MAINTENANCE) return reasonOf('resting')
   if (core.stalled) {
     const needed = quorumWeight(weight)

@@ -1,94 +1,83 @@
 <script module lang="ts">
-  /**
-   * The name that the student has typed. It is module state, so it survives when the node rejects
-   * the name and fails to start.
-   */
+  /** The name that the student has typed. It is module state, so it survives a failed start. */
   let name = $state('')
 </script>
 
 <script lang="ts">
-  import type { ClassBoard, ClassUpdate } from '../../../bridge/classroom'
   import { useApp } from '../../shell/appContext'
-  import { studentText } from '../../i18n/student'
-  import { askClass } from './classTransport'
+  import { studentText as s } from '../../i18n/student'
+  import { presentCount } from './presentCount'
+  import { findClass } from './findClass'
+  import NameForm from './NameForm.svelte'
   import { rememberNamedRoom } from './namedRoom'
+  import { openClass } from './openClass.svelte'
   import { rememberDiscoveredClass, announceName } from './studentClient.svelte'
+  import { nameProblem, uniqueName } from './studentName'
 
   /**
-   * The form for joining while a class is running. It asks for the name that the class will see.
+   * The form for joining while a class is running. It asks for the name that the class will see,
+   * and offers to watch instead of voting.
    */
   const { session } = useApp()
-  let board = $state.raw<ClassBoard | null>(null)
-  const REQUEST_TIMEOUT_MS = 5000
-  /**
-   * The chain allows 32 bytes for a name. Four are reserved for the number added to a duplicate.
-   */
-  const MAX_NAME_BYTES = 28
+  /** How often the list of students is refreshed while the form is shown. */
+  const REFRESH_INTERVAL_MS = 2000
+  const board = $derived(openClass.board)
+  const hasClass = $derived(board !== null)
+  let onlyWatches = $state(session.settings.role === 'light')
 
-  async function fetchBoard(): Promise<void> {
-    const { body, status } = await askClass({ ask: 'board', since: 0, wall: false }, REQUEST_TIMEOUT_MS)
-    if (status !== 200) return
-    rememberDiscoveredClass(body as ClassUpdate)
-    board = (body as ClassUpdate).board
-    if (board) session.tab.prepare()
+  async function refresh(): Promise<void> {
+    const update = await findClass()
+    if (update === null || session.tab.phase === 'starting' || session.live) return
+    rememberDiscoveredClass(update)
+    openClass.board = update.board
+    if (update.board) session.tab.prepare()
   }
+  void refresh()
   $effect(() => {
-    // If the request fails, there is no class and the form stays hidden.
-    void fetchBoard().catch(() => undefined)
+    if (!hasClass) return
+    const timer = setInterval(() => document.hidden || void refresh(), REFRESH_INTERVAL_MS)
+    return () => clearInterval(timer)
   })
 
-  /** Appends a number if the name is taken, so that a second Anna becomes "Anna 2". */
-  function uniqueName(wanted: string): string {
-    const taken = new Set(board?.pupils.map(student => student.name))
-    let candidate = wanted
-    for (let number = 2; taken.has(candidate); number++) candidate = `${wanted} ${number}`
-    return candidate
-  }
-  async function join(event: SubmitEvent) {
-    event.preventDefault()
+  async function join(wanted: string): Promise<string> {
     // Another student may have taken the name while it was being typed.
-    await fetchBoard().catch(() => undefined)
+    await refresh()
+    if (onlyWatches !== (session.settings.role === 'light'))
+      session.settings.change({ role: onlyWatches ? 'light' : null })
     if (board) rememberNamedRoom(board.networkId)
+    if (board && !board.isOver) void session.tab.enterClass(board.networkId)
     // Load the code that connects to the class while the node is starting.
     void import('../../shell/Notices.svelte').catch(() => undefined)
-    const displayName = uniqueName(name.trim())
+    const displayName = uniqueName(wanted, board?.pupils.map(student => student.name) ?? [])
     void session.tab.join(null, displayName)
     void announceName(session.tab, displayName).catch(() => undefined)
+    return ''
   }
 </script>
 
 {#if board}
-  <form class="card" onsubmit={join}>
-    <label for="class-name"
-      ><span class="small muted below">{studentText.in(board.letters, board.pupils.length + 1)}</span>
-      <strong>{studentText.name}</strong></label
-    >
-    <div class="actions">
-      <input
-        id="class-name"
-        maxlength={MAX_NAME_BYTES}
-        required
-        autocomplete="given-name"
-        bind:value={name}
-        {@attach input =>
-          input.setCustomValidity(
-            new TextEncoder().encode(name.trim()).length > MAX_NAME_BYTES ? studentText.tooLong(MAX_NAME_BYTES) : ''
-          )}
-      />
-      <button class="button primary" type="submit">{studentText.join(name.trim())}</button>
-    </div>
-  </form>
+  <div class="card">
+    <p class="small muted">{s.in(board.letters, presentCount(board))}</p>
+    <NameForm bind:name action={s.join(nameProblem(name) === '' ? name.trim() : '')} onsubmit={join}>
+      <label class="watch">
+        <input type="checkbox" bind:checked={onlyWatches} />
+        <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>
+      </label>
+    </NameForm>
+  </div>
 {/if}
 
 <style>
-  form {
+  .card {
     display: grid;
     flex: 1 1 100%;
-    gap: var(--gap-2);
+    gap: var(--gap-1);
     border-color: var(--accent);
   }
-  input {
-    flex: 1 1 10rem;
-    width: auto;
+  .watch {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--gap-3);
+    margin-top: var(--gap-2);
   }
 </style>

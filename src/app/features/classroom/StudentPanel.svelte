@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onDestroy } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
   import { studentText as s } from '../../i18n/student'
@@ -13,7 +13,12 @@
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
   import { StudentClient } from './studentClient.svelte'
   import ExperimentResult from './ExperimentResult.svelte'
+  import NameForm from './NameForm.svelte'
+  import VoteStatus from './VoteStatus.svelte'
+  import { openClass } from './openClass.svelte'
+  import { ownVote } from './ownVote'
   import { headline, connectionLostText, pauseDetail } from './boardText'
+  import { presentCount } from './presentCount'
 
   /**
    * The class panel on a student's page, which shows the current question, experiment or result. It
@@ -42,8 +47,23 @@
     classModeration.hidden = board?.hidden ?? []
     classModeration.studioLocked = board?.studioLocked ?? false
   })
-  const isInClass = $derived(me !== null)
-  $effect(() => (isInClass ? keepScreenOn() : undefined))
+  $effect(() => {
+    if (board) openClass.board = board
+  })
+  /** The network id of the class while this student takes part in it, otherwise null. */
+  const attendedRoom = $derived(me !== null && board?.isOver === false ? board.networkId : null)
+  let mayLock = $state(false)
+  $effect(() => {
+    if (attendedRoom === null) return
+    untrack(() => void session.tab.enterClass(attendedRoom))
+    return keepScreenOn(isKeptOn => (mayLock = !isKeptOn))
+  })
+  const vote = $derived.by(() => {
+    const { status, me: agent, agents } = session.node
+    return status && ownVote({ status, me: agent, agents })
+  })
+  const seeksVolunteer = $derived(running?.name === 'lie' && !board?.pupils.some(({ part }) => part === 'liar'))
+  const canVolunteer = $derived(me?.votes === true && vote?.state === 'votes')
   let editing = $state(false)
   let name = $state('')
 
@@ -54,18 +74,18 @@
   let namedRoomId = $state(getNamedRoom())
   const needsName = $derived(me !== null && (editing || namedRoomId !== board?.networkId))
 
-  async function saveName(event: SubmitEvent) {
-    event.preventDefault()
-    await client.send({ name })
-    if (client.rejection !== '') {
-      if (!client.isNameLocked) return
+  async function saveName(chosenName: string): Promise<string> {
+    const rejection = await client.send({ name: chosenName })
+    if (rejection !== null) {
+      if (rejection.code !== 'name-locked') return rejection.message
       // No other name would be accepted either, so explain why and close the form.
-      announcer.announceNow(client.rejection)
+      announcer.announceNow(rejection.message)
     }
     namedRoomId = board!.networkId
     rememberNamedRoom(namedRoomId)
     editing = false
     name = ''
+    return ''
   }
   /** Replaces a penalised agent with a new one that has the same name. */
   async function rejoinAsNewNode() {
@@ -107,11 +127,12 @@
     aria-label={c.title}
   >
     <header>
-      <span class="small muted">{s.in(board.letters, board.pupils.length)}</span>
+      <span class="small muted">{s.in(board.letters, presentCount(board))}</span>
       <span class="me"
         ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span
       >
     </header>
+    {#if vote && !board.isOver}<VoteStatus {vote} {mayLock} isBrief={running !== null || isQuestionOpen} />{/if}
     {#if client.isLost}<p class="caution" role="status">{connectionLostText(board)}</p>{/if}
     {#if running && board.paused}<p class="caution" role="status">
         {pauseText.heading}
@@ -123,21 +144,7 @@
           score={predictions.score}
         />{/await}
     {:else if needsName}
-      <form onsubmit={saveName}>
-        <label for="class-name"><strong>{s.name}</strong></label>
-        <div class="actions">
-          <input
-            id="class-name"
-            maxlength="32"
-            required
-            autocomplete="given-name"
-            placeholder={me.name}
-            bind:value={name}
-          />
-          <button class="button primary" type="submit">{s.keep}</button>
-        </div>
-        {#if client.rejection}<p class="error" role="alert">{client.rejection}</p>{/if}
-      </form>
+      <NameForm bind:name action={s.keep} onsubmit={saveName} />
     {/if}
     {#if session.node.status?.reasonCode === 'penalised'}
       <p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{s.newNode}</button></p>
@@ -158,12 +165,15 @@
         {:else if running.name === 'pause'}
           <h2>{c.experiments.pause.now}</h2>
           <p>{c.experiments.pause.nowMore}</p>
-        {:else if running.name === 'lie' && !board.pupils.some(({ part }) => part === 'liar')}
+        {:else if seeksVolunteer && canVolunteer}
           <h2>{s.volunteerPrompt}</h2>
+        {:else if seeksVolunteer}
+          <h2>{headline(board).heading}</h2>
+          <p>{s.cannotVolunteer}</p>
         {:else}<h2>{s.others(headline(board).heading)}</h2>{/if}
       </div>
       <p class="flow">
-        {#if running.name === 'lie' && me.part !== 'liar' && !board.pupils.some(({ part }) => part === 'liar')}
+        {#if seeksVolunteer && canVolunteer}
           <button class="button primary" type="button" onclick={() => client.send({ follows: true })}
             >{s.volunteer}</button
           >
@@ -220,12 +230,6 @@
     gap: var(--gap-1) var(--gap-3);
     padding-block: var(--gap-2);
   }
-  @media (min-width: 720px) {
-    .slim {
-      grid-template-columns: auto minmax(0, 1fr);
-      align-items: center;
-    }
-  }
   header {
     display: flex;
     flex-wrap: wrap;
@@ -240,14 +244,6 @@
   }
   h2 {
     font-size: var(--step-2);
-  }
-  form {
-    display: grid;
-    gap: var(--gap-2);
-  }
-  form input {
-    flex: 1 1 12rem;
-    width: auto;
   }
   .options {
     display: grid;

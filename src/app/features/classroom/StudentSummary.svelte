@@ -35,7 +35,7 @@
 <div class="certificate">
   <h2>{s.certificate}</h2>
   <ul class="did">
-    <li>{s.made(me?.blocksFinal ?? 0)}</li>
+    {#if session.full || me?.blocksFinal}<li>{s.made(me?.blocksFinal ?? 0)}</li>{/if}
     {#if score.all > 0}<li>{s.guessed(score.right, score.all)}</li>{/if}
     {#if memes.length > 0}<li>{s.memes(memes.length)}</li>{/if}
     {#if me}<li>{s.since(me.registeredAt)}</li>{/if}

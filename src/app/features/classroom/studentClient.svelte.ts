@@ -75,12 +75,14 @@ export async function announceName(tab: TabNode, name: string): Promise<void> {
 
 const toClassCall = (body: StudentMessage | SignedPayload): ClassCall => ({ ask: 'words', text: JSON.stringify(body) })
 
+/** Why the class rejected a student's input. */
+interface Rejection {
+  code: string
+  message: string
+}
+
 export class StudentClient {
   board = $state.raw<ClassBoard | null>(null)
-  /** Why the class rejected the last message, or empty if it was accepted. */
-  rejection = $state('')
-  /** Whether the class has rejected a name because the teacher has set this student's name. */
-  isNameLocked = false
   aheadMs = $state(0)
   follows = $state(true)
   /** Whether the last request to the class failed. */
@@ -127,29 +129,31 @@ export class StudentClient {
   /**
    * Immediately sends the student's input to the class. The input is a name, an answer to a
    * question, or whether the node takes part in the experiment.
+   * @returns the rejection, or null if the input was accepted or is queued for another attempt
    */
-  async send(message: Partial<StudentMessage>): Promise<void> {
+  async send(message: Partial<StudentMessage>): Promise<Rejection | null> {
     if (message.follows !== undefined) this.follows = message.follows
     this.#unsent = { ...this.#unsent, ...message }
-    await this.#sync()
+    return this.#sync()
   }
 
-  async #sync(): Promise<void> {
+  async #sync(): Promise<Rejection | null> {
     const message = this.#unsent
     this.#unsent = {}
     try {
-      const isDelivered = await this.#exchange(message)
+      const result = await this.#exchange(message)
       this.isLost = false
-      if (isDelivered) return
+      if (result !== false) return result === true ? null : result
     } catch {
       this.isLost = true
     }
     // Queue the message again. Input that arrived in the meantime is newer and takes precedence.
     this.#unsent = { ...message, ...this.#unsent }
+    return null
   }
 
-  /** @returns whether the class received the message and either accepted or rejected it */
-  async #exchange(message: Partial<StudentMessage>): Promise<boolean> {
+  /** @returns the rejection if the class sent one, otherwise whether it received the message */
+  async #exchange(message: Partial<StudentMessage>): Promise<Rejection | boolean> {
     const { status } = this.tab.view
     if (status === null) return false
     setHasServer(this.tab.server?.networkId != null)
@@ -162,16 +166,11 @@ export class StudentClient {
     const report = result.ok && result.value !== null && 'blocks' in result.value ? result.value : undefined
     const reply = await request(toClassCall({ token, since: this.#since, report, ...message }))
     if (reply.status === 200) await this.#applyUpdate(reply.body as ClassUpdate)
-    else if (reply.status === 400) this.#noteRejection(reply.body as { code: string; message: string })
+    else if (reply.status === 400) return reply.body as Rejection
     // The class has restarted or no longer knows this token, so the page must register again.
     else if (reply.status === 403) this.#token = null
     else this.#reset()
-    return reply.status === 200 || reply.status === 400
-  }
-
-  #noteRejection({ code, message }: { code: string; message: string }): void {
-    this.rejection = message
-    this.isNameLocked = code === 'name-locked'
+    return reply.status === 200
   }
 
   /** Polls the class that this tab's own node hosts. */
@@ -224,7 +223,6 @@ export class StudentClient {
   }
 
   async #applyUpdate({ board, now, wish: command }: ClassUpdate): Promise<void> {
-    this.rejection = ''
     this.aheadMs = now - Date.now()
     if (board !== null) {
       if (board.experiment?.since !== this.board?.experiment?.since) this.follows = true

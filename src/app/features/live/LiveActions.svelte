@@ -69,7 +69,7 @@
   {/if}
   <ActionButton
     icon="meme"
-    labels={isQuietRoom(nodes) ? text.memeForNext : text.meme}
+    labels={isQuietRoom(nodes) ? text.memeForNext : session.full ? text.meme : text.memeForRoom}
     primary={!offersPracticeNodes || practiceNodeCount > 0}
     action="#/memes"
   />

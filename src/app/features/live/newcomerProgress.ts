@@ -13,8 +13,8 @@ export interface FirstSteps extends ValidatorSlotView {
 const NEWCOMER_HEIGHTS = 24
 
 /**
- * @returns null if there is nothing to show, because the agent is not active or is no longer a
- *   newcomer
+ * @returns null if there is nothing to show, because the node is light, or the agent is not active
+ *   or no longer a newcomer
  */
 export function firstSteps(
   status: Status,
@@ -23,7 +23,7 @@ export function firstSteps(
   events: readonly EventView[]
 ): FirstSteps | null {
   const { seat: validatorSlot, validator, height } = status
-  if (me !== null && me.status !== 'active') return null
+  if (status.role === 'light' || (me !== null && me.status !== 'active')) return null
   if (
     validatorSlot.registeredAt !== null &&
     height > Math.max(validatorSlot.registeredAt, validatorSlot.votesFrom ?? 0) + NEWCOMER_HEIGHTS

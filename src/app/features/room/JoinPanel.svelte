@@ -96,8 +96,8 @@
     align-items: center;
     gap: var(--gap-2) var(--gap-4);
   }
-  /* During a class, the name form replaces the plain join button. */
-  .join:has(:global(form)) > .primary {
+  /* During a class, the name form replaces both buttons. */
+  .join:has(:global(form)) > .button {
     display: none;
   }
   .big {

@@ -22,16 +22,19 @@ const INACTIVE_REASONS: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   'fork'
 ])
 
+/** Whether the node is in the validator set and able to vote. */
+export const isVoting = ({ validator, reasonCode }: Status): boolean => validator && !INACTIVE_REASONS.has(reasonCode)
+
 export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
-  if (status.role === 'light' && (status.reasonCode === 'light' || status.reasonCode === 'alone'))
+  if (status.role === 'light')
     return {
       question: text.waits,
-      sentence: text.light,
+      sentence: status.reasonCode === 'fork' ? status.reason : text.light,
       steps: [{ state: 'done', title: text.lightStep, text: text.lightNote }],
       help: text.lightHelp
     }
   const isInactive = INACTIVE_REASONS.has(status.reasonCode)
-  const votes = status.validator && !isInactive
+  const votes = isVoting(status)
   return {
     question: votes ? text.votes : text.waits,
     sentence: votes

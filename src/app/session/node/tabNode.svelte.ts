@@ -107,6 +107,8 @@ export class TabNode implements NodeClient {
   #requestedName: string | null = null
   /** Incremented on every start and stop, so that results from a superseded start are ignored. */
   #generation = 0
+  /** The network of the last class that this page has found, or null if it has found none. */
+  #classNetworkId = $state<string | null>(null)
   #wasSuspended = false
   #isVisible = true
   readonly #requests = new PendingRequests()
@@ -176,11 +178,15 @@ export class TabNode implements NodeClient {
   }
 
   /**
-   * The node's current or future role. A phone starts as a light node unless the user has chosen
-   * otherwise.
+   * The node's current or future role. Unless the user has chosen one, a phone is a full node in a
+   * class, whose experiments need its vote, and a light node elsewhere.
    */
   get role(): 'light' | 'full' {
-    return this.#environment.settings.role ?? (this.#environment.isSmallDevice ? 'light' : 'full')
+    const { isSmallDevice, settings } = this.#environment
+    // A network that exists only in this browser has no id until its node runs.
+    const networkId = settings.room?.networkId ?? this.server?.networkId ?? this.#classNetworkId
+    const isInClass = this.#classNetworkId !== null && this.#classNetworkId === networkId
+    return settings.role ?? (isSmallDevice && !isInClass ? 'light' : 'full')
   }
 
   /**
@@ -249,8 +255,17 @@ export class TabNode implements NodeClient {
     await this.#start(++this.#generation, null, { forget: locked.publicKey })
   }
 
-  /** Switches between light and full node. A running node restarts with the same identity. */
-  async changeRole(role: 'light' | 'full'): Promise<void> {
+  /** Records that a class is running, and restarts a phone's light node so that it votes there. */
+  async enterClass(networkId: string): Promise<void> {
+    this.#classNetworkId = networkId
+    if (this.live && this.view.status?.role === 'light' && this.role === 'full') await this.restart()
+  }
+
+  /**
+   * Switches between light and full node. A running node restarts with the same identity.
+   * @param role null forgets the user's choice, so that the default applies again
+   */
+  async changeRole(role: 'light' | 'full' | null): Promise<void> {
     this.#environment.settings.change({ role })
     if (this.live) await this.restart()
   }
@@ -361,7 +376,7 @@ export class TabNode implements NodeClient {
       if (generation !== this.#generation) return
       this.server = server
       this.#enterStep('worker')
-      await subscribed
+      await Promise.all([subscribed, this.#lookForClass(server)])
       if (generation !== this.#generation) return
       this.#enterStep('node')
       const { passphrase } = this.key
@@ -384,6 +399,15 @@ export class TabNode implements NodeClient {
     } catch (error) {
       this.#fail(generation, { code: 'unexpected', message: messageOf(error) })
     }
+  }
+
+  /**
+   * Looks for a class if that decides the role. A phone that started as a light node would give up
+   * its vote at every reload.
+   */
+  async #lookForClass(server: Bootstrap): Promise<void> {
+    if (server.networkId === null || this.#environment.settings.role !== null || this.role === 'full') return
+    this.#classNetworkId = await this.#environment.findClass()
   }
 
   async #openWorker(): Promise<NodeWorker> {
