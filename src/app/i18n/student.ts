@@ -68,5 +68,6 @@ export const studentText = {
   since: (height: number) => `I joined at block #${height}.`,
   print: 'Print',
   removed: 'The teacher has removed your node from the class. The teacher can also let your node back in.',
+  keepsTrying: 'This page joins by itself as soon as it can.',
   watching: 'Replay the class'
 }

@@ -218,6 +218,8 @@
   {#await import('./HostPanel.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}
 {:else if board}
   <p class="card">{s.removed}</p>
+{:else if client.refusal}
+  <p class="caution" role="status">{client.refusal} {s.keepsTrying}</p>
 {/if}
 
 <style>
@@ -227,8 +229,22 @@
     border-color: var(--accent);
   }
   .slim {
-    gap: var(--gap-1) var(--gap-3);
+    gap: var(--gap-2) var(--gap-5);
     padding-block: var(--gap-2);
+  }
+  @media (min-width: 960px) {
+    .slim {
+      grid-template-columns: auto minmax(0, 1fr) minmax(0, 1fr);
+      align-items: center;
+    }
+    .slim header {
+      display: grid;
+      gap: var(--gap-1);
+    }
+    .slim > .caution {
+      grid-column: 1 / -1;
+      order: 1;
+    }
   }
   header {
     display: flex;

@@ -18,10 +18,12 @@
   <p>
     <strong role="status">{s.vote[vote.state]}</strong>
     {#if !isBrief}
-      <span class="small muted">{vote.why}</span>
-      {#if !isWatching}
-        <button class="link small" type="button" onclick={() => session.tab.changeRole('light')}>{s.watch}</button>
-      {/if}
+      <span class="small muted below">
+        {vote.why}
+        {#if !isWatching}
+          <button class="link" type="button" onclick={() => session.tab.changeRole('light')}>{s.watch}</button>
+        {/if}
+      </span>
     {/if}
     {#if mayLock && !isWatching}<span class="small below">{s.keepScreenOn}</span>{/if}
   </p>

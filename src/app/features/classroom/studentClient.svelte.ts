@@ -83,6 +83,8 @@ interface Rejection {
 
 export class StudentClient {
   board = $state.raw<ClassBoard | null>(null)
+  /** Why the class does not admit this student, because it is full or closed, or else ''. */
+  refusal = $state('')
   aheadMs = $state(0)
   follows = $state(true)
   /** Whether the last request to the class failed. */
@@ -209,14 +211,19 @@ export class StudentClient {
     this.#isStarting = !signed.ok
     if (!signed.ok || signed.value === null || 'blocks' in signed.value) return null
     const reply = await request(toClassCall(signed.value))
-    if (reply.status !== 200) return this.#reset()
+    if (reply.status !== 200) {
+      const { code, message } = (reply.body ?? {}) as Partial<Rejection>
+      return this.#reset(code === 'class-full' || code === 'class-closed' ? message : '')
+    }
+    this.refusal = ''
     const update = reply.body as ClassUpdate
     this.#token = update.token ?? null
     await this.#applyUpdate(update)
     return this.#token
   }
 
-  #reset(): null {
+  #reset(refusal = ''): null {
+    this.refusal = refusal
     this.#token = this.board = null
     this.#since = 0
     return null
