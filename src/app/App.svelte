@@ -210,7 +210,7 @@
         problem={wasmProblem}
       />{/await}
   {:else if route.screen === 'now' && !session.live && openClass.board}
-    {#await LAZY_COMPONENTS.joinClassScreen() then { default: JoinClass }}<JoinClass
+    {#await import('./features/classroom/JoinClassScreen.svelte') then { default: JoinClass }}<JoinClass
         board={openClass.board}
       />{:catch}<LiveScreen />{/await}
   {:else if route.screen === 'now'}

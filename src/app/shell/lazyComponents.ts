@@ -5,7 +5,6 @@ export const LAZY_COMPONENTS = {
   blockPicture: () => import('../features/live/BlockPicture.svelte'),
   liveActions: () => import('../features/live/LiveActions.svelte'),
   joinClassForm: () => import('../features/classroom/JoinClassForm.svelte'),
-  joinClassScreen: () => import('../features/classroom/JoinClassScreen.svelte'),
   classCodeForm: () => import('../features/classroom/ClassCodeForm.svelte'),
   nodeDialog: () => import('../features/live/NodeDialog.svelte'),
   notices: () => import('./Notices.svelte')
