@@ -113,7 +113,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
     method: 'GET',
     path: CLASS_PATH,
     description:
-      'Returns the board of the [class](CLASS.md), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. The pages of the students and the teacher send their messages by POST.',
+      'Returns the board of the [class](CLASS.md), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. The pages of the students and the teacher send their messages by POST. Pages of [other sites](SECURITY.md#other-web-sites) are refused.',
     example: '/api/class?wall'
   },
   {

@@ -1,0 +1,78 @@
+/** Tests a class against a flood of throw-away keys and against the pages of other sites. */
+import { expect, it, onTestFinished } from 'vitest'
+import type { ClassUpdate } from '../src/bridge/classroom'
+import { classMessageHash } from '../src/core/classroom/classSigning'
+import { toHex } from '../src/core/encoding/bytes'
+import { signerAt } from '../src/core/testing/network'
+import { MAX_STUDENTS } from '../src/node/classroom/roster'
+import { launchBrowser } from './support/chromium'
+import { Classroom } from './support/classroom'
+import { startServer } from './support/server'
+
+async function openClass(): Promise<Classroom> {
+  const server = await startServer({ intervalMs: 2000 })
+  onTestFinished(() => server.stop())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  return room
+}
+
+const boardOf = async ({ server }: Classroom) =>
+  ((await (await fetch(`${server.url}/api/class`)).json()) as ClassUpdate).board!
+
+function greeting(networkId: string, number: number): string {
+  const signer = signerAt(number)
+  const text = JSON.stringify({ at: Date.now(), name: `Fake ${number}` })
+  const signature = toHex(signer.sign(classMessageHash(networkId, text)))
+  return JSON.stringify({ text, publicKey: toHex(signer.publicKey), signature })
+}
+
+it('admits a student to a class full of throw-away keys, and lets the teacher clear them out', async () => {
+  const room = await openClass()
+  const { networkId } = await boardOf(room)
+  const greet = async (number: number) =>
+    (await fetch(`${room.server.url}/api/class`, { method: 'POST', body: greeting(networkId, number) })).status
+  for (let i = 0; i < MAX_STUDENTS; i++) expect(await greet(i)).toBe(200)
+  await room.enter('Anna')
+
+  const remove = room.teacher.getByRole('button', { name: `Remove these ${MAX_STUDENTS - 1} entries` })
+  await remove.waitFor()
+  await room.teacher.getByLabel('Close the class to new students').check()
+  await room.teacher.getByText('Students on this list can still return').waitFor()
+  await remove.click()
+  await remove.waitFor({ state: 'detached' })
+  expect(await greet(1)).toBe(403)
+  expect((await boardOf(room)).pupils.map(({ name }) => name)).toEqual(['Anna'])
+})
+
+it('refuses another site’s page, and serves a domain name once the teacher has used it', async () => {
+  const room = await openClass()
+  const browser = await launchBrowser(['--host-resolver-rules=MAP *.example 127.0.0.1'])
+  onTestFinished(() => browser.close())
+  const page = await browser.newPage()
+  const under = (name: string, url = room.server.url): string => url.replace('127.0.0.1', name)
+
+  // After DNS rebinding, another site’s page has the same origin as the server.
+  await page.goto(`${under('other.example')}/#/class`)
+  await page.getByText('--allow-host other.example').waitFor()
+  const forged = { 'x-forwarded-proto': 'https', 'accept-language': '', 'sec-fetch-mode': 'cors' }
+  expect(await page.evaluate(async headers => (await fetch('/api/class', { headers })).status, forged)).toBe(403)
+
+  const otherSite = await browser.newPage({ bypassCSP: true })
+  await otherSite.goto(`${under('other.example')}/healthz`)
+  const body = greeting((await boardOf(room)).networkId, 1)
+  const url = `${under('school.example')}/api/class`
+  const teacher = await browser.newPage()
+  await teacher.goto(under('school.example', room.address))
+  await teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
+  await otherSite.evaluate(
+    async sent => void (await fetch(sent.url, { method: 'POST', mode: 'no-cors', body: sent.body })),
+    { url, body }
+  )
+  expect((await boardOf(room)).pupils).toEqual([])
+
+  await page.goto(`${under('school.example')}/#/class`)
+  await page.locator('.projector').waitFor()
+  await page.evaluate(async sent => void (await fetch(sent.url, { method: 'POST', body: sent.body })), { url, body })
+  expect((await boardOf(room)).pupils, 'the same greeting works from the server’s own page').toHaveLength(1)
+})
