@@ -1,13 +1,17 @@
 /** Tests a class against a flood of throw-away keys and against the pages of other sites. */
+import { createHash, generateKeyPairSync, sign } from 'node:crypto'
 import { expect, it, onTestFinished } from 'vitest'
-import type { ClassUpdate } from '../src/bridge/classroom'
-import { classMessageHash } from '../src/core/classroom/classSigning'
-import { toHex } from '../src/core/encoding/bytes'
-import { signerAt } from '../src/core/testing/network'
-import { MAX_STUDENTS } from '../src/node/classroom/roster'
 import { launchBrowser } from './support/chromium'
 import { Classroom } from './support/classroom'
 import { startServer } from './support/server'
+
+/** The number of places in a class, as docs/CLASS.md states it. */
+const MAX_STUDENTS = 64
+
+interface Board {
+  networkId: string
+  pupils: { name: string }[]
+}
 
 async function openClass(): Promise<Classroom> {
   const server = await startServer({ intervalMs: 2000 })
@@ -18,13 +22,18 @@ async function openClass(): Promise<Classroom> {
 }
 
 const boardOf = async ({ server }: Classroom) =>
-  ((await (await fetch(`${server.url}/api/class`)).json()) as ClassUpdate).board!
+  ((await (await fetch(`${server.url}/api/class`)).json()) as { board: Board }).board
 
+/** Signs a greeting with a new key that belongs to no node. */
 function greeting(networkId: string, number: number): string {
-  const signer = signerAt(number)
+  const { privateKey, publicKey } = generateKeyPairSync('ed25519')
   const text = JSON.stringify({ at: Date.now(), name: `Fake ${number}` })
-  const signature = toHex(signer.sign(classMessageHash(networkId, text)))
-  return JSON.stringify({ text, publicKey: toHex(signer.publicKey), signature })
+  const hash = createHash('sha256').update('\x05class').update(networkId, 'hex').update(text).digest()
+  return JSON.stringify({
+    text,
+    publicKey: Buffer.from(publicKey.export({ format: 'jwk' }).x!, 'base64url').toString('hex'),
+    signature: sign(null, hash, privateKey).toString('hex')
+  })
 }
 
 it('admits a student to a class full of throw-away keys, and lets the teacher clear them out', async () => {
@@ -66,13 +75,13 @@ it('refuses another site’s page, and serves a domain name once the teacher has
   await teacher.goto(under('school.example', room.address))
   await teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
   await otherSite.evaluate(
-    async sent => void (await fetch(sent.url, { method: 'POST', mode: 'no-cors', body: sent.body })),
+    async sent => (await fetch(sent.url, { method: 'POST', mode: 'no-cors', body: sent.body })).type,
     { url, body }
   )
   expect((await boardOf(room)).pupils).toEqual([])
 
   await page.goto(`${under('school.example')}/#/class`)
   await page.locator('.projector').waitFor()
-  await page.evaluate(async sent => void (await fetch(sent.url, { method: 'POST', body: sent.body })), { url, body })
+  await page.evaluate(async sent => (await fetch(sent.url, { method: 'POST', body: sent.body })).status, { url, body })
   expect((await boardOf(room)).pupils, 'the same greeting works from the server’s own page').toHaveLength(1)
 })
