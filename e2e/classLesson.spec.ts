@@ -13,10 +13,11 @@ import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { startStaticServer } from './support/staticServer'
 import type { StaticServer } from './support/staticServer'
+import { downloadResults, waitForResult } from './support/teacher'
 import { scaleTimeout, waitFor } from './support/wait'
 
 const NAMES = ['Anna', 'Anna', 'Ben', 'Mira', 'Omar', 'Lea']
-/** Students from this index onwards use phones, which join as light nodes and do not vote. */
+/** Students from this index onwards use phones. */
 const FIRST_PHONE_INDEX = 4
 const OPTIONS = ['The bigger half', 'Both halves', 'Neither half']
 /** The timeout for the partition to take effect and for both of its sides to propose blocks. */
@@ -54,7 +55,8 @@ describe('a classroom lesson', () => {
       for (const [i, name] of NAMES.entries())
         await room.enter(name, { phone: i >= FIRST_PHONE_INDEX, copy: i === 0 ? staticHost.url : '' })
       expect(await waitForProjector('distinct names for the two Annas', 'Anna 2')).toContain('Anna\n')
-      await room.waitForStates('voting', FIRST_PHONE_INDEX)
+      await room.waitForStates('voting', NAMES.length)
+      await waitForProjector('the number of voters', '6 of 6 students vote')
       expect(await audit(teacher, 'teacher')).toEqual([])
 
       await press(teacher, /^Split the room/)
@@ -82,8 +84,9 @@ describe('a classroom lesson', () => {
       expect(overflow, 'the projector view must fit without scrolling').toBe(0)
       expect(await audit(projector, 'projector, split')).toEqual([])
       const phone = students[FIRST_PHONE_INDEX]!
-      await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has \d of 5 votes/).waitFor())
+      await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has \d of 7 votes/).waitFor())
 
+      await waitForResult(teacher)
       await press(teacher, 'Back to normal')
       await waitForProjector('a final block after the partition heals', 'final after')
       await press(teacher, 'Compare')
@@ -102,7 +105,7 @@ describe('a classroom lesson', () => {
       const agents = async () => ((await (await fetch(`${server.url}/api/agents`)).json()) as { items: Agent[] }).items
       await waitFor('a penalised agent', agents, all => all.some(({ status }) => status === 'penalised'), VOTES_MS)
       await press(teacher, 'Back to normal')
-      await waitForProjector('the result of the equivocation', 'the Byzantine node was caught')
+      await waitForProjector('the result of the equivocation', 'The Byzantine node was caught')
       await at(volunteer, () => volunteer.getByRole('button', { name: 'Rejoin as a new node' }).waitFor())
       await press(teacher, 'Done')
 
@@ -120,6 +123,7 @@ describe('a classroom lesson', () => {
 
       await press(teacher, 'End the class')
       await at(phone, () => phone.getByRole('heading', { name: 'What I did in class' }).waitFor())
+      expect(await downloadResults(teacher)).toContain('"Ben",1,1,1,"Neither half","Neither half","correct"\r\n')
 
       await press(teacher, 'Next class')
       await press(teacher, 'Open a new room')

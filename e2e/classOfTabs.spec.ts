@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { press } from './support/classroom'
 import { joinTab, status, waitForStatus } from './support/node'
 import { showTab, hideTab, openPage } from './support/page'
+import { downloadResults, waitForResult } from './support/teacher'
 import { translate } from './support/translator'
 import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
@@ -57,6 +58,7 @@ describe('a class without a server', () => {
       )
       const names = (await Promise.all(voting)).map(each => each.name)
       const shown = await waitForProjector('the students', `${STUDENTS} students are here`)
+      await waitForProjector('the number of voters', `${STUDENTS} of ${STUDENTS} students vote`)
       expect(names.filter(each => !shown.includes(each))).toEqual([])
       expect(shown, 'the founder must not be listed as a student').not.toContain(`${name}\nvoting`)
 
@@ -76,10 +78,20 @@ describe('a class without a server', () => {
       await hideTab(founder)
       pages.push(teacher)
       await press(teacher, /^Split the room/)
+      await press(teacher, 'Ask the class')
+      await waitForProjector('the question', 'Which half can still finalise blocks?')
+      await showTab(students[0]!)
+      await press(students[0]!, /Neither half/)
+      await waitForProjector('the answer', `1 of ${STUDENTS} have answered`)
+      await hideTab(students[0]!)
       await press(teacher, 'Run it now')
       await waitForProjector('the halves without a quorum', 'Cannot finalise blocks')
+      await waitForResult(teacher)
       await press(teacher, 'Back to normal')
       await waitForProjector('the experiment’s result', 'Neither half finalised a block.')
+      expect(await downloadResults(teacher)).toContain(
+        `"${names[0]}",1,1,1,"Neither half","Neither half","correct"\r\n`
+      )
       const { finalHeight } = await status(founder)
       await waitForStatus(
         students[0]!,

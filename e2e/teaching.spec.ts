@@ -106,7 +106,13 @@ describe('a teacher', () => {
       await startExperiment(teacher, /^Slow one down/, 'Ben')
       await room!.waitForStates('slow', 1)
       await room!.asStudent(ben, () => ben.getByRole('heading', { name: 'Your node is slow.' }).waitFor())
+      await room!.waitForProjector('the live votes', /Block #\d+ is final with [45] of 5 votes/)
       await endExperiment(teacher)
+
+      await startExperiment(teacher, /^Byzantine node/)
+      await press(teacher, 'Back to normal')
+      await room!.waitForProjector('an inconclusive result', /Inconclusive\.\s+No student volunteered/)
+      await press(teacher, 'Done')
 
       // Losing two of five validators leaves no quorum.
       await startExperiment(teacher, /^Disconnect a third/)

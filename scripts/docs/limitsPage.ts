@@ -26,6 +26,7 @@ const SECTIONS: readonly Section[] = [
       'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
       'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED',
+      'src/node/classroom/questionHistory.ts MAX_QUESTIONS',
       'server/cli/options.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
       'src/core/social/blockEvaluation.ts MAX_TASTE_SLOTS'
     ]

@@ -251,6 +251,18 @@ describe('/api/class', () => {
     expect(suspendCalls).toEqual([true, false, true, false])
   })
 
+  it('gives the individual answers to the teacher only', async () => {
+    const ask = { kind: 'ask', about: null, text: 'Which?', options: ['a', 'b'] }
+    const { question } = (await post({ teacher: SECRET, do: ask })).board
+    const { token } = await post(signedGreeting(signerAt(5)))
+    const update = await post({ token, answer: { question: question.id, option: 1 }, do: { kind: 'results' } })
+    for (const reply of [update, await get('?wall'), await post({ teacher: 'b'.repeat(22), do: { kind: 'results' } })])
+      expect(reply).not.toHaveProperty('results')
+    expect((await post({ teacher: SECRET, do: { kind: 'results' } })).results.questions).toMatchObject([
+      { text: 'Which?', correct: null, answers: [[toHex(signerAt(5).publicKey), 1]] }
+    ])
+  })
+
   it('starts a new room for the next class', async () => {
     await post({ teacher: SECRET, do: { kind: 'next' } })
     expect(next).toBe(1)

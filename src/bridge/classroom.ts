@@ -3,13 +3,10 @@
  * the messages from students' pages and the teacher's commands. None of this is part of consensus.
  * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
+import type { ExperimentName, Obstacle } from '../core/classroom/readiness'
 import type { Hex } from './hex'
 
-/**
- * The faults that a teacher can demonstrate. `out` takes one node offline and `third` takes a third
- * of the nodes offline. `lie` makes a node equivocate by signing two blocks at the same height.
- */
-export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie'
+export type { ExperimentName } from '../core/classroom/readiness'
 
 export interface ClassStudent {
   publicKey: Hex
@@ -22,6 +19,12 @@ export interface ClassStudent {
   place: number
   state: 'here' | 'asleep' | 'gone'
   votes: boolean
+  /** The student's voting weight, if it is more than one vote. */
+  weight?: number
+  /** Set if the student is not a validator yet, but will be once the room has enough members. */
+  votesSoon?: boolean
+  /** Whether the student has voted for the block of the board's `tally`. Unset for a non-voter. */
+  voted?: boolean
   /** Whether the student has answered the teacher's current question. */
   answered: boolean
   /**
@@ -46,13 +49,24 @@ export interface ClassBlock {
   final: boolean
 }
 
+/** The votes for one block that the host's node has verified, by weight. */
+export interface ClassTally {
+  height: number
+  /** `checkpoint` means that a recovery checkpoint made the block final, without a quorum. */
+  status: 'final' | 'checkpoint' | 'waiting'
+  votes: number
+  total: number
+  needed: number
+}
+
 /** One side of a network partition. */
 export interface PartitionSide {
-  /** The number of validators on this side. */
+  /** The number of votes on this side. */
   voters: number
   /**
    * The blocks that this side has produced since the partition began, oldest first. `finals` is the
-   * number of them that became final.
+   * number of them that became final, according to certificates that the host has verified. The
+   * other blocks are only reported by the side's voters.
    */
   blocks: ClassBlock[]
   finals: number
@@ -73,17 +87,62 @@ export interface Experiment {
    * partition.
    */
   halves: [PartitionSide, PartitionSide] | null
+  /** These three fields have the same meaning as in `Outcome`, for the time so far. */
+  hadCheckpoint?: boolean
+  lostTurns?: number
+  convicted?: number
+  /** Whether the experiment has run for long enough to have a result. */
+  hasResult?: boolean
+  /** Set if the experiment was started although it cannot show its point. */
+  obstacle?: Obstacle
 }
 
+/** What an experiment has shown. */
+export type Finding =
+  | 'bigger-half'
+  | 'both-halves'
+  | 'neither-half'
+  | 'continued'
+  | 'recovered'
+  | 'halted'
+  | 'waited-on-turn'
+  | 'caught'
+  | 'resumed'
+
+/** Why an experiment has shown nothing. An `Obstacle` was known before it began. */
+export type InconclusiveReason =
+  | Obstacle
+  | 'opted-out'
+  | 'asleep'
+  | 'not-applied'
+  | 'too-short'
+  | 'others-missing'
+  | 'no-progress'
+  | 'no-turn'
+  | 'no-volunteer'
+  | 'not-caught'
+  | 'unchecked'
+
+export type Verdict =
+  /** The host has not yet verified the blocks of the experiment. */
+  | { state: 'checking' }
+  | { state: 'inconclusive'; reason: InconclusiveReason }
+  /** `answer` is the index of the correct option, or null if the experiment has no question. */
+  | { state: 'conclusive'; finding: Finding; answer: number | null }
+
 /**
- * The observed result of a classroom fault experiment, such as a partition. It is read from the
- * nodes' chains.
+ * The observed result of a classroom fault experiment, such as a partition. It comes from blocks and
+ * certificates that the host has verified.
  */
 export interface Outcome {
   name: ExperimentName
+  /** Classes saved by older versions do not have this field, and their outcomes are unverified. */
+  verdict?: Verdict
   halves: [PartitionSide, PartitionSide] | null
   /** The number of nodes that were taken offline, slowed down or made Byzantine. */
   hit: number
+  /** The number of votes that these nodes held. */
+  hitVotes?: number
   /** The number of blocks finalised during the experiment, which lasted `lastedMs`. */
   finals: number
   lastedMs: number
@@ -101,6 +160,9 @@ export interface Outcome {
   convicted: number
   /** Whether a recovery checkpoint replaced the validator set during the experiment. */
   hadCheckpoint?: boolean
+  /** The number of the slow node's turns in which a lower-ranked block became final. */
+  lostTurns?: number
+  /** The number of votes in the room when the experiment began, and the quorum. */
   voters: number
   needed: number
 }
@@ -120,6 +182,20 @@ export interface ClassQuestion {
    * results.
    */
   counts: number[] | null
+}
+
+/** A question with its individual answers, which only the teacher can read. */
+export interface AnsweredQuestion extends Pick<ClassQuestion, 'id' | 'text' | 'options'> {
+  /** The option that an experiment has shown to be correct, or null if none has. */
+  correct: number | null
+  /** Each student who answered, with the chosen option. */
+  answers: [Hex, number][]
+}
+
+export interface ClassResults {
+  students: Pick<ClassStudent, 'publicKey' | 'name'>[]
+  /** Oldest first. */
+  questions: AnsweredQuestion[]
 }
 
 export interface ClassBoard {
@@ -142,17 +218,25 @@ export interface ClassBoard {
   /** Whether the teacher has closed the class to new students. */
   isClosed?: boolean
   /** The server's own node, which proposes blocks like any other node. */
-  server: Pick<ClassStudent, 'publicKey' | 'name' | 'place'>
+  server: Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'voted'>
   /**
-   * `voters` is the number of validators in the room. `needed` is the number of votes required to
-   * finalise a block.
+   * `voters` is the number of votes in the room, which is one per validator unless the room weights
+   * them. `needed` is the number of votes required to finalise a block.
    */
   voters: number
   needed: number
+  /** The votes of the validators that are online but are not students, such as the server. */
+  otherVotes?: number
+  /** Whether the room's rules name a first proposer, whose block the validators wait for. */
+  hasTurns?: boolean
   blockIntervalMs: number
   family: string
-  /** The latest final blocks, oldest first. */
+  /** The latest final blocks of the host's node, oldest first. */
   blocks: ClassBlock[]
+  /** The next blocks above them, while the room is waiting for a quorum. */
+  tentative?: ClassBlock[]
+  /** Unset while the host's node is suspended. */
+  tally?: ClassTally
   /**
    * The names of the missing validators while the room is paused for lack of a quorum. Classes
    * saved by older versions do not have this field.
@@ -219,8 +303,10 @@ export interface NetworkCommand {
 /** The status that a student's page reports periodically. */
 export interface StudentReport {
   finalHeight: number
-  /** The latest blocks of the chain that the student's node builds on, oldest first. */
+  /** During a partition, the blocks above the node's final block, oldest first. */
   blocks: ClassBlock[]
+  /** During a partition, the node's final block: its encoded header and certificate, in hex. */
+  proof?: { header: Hex; certificate: Hex }
 }
 
 /**
@@ -244,6 +330,8 @@ export type TeacherCommand =
   | { kind: 'ask'; about: ExperimentName | null; text: string; options: string[] }
   | { kind: 'reveal' }
   | { kind: 'clear' }
+  /** Requests every student's answers, which come in the reply's `results`. */
+  | { kind: 'results' }
   | { kind: 'rename'; who: Hex; name: string }
   | { kind: 'remove'; who: Hex; back: boolean }
   /** Closes the class to new students, or opens it again. */
@@ -274,6 +362,8 @@ export interface ClassUpdate {
    * the student's first message.
    */
   token?: string
+  /** Sent only in reply to the teacher's `results` command. */
+  results?: ClassResults
 }
 
 /**

@@ -1,12 +1,15 @@
 /** Text for a class: the projector view and the teacher's screen. */
-import type { ExperimentName } from '../../bridge/classroom'
+import type { ClassTally, ExperimentName, Finding, InconclusiveReason } from '../../bridge/classroom'
+import type { Obstacle } from '../../core/classroom/readiness'
 import { plural } from './en'
 
 const seconds = (ms: number): string => plural(Math.max(1, Math.round(ms / 1000)), 'second')
+const ofVotes = (n: number, all: number): string => `${n} of ${plural(all, 'vote')}`
 
 /**
  * For each experiment: the teacher's button, the question that the class answers beforehand, and
- * the headline shown while the experiment runs.
+ * the headline shown while the experiment runs. The order of the options must match `ANSWERS` in
+ * src/node/classroom/verdict.ts.
  */
 const experiments: Readonly<
   Record<
@@ -20,41 +23,37 @@ const experiments: Readonly<
     ask: 'We split the network into two halves. Which half can still finalise blocks?',
     options: ['The bigger half', 'Both halves', 'Neither half'],
     now: 'The room is split.',
-    nowMore: 'No messages can pass between the two halves.'
+    nowMore: 'No messages pass between the halves, and the server is in neither.'
   },
   out: {
     name: 'Disconnect one',
-    about: 'One node loses its connection',
-    ask: 'One node is disconnected. Do blocks still become final?',
-    options: ['Yes, as usual', 'Yes, but some take longer', 'No'],
+    about: 'One voter loses its connection',
+    ask: 'One voting node is disconnected. Do blocks still become final?',
+    options: ['Yes, the others carry on', 'Only after it is replaced', 'No, not until it returns'],
     now: 'One node is disconnected.',
-    nowMore: 'It cannot send or receive any messages.'
+    nowMore: 'A disconnected node cannot send or receive any messages.'
   },
   third: {
     name: 'Disconnect a third',
     about: 'Too few remain for a quorum',
-    ask: 'A third of the nodes are disconnected. Do blocks still become final?',
-    options: ['Yes, as usual', 'Yes, but some take longer', 'No'],
+    ask: 'At least a third of the voting nodes are disconnected. Do blocks still become final?',
+    options: ['Yes, the others carry on', 'Only after they are replaced', 'No, not until they return'],
     now: 'A third of the nodes are disconnected.',
-    nowMore: 'They cannot send or receive any messages.'
+    nowMore: 'A disconnected node cannot send or receive any messages.'
   },
   slow: {
     name: 'Slow one down',
-    about: 'Delay one node’s messages',
-    ask: 'One node’s messages are delayed. Who has to wait?',
+    about: 'Delay one voter’s messages',
+    ask: 'One voting node’s messages are delayed. Who has to wait?',
     options: ['All nodes, for every block', 'No node has to wait', 'All nodes, when it is the slow node’s turn'],
     now: 'One node is slow.',
-    nowMore: 'All of its messages arrive two and a half seconds late.'
+    nowMore: 'Its blocks and votes arrive 2.5 seconds late. Watch for its turn to propose.'
   },
   lie: {
     name: 'Byzantine node',
     about: 'A volunteer signs two blocks',
     ask: 'One node breaks the rules and signs two different blocks in one turn as proposer. What happens?',
-    options: [
-      'The chain splits in two',
-      'Only one block counts, and the node is caught',
-      'No more blocks become final'
-    ],
+    options: ['The chain splits in two', 'The node is caught, and the chain continues', 'No more blocks become final'],
     now: 'Who volunteers to break the rules?',
     nowMore: 'The first volunteer’s node will sign two different blocks on its next turn to propose.'
   },
@@ -66,6 +65,52 @@ const experiments: Readonly<
     now: 'Paused.',
     nowMore: 'All nodes are paused and will resume where they left off.'
   }
+}
+
+/** Why an experiment has shown nothing, and what to do about it. */
+const reasons: Readonly<Record<InconclusiveReason, string>> = {
+  paused: 'The room was already paused, so the experiment could not change anything.',
+  'too-few-voters': 'Too few students were voting for this experiment to show its point.',
+  'voters-joining': 'Too few students had become validators yet. Try again in a few seconds.',
+  'no-turns': 'The room’s rules name no first proposer, so no node waits for another’s turn.',
+  'no-vote': 'The chosen student had no vote, so the room did not depend on that node.',
+  'empty-half': 'One half had no votes, so the validators were not split.',
+  'quorum-kept': 'Less than a third of the votes were disconnected, so the others were still a quorum.',
+  'quorum-lost': 'The other validators were no quorum, so this was more than one tolerable fault.',
+  'opted-out': 'Students left the experiment, so the fault was not in force for long enough.',
+  asleep: 'Devices that the experiment needed were asleep. Wake them and try again.',
+  'not-applied': 'The votes show that some nodes did not apply the fault in time. Try again.',
+  'too-short': 'The experiment ended too early to show an effect. Let it run for longer.',
+  'others-missing': 'Other validators were missing too, so the result was not due to this fault alone.',
+  'no-progress': 'One half held a quorum but finalised no block, so some of its nodes were not voting.',
+  'no-turn': 'The slow node never had a turn to propose. Let the experiment run for longer.',
+  'no-volunteer': 'No student volunteered, so no node signed two blocks.',
+  'not-caught': 'No proof of two signed blocks reached the chain. The volunteer may not have had a turn.',
+  unchecked: 'The room has not finalised a block since, so the result could not be verified.'
+}
+
+const findings: Readonly<Record<Finding, string>> = {
+  'bigger-half': 'Only the bigger half finalised blocks.',
+  'both-halves': 'Both halves finalised conflicting blocks.',
+  'neither-half': 'Neither half finalised a block.',
+  continued: 'The others carried on finalising blocks.',
+  recovered: 'Blocks became final only after the missing nodes were replaced.',
+  halted: 'The room paused without the missing nodes.',
+  'waited-on-turn': 'The room waited on the slow node’s turn.',
+  caught: 'The Byzantine node was caught, and the chain continued.',
+  resumed: 'The nodes have resumed.'
+}
+
+/** Why an experiment cannot show its point at the moment. */
+const obstacles: Readonly<Record<Obstacle, string>> = {
+  paused: 'The room is paused, so an experiment would change nothing.',
+  'too-few-voters': 'Too few students vote for this experiment to show its point.',
+  'voters-joining': 'Enough students have joined, and they will vote within a few blocks.',
+  'no-turns': 'The room’s rules name no first proposer, so no node would wait for a slow one.',
+  'no-vote': 'The selected student has no vote, so the room would not notice.',
+  'empty-half': 'One half has no votes, so the validators would not be split.',
+  'quorum-kept': 'The selected students hold less than a third of the votes, so the others are still a quorum.',
+  'quorum-lost': 'Without the selected students, the others are no quorum.'
 }
 
 export const classText = {
@@ -86,6 +131,9 @@ export const classText = {
   qr: 'QR code of the address',
   here: (n: number) =>
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
+  voting: (n: number, of: number) => `${n} of ${plural(of, 'student')} ${n === 1 || of === 1 ? 'votes' : 'vote'}`,
+  serverAlone: 'The server decides alone',
+  serverName: (name: string) => `${name} (server)`,
   open: 'Open this address and type your name.',
   anotherTab: 'Open another tab in this browser and press “Take part”.',
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
@@ -94,7 +142,9 @@ export const classText = {
   onlyHere: 'Only this computer can open this address. For a class, start the server with --host 0.0.0.0.',
   participants: 'Who is here',
   states: {
-    here: 'here',
+    noVote: 'not voting',
+    voted: 'voted',
+    missing: 'no vote seen',
     votes: 'voting',
     asleep: 'asleep',
     gone: 'offline',
@@ -111,8 +161,25 @@ export const classText = {
   final: 'final',
   notFinal: 'not final',
   halves: ['Left half', 'Right half'] as const,
-  ofVotes: (n: number, all: number) => `${n} of ${plural(all, 'vote')}`,
-  canMake: 'Can propose blocks',
+  ofVotes,
+  tally: ({ height, needed, status, total, votes }: ClassTally) =>
+    status === 'checkpoint'
+      ? `Block #${height} is final by a recovery checkpoint`
+      : status === 'final'
+        ? `Block #${height} is final with ${ofVotes(votes, total)}`
+        : `Block #${height} is ${votes < needed ? 'waiting with' : 'not final yet, with'} ${ofVotes(votes, total)}`,
+  live: {
+    out: (who: string, n: number) => `${who} ${n === 1 ? 'is' : 'are'} disconnected.`,
+    slow: (who: string, n: number) => `${who} ${n === 1 ? 'is' : 'are'} slow.`,
+    liar: (who: string) => `${who} signs two blocks in one turn.`,
+    students: (n: number) => (n === 1 ? 'One node' : `${n} nodes`),
+    optedOut: 'The chosen students have left the experiment.',
+    recovered: 'A recovery checkpoint has replaced the missing validators.',
+    lostTurn: 'On its turn, the room waited for its block and then took the next best one.',
+    uncaught: 'The other nodes will get both blocks, each with that node’s signature.',
+    caught: 'The proof is in a final block, and the node has lost its vote.'
+  },
+  tentative: 'Dashed blocks are reported by this half and are not final.',
   canFinal: 'Can finalise blocks',
   cannotFinal: 'Cannot finalise blocks',
   missing: (needed: number, have: number) =>
@@ -120,46 +187,41 @@ export const classText = {
   enough: (needed: number) => `A quorum is ${plural(needed, 'vote')}, and this half has enough.`,
   left: (ms: number) => `${seconds(ms)} left`,
   predictions: 'Your predictions',
+  answersTitle: 'Your answers',
   happened: 'What happened',
   right: 'correct',
   votesNeeded: (n: number) => `Quorum: ${plural(n, 'vote')}`,
   together: 'Reconnected',
-  blocksOf: (blocks: number, finals: number) => `${plural(blocks, 'block')}, ${finals === 0 ? 'none' : finals} final`,
-  finalAfter: (ms: number) => `final after ${seconds(ms)}`,
+  blocksOf: (blocks: number, finals: number) =>
+    finals > 0 ? plural(finals, 'final block') : `${plural(blocks, 'tentative block')}, none final`,
+  otherNodes: 'Votes of all other nodes',
+  affectedNodes: (n: number) => `Votes of the affected ${n === 1 ? 'node' : 'nodes'}`,
+  finalAfter: (ms: number) => `new block final after ${seconds(ms)}`,
   finalSoon: 'Waiting for the next final block.',
-  dropped: (half: string, n: number) =>
-    `${half}: ${n === 1 ? '1 block was' : `${n} blocks were`} discarded when the halves reconnected.`,
+  dropped: (half: string, n: number) => `${half}: ${plural(n, 'tentative block')} discarded after reconnecting.`,
   usual: (ms: number) => `Usual gap between final blocks: ${seconds(ms)}`,
   longest: (ms: number) => `Longest gap during the experiment: ${seconds(ms)}`,
   finals: (n: number, ms: number) => `${plural(n, 'block')} became final in ${seconds(ms)}`,
-  convicted: (n: number) =>
-    n === 0
-      ? 'No node was caught cheating, because no volunteer had a turn to propose a block during the experiment.'
-      : 'The node’s signatures on two different blocks proved that it broke the rules, so it was permanently excluded from the room.',
   over: 'The class has ended.',
   overMore: 'The page on your own device shows a summary of what you did.',
   replayNotice: (time: string) => `Replay: the class as it was ${time}`,
 
   results: {
-    split: (finals: readonly [number, number]) =>
-      finals[0] === 0 && finals[1] === 0
-        ? 'Neither half finalised a block.'
-        : finals[0] > 0 && finals[1] > 0
-          ? 'Both halves reported final blocks.'
-          : 'Only the bigger half finalised blocks.',
-    splitMore: (needed: number, voters: number) =>
-      `Finalising a block needs a quorum, which is more than two thirds of all votes: ${needed} of ${voters}.`,
+    findings,
+    reasons,
+    checking: 'Checking the result…',
+    checkingMore: 'The server is verifying the blocks and votes from the experiment.',
+    inconclusive: 'Inconclusive.',
+    unverified: 'An earlier version saved this result without verifying it.',
+    noAnswer: 'No answer counts as correct.',
+    quorum: (needed: number, voters: number) =>
+      `A final block needs more than two thirds of all votes: ${needed} of ${voters}.`,
+    conflict: 'That takes at least a third of the votes signing for both halves, or an inactivity leak.',
     checkpoint:
-      'The remaining validators were too few for a quorum. The room’s authority (its creator) then signed a checkpoint, a statement that replaces the missing validators. Only after that did blocks become final again.',
-    none: 'No blocks became final.',
-    longer: 'Blocks became final, but some took longer.',
-    same: 'Blocks became final as usual.',
-    slowAll: 'Every block was delayed by the slow node.',
-    slowTurn: 'The room waited only on the slow node’s turn.',
-    slowNone: 'No node had to wait.',
-    equivocation: 'Only one block counted, and the Byzantine node was caught.',
-    noEquivocation: 'No node signed two blocks.',
-    pause: 'The nodes have resumed.'
+      'The others were no quorum, so the room’s authority (its creator) signed a recovery checkpoint with a new validator set.',
+    slow: 'The validators wait for the first proposer’s block before they take another. For a quorum they did not need the slow node’s vote.',
+    caught: 'Its signatures on two different blocks proved that it broke the rules, so it was permanently excluded.',
+    lostTurns: (n: number) => `The slow node lost ${plural(n, 'turn')} to the next proposer`
   },
 
   // --------------------------------------------------------------------------------------- teacher
@@ -167,13 +229,22 @@ export const classText = {
   projector: 'Projector view',
   next: 'Next class',
   nextSure:
-    'Open a new room for the next class? The current room and its keys are archived, so nothing is lost. Pages that are still open will be invited to the new room.',
+    'Open a new room for the next class? The current room and its keys are archived, but the students’ answers are not, so download the results first. Pages that are still open will be invited to the new room.',
   nextYes: 'Open a new room',
   opening: 'Opening the new room…',
   lesson: 'Lesson',
   steps: ['Predict', 'Run', 'Compare'] as const,
   pick: 'Choose an experiment',
   pickMore: 'The class predicts the result first. Then you run the experiment to see who was right.',
+  readiness: {
+    obstacles,
+    general: 'Too few students vote for the experiments to show their point.',
+    missing: (n: number) => `The class needs ${plural(n, 'more voting student')}.`,
+    running: 'This run will be inconclusive.'
+  },
+  hasResult: 'You can end the experiment now.',
+  noResultYet: 'Ending it now would be inconclusive.',
+  checking: 'Checking…',
   askIt: 'Ask the class',
   doIt: 'Run it now',
   compare: 'Compare',
@@ -210,6 +281,21 @@ export const classText = {
   hide: 'Hide for all',
   show: 'Show again',
   hideNames: 'Hide names on the projector',
+  download: {
+    title: 'Results',
+    button: 'Download results (CSV)',
+    more: 'One row per student, with each answer and whether it was correct. Download them before you leave. They are discarded 30 minutes after you close this screen and the projector view.',
+    empty: 'There are no results yet. Ask the class a question first.',
+    failed: 'The results could not be loaded. Try again when the class is reachable.',
+    student: 'Student',
+    answered: 'Questions answered',
+    right: 'Correct answers',
+    scored: 'Questions with a correct answer',
+    question: (n: number, text: string) => `Q${n}: ${text}`,
+    expected: (n: number) => `Q${n} correct answer`,
+    mark: (n: number) => `Q${n} result`,
+    marks: { right: 'correct', wrong: 'incorrect', unanswered: 'no answer', unscored: 'not scored' }
+  },
   rewind: 'Rewind',
   rewindMore: 'Also shown on the projector',
   ago: (ms: number) =>

@@ -147,6 +147,7 @@ export const en = {
   story: {
     checkpoint: (name: string) =>
       `${name}’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
+    soleVoter: (name: string) => `${name}’s block received the vote of the room’s only validator.`,
     unknown: (name: string) => `${name}’s block received more than two thirds of the votes.`,
     tentative: (name: string | null) =>
       `${name === null ? 'Your' : `${name}’s`} block needs more votes to become final.`,

@@ -1,41 +1,47 @@
 import { createHash } from 'node:crypto'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { ClassState } from './classState'
+import { parseClassRecord } from '../runtime/classroom/classRecord'
+import { MAX_QUESTIONS } from './questionHistory'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { MAX_STUDENTS } from './roster'
 
 const key = n => n.toString(16).padStart(64, '0')
 const SERVER = key(0)
 const START = 1_000_000
-/**
- * Builds a block in the form that nodes report to the classroom. `branch` gives competing blocks
- * different hashes.
- */
-const block = (height, final, proposer = 1, branch = '') => ({
-  height,
-  hash: `${branch}${height}`.padStart(64, 'a'),
-  maker: key(proposer),
-  final
-})
-const snapshot = (voters, finalHeight, branch = '') => ({
+const weightsOf = voters => new Map(voters.map(voter => [voter, 1]))
+/** Builds the view of a host whose newest final block has just received the votes of `signers`. */
+const snapshot = (voters, height, timestamp = START, signers = voters) => ({
   networkId: key(77),
   address: '192.168.0.7:8080',
   family: 'midnight',
   blockIntervalMs: 1000,
-  needed: Math.floor((2 * voters.length) / 3) + 1,
-  agents: [SERVER, ...voters.slice(1)].map((publicKey, i) => ({
-    publicKey,
-    name: i === 0 ? 'Lighthouse' : `Moth-${i}`,
-    votes: true,
-    isConvicted: false
-  })),
+  roomAheadMs: 0,
+  hasEqualVotes: true,
+  hasTurns: true,
+  agents: voters.map((publicKey, i) => ({ publicKey, name: i === 0 ? 'Lighthouse' : `Moth-${i}`, online: true })),
   self: SERVER,
   missing: null,
-  checkpointHeight: 0,
-  finalHeight,
-  blocks: Array.from({ length: Math.min(finalHeight, 8) }, (_, i) =>
-    block(finalHeight - Math.min(finalHeight, 8) + i + 1, true, 1, branch)
-  )
+  weights: weightsOf(voters),
+  decidedSets: [],
+  convicted: [],
+  alive: voters,
+  pending: [],
+  leading: null,
+  finals: [
+    {
+      height,
+      hash: key(height),
+      proposer: SERVER,
+      leader: SERVER,
+      rank: 0,
+      timestamp,
+      voters: signers,
+      signers,
+      weights: weightsOf(voters),
+      isRecovery: false
+    }
+  ]
 })
 
 describe('ClassState', () => {
@@ -50,30 +56,17 @@ describe('ClassState', () => {
     for (const student of voters.slice(1)) classState.checkIn(student, now)
   })
   /** Advances time while the room finalises one block per second and every student checks in. */
-  const runHealthy = seconds => {
+  const run = (seconds, signers = voters) => {
     for (let i = 0; i < seconds; i++) {
       now += 1000
-      classState.update(snapshot(voters, classState.snapshot.finalHeight + 1), now)
       for (const student of voters.slice(1)) classState.checkIn(student, now)
+      classState.update(snapshot(voters, classState.finalHeight + 1, now, signers), now)
     }
   }
-  /**
-   * Advances time while each side of a partition builds its own chain. The students on each side
-   * report that side's blocks.
-   */
-  const runPartitioned = (seconds: number, base: number, isFinal: (part: string | null) => boolean = () => false) => {
-    for (let i = 1; i <= seconds; i++) {
-      now += 1000
-      const { pupils: students } = classState.board(now)
-      for (const { publicKey, part } of students) {
-        classState.checkIn(publicKey, now)
-        const blocks = Array.from({ length: i }, (_, j) =>
-          block(base + 1 + j, isFinal(part), 1, part === 'left' ? 'b' : 'c')
-        )
-        classState.report(publicKey, { finalHeight: isFinal(part) ? base + i : base, blocks }, now)
-      }
-      classState.update(classState.snapshot, now)
-    }
+  const without = (...numbers) => voters.filter(voter => !numbers.map(key).includes(voter))
+  const verdictAtEnd = () => {
+    classState.execute({ kind: 'normal' }, now)
+    return classState.board(now).outcome.verdict
   }
 
   it('numbers duplicate student names, and shows a silent student first as asleep and later as gone', () => {
@@ -95,48 +88,123 @@ describe('ClassState', () => {
     expect(classState.board(now + 200_000).pupils.every(({ state }) => state === 'gone')).toBe(true)
   })
 
-  it('reports the blocks of both halves of an evenly partitioned network, and shows none of them as final', () => {
-    runHealthy(10)
-    const base = classState.snapshot.finalHeight
+  it('splits the voters evenly, leaves the server out, and assigns a late student to a half', () => {
+    for (const n of [7, 8, 9, 10]) classState.checkIn(key(n), now)
     expect(classState.execute({ kind: 'begin', name: 'split' }, now).ok).toBe(true)
     expect(classState.shouldSuspendHost, 'the server belongs to neither side').toBe(true)
-    const command = classState.networkCommand(now)
-    expect(command.groups.map(group => group.length)).toEqual([3, 3])
-    expect(new Set(command.groups.flat()).size).toBe(6)
-    classState.checkIn(key(9), now)
-    expect(
-      classState
-        .networkCommand(now)
-        .groups.map(group => group.length)
-        .sort(),
-      'a late student joins one of the sides'
-    ).toEqual([3, 4])
-    runPartitioned(20, base)
-    const { halves } = classState.board(now).experiment
-    expect(halves.map(({ voters, blocks, finals }) => [voters, blocks.length, finals])).toEqual([
-      [3, 20, 0],
-      [3, 20, 0]
-    ])
+    expect(classState.board(now).experiment.halves.map(half => half.voters)).toEqual([3, 3])
+    classState.checkIn(key(11), now)
+    expect(classState.networkCommand(now).groups.map(group => group.length)).toEqual([6, 5])
     classState.execute({ kind: 'normal' }, now)
     expect([classState.shouldSuspendHost, classState.networkCommand(now)]).toEqual([false, null])
-    // The chain of the partition's right-hand side wins, and the server's node receives that chain.
-    for (let i = 1; i <= 22; i++)
-      classState.update(
-        { ...snapshot(voters, base + i, 'c'), blocks: [block(base + i, true, 1, i <= 20 ? 'c' : '')] },
-        (now += 100)
-      )
-    const { outcome } = classState.board(now)
-    expect(outcome.halves.map(({ dropped }) => dropped)).toEqual([20, 0])
-    expect(outcome).toMatchObject({ name: 'split', needed: 5, voters: 7 })
-    expect(outcome.afterMs).toBeGreaterThan(0)
   })
 
-  it('reports final blocks for the side of a partition that has more than two thirds of the votes', () => {
-    runHealthy(10)
-    const base = classState.snapshot.finalHeight
-    classState.execute({ kind: 'begin', name: 'split', who: [1, 2, 3, 4, 5].map(key) }, now)
-    runPartitioned(10, base, part => part === 'left')
-    expect(classState.board(now).experiment.halves.map(({ finals }) => finals > 0)).toEqual([true, false])
+  it('never shows a block that only a student has reported as final', () => {
+    const { blocks } = classState.board(now)
+    classState.report(key(1), { finalHeight: 9, blocks: [{ height: 9, hash: key(9), maker: key(1), final: true }] })
+    expect(classState.board(now).blocks).toEqual(blocks)
+  })
+
+  it('picks only voters at random, and refuses to pick if there are none', () => {
+    for (let n = 7; n < 30; n++) classState.checkIn(key(n), now)
+    for (const name of ['out', 'third', 'slow', 'out', 'third', 'slow']) {
+      classState.execute({ kind: 'begin', name }, now)
+      const targets = classState.board(now).pupils.filter(({ part }) => part !== null)
+      expect(targets.map(({ votes }) => votes)).toEqual(name === 'third' ? [true, true, true] : [true])
+      classState.execute({ kind: 'normal' }, now)
+    }
+    classState.update(snapshot([SERVER], 2), now)
+    expect(classState.execute({ kind: 'begin', name: 'out' }, now)).toMatchObject({ code: 'too-few' })
+  })
+
+  it.each([
+    ['no-vote', 'out', () => classState.checkIn(key(9), now), [key(9)]],
+    ['too-few-voters', 'split', () => classState.update(snapshot([SERVER], 2), now), []],
+    ['paused', 'third', () => classState.update({ ...snapshot(voters, 2), missing: [] }, now), []],
+    ['quorum-kept', 'third', () => undefined, [key(1)]],
+    ['no-turn', 'slow', () => undefined, [key(1)]],
+    ['no-volunteer', 'lie', () => undefined, []]
+  ])('declares an experiment inconclusive for the reason %s (%s)', (reason, name, prepare, who) => {
+    prepare()
+    classState.execute({ kind: 'begin', name, who }, now)
+    run(10, without(1))
+    expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason })
+  })
+
+  it('declares a partition inconclusive if the students sleep through it', () => {
+    classState.execute({ kind: 'begin', name: 'split' }, (now += 4000))
+    for (let i = 0; i < 20; i++) classState.update(classState.snapshot, (now += 1000))
+    expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason: 'asleep' })
+  })
+
+  it('stops checking a partition if the room does not resume, and concludes when it does', () => {
+    classState.execute({ kind: 'begin', name: 'split' }, now)
+    run(10)
+    expect(verdictAtEnd()).toEqual({ state: 'checking' })
+    classState.update(classState.snapshot, (now += 60_000))
+    expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason: 'unchecked' })
+    run(1)
+    expect(verdictAtEnd()).toMatchObject({ finding: 'neither-half' })
+  })
+
+  describe('results', () => {
+    const ask = (about, ...choices) => {
+      classState.execute({ kind: 'ask', about, text: `About ${about}`, options: ['a', 'b', 'c'] }, now)
+      for (const [i, option] of choices.entries())
+        classState.answer(key(i + 1), classState.board(now).question.id, option)
+    }
+    const disconnectOne = seconds => {
+      classState.execute({ kind: 'begin', name: 'out', who: [key(1)] }, now)
+      run(seconds, without(1))
+      classState.execute({ kind: 'normal' }, now)
+    }
+    const restart = () => {
+      const { class: saved } = parseClassRecord(JSON.stringify({ version: 1, taughtAt: now, class: classState.saved }))
+      classState = new ClassState(classState.snapshot, () => 0, ++now, saved)
+    }
+
+    it('keep each answer and only verified correct answers, across a restart', () => {
+      ask('out', 0, 2)
+      disconnectOne(8)
+      ask('out', 1)
+      disconnectOne(1)
+      ask('third', 1)
+      disconnectOne(8)
+      ask(null, 2)
+      classState.execute({ kind: 'remove', who: key(6), back: false }, now)
+      classState.execute({ kind: 'end', back: false }, now)
+      expect(classState.board(now), 'the end of the class clears the wall').toMatchObject({
+        question: null,
+        outcome: null
+      })
+      restart()
+      const { questions, students } = classState.results(now)
+      expect(students.map(({ publicKey }) => publicKey)).toEqual([1, 2, 3, 4, 5].map(key))
+      expect(questions.map(({ correct }) => correct)).toEqual([0, null, null, null])
+      expect(questions.map(({ answers }) => answers.map(([, option]) => option))).toEqual([[0, 2], [1], [1], [2]])
+    })
+
+    it('cannot be improved by answering again after a restart', () => {
+      ask('out', 2)
+      disconnectOne(8)
+      run(1)
+      restart()
+      classState.answer(key(1), classState.board(now).question.id, 0)
+      expect(classState.results(now).questions).toMatchObject([{ correct: 0, answers: [[key(1), 2]] }])
+    })
+
+    it('drop the oldest questions beyond the limit', () => {
+      ask('out')
+      for (let i = 0; i < MAX_QUESTIONS; i++) ask(null)
+      expect(classState.results(now).questions.map(({ text }) => text)).toEqual(Array(MAX_QUESTIONS).fill('About null'))
+    })
+
+    it('are rejected as damaged if an answer names no option', () => {
+      ask('out', 0)
+      const history = [{ ...classState.results(now).questions[0], answers: [[key(1), 7]] }]
+      const record = { version: 1, taughtAt: now, class: { ...classState.saved, history } }
+      expect(parseClassRecord(JSON.stringify(record))).toBeNull()
+    })
   })
 
   it('ends every experiment automatically when its time is up', () => {
@@ -174,16 +242,6 @@ describe('ClassState', () => {
     expect(classState.board(now + 20_000).paused).not.toBeNull()
   })
 
-  it("reports a recovery checkpoint in an experiment's outcome only if the checkpoint was signed during that experiment", () => {
-    const run = checkpointHeight => {
-      classState.execute({ kind: 'begin', name: 'third', who: [] }, now)
-      classState.update({ ...snapshot(voters, 9), checkpointHeight }, now)
-      classState.execute({ kind: 'normal' }, now)
-      return classState.board(now).outcome.hadCheckpoint
-    }
-    expect([run(5), run(5)]).toEqual([true, false])
-  })
-
   it('disconnects a third of the validators (rounded up) for an experiment, and exempts a student who opts out', () => {
     classState.execute({ kind: 'begin', name: 'third' }, now)
     const { out } = classState.networkCommand(now)
@@ -198,6 +256,17 @@ describe('ClassState', () => {
     for (const n of [2, 5]) classState.setParticipation(key(n), true)
     expect(classState.networkCommand(now).liars).toEqual([key(2)])
     expect(classState.board(now).pupils.find(({ part }) => part === 'liar').publicKey).toBe(key(2))
+  })
+
+  it('accepts only a voter as the volunteer, and a replacement for one who opts out', () => {
+    classState.checkIn(key(9), now)
+    classState.execute({ kind: 'begin', name: 'lie' }, now)
+    classState.setParticipation(key(9), true)
+    expect(classState.networkCommand(now).liars).toEqual([])
+    classState.setParticipation(key(2), true)
+    classState.setParticipation(key(2), false)
+    classState.setParticipation(key(3), true)
+    expect(classState.networkCommand(now).liars).toEqual([key(3)])
   })
 
   it('lets students change their predictions until the experiment begins, and hides the totals until the teacher reveals them', () => {

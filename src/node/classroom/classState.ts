@@ -1,12 +1,15 @@
 /**
  * The state of a class: its students, the teacher's commands and the results of experiments.
  *
- * The class learns about the room only from node reports. It can affect nodes only through a
- * temporary `NetworkCommand`, and has no control over their votes, keys or balances.
+ * The class takes its facts from the host's own node and from verified certificates. It can affect
+ * nodes only through a temporary `NetworkCommand`, and has no control over their votes, keys or
+ * balances.
  */
 import type {
+  AnsweredQuestion,
   ClassBoard,
   ClassQuestion,
+  ClassResults,
   NetworkCommand,
   ClassStudent,
   StudentReport,
@@ -14,14 +17,22 @@ import type {
 } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import { joinCodeOfAddress } from '../../core/classroom/joinCode'
+import { readinessOf } from '../../core/classroom/readiness'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
-import { FinalBlockLog } from './finalBlockLog'
+import { quorumWeight } from '../../core/state/worldState'
+import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { ExperimentRun } from './experimentRun'
-import type { Sides } from './experimentRun'
+import type { Attendance } from './experimentRun'
+import { chooseTargets } from './experimentTargets'
+import { QuestionHistory } from './questionHistory'
+import { totalWeight } from './roomSnapshot'
+import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, Roster } from './roster'
 import type { Newcomer, SavedRoster } from './roster'
+import { countVotes } from './voteTally'
+import type { CountedVotes } from './voteTally'
 
 /**
  * The delay that the slow-node experiment adds to a node's messages. It is long enough for the node
@@ -42,25 +53,6 @@ const MAX_OPTIONS = 6
 /** The maximum number of memes that a teacher can hide in one lesson. */
 const MAX_HIDDEN_MEMES = 256
 
-/** The room as seen by the server's own node. */
-export interface RoomSnapshot extends StudentReport {
-  networkId: Hex
-  address: string
-  family: string
-  blockIntervalMs: number
-  needed: number
-  /** All registered agents, in order of registration. */
-  agents: readonly { publicKey: Hex; name: string; votes: boolean; isConvicted: boolean }[]
-  /** The server's own public key. Its node belongs to no student and is left out of experiments. */
-  self: Hex
-  /** The missing validators while the room is paused, otherwise null. */
-  missing: readonly { publicKey: Hex; name: string }[] | null
-  /**
-   * The height of the newest recovery checkpoint among the recent blocks, or 0 if there is none.
-   */
-  checkpointHeight: number
-}
-
 /**
  * The part of a class that survives a server restart. Experiments are not saved, because their
  * network commands expire on their own.
@@ -68,6 +60,8 @@ export interface RoomSnapshot extends StudentReport {
 export interface SavedClass extends SavedRoster {
   networkId: Hex
   question: AskedQuestion | null
+  /** Classes saved by older versions do not have this field. */
+  history?: AnsweredQuestion[]
   hidden: Hex[]
   order: { studioLocked: boolean; namesHidden: boolean }
   isOver: boolean
@@ -83,6 +77,7 @@ export class ClassState {
   readonly #finals = new FinalBlockLog()
   #experiment: ExperimentRun | null = null
   #question: AskedQuestion | null = null
+  readonly #history: QuestionHistory
   readonly #hidden = new Set<Hex>()
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
@@ -94,12 +89,8 @@ export class ClassState {
   #boardSerial: number
   #commandSerial: number
   #lastQuestionId: number
-  /**
-   * The number of agents that had been penalised for equivocation before the current experiment
-   * began.
-   */
-  #convictedBefore = 0
   #reconnectedAt = 0
+  #updatedAt = 0
 
   /**
    * @param randomInt returns a random integer below its argument, for choosing students
@@ -114,6 +105,8 @@ export class ClassState {
   ) {
     this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
     this.roster = new Roster(now, saved)
+    this.#history = new QuestionHistory(saved?.history)
+    this.#finals.record(snapshot.finals)
     if (saved === null) return
     for (const meme of saved.hidden) this.#hidden.add(meme)
     this.#question = saved.question
@@ -126,10 +119,16 @@ export class ClassState {
       networkId: this.snapshot.networkId,
       ...this.roster.saved,
       question: this.#question,
+      history: this.#history.all,
       hidden: [...this.#hidden],
       order: this.#order,
       isOver: this.#isOver
     }
+  }
+
+  /** The height up to which the class has recorded the host's final blocks. */
+  get finalHeight(): number {
+    return this.#finals.height
   }
 
   // ----------------------------------------------------------------- Input from nodes and students
@@ -138,11 +137,12 @@ export class ClassState {
    * Records the latest snapshot from the server's node, and ends the experiment if its time is up.
    */
   update(snapshot: RoomSnapshot, now: number): void {
-    if (this.#experiment?.isOver === false && snapshot.checkpointHeight > this.snapshot.checkpointHeight)
-      this.#experiment.hadCheckpoint = true
     this.snapshot = snapshot
-    this.#finals.record(snapshot, now, true)
-    if (this.#experiment !== null && !this.#experiment.isOver && now >= this.#experiment.until) this.#end(now)
+    this.#updatedAt = now
+    const finals = this.#finals.record(snapshot.finals)
+    this.#experiment?.update(snapshot, finals, now)
+    if (this.#running !== null && now >= this.#running.until) this.#end(now)
+    this.#recordQuestion()
   }
 
   /**
@@ -151,15 +151,12 @@ export class ClassState {
    */
   checkIn(publicKey: Hex, now: number, newcomer?: Newcomer): boolean {
     if (!this.roster.checkIn(publicKey, now, newcomer)) return false
-    if (!this.roster.isRemoved(publicKey)) this.#experiment?.admit(publicKey)
+    if (!this.roster.isRemoved(publicKey)) this.#running?.partition?.admit(publicKey)
     return true
   }
 
-  report(publicKey: Hex, report: StudentReport, now: number): void {
-    // Trust the blocks that the student reports, because at most one side of a partition can
-    // finalise blocks. If the report is false, the server's own node overrides it later.
-    this.#experiment?.recordReport(publicKey, report, now)
-    this.#finals.record(report, now)
+  report(publicKey: Hex, report: StudentReport): void {
+    this.#running?.recordReport(publicKey, report)
   }
 
   answer(publicKey: Hex, question: number, option: number): void {
@@ -171,6 +168,7 @@ export class ClassState {
       open.id !== question ||
       open.isRevealed ||
       this.#experiment !== null ||
+      this.#history.isDecided(question) ||
       !Number.isInteger(option) ||
       option < 0 ||
       option >= open.options.length
@@ -181,11 +179,13 @@ export class ClassState {
 
   /**
    * Lets a student opt out of an experiment or volunteer for it. Only a volunteer's node ever
-   * equivocates.
+   * equivocates, and a student without a vote can volunteer only if no student votes.
    */
   setParticipation(publicKey: Hex, follows: boolean): void {
     this.roster.members.get(publicKey)!.follows = follows
-    if (follows && this.#experiment?.name === 'lie' && !this.#experiment.isOver) this.#experiment.volunteer(publicKey)
+    const { weights } = this.snapshot
+    const mayVolunteer = weights.has(publicKey) || totalWeight(weights, this.roster.members.keys()) === 0
+    if (follows && mayVolunteer && this.#running?.name === 'lie') this.#running.volunteer(publicKey)
     this.#commandSerial++
   }
 
@@ -193,15 +193,16 @@ export class ClassState {
 
   /**
    * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
-   * (`rules`, `next` and `restart`).
+   * (`rules`, `next` and `restart`) and replies to `results`.
    * @param command untrusted input, exactly as it was received
    */
   execute(command: TeacherCommand, now: number): Result<null> {
+    this.#recordQuestion()
     switch (command.kind) {
       case 'begin':
         return this.#begin(command, now)
       case 'normal':
-        if (this.#experiment?.isOver === false) this.#end(now)
+        if (this.#running !== null) this.#end(now)
         return ok(null)
       case 'ask':
         return this.#openQuestion(command)
@@ -239,6 +240,9 @@ export class ClassState {
         return ok(null)
       case 'end':
         this.#isOver = !command.back
+        if (this.#isOver) this.#clearLesson(now)
+        return ok(null)
+      case 'results':
         return ok(null)
       default:
         return fail('unknown-wish', 'this class command is not supported')
@@ -246,7 +250,7 @@ export class ClassState {
   }
 
   #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
-    if (this.#experiment?.isOver === false) return fail('busy', 'an experiment is still running, so end it first')
+    if (this.#running !== null) return fail('busy', 'an experiment is still running, so end it first')
     const isValid =
       isText(text, MAX_QUESTION_LENGTH) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
     if (!isValid || !options.every(option => isText(option, MAX_OPTION_LENGTH)))
@@ -268,30 +272,13 @@ export class ClassState {
 
   #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
     if (!Object.hasOwn(EXPERIMENT_ROLES, name)) return fail('unknown-wish', 'there is no experiment with that name')
-    if (this.#experiment?.isOver === false) return fail('busy', 'another experiment is still running, so end it first')
-    const present = this.roster.presentKeys(now)
-    const chosen = present.filter(key => Array.isArray(who) && who.includes(key))
-    let [hit, sides]: [Hex[], Sides | null] = [chosen, null]
-    if (name === 'split') {
-      if (present.length < 2) return fail('too-few', 'this experiment needs at least two students to be present')
-      const left =
-        chosen.length > 0 && chosen.length < present.length
-          ? chosen
-          : this.#pickRandom(present, Math.floor(present.length / 2))
-      sides = { left: new Set(left), right: new Set(present.filter(key => !left.includes(key))) }
-      hit = []
-    } else if (name === 'pause' || name === 'lie') hit = []
-    else if (chosen.length === 0) {
-      const voting = present.filter(key => this.#voterKeys.has(key))
-      const from = voting.length > 0 ? voting : present
-      if (from.length === 0) return fail('too-few', 'this experiment needs at least one student to be present')
-      hit = this.#pickRandom(
-        from,
-        name === 'third' ? Math.ceil(this.snapshot.agents.filter(({ votes }) => votes).length / 3) : 1
-      )
-    }
-    this.#convictedBefore = this.#convictedCount
-    this.#experiment = new ExperimentRun(name, new Set(hit), sides, now, this.#finals)
+    if (this.#running !== null) return fail('busy', 'another experiment is still running, so end it first')
+    const board = this.board(now)
+    const targets = chooseTargets(name, board, who, this.randomInt)
+    if (!targets.ok) return targets
+    const obstacle = readinessOf(name, board, targets.value)?.obstacle ?? null
+    const plan = { name, targets: targets.value, present: this.roster.presentKeys(now), obstacle }
+    this.#experiment = new ExperimentRun(plan, this.snapshot, this.#finals, this.#attendance, now)
     for (const member of this.roster.members.values()) member.follows = true
     this.#commandSerial++
     return ok(null)
@@ -303,19 +290,47 @@ export class ClassState {
     this.#commandSerial++
   }
 
-  #pickRandom(keys: readonly Hex[], count: number): Hex[] {
-    const left = [...keys]
-    return Array.from({ length: Math.min(count, keys.length) }, () => left.splice(this.randomInt(left.length), 1)[0]!)
+  /** Ends the experiment and takes the question off the screens. Its answers stay in the results. */
+  #clearLesson(now: number): void {
+    if (this.#running !== null) this.#end(now)
+    this.#recordQuestion()
+    this.#question = this.#experiment = null
+  }
+
+  /** Copies the open question into the history, with the answers and the verdict so far. */
+  #recordQuestion(): void {
+    if (this.#question === null) return
+    const { about, id, options, text } = this.#question
+    const verdict = this.#experiment?.name === about ? this.#experiment.outcome?.verdict : undefined
+    const answer = verdict?.state === 'conclusive' ? verdict.answer : null
+    const answers = [...this.roster.members].flatMap(([key, { option }]): [Hex, number][] =>
+      option === null || option >= options.length ? [] : [[key, option]]
+    )
+    this.#history.record({
+      id,
+      text,
+      options,
+      answers,
+      correct: answer !== null && answer < options.length ? answer : null
+    })
   }
 
   // --------------------------------------------------------------------------------- Derived state
 
-  get #voterKeys(): ReadonlySet<Hex> {
-    return new Set(this.snapshot.agents.flatMap(({ publicKey, votes }) => (votes ? [publicKey] : [])))
+  get #running(): ExperimentRun | null {
+    return this.#experiment?.isOver === false ? this.#experiment : null
   }
 
-  get #convictedCount(): number {
-    return this.snapshot.agents.filter(({ isConvicted }) => isConvicted).length
+  readonly #attendance: Attendance = {
+    isAwake: key => this.roster.presentKeys(this.#updatedAt).includes(key),
+    hasOptedOut: key => this.roster.members.get(key)?.follows === false
+  }
+
+  /** Returns every student's answers. Removed students are left out. */
+  results(now: number): ClassResults {
+    this.#recordQuestion()
+    const students = this.board(now).pupils.map(({ publicKey, name }) => ({ publicKey, name }))
+    return { students, questions: this.#history.all }
   }
 
   /**
@@ -324,28 +339,26 @@ export class ClassState {
    * conclude that the other nodes have left.
    */
   get shouldSuspendHost(): boolean {
-    return (
-      this.#experiment?.isOver === false && (this.#experiment.name === 'split' || this.#experiment.name === 'pause')
-    )
+    return this.#running?.name === 'split' || this.#running?.name === 'pause'
   }
 
   /**
    * Returns the faults that nodes should apply at their network ports, or null if there are none.
    */
   networkCommand(now: number): NetworkCommand | null {
-    const experiment = this.#experiment?.isOver === false ? this.#experiment : null
+    const experiment = this.#running
     const removed = this.roster.removedKeys
     if (experiment === null && removed.length === 0) return null
-    const hasOptedOut = (key: Hex): boolean => this.roster.members.get(key)?.follows === false
+    const sides = experiment?.partition?.members
     const hit = (...names: string[]): Hex[] =>
       experiment !== null && names.includes(experiment.name)
-        ? [...experiment.affected].filter(key => !hasOptedOut(key))
+        ? [...experiment.affected].filter(key => !this.#attendance.hasOptedOut(key))
         : []
     return {
       networkId: this.snapshot.networkId,
       serial: this.#commandSerial,
       forMs: experiment === null ? ASLEEP_AFTER_MS : Math.max(0, experiment.until - now),
-      groups: experiment?.sides == null ? [] : [[...experiment.sides.left], [...experiment.sides.right]],
+      groups: sides === undefined ? [] : [[...sides.left], [...sides.right]],
       out: [...removed, ...hit('out', 'third')],
       slow: hit('slow'),
       slowMs: SLOW_NODE_DELAY_MS,
@@ -355,22 +368,35 @@ export class ClassState {
   }
 
   /** Lists all students, including removed ones. */
-  #students(now: number): ClassStudent[] {
-    const votes = this.#voterKeys
-    const experiment = this.#experiment?.isOver === false ? this.#experiment : null
-    return this.roster.list(this.snapshot.agents, now).map(entry => {
+  #students(weights: RoomSnapshot['weights'], counted: CountedVotes | null, now: number): ClassStudent[] {
+    const { agents, alive, hasEqualVotes } = this.snapshot
+    const experiment = this.#running
+    return this.roster.list(agents, now).map(entry => {
       const { publicKey } = entry
       const { follows, option } = this.roster.members.get(publicKey)!
       const isAffected = experiment?.affected.has(publicKey) === true && follows
-      const part =
-        experiment === null ? null : isAffected ? EXPERIMENT_ROLES[experiment.name] : experiment.sideOf(publicKey)
-      return { ...entry, votes: votes.has(publicKey), answered: option !== null, part }
+      const weight = weights.get(publicKey) ?? 0
+      return {
+        ...entry,
+        votes: weight > 0,
+        ...(weight > 1 && { weight }),
+        ...(weight === 0 && hasEqualVotes && alive.includes(publicKey) && { votesSoon: true }),
+        voted: counted?.hasVoted(publicKey),
+        answered: option !== null,
+        part: isAffected ? EXPERIMENT_ROLES[experiment.name] : (experiment?.partition?.sideOf(publicKey) ?? null)
+      }
     })
   }
 
-  #server(): ClassBoard['server'] {
-    const place = this.snapshot.agents.findIndex(({ publicKey }) => publicKey === this.snapshot.self)
-    return { publicKey: this.snapshot.self, place: Math.max(0, place), name: this.snapshot.agents[place]?.name ?? '' }
+  #server(counted: CountedVotes | null): ClassBoard['server'] {
+    const { agents, self } = this.snapshot
+    const place = agents.findIndex(({ publicKey }) => publicKey === self)
+    return {
+      publicKey: self,
+      place: Math.max(0, place),
+      name: agents[place]?.name ?? '',
+      voted: counted?.hasVoted(self)
+    }
   }
 
   /**
@@ -388,12 +414,13 @@ export class ClassState {
   }
 
   board(now: number): ClassBoard {
-    const { address, blockIntervalMs, family, needed, networkId } = this.snapshot
-    const votes = this.#voterKeys
-    const experiment = this.#experiment
+    const { address, agents, blockIntervalMs, family, hasTurns, networkId, pending } = this.snapshot
+    const weights = this.#running?.partition?.weights ?? this.snapshot.weights
+    const counted = this.shouldSuspendHost ? null : countVotes(this.snapshot, this.#finals.latest, now)
+    const others = agents.filter(({ online, publicKey }) => online && !this.roster.members.has(publicKey))
     const options = [...this.roster.members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
     const open = this.#question
-    const allStudents = this.#students(now)
+    const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
     return {
       networkId,
@@ -404,17 +431,25 @@ export class ClassState {
       pupils: allStudents.filter(student => !isRemoved(student)),
       removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
       isClosed: this.roster.isClosed,
-      server: this.#server(),
-      voters: votes.size,
-      needed,
+      server: this.#server(counted),
+      voters: totalWeight(weights),
+      needed: quorumWeight(totalWeight(weights)),
+      otherVotes: totalWeight(
+        weights,
+        others.map(({ publicKey }) => publicKey)
+      ),
+      hasTurns,
       blockIntervalMs,
       family,
       blocks: this.#finals.newest(SHOWN_BLOCKS),
+      tentative:
+        counted?.tally.status === 'waiting'
+          ? pending.slice(0, SHOWN_BLOCKS).map(block => classBlockOf(block, false))
+          : [],
+      tally: counted?.tally,
       paused: this.#paused(allStudents, now),
-      experiment: experiment === null || experiment.isOver ? null : experiment.view(votes),
-      outcome:
-        experiment?.outcome(votes, votes.size, needed, Math.max(0, this.#convictedCount - this.#convictedBefore)) ??
-        null,
+      experiment: this.#experiment?.view ?? null,
+      outcome: this.#experiment?.outcome ?? null,
       question:
         open === null
           ? null

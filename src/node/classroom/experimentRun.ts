@@ -1,162 +1,283 @@
 /**
- * One run of a classroom experiment, from its start until the first final block after its end. It
- * records the affected nodes, the reported blocks and the outcome.
+ * One run of a classroom experiment. It collects the evidence for the verdict from the host's own
+ * node and from verified certificates.
  */
-import type {
-  ClassBlock,
-  Experiment,
-  ExperimentName,
-  PartitionSide,
-  Outcome,
-  StudentReport
-} from '../../bridge/classroom'
+import type { Experiment, ExperimentName, Outcome, StudentReport, Verdict } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
+import type { Obstacle } from '../../core/classroom/readiness'
+import { isQuorum, quorumWeight } from '../../core/state/worldState'
+import type { VerifiedBlock, Weights } from '../views/finalityView'
 import type { FinalBlockLog } from './finalBlockLog'
+import { PartitionLog, SIDES } from './partitionLog'
+import { totalWeight } from './roomSnapshot'
+import type { RoomSnapshot } from './roomSnapshot'
+import { inconclusive, verdictOf } from './verdict'
+import type { Evidence } from './verdict'
 
-/** The duration of each experiment. */
+/** The maximum duration of each experiment. In a class of thirty, a turn comes once a minute. */
 const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
   split: 45_000,
   out: 30_000,
   third: 45_000,
-  slow: 45_000,
+  slow: 180_000,
   pause: 300_000,
   lie: 90_000
 }
+/** How long the slow-node experiment continues after the slow node has lost a turn. */
+const AFTER_TURN_MS = 20_000
 /**
- * The time that a partition needs to take full effect. Tabs receive the command within a second,
- * and votes in flight still arrive. Blocks finalised in this time count for the whole room, not for
- * one side of the partition.
+ * The time that a fault needs to take full effect. Tabs receive the command within a second, and
+ * votes in flight still arrive. Blocks that are proposed in this time do not count.
  */
 const SETTLING_MS = 3000
-/** The maximum number of blocks shown and counted for each side of a partition. */
-const MAX_BLOCKS = 64
+/** A partition must hold for this many block intervals before a lack of final blocks counts. */
+const MIN_HELD_INTERVALS = 2
+/** How long the verdict waits for the host to finalise a block after the experiment. */
+const CHECK_TIMEOUT_MS = 40_000
+/** The blocks that the proof of an equivocation may need to become final after the experiment. */
+const EVIDENCE_BLOCKS = 3
 
-export interface Sides {
-  left: ReadonlySet<Hex>
-  right: ReadonlySet<Hex>
+export interface ExperimentPlan {
+  name: ExperimentName
+  /** The affected students, or the left half of a partition. */
+  targets: readonly Hex[]
+  present: readonly Hex[]
+  /** Why the experiment cannot show its point, or null if it can. */
+  obstacle: Obstacle | null
+}
+
+/** What the class knows about a student from the student's page. */
+export interface Attendance {
+  isAwake(publicKey: Hex): boolean
+  hasOptedOut(publicKey: Hex): boolean
 }
 
 export class ExperimentRun {
-  readonly until: number
-  endedAt: number | null = null
-  hadCheckpoint = false
-  /** The height of the last final block that both sides of the partition have in common. */
-  #baseHeight: number
-  #settled = false
-  readonly #halves = new Map<'left' | 'right', Map<number, ClassBlock>>([
-    ['left', new Map()],
-    ['right', new Map()]
-  ])
+  readonly name: ExperimentName
+  readonly partition: PartitionLog | null
+  affected: ReadonlySet<Hex>
+  until: number
+  #endedAt: number | null = null
+  #room: RoomSnapshot
+  #updatedAt: number
+  readonly #obstacle: Obstacle | null
+  readonly #settledAt: number
+  readonly #startWeights: Weights
   readonly #usualMs: number | null
-  #heightAtEnd = 0
+  readonly #volunteers = new Set<Hex>()
+  readonly #turns = { all: 0, lost: 0 }
+  #lapse: Evidence['lapse'] = null
+  #pausedBy: Evidence['pausedBy'] = null
+  #wasRecovered = false
+  #hadCheckpoint = false
+  #blocksWithoutTargets = 0
+  /** How long the partition has been in force since both halves last finalised a block together. */
+  #heldMs = 0
+  #finals = 0
+  #lastFinalAt: number
+  #longestMs = 0
+  #blocksAfter = 0
+  #afterMs: number | null = null
+  /** A conclusive verdict, which later events do not change. */
+  #conclusion: Verdict | null = null
 
   constructor(
-    readonly name: ExperimentName,
-    public affected: ReadonlySet<Hex>,
-    public sides: Sides | null,
-    readonly since: number,
-    readonly finals: FinalBlockLog
+    { name, targets, present, obstacle }: ExperimentPlan,
+    room: RoomSnapshot,
+    chain: FinalBlockLog,
+    readonly attendance: Attendance,
+    readonly since: number
   ) {
+    this.name = name
     this.until = since + DURATIONS_MS[name]
-    this.#baseHeight = finals.height
-    this.#usualMs = finals.medianIntervalMs(since)
+    this.#room = room
+    this.#updatedAt = this.#lastFinalAt = since
+    this.#obstacle = obstacle
+    this.#settledAt = since + SETTLING_MS
+    this.#startWeights = room.weights
+    this.#usualMs = chain.medianIntervalMs
+    const halves = { left: targets, right: present.filter(key => !targets.includes(key)) }
+    this.partition = name === 'split' ? new PartitionLog(halves, room, chain, this.#settledAt) : null
+    this.affected = new Set(name === 'split' ? [] : targets)
   }
 
   get isOver(): boolean {
-    return this.endedAt !== null
+    return this.#endedAt !== null
   }
 
-  sideOf(publicKey: Hex): 'left' | 'right' | null {
-    if (this.sides === null) return null
-    return this.sides.left.has(publicKey) ? 'left' : this.sides.right.has(publicKey) ? 'right' : null
+  /** The validator set that the experiment is about. */
+  get weights(): Weights {
+    return this.partition?.weights ?? this.#startWeights
   }
 
-  /** Records the student who volunteers to equivocate. Only the first volunteer is accepted. */
+  /** Accepts the first volunteer to equivocate, or a replacement for one who has opted out. */
   volunteer(publicKey: Hex): void {
-    if (this.affected.size === 0) this.affected = new Set([publicKey])
+    if (this.#room.convicted.includes(publicKey) || this.#convictedCount > 0) return
+    if (![...this.affected].every(key => this.attendance.hasOptedOut(key))) return
+    this.affected = new Set([publicKey])
+    this.#volunteers.add(publicKey)
   }
 
-  /** Assigns a student who joins during a partition to the smaller side. */
-  admit(publicKey: Hex): void {
-    if (this.sides === null || this.isOver || this.sideOf(publicKey) !== null) return
-    const { left, right } = this.sides
-    this.sides =
-      left.size <= right.size
-        ? { left: new Set([...left, publicKey]), right }
-        : { left, right: new Set([...right, publicKey]) }
+  recordReport(publicKey: Hex, report: StudentReport): void {
+    if (this.partition === null || this.isOver) return
+    const { bridgedAt } = this.partition
+    this.partition.recordReport(publicKey, report)
+    if (this.partition.bridgedAt === bridgedAt) return
+    this.#heldMs = 0
+    this.#lapse ??= 'not-applied'
   }
 
-  recordReport(publicKey: Hex, { blocks }: StudentReport, now: number): void {
-    this.#settle(now)
-    const side = this.sideOf(publicKey)
-    if (side === null || this.isOver || !this.#settled) return
-    const sideBlocks = this.#halves.get(side)!
-    for (const block of blocks) {
-      const known = sideBlocks.get(block.height)
-      // The nodes on one side of a partition can switch branches, so a newer report replaces any
-      // block that is not final.
-      if (block.height > this.#baseHeight && known?.final !== true) sideBlocks.set(block.height, block)
-    }
-    for (const height of sideBlocks.keys()) if (sideBlocks.size > MAX_BLOCKS) sideBlocks.delete(height)
-  }
-
-  #settle(now: number): void {
-    if (this.#settled || now < this.since + SETTLING_MS) return
-    this.#settled = true
-    this.#baseHeight = Math.max(this.#baseHeight, this.finals.height)
+  /** @param finals the blocks that the host's node has finalised since the last update */
+  update(room: RoomSnapshot, finals: readonly VerifiedBlock[], now: number): void {
+    this.#room = room
+    if (this.#endedAt === null) this.#observe(finals, now)
+    else for (const block of finals) this.#recordAfterEnd(block, this.#endedAt, now)
+    this.#updatedAt = now
+    if (this.isOver && this.#verdict.state === 'conclusive') this.#conclusion = this.#verdict
   }
 
   end(now: number): void {
-    this.endedAt ??= now
-    this.#heightAtEnd = Math.max(
-      this.finals.height,
-      ...[...this.#halves.values()].flatMap(blocks =>
-        [...blocks.values()].flatMap(({ final, height }) => (final ? [height] : []))
-      )
-    )
+    this.#endedAt ??= now
+    this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
   }
 
-  #half(side: 'left' | 'right', votes: ReadonlySet<Hex>): PartitionSide {
-    const members = side === 'left' ? this.sides!.left : this.sides!.right
-    const blocks = [...this.#halves.get(side)!.values()].sort((a, b) => a.height - b.height)
-    const isKnown = this.isOver && blocks.every(({ height }) => this.finals.hashAt(height) !== null)
-    return {
-      voters: [...members].filter(key => votes.has(key)).length,
-      blocks,
-      finals: blocks.filter(({ final }) => final).length,
-      dropped: isKnown ? blocks.filter(({ hash, height }) => this.finals.hashAt(height) !== hash).length : null
+  #observe(finals: readonly VerifiedBlock[], now: number): void {
+    const lapse = this.#currentLapse
+    this.#lapse = lapse ?? this.#lapse
+    if (lapse === null) this.#heldMs += Math.max(0, now - Math.max(this.#updatedAt, this.#settledAt))
+    const missing = this.#room.missing?.map(({ publicKey }) => publicKey)
+    const isOnlyTargets = lapse === null && missing?.length !== 0 && missing?.every(key => this.affected.has(key))
+    this.#pausedBy = missing === undefined ? null : isOnlyTargets === true ? 'targets' : 'others'
+    for (const block of finals) {
+      this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
+      this.#lastFinalAt = now
+      // The block that includes an earlier checkpoint can follow it by a moment.
+      if (block.isRecovery && now > this.#settledAt) {
+        this.#hadCheckpoint = true
+        this.#wasRecovered ||= lapse === null
+      }
+      if (block.timestamp <= this.#settledAt) continue
+      this.#finals++
+      if (this.name === 'slow') this.#recordSlowBlock(block, lapse === null, now)
+      else if (block.voters.some(key => this.affected.has(key))) {
+        this.#blocksWithoutTargets = 0
+        if (this.name !== 'lie') this.#lapse ??= 'not-applied'
+      } else this.#blocksWithoutTargets++
     }
   }
 
-  halves(votes: ReadonlySet<Hex>): [PartitionSide, PartitionSide] | null {
-    return this.sides === null ? null : [this.#half('left', votes), this.#half('right', votes)]
+  #recordSlowBlock({ leader, rank, signers }: VerifiedBlock, isSlow: boolean, now: number): void {
+    if (!isSlow) return
+    if (signers?.some(key => this.affected.has(key)) === false) this.#blocksWithoutTargets++
+    if (leader === null || !this.affected.has(leader)) return
+    this.#turns.all++
+    if (rank === 0) return
+    this.#turns.lost++
+    this.until = Math.min(this.until, now + AFTER_TURN_MS)
   }
 
-  view(votes: ReadonlySet<Hex>): Experiment {
-    return { name: this.name, since: this.since, until: this.until, halves: this.halves(votes) }
+  #recordAfterEnd(block: VerifiedBlock, endedAt: number, now: number): void {
+    if (block.timestamp > endedAt) {
+      this.#blocksAfter++
+      this.#afterMs ??= now - endedAt
+      return
+    }
+    // After a checkpoint, one half can be a quorum that it was not during the partition.
+    this.#hadCheckpoint ||= this.partition !== null && block.isRecovery
+    if (!this.#hadCheckpoint) this.partition?.recordHealed(block)
+  }
+
+  /** Returns why the fault is not in force at the moment, or null if it is. */
+  get #currentLapse(): Evidence['lapse'] {
+    const { attendance, partition } = this
+    const hasOptOut = (keys: Iterable<Hex>): boolean => [...keys].some(key => attendance.hasOptedOut(key))
+    const awake = (keys: Iterable<Hex>): Hex[] => [...keys].filter(key => attendance.isAwake(key))
+    if (partition === null) {
+      if (hasOptOut(this.affected)) return 'opted-out'
+      // A sleeping device is as good as disconnected, but it cannot be slow or equivocate.
+      const mustBeAwake = this.name === 'slow' || this.name === 'lie'
+      return mustBeAwake && awake(this.affected).length < this.affected.size ? 'asleep' : null
+    }
+    // The other half still blocks a student who opts out, so it takes one on each side to link them.
+    const { left, right } = partition.members
+    if (hasOptOut(left) && hasOptOut(right)) return 'opted-out'
+    return isQuorum(totalWeight(this.weights, awake([...left, ...right])), totalWeight(this.weights)) ? null : 'asleep'
+  }
+
+  get #convictedCount(): number {
+    return this.#room.convicted.filter(key => this.#volunteers.has(key)).length
+  }
+
+  get #verdict(): Verdict {
+    if (this.#conclusion !== null) return this.#conclusion
+    if (this.#obstacle !== null) return inconclusive(this.#obstacle)
+    const { partition, weights } = this
+    const { blockIntervalMs } = this.#room
+    const blocksToCheck = this.name === 'lie' ? EVIDENCE_BLOCKS : 1
+    const isTimedOut = this.#endedAt !== null && this.#updatedAt - this.#endedAt > CHECK_TIMEOUT_MS
+    return verdictOf({
+      name: this.name,
+      lapse: this.#lapse,
+      check: this.#blocksAfter >= blocksToCheck ? 'done' : isTimedOut ? 'timed-out' : 'running',
+      blocksWithoutTargets: this.#blocksWithoutTargets,
+      wasRecovered: this.#wasRecovered,
+      pausedBy: this.#pausedBy,
+      turns: this.#turns,
+      hasVolunteer: this.#volunteers.size > 0,
+      isConvicted: this.#convictedCount > 0,
+      partition: partition && {
+        finalisingHalves: SIDES.filter(side => partition.finalsOf(side).length > 0).length,
+        hasConflict: partition.hasConflict,
+        hasQuorumHalf: SIDES.some(side =>
+          isQuorum(totalWeight(weights, partition.members[side]), totalWeight(weights))
+        ),
+        hasHeld: this.#heldMs >= MIN_HELD_INTERVALS * blockIntervalMs
+      }
+    })
+  }
+
+  get #halves(): Experiment['halves'] {
+    const isHealed = this.#blocksAfter > 0
+    return this.partition && [this.partition.view('left', isHealed), this.partition.view('right', isHealed)]
+  }
+
+  /** Returns the running experiment, or null once it has ended. */
+  get view(): Experiment | null {
+    if (this.isOver) return null
+    return {
+      name: this.name,
+      since: this.since,
+      until: this.until,
+      halves: this.#halves,
+      hadCheckpoint: this.#hadCheckpoint,
+      lostTurns: this.#turns.lost,
+      convicted: this.#convictedCount,
+      hasResult:
+        this.#verdict.state === 'conclusive' || (this.partition !== null && this.#verdict.state === 'checking'),
+      ...(this.#obstacle !== null && { obstacle: this.#obstacle })
+    }
   }
 
   /** Returns the experiment's outcome, or null while it is still running. */
-  outcome(votes: ReadonlySet<Hex>, voters: number, needed: number, convicted: number): Outcome | null {
-    if (this.endedAt === null) return null
-    const [begun, ended] = [this.since, this.endedAt]
-    const times = this.finals.timesAbove(0)
-    const during = times.filter(at => at > begun && at <= ended)
-    const boundaries = [begun, ...during, ended]
-    const after = this.finals.timesAbove(this.#heightAtEnd).find(at => at > ended)
+  get outcome(): Outcome | null {
+    if (this.#endedAt === null) return null
+    const voters = totalWeight(this.weights)
     return {
       name: this.name,
-      halves: this.halves(votes),
+      verdict: this.#verdict,
+      halves: this.#halves,
       hit: this.affected.size,
-      finals: during.length,
-      lastedMs: ended - begun,
+      hitVotes: totalWeight(this.weights, this.affected),
+      finals: this.#finals,
+      lastedMs: this.#endedAt - this.since,
       usualMs: this.#usualMs,
-      longestMs: Math.max(...boundaries.slice(1).map((at, i) => at - boundaries[i]!)),
-      afterMs: after === undefined ? null : after - ended,
-      convicted,
-      hadCheckpoint: this.hadCheckpoint,
+      longestMs: this.#longestMs,
+      afterMs: this.#afterMs,
+      convicted: this.#convictedCount,
+      hadCheckpoint: this.#hadCheckpoint,
+      lostTurns: this.#turns.lost,
       voters,
-      needed
+      needed: quorumWeight(voters)
     }
   }
 }

@@ -1,72 +1,44 @@
-/**
- * Records each final block and the time at which it was first reported. The reports come from
- * students' nodes and from the server's own node.
- */
-import type { ClassBlock, StudentReport } from '../../bridge/classroom'
+/** Records the final blocks of the host's own node. Students' reports never enter this log. */
+import type { ClassBlock } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
+import type { VerifiedBlock } from '../views/finalityView'
 
-/**
- * The maximum number of final blocks in the log, enough for a one-hour lesson at two seconds per
- * block.
- */
-const MAX_BLOCKS = 2048
-
-interface LoggedBlock {
-  hash: Hex
-  proposer: Hex
-  at: number
-}
+/** The maximum number of blocks in the log. It covers an experiment at one block per second. */
+const MAX_BLOCKS = 256
+/** The number of blocks used for the median interval, about half a minute in a fast room. */
+const MEDIAN_WINDOW_BLOCKS = 16
 
 export class FinalBlockLog {
-  readonly #byHeight = new Map<number, LoggedBlock>()
-  height = 0
+  /** In ascending order of height. */
+  #blocks: VerifiedBlock[] = []
 
-  /**
-   * @param isTrusted true for the server's own node, whose blocks override those reported by
-   *   students
-   */
-  record({ finalHeight, blocks }: StudentReport, now: number, isTrusted = false): void {
-    // The reported `finalHeight` alone is not trusted. Only blocks that the report lists count.
-    const finalBlocks = blocks.filter(block => block.final && block.height <= finalHeight)
-    for (const { height, hash, maker: proposer } of finalBlocks) {
-      const known = this.#byHeight.get(height)
-      if (known === undefined || (isTrusted && known.hash !== hash))
-        this.#byHeight.set(height, { hash, proposer, at: known?.at ?? now })
-    }
-    this.height = Math.max(this.height, ...finalBlocks.map(({ height }) => height))
-    for (const height of this.#byHeight.keys()) {
-      if (this.#byHeight.size <= MAX_BLOCKS) return
-      this.#byHeight.delete(height)
-    }
+  get latest(): VerifiedBlock | null {
+    return this.#blocks.at(-1) ?? null
+  }
+
+  get height(): number {
+    return this.latest?.height ?? 0
+  }
+
+  /** @returns the blocks that were not in the log yet */
+  record(finals: readonly VerifiedBlock[]): VerifiedBlock[] {
+    const added = finals.filter(({ height }) => height > this.height)
+    this.#blocks = [...this.#blocks, ...added].slice(-MAX_BLOCKS)
+    return added
   }
 
   /** Returns the hash of the final block at this height, or null if none is known. */
   hashAt(height: number): Hex | null {
-    return this.#byHeight.get(height)?.hash ?? null
+    return this.#blocks.find(block => block.height === height)?.hash ?? null
   }
 
   newest(count: number): ClassBlock[] {
-    const heights = [...this.#byHeight.keys()].sort((a, b) => a - b).slice(-count)
-    return heights.map(height => ({ height, ...blockFieldsOf(this.#byHeight.get(height)!), final: true }))
+    return this.#blocks.slice(-count).map(block => classBlockOf(block, true))
   }
 
-  /**
-   * Returns the times at which blocks above this height were first reported, in ascending order.
-   */
-  timesAbove(height: number): number[] {
-    return [...this.#byHeight].flatMap(([at, seen]) => (at > height ? [seen.at] : [])).sort((a, b) => a - b)
-  }
-
-  /**
-   * Returns the median interval between recent final blocks up to `now`, or null if there are fewer
-   * than three intervals.
-   */
-  medianIntervalMs(now: number): number | null {
-    const times = [...this.#byHeight.values()]
-      .map(({ at }) => at)
-      .filter(at => at <= now)
-      .sort((a, b) => a - b)
-      .slice(-MEDIAN_WINDOW_BLOCKS)
+  /** Returns the median interval between recent blocks, or null with fewer than three intervals. */
+  get medianIntervalMs(): number | null {
+    const times = this.#blocks.slice(-MEDIAN_WINDOW_BLOCKS).map(({ timestamp }) => timestamp)
     const intervals = times
       .slice(1)
       .map((at, i) => at - times[i]!)
@@ -75,10 +47,7 @@ export class FinalBlockLog {
   }
 }
 
-/** The number of blocks used for the median interval, about half a minute in a fast room. */
-const MEDIAN_WINDOW_BLOCKS = 16
-
-const blockFieldsOf = ({ hash, proposer }: LoggedBlock): Pick<ClassBlock, 'hash' | 'maker'> => ({
-  hash,
-  maker: proposer
-})
+export const classBlockOf = (
+  { height, hash, proposer }: Pick<VerifiedBlock, 'height' | 'hash' | 'proposer'>,
+  final: boolean
+): ClassBlock => ({ height, hash, maker: proposer, final })

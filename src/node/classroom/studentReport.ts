@@ -1,27 +1,72 @@
+/** Builds the report that a student's node sends to the host of the class, and reads it there. */
+import type { ClassBlock, StudentReport } from '../../bridge/classroom'
+import type { NodeSlices, Status } from '../../bridge/views'
+import { fromHex, toHex } from '../../core/encoding/bytes'
+import { encode } from '../../core/encoding/codec'
+import { Certificate, Header } from '../../core/schema'
+
+/** The maximum number of blocks in a report, which is the length of the longest tentative chain. */
+export const MAX_REPORTED_BLOCKS = 48
 /**
- * Builds the report that a student's node sends to the classroom server. The report lists the
- * node's head and the newest blocks before it.
+ * A report includes the certificate only while the node has at most this many blocks above it. By
+ * then the host has received it several times, and both would not fit in one message.
  */
-import type { StudentReport } from '../../bridge/classroom'
-import type { ChainView, Status } from '../../bridge/views'
+const MAX_BLOCKS_WITH_PROOF = 16
+/** The maximum length of a proof in hex digits. A quorum of a full class takes about 9,000. */
+const MAX_PROOF_LENGTH = 12_000
+/** The length of a hash and of a public key. */
+const ID_BYTES = 32
+
+interface ReportingNode {
+  status(): Pick<Status, 'finalHeight'>
+  slices(): Pick<NodeSlices, 'chain'>
+  /** A light node stores no certificates, so it lacks this method. */
+  finalCertificate?(): { header: Header; certificate: Certificate } | null
+}
 
 /**
- * The maximum number of blocks in a student's report. It must cover all the unfinalised blocks that
- * one side of a partition builds during a classroom experiment.
+ * @param isPartitioned whether the teacher has split the room. At any other time the host's own
+ *   node sees all blocks, so the report lists none.
  */
-const REPORTED_BLOCKS = 48
-
-export function studentReportOf(
-  { finalHeight }: Pick<Status, 'finalHeight'>,
-  chain: ChainView | undefined
-): StudentReport {
-  const byHash = new Map(chain?.blocks.map(block => [block.hash, block]))
-  const blocks: StudentReport['blocks'] = []
+export function studentReportOf(node: ReportingNode, isPartitioned: boolean): StudentReport {
+  const { finalHeight } = node.status()
+  if (!isPartitioned) return { finalHeight, blocks: [] }
+  const { chain } = node.slices()
+  const byHash = new Map(chain.blocks.map(block => [block.hash, block]))
+  const blocks: ClassBlock[] = []
   for (
-    let block = byHash.get(chain?.headHash ?? '');
-    block !== undefined && blocks.length < REPORTED_BLOCKS;
+    let block = byHash.get(chain.headHash);
+    block !== undefined && block.height > finalHeight && blocks.length < MAX_REPORTED_BLOCKS;
     block = byHash.get(block.parent)
   )
-    blocks.unshift({ height: block.height, hash: block.hash, maker: block.proposer, final: block.status === 'final' })
-  return { finalHeight, blocks }
+    blocks.unshift({ height: block.height, hash: block.hash, maker: block.proposer, final: false })
+  const final = blocks.length > MAX_BLOCKS_WITH_PROOF ? null : node.finalCertificate?.()
+  if (final == null) return { finalHeight, blocks }
+  const proof = {
+    header: toHex(encode(Header, final.header)),
+    certificate: toHex(encode(Certificate, final.certificate))
+  }
+  return { finalHeight, blocks, ...(proof.header.length + proof.certificate.length <= MAX_PROOF_LENGTH && { proof }) }
 }
+
+/** Returns the well-formed parts of an untrusted report, or null if it is malformed. */
+export function readStudentReport(report: unknown): StudentReport | null {
+  const { blocks, finalHeight, proof } = (report ?? {}) as Record<string, unknown>
+  if (!Number.isSafeInteger(finalHeight) || !Array.isArray(blocks)) return null
+  const { certificate, header } = (proof ?? {}) as Record<string, unknown>
+  return {
+    finalHeight: finalHeight as number,
+    blocks: blocks.slice(-MAX_REPORTED_BLOCKS).flatMap(readBlock),
+    ...(typeof header === 'string' && typeof certificate === 'string' && { proof: { header, certificate } })
+  }
+}
+
+/** Ignores the block's `final` flag, because only a certificate makes a block final. */
+function readBlock(block: unknown): ClassBlock[] {
+  const { hash, height, maker } = (block ?? {}) as Record<string, unknown>
+  return Number.isSafeInteger(height) && isId(hash) && isId(maker)
+    ? [{ height: height as number, hash, maker, final: false }]
+    : []
+}
+
+const isId = (value: unknown): value is string => typeof value === 'string' && fromHex(value)?.length === ID_BYTES

@@ -35,6 +35,8 @@ import type { PeerId, ScriptRunner, StoredChunk, Topic, Verdict } from '../ports
 import { SocialQueries } from './social/socialQueries'
 import { OwnAgent } from './production/ownAgent'
 import { listing } from './views/listing'
+import { finalCertificate, finalityView } from '../views/finalityView'
+import type { FinalityView } from '../views/finalityView'
 import { LogBuffer } from '../views/logBuffer'
 import { miningView } from '../views/miningView'
 import { miningLogLine, Narrator } from '../views/narrator'
@@ -303,6 +305,15 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     )
     const { parted, conflictingPeers } = this.#whereabouts
     return { ...status, parted, conflictingPeers }
+  }
+
+  /** @param above final blocks up to this height are omitted */
+  finality(above: number): FinalityView {
+    return finalityView(this.#core, above)
+  }
+
+  finalCertificate(): ReturnType<typeof finalCertificate> {
+    return finalCertificate(this.#core)
   }
 
   mining(): MiningStatus {

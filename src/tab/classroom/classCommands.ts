@@ -54,7 +54,8 @@ export async function handleClassRequest(
     await hostClass(node, await signerOf(node))
     return OK
   }
-  if ('tell' in request) return { ok: true, value: studentReportOf(node.runtime.status(), node.runtime.slices().chain) }
+  if ('tell' in request)
+    return { ok: true, value: studentReportOf(node.runtime, injectors.get(node)?.isPartitioned === true) }
   const { network, runtime } = node
   const injector =
     injectors.get(node) ??

@@ -28,6 +28,7 @@ describe('explaining why a block won (R1)', () => {
   it('addresses the user as "you" only in a live network', () => {
     const me = { ...moth, mine: true }
     expect(winnerText([me, fern], proposedBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
+    expect(winnerText([], { ...proposedBy(me), totalWeight: 1 }, MIDNIGHT, false)).toContain('only validator')
     expect(winnerText([], { ...proposedBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe(
       'Moth’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.'
     )

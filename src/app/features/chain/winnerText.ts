@@ -19,7 +19,8 @@ const MAX_SKIPPED_NAMES = 2
 export function winnerText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
   if (block.checkpointHeight !== undefined) return t.story.checkpoint(block.proposerName)
   const story = winnerStory(candidates, block)
-  if (story.kind === 'unknown') return t.story.unknown(story.proposerName)
+  if (story.kind === 'unknown')
+    return (block.totalWeight === 1 ? t.story.soleVoter : t.story.unknown)(story.proposerName)
   const { first, only, fallback, places } = familyText(rules, candidates)
   const { name } = story.winner
   const mine = live && story.winner.mine

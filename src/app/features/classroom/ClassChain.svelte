@@ -3,34 +3,37 @@
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { classText as c } from '../../i18n/classroom'
   import { avatarAt } from '../../ui/avatars/avatars'
+  import FittedName from './FittedName.svelte'
 
   /**
    * Shows a chain from left to right. Each block carries its proposer's avatar and gets a double
-   * border once it is final. `firstLabel` adds a labelled final block at the start.
+   * border once it is final. `firstLabel` adds a labelled final block at the start, and `slots` is
+   * the number of blocks that fill the width.
    */
   let {
     board,
     blocks,
+    slots,
     firstLabel = null
-  }: { board: ClassBoard; blocks: readonly ClassBlock[]; firstLabel?: string | null } = $props()
+  }: { board: ClassBoard; blocks: readonly ClassBlock[]; slots: number; firstLabel?: string | null } = $props()
   const findProposer = (proposer: string) =>
     [board.server, ...board.pupils].find(({ publicKey }) => publicKey === proposer)
 </script>
 
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<ol aria-label={c.chain} tabindex="0">
-  {#if firstLabel !== null}<li class="final all">
-      <strong>{firstLabel}</strong><span class="state">✓ {c.final}</span>
+<ol aria-label={c.chain} tabindex="0" style:--slots={slots}>
+  {#if firstLabel !== null}<li class={['final', 'all', { skips: blocks.length >= slots }]}>
+      <strong>{firstLabel}</strong>
     </li>{/if}
-  {#each blocks as block (block.hash)}
+  {#each blocks.slice(firstLabel === null ? -slots : 1 - slots) as block (block.height)}
     {@const proposer = findProposer(block.maker)}
     <li class={{ final: block.final }}>
-      {#if proposer}<Avatar known={avatarAt(proposer.place)} size="2.2em" eyes="open" />{:else}<span class="number"
-          >{c.block(block.height)}</span
-        >{/if}
-      {#if proposer}<span class="maker" translate="no">{board.namesHidden ? c.block(block.height) : proposer.name}</span
-        >{/if}
+      <span class="number">
+        {#if proposer}<Avatar known={avatarAt(proposer.place)} size="1.6em" eyes="open" />{/if}
+        {c.block(block.height)}
+      </span>
+      {#if proposer && !board.namesHidden}<span class="maker"><FittedName name={proposer.name} /></span>{/if}
       <span class="visually-hidden">{block.final ? c.final : c.notFinal}</span>
     </li>
   {/each}
@@ -40,7 +43,7 @@
   ol {
     display: flex;
     align-items: stretch;
-    min-height: 5.4em;
+    min-height: 4.9em;
     overflow-x: auto;
     overflow-y: hidden;
   }
@@ -48,10 +51,11 @@
     position: relative;
     display: grid;
     align-content: center;
-    justify-items: center;
-    gap: 0.15em;
-    width: 6.9em;
-    padding: 0.4em 0.3em;
+    flex: none;
+    grid-template-columns: minmax(0, 1fr);
+    width: max(6.4em, calc((100% + 1em) / var(--slots) - 1.01em));
+    padding: 0.2em;
+    text-align: center;
     border: 0.18em dashed var(--edge);
     border-radius: 0.9em;
     background: var(--card);
@@ -66,28 +70,26 @@
     width: 1em;
     border-top: 0.24em solid var(--edge);
   }
+  /* Older blocks are left out after the labelled one. */
+  .skips + li::before {
+    border-top-style: dotted;
+  }
   .final {
     border: 0.34em double var(--good);
   }
   .all {
-    width: 8.4em;
-    text-align: center;
     line-height: 1.2;
   }
-  .state {
-    color: var(--good);
-    font-weight: 700;
-  }
   .maker {
-    max-width: 100%;
-    overflow: hidden;
-    font-size: 0.95em;
-    font-weight: 650;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    font-size: 1.25em;
   }
   .number {
-    font-size: 1.4em;
-    font-weight: 700;
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 0.3em;
+    color: var(--muted);
+    font-size: 1.15em;
+    font-weight: 600;
   }
 </style>

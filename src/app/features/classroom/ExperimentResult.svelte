@@ -6,62 +6,93 @@
   /** Shows the class's predictions next to the observed outcome of the experiment. */
   let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } =
     $props()
+  const MAX_OPTIONS_IN_COLUMN = 3
   const counts = $derived(question?.counts ?? null)
   const maxCount = $derived(Math.max(1, ...(counts ?? [])))
   const correctIndex = $derived(outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : null)
-  const voters = $derived(Math.max(1, outcome?.voters ?? board.voters))
-  const facts = $derived.by(() => {
-    if (outcome === null || outcome.halves !== null || outcome.name === 'pause') return []
-    const { finals, lastedMs, longestMs, usualMs } = outcome
-    return [c.finals(finals, lastedMs), ...(usualMs === null ? [] : [c.usual(usualMs)]), c.longest(longestMs)]
+  const isUndecided = $derived(question?.about === outcome?.name && outcome?.verdict?.state === 'inconclusive')
+  /** The bars that are compared with the quorum. */
+  const lanes = $derived.by((): { label: string; votes: number; note?: string; isFinal?: boolean }[] => {
+    if (outcome === null || outcome.name === 'pause') return []
+    const { afterMs, halves, hit, hitVotes, voters } = outcome
+    if (halves === null)
+      return hitVotes === undefined || hit === 0
+        ? []
+        : [
+            { label: c.affectedNodes(hit), votes: hitVotes },
+            { label: c.otherNodes, votes: voters - hitVotes }
+          ]
+    // Until the check is complete, the host may not know all final blocks of a half.
+    const isKnown = outcome.verdict?.state === 'conclusive'
+    return [
+      ...halves.map((half, i) => ({
+        label: c.halves[i]!,
+        votes: half.voters,
+        note: isKnown ? c.blocksOf(half.blocks.length, half.finals) : undefined,
+        isFinal: isKnown && half.finals > 0
+      })),
+      {
+        label: c.together,
+        votes: voters,
+        note: afterMs === null ? c.finalSoon : c.finalAfter(afterMs),
+        isFinal: afterMs !== null
+      }
+    ]
   })
+  const facts = $derived.by(() => {
+    if (outcome === null) return []
+    const { afterMs, finals, halves, lastedMs, longestMs, lostTurns = 0, usualMs } = outcome
+    if (outcome.name === 'pause') return [afterMs === null ? c.finalSoon : `${c.together}: ${c.finalAfter(afterMs)}`]
+    if (halves !== null) return halves.flatMap(({ dropped }, i) => (dropped ? [c.dropped(c.halves[i]!, dropped)] : []))
+    return [
+      lostTurns > 0 ? c.results.lostTurns(lostTurns) : c.finals(finals, lastedMs),
+      ...(usualMs === null ? [] : [c.usual(usualMs)]),
+      c.longest(longestMs)
+    ]
+  })
+  const shareOf = (votes: number) => `${(100 * votes) / Math.max(1, outcome?.voters ?? board.voters)}%`
 </script>
 
-<div class={['result', counts !== null && outcome !== null && 'both']}>
-  {#if question && counts}
-    <section>
-      <h2>{c.predictions}</h2>
+<div class={['result', question !== null && outcome !== null && 'both']}>
+  {#if question}
+    <section class={{ many: question.options.length > MAX_OPTIONS_IN_COLUMN }}>
+      <div class="title">
+        <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
+        {#if outcome}<p class="small">{question.text}</p>{/if}
+      </div>
       {#each question.options as option, i (i)}
-        <div class={{ right: i === correctIndex }}>
+        {@const isRight = counts !== null && i === correctIndex}
+        <div class={{ right: isRight }}>
           <p>
-            {String.fromCharCode(65 + i)} <strong>{option}</strong>{#if i === correctIndex}<span class="good"
-                >&nbsp;✓ {c.right}</span
+            {String.fromCharCode(65 + i)} <strong>{option}</strong>{#if isRight}<span class="good"
+                >&nbsp;✓&nbsp;{c.right}</span
               >{/if}
           </p>
-          <div class="bar"><span style:width="{(78 * counts[i]!) / maxCount}%"></span>{counts[i]}</div>
+          {#if counts}<div class="bar"><span style:width="{(78 * counts[i]!) / maxCount}%"></span>{counts[i]}</div>{/if}
         </div>
       {/each}
+      {#if counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
     </section>
   {/if}
   {#if outcome}
     <section class="happened">
       <h2>{c.happened}</h2>
-      {#if outcome.halves}
+      {#if lanes.length > 0}
         <div class="lanes">
-          {#each outcome.halves as half, i (i)}
-            <div>
-              <p><strong>{c.halves[i]}</strong></p>
-              <div class="lane"><span style:width="{(100 * half.voters) / voters}%">{half.voters}</span></div>
-              <p class="small">{c.blocksOf(half.blocks.length, half.finals)}</p>
+          {#each lanes as { isFinal, label, note, votes } (label)}
+            <div class={{ right: isFinal }}>
+              <p class="label">
+                <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
+              </p>
+              <div class="lane"><span class={{ none: votes === 0 }} style:width={shareOf(votes)}>{votes}</span></div>
             </div>
           {/each}
-          <div class="right">
-            <p><strong>{c.together}</strong></p>
-            <div class="lane">
-              <span style:width="100%">{outcome.voters}</span>
-            </div>
-            <p class="small">{outcome.afterMs === null ? c.finalSoon : `✓ ${c.finalAfter(outcome.afterMs)}`}</p>
-          </div>
-          <div class="line" style:left="{(100 * outcome.needed) / voters}%">
-            <span>{c.votesNeeded(outcome.needed)}</span>
-          </div>
+          <div class="line" style:left={shareOf(outcome.needed)}><span>{c.votesNeeded(outcome.needed)}</span></div>
         </div>
-        {#each outcome.halves as half, i (i)}
-          {#if (half.dropped ?? 0) > 0}<p class="fact">{c.dropped(c.halves[i]!, half.dropped!)}</p>{/if}
-        {/each}
-      {:else}
-        {#each facts as fact (fact)}<p class="fact">{fact}</p>{/each}
       {/if}
+      {#if facts.length > 0}<div>
+          {#each facts as fact (fact)}<p class="fact">{fact}</p>{/each}
+        </div>{/if}
     </section>
   {/if}
 </div>
@@ -70,16 +101,22 @@
   .result {
     display: grid;
     gap: 2em 4em;
-    align-content: start;
   }
   .both {
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1.35fr);
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr);
   }
   section {
     display: grid;
-    gap: 1.1em;
-    align-content: start;
+    grid-template-rows: auto;
+    gap: 0.6em 3em;
+    align-content: space-between;
     min-width: 0;
+  }
+  .many {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 30em), 1fr));
+  }
+  .title {
+    grid-column: 1 / -1;
   }
   h2 {
     font-size: 2em;
@@ -87,6 +124,7 @@
   p {
     font-size: 1.6em;
     line-height: 1.25;
+    overflow-wrap: anywhere;
   }
   .small {
     color: var(--muted);
@@ -120,8 +158,8 @@
   .lanes {
     position: relative;
     display: grid;
-    gap: 0.9em;
-    padding-top: 2.6em;
+    gap: 0.7em;
+    padding-top: 1.9em;
   }
   .lane {
     margin: 0.2em 0;
@@ -134,6 +172,21 @@
     color: var(--ground);
     font-weight: 700;
     line-height: 1.5em;
+  }
+  .lane .none {
+    background: none;
+    color: var(--text);
+  }
+  /* The label covers the quorum line where the two cross. */
+  .label {
+    position: relative;
+    z-index: 1;
+    width: fit-content;
+    background: var(--result-ground, var(--card));
+  }
+  .note {
+    color: var(--muted);
+    font-size: 0.875em;
   }
   .line {
     position: absolute;
@@ -151,6 +204,7 @@
     white-space: nowrap;
   }
   .fact {
+    font-size: 1.45em;
     font-weight: 600;
   }
   @media (max-width: 719px) {

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { ClassBoard, ClassStudent } from '../../../bridge/classroom'
+  import type { ClassBoard } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
+  import { weightOf } from '../../../core/classroom/readiness'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { classText as c } from '../../i18n/classroom'
   import { avatarAt } from '../../ui/avatars/avatars'
@@ -23,8 +24,11 @@
 
   function shuffle() {
     const draws = crypto.getRandomValues(new Uint32Array(present.length))
-    const drawn = present.map(({ publicKey }, i) => ({ publicKey, draw: draws[i]! })).sort((a, b) => a.draw - b.draw)
-    left = drawn.slice(0, Math.floor(present.length / 2)).map(({ publicKey }) => publicKey)
+    // Dealing in order of weight gives the halves about equal votes.
+    left = present
+      .map((student, i) => ({ student, draw: draws[i]! }))
+      .sort((a, b) => weightOf(b.student) - weightOf(a.student) || a.draw - b.draw)
+      .flatMap(({ student }, i) => (i % 2 === 1 ? [student.publicKey] : []))
   }
   /**
    * Whether the teacher has moved a student. Until then, the two halves of the partition are
@@ -75,13 +79,13 @@
     if (drag !== null && dragged) move(drag.key, drag.over)
     drag = null
   }
-  const isVoter = ({ votes }: ClassStudent) => votes
+  const votesOf = (students: ClassBoard['pupils']) => students.reduce((sum, student) => sum + weightOf(student), 0)
 </script>
 
 <div class="sides" bind:this={area}>
   {#each sides as students, i (i)}
     <section class={{ over: drag?.over === i }} aria-label={c.halves[i]}>
-      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(students.filter(isVoter).length, board.voters)}</span></h3>
+      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votesOf(students), board.voters)}</span></h3>
       <ul>
         {#each students as student (student.publicKey)}
           {@const moved = drag?.key === student.publicKey && drag.over >= 0}

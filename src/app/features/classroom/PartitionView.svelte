@@ -9,24 +9,31 @@
    * have a quorum.
    */
   let { board, halves }: { board: ClassBoard; halves: readonly [PartitionSide, PartitionSide] } = $props()
-  const MAX_BLOCKS_SHOWN = 3
+  const CHAIN_SLOTS = 4
+  /** Where votes have different weights, a missing vote is not a missing student. */
+  const hasEqualVotes = $derived(board.pupils.every(({ weight }) => weight === undefined))
+  /** The most empty seats that are drawn, which is a quorum of the largest validator set. */
+  const MAX_EMPTY_SEATS = 86
 </script>
 
 <div class="halves">
   {#each halves as half, i (i)}
     {@const students = board.pupils.filter(({ part }) => part === (i === 0 ? 'left' : 'right'))}
+    {@const missing = half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters)}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
-      <ClassChain {board} blocks={half.blocks.slice(-MAX_BLOCKS_SHOWN)} firstLabel={c.lastOfAll} />
-      <StudentGrid {board} {students} minSlots={board.needed} showsStates={false} />
-      <p class="can"><span aria-hidden="true">✓</span> {c.canMake}</p>
-      {#if half.voters >= board.needed}
-        <p class="can"><span aria-hidden="true">✓</span> {c.canFinal}</p>
-        <p class="why">{c.enough(board.needed)}</p>
-      {:else}
-        <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
-        <p class="why">{c.missing(board.needed, half.voters)}</p>
-      {/if}
+      <ClassChain {board} blocks={half.blocks} slots={CHAIN_SLOTS} firstLabel={c.lastOfAll} />
+      <p class="note">{c.tentative}</p>
+      <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
+      <div>
+        {#if missing === 0}
+          <p class="can"><span aria-hidden="true">✓</span> {c.canFinal}</p>
+          <p class="why">{c.enough(board.needed)}</p>
+        {:else}
+          <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
+          <p class="why">{c.missing(board.needed, half.voters)}</p>
+        {/if}
+      </div>
     </section>
   {/each}
   <svg class="divider" viewBox="0 0 40 600" preserveAspectRatio="none" aria-hidden="true"
@@ -38,13 +45,13 @@
   .halves {
     position: relative;
     display: grid;
-    grid-template-columns: 1fr 1fr;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
     gap: 4em;
   }
   section {
     display: grid;
-    gap: 0.8em;
-    align-content: start;
+    grid-template: auto auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: 0.4em;
     min-width: 0;
   }
   h2 {
@@ -59,8 +66,10 @@
     font-weight: 700;
     line-height: 1.2;
   }
-  p + p {
-    margin-top: -0.35em;
+  .note {
+    color: var(--muted);
+    font-size: 1.1em;
+    font-weight: 400;
   }
   .can span {
     color: var(--good);
@@ -69,16 +78,15 @@
     color: var(--bad);
   }
   .why {
-    padding-inline-start: 1.4em;
     color: var(--muted);
-    font-size: 1.6em;
+    font-size: 1.45em;
     font-weight: 400;
   }
   .divider {
     position: absolute;
-    inset: -2em auto -2em calc(50% - 1.2em);
+    inset: 0 auto 0 calc(50% - 1.2em);
     width: 2.4em;
-    height: calc(100% + 4em);
+    height: 100%;
     fill: none;
     stroke: var(--text);
     stroke-width: 12;
@@ -91,7 +99,7 @@
   }
   @media (max-width: 719px) {
     .halves {
-      grid-template-columns: minmax(0, 1fr);
+      grid-template: none / minmax(0, 1fr);
       gap: 2em;
     }
     .divider {

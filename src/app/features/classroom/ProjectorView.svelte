@@ -2,12 +2,13 @@
   import type { ClassBoard } from '../../../bridge/classroom'
   import { classText as c } from '../../i18n/classroom'
   import { pauseText } from '../../i18n/pausedRoom'
-  import ClassChain from './ClassChain.svelte'
+  import LiveChain from './LiveChain.svelte'
   import PartitionView from './PartitionView.svelte'
   import StudentGrid from './StudentGrid.svelte'
-  import { headline, isLoopbackAddress, pauseDetail } from './boardText'
+  import { headline, isLoopbackAddress, pauseDetail, voterCountText } from './boardText'
   import ExperimentResult from './ExperimentResult.svelte'
   import JoinInstructions from './JoinInstructions.svelte'
+  import ProjectedQuestion from './ProjectedQuestion.svelte'
 
   /**
    * The projector view of a class. The question, the join instructions and the students keep fixed
@@ -28,15 +29,22 @@
    * larger code scans from further away.
    */
   const MAX_STUDENTS_FOR_LARGE_QR = 15
-  const isQuestionOpen = $derived(board.question !== null && board.question.counts === null && board.outcome === null)
+  /** A longer heading, such as the teacher's own question, is set in smaller type. */
+  const MAX_LARGE_HEADING_LENGTH = 75
+  /** Classes saved by older versions still have their last question and outcome after the end. */
+  const { experiment, outcome, question } = $derived(
+    board.isOver ? { experiment: null, outcome: null, question: null } : board
+  )
+  const showsResult = $derived(experiment === null && (outcome !== null || question?.counts != null))
 </script>
 
-<div class={['projector', board.experiment?.halves && 'partitioned']}>
+<div class="projector">
   <header>
     <div>
-      <h1 tabindex="-1">{title.heading}</h1>
-      {#if notice}<p class="notice" role="status">{notice}</p>{:else if title.more}<p>
-          {title.more}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
+      <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
+      {#if notice}<p class="notice" role="status">{notice}</p>{:else if title.more}<p>{title.more}</p>{/if}
+      {#if !isEmpty}<p class="counts">
+          {voterCountText(board)}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
         </p>{/if}
     </div>
     {#if !isEmpty}<JoinInstructions
@@ -45,36 +53,31 @@
       />{/if}
   </header>
   <main>
-    {#if board.paused}<p class="paused" role="status">
+    {#if board.paused}<p class="warning" role="status">
         <strong>{pauseText.heading}</strong>
         {pauseDetail(board.paused.missing, board.namesHidden)}
+      </p>{:else if experiment?.obstacle}<p class="warning" role="status">
+        <strong>{c.readiness.running}</strong>
+        {c.results.reasons[experiment.obstacle]}
       </p>{/if}
-    {#if board.experiment?.halves}
-      <PartitionView {board} halves={board.experiment.halves} />
-    {:else if board.outcome || board.question?.counts}
-      <ExperimentResult {board} outcome={board.outcome} question={board.question} />
-    {:else if isEmpty}
-      <div class="empty">
-        <JoinInstructions {board} size="big" />
-        <p class={{ notice: isLoopbackAddress(board.address) }}>
-          {isLoopbackAddress(board.address) ? c.onlyHere : c.sameLetters}
-        </p>
-      </div>
-    {:else}
-      {#if isQuestionOpen && board.question}
-        <ol class="options">
-          {#each board.question.options as option, i (i)}<li>
-              <span>{String.fromCharCode(65 + i)}</span>
-              {option}
-            </li>{/each}
-          <li class="answered">{c.answered(board.question.answers, present.length)}</li>
-        </ol>
+    {#if question && !showsResult}<ProjectedQuestion {board} {question} isCompact={experiment !== null} />{/if}
+    <div class="stage">
+      {#if experiment?.halves}
+        <PartitionView {board} halves={experiment.halves} />
+      {:else if showsResult}
+        <ExperimentResult {board} {outcome} {question} />
+      {:else if isEmpty}
+        <div class="empty">
+          <JoinInstructions {board} size="big" />
+          <p class={{ notice: isLoopbackAddress(board.address) }}>
+            {isLoopbackAddress(board.address) ? c.onlyHere : c.sameLetters}
+          </p>
+        </div>
+      {:else}
+        <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
       {/if}
-      <StudentGrid {board} students={board.pupils} />
-      {#if !isQuestionOpen && board.blocks.length > 0}<div class="chain">
-          <ClassChain {board} blocks={board.blocks} />
-        </div>{/if}
-    {/if}
+    </div>
+    {#if !experiment?.halves && !showsResult && !isEmpty && board.blocks.length > 0}<LiveChain {board} />{/if}
   </main>
 </div>
 
@@ -85,11 +88,13 @@
    */
   .projector {
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr);
-    gap: 1.4em;
-    min-height: 100dvh;
-    padding: 1.2em 2.4em 1em;
-    font-size: max(13px, min(1.25vw, 2.22vh));
+    --result-ground: var(--ground);
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.9em;
+    height: 100dvh;
+    min-height: 45em;
+    padding: 1.1em 2.4em 1.2em;
+    font-size: max(10px, min(1.25vw, 100vh / 45.1));
   }
   header {
     display: grid;
@@ -98,92 +103,75 @@
     align-items: start;
   }
   h1 {
-    font-size: 2.9em;
-    line-height: 1.12;
+    font-size: 2.7em;
+    line-height: 1.1;
     letter-spacing: -0.02em;
+    overflow-wrap: anywhere;
+  }
+  .long {
+    font-size: 2.1em;
   }
   header p {
-    margin-top: 0.3em;
+    max-width: none;
+    margin-top: 0.15em;
     color: var(--muted);
-    font-size: 1.7em;
+    font-size: 1.5em;
+    line-height: 1.25;
+  }
+  header .counts {
+    color: var(--text);
+    font-weight: 700;
   }
   .left {
+    color: var(--accent);
     white-space: nowrap;
     font-variant-numeric: tabular-nums;
   }
   .empty p {
     font-size: 1.5em;
   }
+  header .notice,
   .notice {
     color: var(--accent);
     font-weight: 700;
   }
-  .paused {
+  .warning {
     max-width: none;
-    padding: 0.5em 0.8em;
+    padding: 0.25em 0.7em;
     border: 2px solid var(--warn);
     border-radius: 0.6em;
     background: var(--warn-soft);
-    font-size: 1.7em;
+    font-size: 1.4em;
+    line-height: 1.25;
   }
   main {
-    display: grid;
-    gap: 1.8em;
-    align-content: start;
-  }
-  .partitioned main {
-    gap: 1em;
-  }
-  .options {
     display: flex;
-    flex-wrap: wrap;
-    gap: 0.9em;
+    flex-direction: column;
+    gap: 0.8em;
   }
-  .options li {
-    display: flex;
-    flex: 1 1 auto;
-    align-items: center;
-    gap: 0.5em;
-    padding: 0.4em 0.7em;
-    border-radius: 0.6em;
-    background: var(--card);
-    font-size: 1.75em;
-    font-weight: 700;
-  }
-  .options span {
+  .stage {
     display: grid;
-    place-items: center;
-    width: 1.6em;
-    height: 1.6em;
-    border-radius: 0.35em;
-    background: var(--accent);
-    color: var(--on-accent);
-  }
-  .options .answered {
-    flex: 0 1 auto;
-    background: none;
-    font-size: 1.5em;
+    flex: 1 1 0;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
   }
   .empty {
     display: grid;
     place-content: center;
     justify-items: center;
     gap: 2em;
-    min-height: 60vh;
-  }
-  .chain {
-    overflow: hidden;
-    align-self: end;
   }
   @media (max-width: 719px) {
     .projector {
+      height: auto;
       padding: 1em;
+      font-size: 13px;
     }
     header {
       grid-template-columns: minmax(0, 1fr);
     }
-    .chain {
-      overflow-x: auto;
+    .stage {
+      flex: none;
     }
   }
 </style>

@@ -4,93 +4,157 @@
   import { classText as c } from '../../i18n/classroom'
   import { avatarAt } from '../../ui/avatars/avatars'
   import { eyesOf, stateText } from './boardText'
+  import FittedName from './FittedName.svelte'
+  import { fitGrid } from './gridLayout'
 
   /**
-   * A grid of students with their avatars and names. Empty placeholders fill it up to `minSlots`.
+   * A grid of students with their avatars and names, which grows or shrinks to fill its container.
+   * One half of a partition lists its voters first, then `emptySeats` for the votes that it lacks,
+   * and then its other students.
    */
   let {
     board,
     students,
-    minSlots = 0,
-    showsStates = true
-  }: { board: ClassBoard; students: readonly ClassStudent[]; minSlots?: number; showsStates?: boolean } = $props()
-  /**
-   * The number of grid columns, which grows with the number of students. Thirty students must fit
-   * below a question.
-   */
-  const columns = $derived(
-    Math.max(4, Math.ceil(Math.sqrt((minSlots > 0 ? 3.2 : 3.3) * Math.max(students.length, minSlots))))
+    emptySeats = 0,
+    isHalf = false,
+    showsServer = false
+  }: {
+    board: ClassBoard
+    students: readonly ClassStudent[]
+    emptySeats?: number
+    isHalf?: boolean
+    showsServer?: boolean
+  } = $props()
+  /** The largest names, as a share of the window's height. They stay smaller than the heading. */
+  const MAX_FONT_SHARE = 0.055
+  let width = $state(0)
+  let height = $state(0)
+  let windowHeight = $state(0)
+
+  const server = $derived<ClassStudent>({
+    ...board.server,
+    name: c.serverName(board.server.name),
+    state: 'here',
+    votes: board.server.voted !== undefined,
+    answered: false,
+    part: null
+  })
+  /** A number stands for an empty seat. */
+  const cells = $derived<(ClassStudent | number)[]>(
+    isHalf
+      ? [
+          ...students.filter(({ votes }) => votes),
+          ...Array.from({ length: emptySeats }, (_, i) => i),
+          ...students.filter(({ votes }) => !votes)
+        ]
+      : [...(showsServer ? [server] : []), ...students]
   )
+  const layout = $derived(fitGrid(cells.length, { width, height }, MAX_FONT_SHARE * windowHeight, !isHalf))
 </script>
 
-<ul class={{ half: minSlots > 0 }} aria-label={c.participants} style:--across={columns}>
-  {#each students as student (student.publicKey)}
-    <li class={student.state}>
-      <Avatar known={avatarAt(student.place)} size="var(--face)" eyes={eyesOf(student)} />
-      {#if !board.namesHidden}<span class="name" translate="no">{student.name}</span>{/if}
-      {#if showsStates}<span class={['state', stateText(student, board).startsWith('✓') && 'done']}
-          >{stateText(student, board)}</span
-        >{/if}
-    </li>
-  {/each}
-  {#each { length: Math.max(0, minSlots - students.length) }, i (i)}<li class="empty" aria-hidden="true"></li>{/each}
-</ul>
+<svelte:window bind:innerHeight={windowHeight} />
+<div bind:clientWidth={width} bind:clientHeight={height}>
+  <ul
+    class={{ beside: layout.isBeside, half: isHalf }}
+    aria-label={c.participants}
+    style:--columns={layout.columns}
+    style:--font="{layout.fontPx}px"
+  >
+    {#each cells as student (typeof student === 'number' ? student : student.publicKey)}
+      {#if typeof student === 'number'}
+        <li aria-hidden="true"><span class="seat"></span></li>
+      {:else}
+        {@const label = stateText(student, board)}
+        {@const isTarget = !isHalf && student.part !== null}
+        {@const isMissing = board.experiment !== null && student.voted === false}
+        <li class={{ faded: student.state === 'gone' || isMissing || (isHalf && !student.votes) }}>
+          <Avatar known={avatarAt(student.place)} size="var(--face)" eyes={eyesOf(student)} />
+          <span class="label">
+            {#if !board.namesHidden || student === server}<FittedName name={student.name} />{/if}
+            {#if !isHalf || !student.votes}<span class={['state', { done: label.startsWith('✓'), target: isTarget }]}
+                >{label}</span
+              >{/if}
+          </span>
+        </li>
+      {/if}
+    {/each}
+  </ul>
+</div>
 
 <style>
+  div {
+    position: relative;
+    min-height: 0;
+  }
   ul {
-    --columns: var(--across);
-    --face: min(7em, calc(36em / var(--columns)));
+    --face: 2.9em;
+    position: absolute;
+    inset: 0;
     display: grid;
     grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
-    gap: min(1.2em, calc(9em / var(--columns))) 0.5em;
-    align-content: start;
+    align-content: space-evenly;
+    font-size: var(--font);
   }
   .half {
-    --face: min(4.4em, calc(27em / var(--columns)));
-    gap: 0.6em 0.2em;
-  }
-  .half .name {
-    font-size: 1.15em;
+    --face: 2.5em;
   }
   li {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     justify-items: center;
     align-content: start;
-    min-width: 0;
+    padding-inline: 0.1em;
+    text-align: center;
   }
-  .name {
-    max-width: 100%;
-    overflow: hidden;
-    font-size: max(1.15em, min(1.6em, calc(14em / var(--columns))));
-    font-weight: 700;
-    line-height: 1.3;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+  .beside li {
+    --face: 2em;
+    grid-template-columns: auto minmax(0, 1fr);
+    place-items: center start;
+    align-content: center;
+    gap: 0.3em;
+    text-align: start;
+  }
+  .beside.half li {
+    --face: 1.5em;
+  }
+  .label {
+    display: grid;
+    width: 100%;
   }
   .state {
     color: var(--muted);
-    font-size: 1.15em;
+    font-size: 0.78em;
     line-height: 1.2;
     white-space: nowrap;
+  }
+  .half .state {
+    font-size: 0.6em;
+    line-height: 0.8;
   }
   .done {
     color: var(--good);
     font-weight: 650;
   }
-  .gone {
-    opacity: 0.45;
+  .target {
+    color: var(--bad);
+    font-weight: 700;
   }
-  .empty {
+  .faded > :global(svg) {
+    opacity: 0.4;
+  }
+  .seat {
     width: var(--face);
     height: var(--face);
-    justify-self: center;
-    border: 0.18em dashed var(--edge);
+    border: 0.12em dashed var(--edge);
     border-radius: 50%;
   }
-  @media (max-width: 479px) {
+  /* A phone scrolls, so the grid takes the height that it needs. */
+  @media (max-width: 719px) {
     ul {
-      --columns: 3;
-      --face: 3.4em;
+      position: static;
+      grid-template-columns: repeat(auto-fill, minmax(7em, 1fr));
+      gap: 0.6em 0;
+      font-size: 1.15em;
     }
   }
 </style>

@@ -1,13 +1,23 @@
 <script lang="ts">
   import type { ExperimentName, TeacherCommand } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
+  import { readinessOf } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
   import { FAMILIES, familyOption } from '../../i18n/families'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
-  import { isLoopbackAddress, connectionLostText, resultText } from './boardText'
+  import {
+    answeredText,
+    connectionLostText,
+    headline,
+    isLoopbackAddress,
+    resultText,
+    voterCountText
+  } from './boardText'
   import PausedRoom from './PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
+  import ReadinessNotice from './ReadinessNotice.svelte'
+  import ResultsDownload from './ResultsDownload.svelte'
   import StudentList from './StudentList.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
   import RewindSlider from './RewindSlider.svelte'
@@ -49,6 +59,20 @@
   const presentCount = $derived(board.pupils.filter(({ state }) => state === 'here').length)
   const unanswered = $derived(
     board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name)
+  )
+
+  const isChecking = $derived(board.outcome?.verdict?.state === 'checking')
+  const readinessFor = (name: ExperimentName) => readinessOf(name, board, picked === name ? chosen : [])
+  /**
+   * The warning on the lesson card. It is about the experiment that the class is predicting, or
+   * about the number of voters in general. Any other experiment shows its warning on its own tile.
+   */
+  const unready = $derived(
+    step === 1 && about !== null
+      ? readinessFor(about)
+      : step === 0 && picked === null && !board.paused && !board.isOver
+        ? readinessOf('out', board)
+        : null
   )
 
   async function sendCommand(command: TeacherCommand): Promise<boolean> {
@@ -95,7 +119,10 @@
   <header>
     <div>
       <h1 tabindex="-1" translate="no">{c.code(board.letters)}</h1>
-      <p class="muted">{c.here(presentCount)} <span translate="no">{board.address}</span></p>
+      <p class="muted">
+        {c.here(presentCount)}
+        {#if presentCount > 0}<strong>{voterCountText(board)}</strong>{/if} <span translate="no">{board.address}</span>
+      </p>
       {#if board.address === ''}<p class="small muted">
           {c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a>
         </p>{/if}
@@ -136,17 +163,20 @@
       <div class="do">
         <div role="status">
           {#if running}
-            <h2>{c.experiments[running.name].now}</h2>
-            <p class="muted">{c.left(Math.max(0, running.until - now))}</p>
+            <h2>{headline(board).heading}</h2>
+            <p class="muted">
+              {c.left(Math.max(0, running.until - now))}.
+              {#if running.obstacle}{c.readiness.running}{:else if running.name !== 'pause'}{running.hasResult
+                  ? c.hasResult
+                  : c.noResultYet}{/if}
+            </p>
           {:else if board.outcome}
             <h2>{resultText(board.outcome).heading}</h2>
             <p class="muted">{resultText(board.outcome).more}</p>
           {:else if board.question}
             <h2>{board.question.text}</h2>
             <p class="muted">
-              {c.answered(board.question.answers, presentCount)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered.join(
-                  ', '
-                )}
+              {answeredText(board)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered.join(', ')}
                 {c.states.thinking}{/if}
             </p>
           {:else}
@@ -157,6 +187,7 @@
         {#if running}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'normal' })}
             >{c.backToNormal}</button
           >
+        {:else if isChecking}<button class="button primary big" type="button" disabled>{c.checking}</button>
         {:else if step === 3 && board.question && !board.question.counts}<button
             class="button primary big"
             type="button"
@@ -181,6 +212,7 @@
             onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button
           >{/if}
       </div>
+      {#if unready}<ReadinessNotice {unready} isGeneral={step === 0} />{/if}
       {#if rejection}<p class="error" role="alert">{rejection}</p>{/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
     </section>
@@ -208,7 +240,9 @@
               <strong>{title}</strong><span class="small muted">{what}</span>
             </button>
             {#if picked === name && running === null}
+              {@const warning = step === 1 && about === name ? null : readinessFor(name)}
               {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
+              {#if warning}<ReadinessNotice unready={warning} />{/if}
               <div class="actions">
                 {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}
                     >{c.askIt}</button
@@ -225,6 +259,8 @@
       <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
       <RewindSlider {classHistory} at={board.woundTo} {now} onseek={to => sendCommand({ kind: 'wind', to })} />
     </section>
+
+    <ResultsDownload {client} />
 
     <details class="card">
       <summary><strong>{c.own}</strong></summary>

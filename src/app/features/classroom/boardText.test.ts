@@ -1,26 +1,22 @@
 import { describe, expect, it } from 'vitest'
+import { verdictOf } from '../../../node/classroom/verdict'
 import { classText } from '../../i18n/classroom'
-import { pauseDetail, resultText, correctAnswer } from './boardText'
+import { correctAnswer, headline, pauseDetail, resultText, voterCountText } from './boardText'
 
-const half = finals => ({ voters: 3, blocks: [], finals, dropped: null })
-const outcome = change => ({
-  name: 'out',
-  halves: null,
-  hit: 1,
-  finals: 15,
-  lastedMs: 30_000,
-  usualMs: 2000,
-  longestMs: 2500,
-  afterMs: 2000,
-  convicted: 0,
-  voters: 7,
-  needed: 5,
-  ...change
-})
-
-it('explains that a recovery checkpoint restored finality after a third of the nodes went offline', () => {
-  const observed = outcome({ name: 'third', hadCheckpoint: true })
-  expect([correctAnswer(observed), resultText(observed).more]).toEqual([1, classText.results.checkpoint])
+const outcome = (name, verdict) => ({ name, verdict, voters: 7, needed: 5 })
+const evidence = {
+  lapse: null,
+  check: 'done',
+  blocksWithoutTargets: 0,
+  wasRecovered: false,
+  pausedBy: null,
+  turns: { all: 0, lost: 0 },
+  hasVolunteer: true,
+  isConvicted: false,
+  partition: null
+}
+const split = change => ({
+  partition: { finalisingHalves: 0, hasConflict: false, hasQuorumHalf: false, hasHeld: true, ...change }
 })
 
 it('counts the missing validators instead of naming them when names are hidden', () => {
@@ -28,62 +24,56 @@ it('counts the missing validators instead of naming them when names are hidden',
   expect(pauseDetail(['Ada', 'Ben'], true)).toMatch(/^2 validators are missing/)
 })
 
-describe('experiment outcomes', () => {
+describe('the result of an experiment', () => {
   it.each([
+    ['split', 'Neither half', 'Neither half finalised', split({})],
+    ['split', 'The bigger half', 'Only the bigger half', split({ finalisingHalves: 1, hasQuorumHalf: true })],
+    ['split', 'Both halves', 'conflicting blocks', split({ finalisingHalves: 2, hasConflict: true })],
+    ['out', 'Yes, the others carry on', 'The others carried on', { blocksWithoutTargets: 9 }],
+    ['third', 'Only after they are replaced', 'were replaced', { wasRecovered: true }],
+    ['third', 'No, not until they return', 'The room paused', { pausedBy: 'targets' }],
     [
-      'neither half of a partition finalises blocks',
-      { name: 'split', halves: [half(0), half(0)] },
-      2,
-      'Neither half finalised a block.'
+      'slow',
+      'All nodes, when it is the slow node’s turn',
+      'waited on the slow node’s turn',
+      { blocksWithoutTargets: 9, turns: { all: 1, lost: 1 } }
     ],
-    [
-      'one half of a partition finalises blocks',
-      { name: 'split', halves: [half(9), half(0)] },
-      0,
-      'Only the bigger half finalised blocks.'
-    ],
-    [
-      'both halves of a partition finalise blocks',
-      { name: 'split', halves: [half(9), half(9)] },
-      1,
-      'Both halves reported final blocks.'
-    ],
-    ['one node is offline and nothing changes', {}, 0, 'Blocks became final as usual.'],
-    [
-      'one node is offline and some blocks are delayed',
-      { longestMs: 9000 },
-      1,
-      'Blocks became final, but some took longer.'
-    ],
-    ['a third of the nodes are offline', { name: 'third', finals: 0, longestMs: 30_000 }, 2, 'No blocks became final.'],
-    ['a slow node causes no delay', { name: 'slow' }, 1, 'No node had to wait.'],
-    [
-      'a slow node delays the room only on its turn',
-      { name: 'slow', longestMs: 6000 },
-      2,
-      'The room waited only on the slow node’s turn.'
-    ],
-    [
-      'a slow node delays every block',
-      { name: 'slow', finals: 5, longestMs: 7000 },
-      0,
-      'Every block was delayed by the slow node.'
-    ],
-    [
-      'a Byzantine node is caught',
-      { name: 'lie', convicted: 1 },
-      1,
-      'Only one block counted, and the Byzantine node was caught.'
-    ],
-    ['the Byzantine node never gets a turn', { name: 'lie' }, null, 'No node signed two blocks.']
-  ])(
-    'derives the correct answer and the result heading for a classroom experiment in which %s',
-    (_, change, correctIndex, heading) => {
-      const observed = outcome(change)
-      expect(correctAnswer(observed)).toBe(correctIndex)
-      expect(resultText(observed).heading).toBe(heading)
-      const { options } = classText.experiments[observed.name]
-      if (correctIndex !== null) expect(options[correctIndex]).toBeTypeOf('string')
-    }
+    ['lie', 'The node is caught, and the chain continues', 'was caught', { isConvicted: true }]
+  ])('%s: marks "%s" as correct under a matching heading', (name, option, heading, change) => {
+    const observed = outcome(name, verdictOf({ ...evidence, name, ...change }))
+    expect(classText.experiments[name].options[correctAnswer(observed)]).toBe(option)
+    expect(resultText(observed).heading).toContain(heading)
+  })
+
+  it.each([
+    ['both halves have final blocks that do not conflict', 'split', split({ finalisingHalves: 2 })],
+    ['a half with a quorum finalises nothing', 'split', split({ hasQuorumHalf: true })],
+    ['other validators were missing too', 'third', { pausedBy: 'others' }],
+    ['every certificate has the slow node’s vote', 'slow', { turns: { all: 1, lost: 1 } }]
+  ])('is inconclusive if %s', (_, name, change) => {
+    const observed = outcome(name, verdictOf({ ...evidence, name, ...change }))
+    expect([correctAnswer(observed), resultText(observed).heading]).toEqual([null, 'Inconclusive.'])
+  })
+
+  it('marks no answer while the host is checking, or if an older version saved the outcome', () => {
+    for (const verdict of [{ state: 'checking' }, undefined])
+      expect(correctAnswer(outcome('split', verdict))).toBeNull()
+    expect(resultText(outcome('split', undefined)).more).toBe(classText.results.unverified)
+  })
+})
+
+it('counts the voters among the students who are here', () => {
+  const pupils = [true, true, false].map(votes => ({ state: 'here', votes }))
+  expect(voterCountText({ voters: 4, pupils: [...pupils, { state: 'asleep', votes: true }] })).toBe(
+    '2 of 3 students vote.'
   )
+  expect(voterCountText({ voters: 1, pupils: [pupils[2], pupils[2]] })).toBe(
+    '0 of 2 students vote. The server decides alone.'
+  )
+})
+
+it('names the disconnected student unless names are hidden', () => {
+  const board = { experiment: { name: 'out' }, pupils: [{ name: 'Ada', part: 'out' }] }
+  expect(headline(board).heading).toBe('Ada is disconnected.')
+  expect(headline({ ...board, namesHidden: true }).heading).toBe('One node is disconnected.')
 })

@@ -1,82 +1,77 @@
 /**
  * Derives the text of the class views from the class's shared state (the board). The correct answer
- * to a question always comes from the observed outcome and is never fixed in advance.
+ * to a question always comes from the host's verdict and is never fixed in advance.
  */
-import type { ClassBoard, Outcome, ClassStudent } from '../../../bridge/classroom'
+import type { ClassBoard, ClassStudent, Experiment, Finding, Outcome } from '../../../bridge/classroom'
 import { classText as c } from '../../i18n/classroom'
 import { pauseText } from '../../i18n/pausedRoom'
 
-/** A gap between final blocks is noticeable when it exceeds the usual gap by this factor. */
-const NOTICEABLE_DELAY_FACTOR = 2.2
-/**
- * The whole room counts as slowed down when the average gap exceeds the usual gap by this factor.
- */
-const SLOWDOWN_FACTOR = 1.5
-
-/** Returns 0 if blocks became final as usual, 1 if some took longer, and 2 if none became final. */
-function finalityImpact({ finals, hadCheckpoint, lastedMs, longestMs, usualMs }: Outcome): 0 | 1 | 2 {
-  // No block became final. This is also the case if the teacher stopped the experiment immediately.
-  if (finals === 0) return 2
-  if (hadCheckpoint === true) return 1
-  const usual = usualMs ?? lastedMs / finals
-  return longestMs > NOTICEABLE_DELAY_FACTOR * usual ? 1 : 0
+interface Headline {
+  heading: string
+  more: string
 }
 
-/**
- * Returns the index of the multiple-choice answer that the experiment's outcome confirms, or null
- * if the outcome is inconclusive.
- */
-export function correctAnswer(outcome: Outcome): number | null {
-  const { convicted, finals, halves, lastedMs, name, usualMs } = outcome
-  if (name === 'split' && halves !== null) {
-    const hasFinalised = halves.map(half => half.finals > 0)
-    return hasFinalised[0] && hasFinalised[1] ? 1 : hasFinalised[0] || hasFinalised[1] ? 0 : 2
-  }
-  if (name === 'out' || name === 'third') return finalityImpact(outcome)
-  if (name === 'slow') {
-    const isSlower = usualMs !== null && (finals === 0 || lastedMs / finals > SLOWDOWN_FACTOR * usualMs)
-    return isSlower ? 0 : finalityImpact(outcome) === 0 ? 1 : 2
-  }
-  if (name === 'lie') return convicted > 0 ? 1 : finals === 0 ? 2 : null
-  return null
-}
+/** Returns the index of the option that the experiment has confirmed, or null if there is none. */
+export const correctAnswer = ({ verdict }: Outcome): number | null =>
+  verdict?.state === 'conclusive' ? verdict.answer : null
 
-export function resultText(outcome: Outcome): { heading: string; more: string } {
-  const { name, halves, needed, voters } = outcome
+export function resultText(outcome: Outcome): Headline {
+  const { verdict } = outcome
   const { results } = c
-  if (name === 'split' && halves !== null)
-    return { heading: results.split([halves[0].finals, halves[1].finals]), more: results.splitMore(needed, voters) }
-  if (name === 'pause') return { heading: results.pause, more: '' }
-  if (name === 'lie')
-    return {
-      heading: outcome.convicted > 0 ? results.equivocation : results.noEquivocation,
-      more: c.convicted(outcome.convicted)
-    }
-  if (name === 'slow')
-    return { heading: [results.slowAll, results.slowNone, results.slowTurn][correctAnswer(outcome)!]!, more: '' }
+  if (verdict === undefined) return { heading: results.inconclusive, more: results.unverified }
+  if (verdict.state === 'checking') return { heading: results.checking, more: results.checkingMore }
+  if (verdict.state === 'inconclusive') return { heading: results.inconclusive, more: results.reasons[verdict.reason] }
+  const explanations: Partial<Record<Finding, string>> = {
+    'both-halves': results.conflict,
+    recovered: results.checkpoint,
+    'waited-on-turn': results.slow,
+    caught: results.caught,
+    resumed: ''
+  }
   return {
-    heading: [results.same, results.longer, results.none][finalityImpact(outcome)]!,
-    more: outcome.hadCheckpoint === true ? results.checkpoint : results.splitMore(needed, voters)
+    heading: results.findings[verdict.finding],
+    more: explanations[verdict.finding] ?? results.quorum(outcome.needed, outcome.voters)
   }
 }
+
+function experimentText({ convicted, hadCheckpoint, lostTurns, name }: Experiment, board: ClassBoard): Headline {
+  const { now, nowMore } = c.experiments[name]
+  const { live } = c
+  const targets = board.pupils.filter(({ part }) => part === 'out' || part === 'slow' || part === 'liar')
+  if (targets.length === 0)
+    return name === 'split' || name === 'pause' || name === 'lie'
+      ? { heading: now, more: nowMore }
+      : { heading: live.optedOut, more: '' }
+  const who = targets.length === 1 && !board.namesHidden ? targets[0]!.name : live.students(targets.length)
+  if (name === 'lie') return { heading: live.liar(who), more: (convicted ?? 0) > 0 ? live.caught : live.uncaught }
+  if (name === 'slow')
+    return { heading: live.slow(who, targets.length), more: (lostTurns ?? 0) > 0 ? live.lostTurn : nowMore }
+  return { heading: live.out(who, targets.length), more: hadCheckpoint === true ? live.recovered : nowMore }
+}
+
+const presentStudents = ({ pupils }: ClassBoard): ClassStudent[] => pupils.filter(({ state }) => state === 'here')
 
 /** Returns the main heading and its subtitle, shared by all screens of a class. */
-export function headline(board: ClassBoard): { heading: string; more: string } {
-  const { experiment, isOver, outcome, pupils: students, question } = board
+export function headline(board: ClassBoard): Headline {
+  const { experiment, isOver, outcome, question } = board
   if (isOver) return { heading: c.over, more: c.overMore }
-  if (experiment !== null) {
-    const { now, nowMore } = c.experiments[experiment.name]
-    const adversary = experiment.name === 'lie' ? students.find(({ part }) => part === 'liar') : undefined
-    return adversary === undefined
-      ? { heading: now, more: nowMore }
-      : { heading: `${adversary.name}: ${c.states.liar}.`, more: c.experiments.lie.about }
-  }
+  if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
-  // In a paused room, do not count sleeping devices as present, because the pause notice lists them
-  // as missing.
-  const presentCount = students.filter(({ state }) => (board.paused ? state === 'here' : state !== 'gone')).length
-  return { heading: c.here(presentCount), more: board.address === '' ? c.anotherTab : c.open }
+  return { heading: c.here(presentStudents(board).length), more: board.address === '' ? c.anotherTab : c.open }
+}
+
+/** Says how many of the students who are here vote. */
+export function voterCountText(board: ClassBoard): string {
+  const present = presentStudents(board)
+  const count = c.voting(present.filter(({ votes }) => votes).length, present.length)
+  const isServerAlone = board.voters === 1 && !board.pupils.some(({ votes }) => votes)
+  return isServerAlone ? `${count}. ${c.serverAlone}.` : `${count}.`
+}
+
+/** Says how many students have answered, of those who are here or answered before they left. */
+export function answeredText({ pupils, question }: ClassBoard): string {
+  return c.answered(question?.answers ?? 0, pupils.filter(({ answered, state }) => answered || state === 'here').length)
 }
 
 /** Describes which validators are missing from a paused room and what ends the pause. */
@@ -90,13 +85,16 @@ export const isLoopbackAddress = (address: string): boolean => /^(localhost|127\
 export const connectionLostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
 
 /** Returns a short label for a student's current state. */
-export function stateText(student: ClassStudent, { question, experiment, outcome }: ClassBoard): string {
+export function stateText(student: ClassStudent, { question, experiment, outcome, tally }: ClassBoard): string {
   const { states } = c
   if (student.part === 'out' || student.part === 'slow' || student.part === 'liar') return states[student.part]
+  const showsVote = experiment !== null && tally !== undefined
+  if (showsVote && student.voted === true) return `✓ ${states.voted}`
   if (student.state !== 'here') return states[student.state]
+  if (showsVote) return student.voted === false ? states.missing : states.noVote
   if (question !== null && question.counts === null && experiment === null && outcome === null)
     return student.answered ? `✓ ${states.answered}` : states.thinking
-  return student.votes ? states.votes : states.here
+  return student.votes ? states.votes : states.noVote
 }
 
 export const eyesOf = ({ part, state }: ClassStudent): 'open' | 'closed' | 'crossed' =>

@@ -2,7 +2,7 @@
  * Connects the projector view and the teacher's screen to the class. It polls for the class's
  * shared state (the board) and sends the teacher's commands.
  */
-import type { ClassBoard, ClassUpdate, TeacherCommand } from '../../../bridge/classroom'
+import type { ClassBoard, ClassResults, ClassUpdate, TeacherCommand } from '../../../bridge/classroom'
 import { askClass } from './classTransport'
 
 /**
@@ -56,7 +56,14 @@ export class ClassClient {
     return this.#request(command)
   }
 
-  async #request(command: TeacherCommand | null): Promise<string | null> {
+  /** @returns every student's answers, or null if the request failed */
+  async fetchResults(): Promise<ClassResults | null> {
+    let results: ClassResults | undefined
+    await this.#request({ kind: 'results' }, update => (results = update.results))
+    return results ?? null
+  }
+
+  async #request(command: TeacherCommand | null, onupdate?: (update: ClassUpdate) => void): Promise<string | null> {
     const { secret } = this
     const since = this.board?.serial ?? 0
     const requestText = JSON.stringify({ teacher: secret, since, ...(command !== null && { do: command }) })
@@ -75,6 +82,7 @@ export class ClassClient {
       this.error = null
       this.aheadMs = now - Date.now()
       if (board !== null) this.board = board
+      onupdate?.(body as ClassUpdate)
       return null
     } catch {
       return this.#fail(this.board === null ? 'server' : 'lost')

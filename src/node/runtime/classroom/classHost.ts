@@ -5,27 +5,26 @@
  */
 import type { Result as ApiResult, TransactionIntent } from '../../../bridge/api'
 import type {
-  ClassBlock,
   ClassBoard,
   ClassCall,
   ClassFrame,
   ClassUpdate,
   ClassReply,
-  StudentReport,
   StudentMessage,
   SignedPayload,
   TeacherCommand
 } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
-import type { NodeSlices, Status } from '../../../bridge/views'
 import { toHex } from '../../../core/encoding/bytes'
 import { classMessageHash } from '../../../core/classroom/classSigning'
 import type { Signer } from '../../../core/crypto/ed25519'
 import { ClassState } from '../../classroom/classState'
-import type { RoomSnapshot, SavedClass } from '../../classroom/classState'
-import { errorReply, isObject, parseHex, parseJsonObject, reply } from './classMessages'
+import type { SavedClass } from '../../classroom/classState'
+import { roomSnapshotOf } from '../../classroom/roomSnapshot'
+import type { HostNode } from '../../classroom/roomSnapshot'
+import { errorReply, isObject, parseJsonObject, reply } from './classMessages'
 import type { ClassRecord } from './classRecord'
-import { studentReportOf } from '../../classroom/studentReport'
+import { readStudentReport } from '../../classroom/studentReport'
 import { StudentSessions, UNKNOWN_SESSION } from './studentSessions'
 
 /**
@@ -33,8 +32,6 @@ import { StudentSessions, UNKNOWN_SESSION } from './studentSessions'
  * blocks, or for a teacher's question with its answers.
  */
 export const MAX_MESSAGE_LENGTH = 16 * 1024
-/** The maximum number of blocks read from one student's report. An unmodified page sends fewer. */
-const MAX_REPORTED_BLOCKS = 64
 /** How often the host polls its node while a class is open. */
 const POLL_INTERVAL_MS = 500
 /**
@@ -55,13 +52,6 @@ const HISTORY_MS = 600_000
 const FRAME_MS = 1000
 /** The time of the teacher's last request is saved at this resolution, to avoid constant writes. */
 const SAVED_TIME_RESOLUTION_MS = 60_000
-
-/** The host's own node, which observes the room and belongs to no student. */
-export interface HostNode {
-  readonly networkId: string
-  status(): Status
-  slices(): Pick<NodeSlices, 'agents' | 'chain' | 'peers'>
-}
 
 /** The operations that a class can perform on the host's node. */
 export interface HostControls {
@@ -163,7 +153,7 @@ export class ClassHost {
 
   #open(node: HostNode, saved: SavedClass | null): ClassState {
     this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#poll())
-    this.#state = new ClassState(roomSnapshotOf(node, this.init.address()), this.init.draw, this.init.now(), saved)
+    this.#state = new ClassState(roomSnapshotOf(node, this.init.address(), 0), this.init.draw, this.init.now(), saved)
     this.#state.roster.recordNodes(nodeKeysOf(node))
     this.#refresh()
     this.#save()
@@ -197,8 +187,8 @@ export class ClassHost {
     if (publicKey === null) return UNKNOWN_SESSION
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
     if (state.roster.isRemoved(publicKey)) return reply(this.#updateSince(message.since))
-    const report = readReport(message.report)
-    if (report !== null) state.report(publicKey, report, this.init.now())
+    const report = readStudentReport(message.report)
+    if (report !== null) state.report(publicKey, report)
     if (typeof message.follows === 'boolean') state.setParticipation(publicKey, message.follows)
     if (isObject(message.answer)) state.answer(publicKey, message.answer.question, message.answer.option)
     const named = typeof message.name === 'string' ? state.roster.rename(publicKey, message.name) : null
@@ -227,7 +217,8 @@ export class ClassHost {
       this.#refresh()
       this.#save()
     }
-    return reply(this.#updateSince(since))
+    const results = command?.kind === 'results' && { results: state.results(this.init.now()) }
+    return reply({ ...this.#updateSince(since), ...results })
   }
 
   /** @returns the reason for the failure, or null on success */
@@ -286,7 +277,7 @@ export class ClassHost {
       this.forget()
       return this.end()
     }
-    state.update(this.#isSuspended ? state.snapshot : roomSnapshotOf(node, this.init.address()), now)
+    state.update(this.#isSuspended ? state.snapshot : roomSnapshotOf(node, this.init.address(), state.finalHeight), now)
     // The snapshot is frozen while the node is suspended, but the roster needs its current peers.
     state.roster.recordNodes(nodeKeysOf(node))
     this.#refresh()
@@ -353,46 +344,7 @@ export const BODY_TOO_LARGE = errorReply(
   `The request is too large. A class message can have at most ${MAX_MESSAGE_LENGTH} characters.`
 )
 
-function roomSnapshotOf(node: HostNode, address: string): RoomSnapshot {
-  const { family, finalHeight, networkId, paused, publicKey, quorum, room } = node.status()
-  const { agents, chain } = node.slices()
-  return {
-    networkId,
-    address,
-    family,
-    blockIntervalMs: room.blockIntervalMs,
-    needed: quorum.needed,
-    agents: agents.map(({ name, publicKey, status, validator }) => ({
-      publicKey,
-      name,
-      votes: validator,
-      isConvicted: status === 'penalised'
-    })),
-    self: publicKey,
-    missing: paused?.missing ?? null,
-    checkpointHeight: Math.max(0, ...chain.blocks.map(block => block.checkpointHeight ?? 0)),
-    ...studentReportOf({ finalHeight }, chain)
-  }
-}
-
 function nodeKeysOf(node: HostNode): Hex[] {
   const { agents, peers } = node.slices()
   return [...agents, ...peers].flatMap(({ publicKey }) => publicKey ?? [])
-}
-
-function readReport(report: unknown): StudentReport | null {
-  const { blocks, finalHeight } = (report ?? {}) as { blocks?: unknown; finalHeight?: unknown }
-  return Number.isSafeInteger(finalHeight) && Array.isArray(blocks)
-    ? { finalHeight: finalHeight as number, blocks: blocks.slice(-MAX_REPORTED_BLOCKS).filter(isBlock) }
-    : null
-}
-
-function isBlock(block: unknown): block is ClassBlock {
-  const { final, hash, height, maker: proposer } = (block ?? {}) as Record<string, unknown>
-  return (
-    Number.isSafeInteger(height) &&
-    parseHex(hash, 32) !== null &&
-    parseHex(proposer, 32) !== null &&
-    typeof final === 'boolean'
-  )
 }

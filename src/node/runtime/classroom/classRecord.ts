@@ -1,8 +1,9 @@
 /**
- * Saves and loads a class (names, removed students, hidden memes and the open question), so that a
+ * Saves and loads a class (names, removed students, hidden memes, questions and answers), so that a
  * host can resume a lesson after a restart.
  */
 import type { SavedClass } from '../../classroom/classState'
+import { isAnsweredQuestion } from '../../classroom/questionHistory'
 
 /** The version of the saved format. */
 const VERSION = 1
@@ -43,9 +44,10 @@ const isBoolean = (value: unknown): boolean => typeof value === 'boolean'
 
 /** @throws TypeError if an object or a list is missing */
 function isWellFormed({ taughtAt, class: saved }: ClassRecord): boolean {
-  const { networkId, members, question, hidden, order, isOver } = saved
+  const { networkId, members, question, history = [], hidden, order, isOver } = saved
   return (
     Number.isFinite(taughtAt) &&
+    history.every(isAnsweredQuestion) &&
     [networkId, ...hidden.values()].every(isString) &&
     [isOver, order.studioLocked, order.namesHidden].every(isBoolean) &&
     members.every(

@@ -60,6 +60,11 @@ export class NetworkFaultInjector {
     this.#ownKey = node.runtime.status().publicKey
   }
 
+  /** Whether the current command splits the room. */
+  get isPartitioned(): boolean {
+    return (this.#command?.groups.length ?? 0) > 0
+  }
+
   /**
    * Verifies and applies a command, or ends the current one if `signed` is null.
    * @param isHost returns whether a public key belongs to the host of the class

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { classText as c } from '../../i18n/classroom'
+  import { saveFile } from '../../ui/saveFile'
+  import type { ClassClient } from './classClient.svelte'
+  import { toCsv } from './csv'
+  import { resultsTable } from './resultsTable'
+
+  /** Lets the teacher download every student's answers as a spreadsheet. */
+  let { client }: { client: ClassClient } = $props()
+  let problem = $state('')
+
+  async function download() {
+    const results = await client.fetchResults()
+    problem = results === null ? c.download.failed : results.questions.length === 0 ? c.download.empty : ''
+    if (results !== null && problem === '')
+      saveFile(`quorumble-results-${client.board!.letters}.csv`, toCsv(resultsTable(results)), 'text/csv;charset=utf-8')
+  }
+</script>
+
+<section class="card">
+  <h2>{c.download.title}</h2>
+  <p class="small muted">{c.download.more}</p>
+  <p class="flow">
+    <button class="button" type="button" onclick={download}>{c.download.button}</button>
+    <span role="status">{problem}</span>
+  </p>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--gap-3);
+  }
+</style>

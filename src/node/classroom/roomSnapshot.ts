@@ -1,0 +1,62 @@
+/** The room as the host's own node sees it. No field comes from a student's report. */
+import type { Hex } from '../../bridge/hex'
+import type { NodeSlices, Status } from '../../bridge/views'
+import type { FinalityView, Weights } from '../views/finalityView'
+
+export interface RoomSnapshot extends FinalityView {
+  networkId: Hex
+  address: string
+  family: string
+  blockIntervalMs: number
+  /** How far the room's clock, which dates the blocks, is ahead of the host's. */
+  roomAheadMs: number
+  /** Whether every live agent becomes a validator, without a deposit or a plot. */
+  hasEqualVotes: boolean
+  /** All registered agents, in order of registration. */
+  agents: readonly { publicKey: Hex; name: string; online: boolean }[]
+  /** The server's own public key. Its node belongs to no student and is left out of experiments. */
+  self: Hex
+  /** The missing validators while the room is paused, otherwise null. */
+  missing: readonly { publicKey: Hex; name: string }[] | null
+}
+
+/** The host's own node, which observes the room and belongs to no student. */
+export interface HostNode {
+  readonly networkId: string
+  status(): Status
+  slices(): Pick<NodeSlices, 'agents' | 'chain' | 'peers'>
+  /** A light node counts no votes, so it lacks this method. */
+  finality?(above: number): FinalityView
+}
+
+const NO_VOTES: FinalityView = {
+  finals: [],
+  pending: [],
+  leading: null,
+  weights: new Map(),
+  decidedSets: [],
+  convicted: [],
+  alive: [],
+  hasTurns: false
+}
+
+/** @param above final blocks up to this height are omitted */
+export function roomSnapshotOf(node: HostNode, address: string, above: number): RoomSnapshot {
+  const { family, networkId, paused, publicKey, room, roomAheadMs } = node.status()
+  return {
+    ...(node.finality?.(above) ?? NO_VOTES),
+    networkId,
+    address,
+    family,
+    blockIntervalMs: room.blockIntervalMs,
+    roomAheadMs,
+    hasEqualVotes: room.membership === 'open' || room.membership === 'invited',
+    agents: node.slices().agents,
+    self: publicKey,
+    missing: paused?.missing ?? null
+  }
+}
+
+/** Returns the combined weight of these keys, or of the whole set if `keys` is omitted. */
+export const totalWeight = (weights: Weights, keys: Iterable<Hex> = weights.keys()): number =>
+  [...keys].reduce((sum, key) => sum + (weights.get(key) ?? 0), 0)

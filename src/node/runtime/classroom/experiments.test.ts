@@ -1,0 +1,342 @@
+/**
+ * Runs every experiment on real nodes with a virtual clock, and checks that the host's verdict is
+ * the one that the protocol predicts.
+ * @module-tag slow
+ */
+import { afterEach, describe, expect, it } from 'vitest'
+import type { ClassBoard, ClassUpdate, StudentReport, TeacherCommand } from '../../../bridge/classroom'
+import { createGenesis } from '../../../core/chain/genesis'
+import type { NetworkOptions } from '../../../core/chain/genesis'
+import { classMessageHash } from '../../../core/classroom/classSigning'
+import { createSigner } from '../../../core/crypto/ed25519'
+import { VerificationCache } from '../../../core/crypto/verificationCache'
+import { createAsyncVerifier } from '../../../core/crypto/verifier'
+import { toHex } from '../../../core/encoding/bytes'
+import { encode } from '../../../core/encoding/codec'
+import { Genesis } from '../../../core/schema'
+import { TEST_TIME } from '../../../core/testing/network'
+import { createNodeFastVerifier, nodeFastSign } from '../../../platform/crypto/nodeFast'
+import { MemoryStore } from '../../../platform/memoryStore'
+import { studentReportOf } from '../../classroom/studentReport'
+import type { Clock } from '../../clock'
+import { peerIdOfPublicKey } from '../../peerIds'
+import { RequestError } from '../../ports'
+import type { Network, PeerId } from '../../ports'
+import { Hub, TestClock } from '../../testing/inMemoryPorts'
+import { NodeRuntime } from '../nodeRuntime'
+import { createSuspendSwitch } from '../suspendNode'
+import { ClassHost } from './classHost'
+import { NetworkFaultInjector } from './networkFaultInjector'
+
+const fast = createNodeFastVerifier()
+const verifier = createAsyncVerifier({
+  cache: new VerificationCache(),
+  fast: { verify: async check => fast.verify(check) }
+})
+const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
+const signerOf = (index: number) => createSigner(secretOf(index), nodeFastSign)
+const keyOf = (index: number): string => toHex(signerOf(index).publicKey)
+const peerOf = (index: number): PeerId => peerIdOfPublicKey(signerOf(index).publicKey)
+
+/** The host is node 0. With five students there are six votes, and the quorum is five. */
+const STUDENTS = [1, 2, 3, 4, 5]
+
+class LiveClass {
+  readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
+  readonly hub = new Hub(this.clock)
+  readonly nodes: NodeRuntime[] = []
+  readonly tokens = new Map<number, string>()
+  /** Students whose pages do not apply the teacher's commands. */
+  readonly disobedient = new Set<number>()
+  /** Changes a student's report before it is sent. */
+  alterReport: (student: number, report: StudentReport) => unknown = (_, report) => report
+  host!: ClassHost
+  board!: ClassBoard
+  readonly #cuts = new Map<PeerId, readonly PeerId[]>()
+  readonly #injectors = new Map<number, NetworkFaultInjector>()
+
+  async open(rules: Partial<NetworkOptions>): Promise<void> {
+    const founders = [0, ...STUDENTS].map(i => ({ publicKey: signerOf(i).publicKey, name: `Agent ${i}` }))
+    const options = { name: 'class', time: TEST_TIME, salt: new Uint8Array(32), founders }
+    const genesis = encode(Genesis, createGenesis({ ...options, authority: founders[0]!.publicKey, ...rules }))
+    for (const [i, { name }] of founders.entries()) {
+      const clock: Clock = { now: () => this.clock.now(), after: (ms, callback) => this.clock.after(ms, callback) }
+      const network = this.#network(peerOf(i))
+      const runtime = await NodeRuntime.open({
+        store: new MemoryStore(),
+        network,
+        identity: { secretKey: secretOf(i), name },
+        genesis,
+        role: 'full',
+        clock,
+        verifier,
+        fastSign: nodeFastSign,
+        version: 'test'
+      })
+      this.nodes.push(runtime)
+      if (i === 0) this.#openHost(runtime, createSuspendSwitch({ network, runtime }, clock))
+      else
+        this.#injectors.set(i, new NetworkFaultInjector({ network, runtime, clock, signer: async () => signerOf(i) }))
+    }
+    await this.teach({ kind: 'clear' })
+    for (const i of STUDENTS) {
+      const text = JSON.stringify({ at: this.clock.now() })
+      const signature = toHex(signerOf(i).sign(classMessageHash(this.board.networkId, text)))
+      this.tokens.set(i, (await this.post({ text, publicKey: keyOf(i), signature })).token!)
+    }
+    await this.run(10)
+  }
+
+  #openHost(runtime: NodeRuntime, setSuspended: (on: boolean) => void): void {
+    let count = 0
+    this.host = new ClassHost({
+      node: () => runtime,
+      controls: () => ({ signer: signerOf(0), setSuspended, submit: intent => runtime.submit(intent) }),
+      isTeacher: secret => secret === 'secret',
+      address: () => '',
+      now: () => this.clock.now(),
+      every: (ms, callback) => {
+        const repeat = () => ((cancel = this.clock.after(ms, repeat)), callback())
+        let cancel = this.clock.after(ms, repeat)
+        return () => cancel()
+      },
+      draw: below => count++ % below,
+      token: () => `token ${count++}`,
+      file: { read: () => null, write: () => undefined },
+      next: async () => undefined
+    })
+  }
+
+  /** Returns a network that drops all traffic between two peers if either has cut the other. */
+  #network(self: PeerId): Network {
+    const inner = this.hub.member(self)
+    const isCut = (peer: PeerId) => this.#cuts.get(self)?.includes(peer) || this.#cuts.get(peer)?.includes(self)
+    return {
+      ...inner,
+      start: handlers =>
+        inner.start({
+          ...handlers,
+          onGossip: async (from, topic, bytes) => (isCut(from) ? 'ignore' : handlers.onGossip(from, topic, bytes))
+        }),
+      request: (peer, ...rest) =>
+        isCut(peer) ? Promise.reject(new RequestError('unreachable', peer)) : inner.request(peer, ...rest),
+      cut: peers => void this.#cuts.set(self, [...peers])
+    }
+  }
+
+  async post(message: object): Promise<ClassUpdate> {
+    const { body, status } = await this.host.answer({ ask: 'words', text: JSON.stringify(message) }, this.nodes[0]!)
+    expect(status, JSON.stringify(body)).toBe(200)
+    this.board = (body as ClassUpdate).board!
+    return body as ClassUpdate
+  }
+
+  teach(command: TeacherCommand): Promise<ClassUpdate> {
+    return this.post({ teacher: 'secret', do: command })
+  }
+
+  async follow(student: number, follows: boolean): Promise<void> {
+    if (!follows) this.disobedient.add(student)
+    await this.post({ token: this.tokens.get(student), follows })
+  }
+
+  /** Runs the room while each student's page reports once a second, until `isDone` holds. */
+  async run(seconds: number, isDone: (board: ClassBoard) => boolean = () => false): Promise<void> {
+    for (let second = 0; second < seconds && !isDone(this.board); second++) {
+      await this.clock.runFor(1000)
+      for (const [i, token] of this.tokens) {
+        const injector = this.#injectors.get(i)!
+        const report = this.alterReport(i, studentReportOf(this.nodes[i]!, injector.isPartitioned))
+        const { wish } = await this.post({ token, report })
+        injector.follow(this.disobedient.has(i) ? null : wish, () => true)
+      }
+    }
+  }
+
+  /** Ends the experiment and returns its verdict once the host has checked it. */
+  async finish() {
+    await this.teach({ kind: 'normal' })
+    await this.run(60, board => board.outcome!.verdict!.state !== 'checking')
+    return this.board.outcome!.verdict
+  }
+}
+
+let room: LiveClass
+async function begin(name: string, who: number[] = [], rules: Partial<NetworkOptions> = {}): Promise<void> {
+  room = new LiveClass()
+  await room.open(rules)
+  await room.teach({ kind: 'begin', name, who: who.map(keyOf) } as TeacherCommand)
+}
+afterEach(async () => {
+  room.host.end()
+  for (const node of room.nodes) await node.halt()
+})
+
+const hasResult = (board: ClassBoard): boolean => board.experiment?.hasResult !== false
+const inconclusive = (reason: string) => ({ state: 'inconclusive', reason })
+
+describe('splitting the room', () => {
+  it('shows tentative blocks in both halves, and answers "neither" only after the host has caught up', async () => {
+    await begin('split')
+    await room.run(20)
+    const { halves } = room.board.experiment!
+    expect(halves!.map(({ voters, finals }) => [voters, finals])).toEqual([
+      [2, 0],
+      [3, 0]
+    ])
+    for (const { blocks } of halves!) expect(blocks.length).toBeGreaterThan(1)
+    expect((await room.teach({ kind: 'normal' })).board!.outcome!.verdict).toEqual({ state: 'checking' })
+    expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'neither-half', answer: 2 })
+    expect(room.board.outcome!.halves!.some(({ dropped }) => dropped! > 0)).toBe(true)
+  })
+
+  it('ignores final blocks that students make up', async () => {
+    await begin('split')
+    room.alterReport = (student, report) => ({
+      ...report,
+      finalHeight: 5000,
+      blocks: [room.board.blocks.at(-1)!.height + 2, 5000].map(height => ({
+        height,
+        hash: 'ab'.repeat(32),
+        maker: keyOf(student),
+        final: true
+      }))
+    })
+    await room.run(12)
+    expect(room.board.experiment!.halves!.flatMap(({ blocks }) => blocks.filter(({ final }) => final))).toEqual([])
+    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
+    expect(room.board.blocks.at(-1)!.height).toBeLessThanOrEqual(room.nodes[0]!.status().finalHeight)
+  })
+
+  it('is inconclusive if it ends before it has taken effect', async () => {
+    await begin('split')
+    await room.run(3)
+    expect(await room.finish()).toEqual(inconclusive('too-short'))
+  })
+
+  it('is inconclusive if the halves keep finalising blocks together', async () => {
+    await begin('split')
+    // The pages report as usual, but the nodes stay connected.
+    for (const student of STUDENTS) room.disobedient.add(student)
+    room.alterReport = student => studentReportOf(room.nodes[student]!, true)
+    await room.run(15)
+    expect(await room.finish()).toEqual(inconclusive('not-applied'))
+  })
+
+  it('is inconclusive if students in both halves opt out', async () => {
+    await begin('split')
+    for (const student of STUDENTS) await room.follow(student, false)
+    await room.run(12)
+    expect(await room.finish()).toEqual(inconclusive('opted-out'))
+  })
+
+  describe('in a room that weights votes by stake', () => {
+    /** Student 1 has 100 votes and the others have one each, so that student is a quorum alone. */
+    const weighted = {
+      membership: 3,
+      founders: [0, ...STUDENTS].map(i => ({
+        publicKey: signerOf(i).publicKey,
+        name: `Agent ${i}`,
+        deposit: i === 1 ? 100_000_000n : 1_000_000n
+      }))
+    }
+
+    it('shows the final blocks of the half with a quorum while the room is split', async () => {
+      await begin('split', [1, 2], weighted)
+      await room.run(30, board => board.experiment!.halves![0].finals > 1)
+      expect(room.board).toMatchObject({
+        voters: 105,
+        needed: 71,
+        experiment: {
+          halves: [
+            { voters: 101, finals: 2 },
+            { voters: 3, finals: 0 }
+          ]
+        }
+      })
+      expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'bigger-half', answer: 0 })
+    })
+
+    it('finds that half’s certificates after the heal if the pages send none, as older pages do', async () => {
+      await begin('split', [1, 2], weighted)
+      room.alterReport = (_, { blocks, finalHeight }) => ({ blocks, finalHeight })
+      await room.run(20)
+      expect(room.board.experiment!.halves![0].finals).toBe(0)
+      expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
+    })
+  })
+})
+
+describe('disconnecting one voter', () => {
+  it('shows its vote as missing while the others carry on', async () => {
+    await begin('out', [2])
+    await room.run(30, hasResult)
+    expect(room.board.tally).toMatchObject({ status: 'final', votes: 5, total: 6, needed: 5 })
+    expect(room.board.pupils.filter(({ voted }) => !voted).map(({ publicKey }) => publicKey)).toEqual([keyOf(2)])
+    expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'continued', answer: 0 })
+  })
+
+  it('is inconclusive if that node keeps voting', async () => {
+    await begin('out', [2])
+    room.disobedient.add(2)
+    await room.run(12)
+    expect(await room.finish()).toEqual(inconclusive('not-applied'))
+  })
+})
+
+describe('disconnecting a third', () => {
+  it('stalls the room one vote short of a quorum, until a checkpoint replaces the missing validators', async () => {
+    await begin('third')
+    await room.run(30, board => board.tally?.status === 'waiting')
+    expect(room.board).toMatchObject({ tally: { votes: 4, needed: 5 }, experiment: { hasResult: false } })
+    await room.run(40, hasResult)
+    expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'recovered', answer: 1 })
+    expect(room.board.outcome, 'the result uses the set from before').toMatchObject({
+      voters: 6,
+      needed: 5,
+      hitVotes: 2
+    })
+  })
+
+  it('pauses a room that has no authority', async () => {
+    await begin('third', [], { authority: new Uint8Array(32) })
+    await room.run(45, hasResult)
+    expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'halted', answer: 2 })
+  })
+
+  it('is inconclusive if it ends while a recovery is still possible', async () => {
+    await begin('third')
+    await room.run(6)
+    expect(await room.finish()).toEqual(inconclusive('too-short'))
+  })
+})
+
+it('slows the room down only on the slow node’s turn', async () => {
+  await begin('slow', [3])
+  await room.run(180, hasResult)
+  expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'waited-on-turn', answer: 2 })
+})
+
+describe('a Byzantine node', () => {
+  it('is convicted by a final block', async () => {
+    await begin('lie')
+    await room.follow(4, true)
+    await room.run(60, hasResult)
+    expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'caught', answer: 1 })
+  })
+
+  it('is inconclusive if the volunteer never signs two blocks', async () => {
+    await begin('lie')
+    await room.follow(4, true)
+    room.disobedient.add(4)
+    await room.run(6)
+    expect(await room.finish()).toEqual(inconclusive('not-caught'))
+  })
+})
+
+it('says that a paused class has resumed only once a new block is final', async () => {
+  await begin('pause')
+  await room.run(8)
+  expect((await room.teach({ kind: 'normal' })).board!.outcome!.verdict).toEqual({ state: 'checking' })
+  expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'resumed', answer: null })
+})

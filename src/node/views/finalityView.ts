@@ -1,0 +1,130 @@
+/**
+ * Describes the blocks and votes that a full node has verified itself. The host of a class takes
+ * everything that it presents as fact from this view.
+ */
+import type { Hex } from '../../bridge/hex'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { cachedHex } from '../../core/encoding/bytes'
+import { AGENT_PENALISED, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import type { Certificate, Header } from '../../core/schema'
+import { isAlive } from '../../core/state/worldState'
+import type { WorldState } from '../../core/state/worldState'
+import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import type { NodeCore } from '../full/nodeCore'
+
+/** Voting weights by public key. */
+export type Weights = ReadonlyMap<Hex, number>
+
+export interface VerifiedBlock {
+  height: number
+  hash: Hex
+  proposer: Hex
+  rank: number
+  /** The block's timestamp, converted from the room's clock to this node's. */
+  timestamp: number
+  /** The agent whose turn it was (rank 0), or null if the rules name none in advance. */
+  leader: Hex | null
+  /** The validators whose vote of either kind for this block the node has counted. */
+  voters: Hex[]
+  /** The validator set of the block's height, or an empty map if the node does not know it. */
+  weights: Weights
+  /** The signers of the block's own finalisation certificate, or null if it has none. */
+  signers: Hex[] | null
+  /** Whether a recovery checkpoint finalised the block or is included in it. */
+  isRecovery: boolean
+}
+
+export interface FinalityView {
+  /** The requested final blocks, oldest first. */
+  finals: VerifiedBlock[]
+  /** The blocks between the final block and the head, oldest first. */
+  pending: VerifiedBlock[]
+  /** The block with the most votes in the current round, or null if the round has no block. */
+  leading: VerifiedBlock | null
+  /** The validator set of the current round. */
+  weights: Weights
+  /** The validator sets that are already decided for the heights above the final block (R9). */
+  decidedSets: { height: number; weights: Weights }[]
+  /** The agents that a final block has penalised. */
+  convicted: Hex[]
+  /** The agents whose heartbeat is current. */
+  alive: Hex[]
+  /** Whether the rules name a first proposer, whose block the validators wait for. */
+  hasTurns: boolean
+}
+
+const NO_WEIGHTS: Weights = new Map()
+
+/** @param above final blocks up to this height are omitted */
+export function finalityView(core: NodeCore, above: number): FinalityView {
+  const { rounds, tree } = core
+  const head = core.head()
+  const branch = (from: BlockEntry, downTo: number): VerifiedBlock[] => {
+    const blocks: VerifiedBlock[] = []
+    for (let at: BlockEntry | undefined = from; at !== undefined && at.height > downTo; at = tree.get(at.parent))
+      blocks.unshift(verifiedBlock(core, at))
+    return blocks
+  }
+  const decidedSets: FinalityView['decidedSets'] = []
+  const { epochLength, heartbeatTtl, lookahead } = core.genesis
+  for (let height = tree.final.height + 1; height <= tree.final.height + (lookahead + 1) * epochLength; height++) {
+    const set = rounds.setAt(height)
+    if (set !== null) decidedSets.push({ height, weights: set.weights })
+  }
+  const [leading] = tree.at(rounds.round).toSorted((a, b) => rounds.weights(b).notarised - rounds.weights(a).notarised)
+  const state = tree.final.state!
+  const agents = state.agents()
+  return {
+    finals: branch(tree.final, above),
+    pending: branch(head, tree.final.height),
+    leading: leading === undefined ? null : verifiedBlock(core, leading),
+    weights: (rounds.setAt(rounds.round) ?? state.currentSet).weights,
+    decidedSets,
+    convicted: agents.filter(({ status }) => status === AGENT_PENALISED).map(({ publicKey }) => cachedHex(publicKey)),
+    alive: agents
+      .filter(agent => isAlive(agent, tree.final.height, heartbeatTtl))
+      .map(({ publicKey }) => cachedHex(publicKey)),
+    hasTurns: leaderAfter(core, state) !== null
+  }
+}
+
+/** Returns the final block's header and certificate, or null if it has no certificate of its own. */
+export function finalCertificate({ rounds, tree }: NodeCore): { header: Header; certificate: Certificate } | null {
+  const certificate = rounds.peek(tree.final.height)?.finalisation
+  return certificate != null && cachedHex(certificate.hash) === tree.final.hash
+    ? { header: tree.final.header, certificate }
+    : null
+}
+
+function leaderAfter(core: NodeCore, parent: WorldState): Hex | null {
+  const family = core.rules.familyOf(parent)
+  const first = family.voting === 'arrival' ? undefined : family.ranking(parent)[0]
+  return first === undefined ? null : cachedHex(first.publicKey)
+}
+
+function verifiedBlock(core: NodeCore, entry: BlockEntry): VerifiedBlock {
+  const { hash, header, height } = entry
+  const record = core.rounds.peek(height)
+  const finalisation = record?.finalisation
+  const signatures = finalisation != null && cachedHex(finalisation.hash) === hash ? finalisation.signatures : null
+  const votes = [
+    ...(record?.ballot(VOTE_NOTARISE, hash)?.votes ?? []),
+    ...(record?.ballot(VOTE_FINALISE, hash)?.votes ?? []),
+    ...(record?.notarisations.get(hash)?.signatures ?? []),
+    ...(signatures ?? [])
+  ]
+  const parent = core.tree.get(entry.parent)?.state
+  return {
+    height,
+    hash,
+    proposer: cachedHex(header.proposer),
+    rank: header.rank,
+    timestamp: core.localTime(header.timestamp),
+    leader: parent == null ? null : leaderAfter(core, parent),
+    voters: [...new Set(votes.map(({ voter }) => cachedHex(voter)))],
+    weights: core.rounds.setAt(height)?.weights ?? NO_WEIGHTS,
+    signers: signatures?.map(({ voter }) => cachedHex(voter)) ?? null,
+    isRecovery:
+      entry.checkpointHeight !== undefined || (entry.transactions ?? []).some(({ kind }) => kind === TX_REANCHOR)
+  }
+}
