@@ -89,9 +89,6 @@ describe('a class without a server', () => {
       await waitForResult(teacher)
       await press(teacher, 'Back to normal')
       await waitForProjector('the experiment’s result', 'Neither half finalised a block.')
-      expect(await downloadResults(teacher)).toContain(
-        `"${names[0]}",1,1,1,"Neither half","Neither half","correct"\r\n`
-      )
       const { finalHeight } = await status(founder)
       await waitForStatus(
         students[0]!,
@@ -107,6 +104,9 @@ describe('a class without a server', () => {
       expect((await status(successor)).name, 'the next tab must take over the founder’s key').toBe(name)
       await teacher.getByText('The tab that hosted this class was closed.').waitFor({ state: 'detached' })
       await waitForProjector('the same class', `${STUDENTS} students are here`)
+      expect(await downloadResults(teacher)).toContain(
+        `"${names[0]}",1,1,1,"Neither half","Neither half","correct"\r\n`
+      )
 
       await press(teacher, 'Next class')
       await press(teacher, 'Open a new room')

@@ -188,8 +188,10 @@ describe('ClassState', () => {
       ask('out', 2)
       disconnectOne(8)
       run(1)
+      const { id } = classState.board(now).question
       restart()
-      classState.answer(key(1), classState.board(now).question.id, 0)
+      expect(classState.board(now).question).toBeNull()
+      classState.answer(key(1), id, 0)
       expect(classState.results(now).questions).toMatchObject([{ correct: 0, answers: [[key(1), 2]] }])
     })
 

@@ -109,7 +109,8 @@ export class ClassState {
     this.#finals.record(snapshot.finals)
     if (saved === null) return
     for (const meme of saved.hidden) this.#hidden.add(meme)
-    this.#question = saved.question
+    // A question whose answer the class has seen must not open again.
+    if (saved.question !== null && !this.#history.isDecided(saved.question.id)) this.#question = saved.question
     this.#order = saved.order
     this.#isOver = saved.isOver
   }
@@ -168,7 +169,6 @@ export class ClassState {
       open.id !== question ||
       open.isRevealed ||
       this.#experiment !== null ||
-      this.#history.isDecided(question) ||
       !Number.isInteger(option) ||
       option < 0 ||
       option >= open.options.length
