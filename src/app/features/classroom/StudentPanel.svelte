@@ -9,7 +9,7 @@
   import { avatarAt } from '../../ui/avatars/avatars'
   import { keepScreenOn } from '../../ui/wakeLock'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { Predictions } from './predictions.svelte'
+  import { predictionsIn } from './predictions.svelte'
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
   import { StudentClient } from './studentClient.svelte'
   import ExperimentResult from './ExperimentResult.svelte'
@@ -30,7 +30,7 @@
     session.settings.change({ name: null })
     void session.tab.restart()
   })
-  const predictions = new Predictions()
+  const predictions = predictionsIn(session.node.status?.networkId ?? '')
   onDestroy(() => client.stop())
 
   const board = $derived(client.board)

@@ -4,7 +4,7 @@
 import type { ClassBoard } from '../../../bridge/classroom'
 import { correctAnswer } from './boardText'
 
-export class Predictions {
+class Predictions {
   /** The chosen option for each question id. `right` is null until the outcome is known. */
   readonly #predictions = new Map<number, { option: number; right: boolean | null }>()
   score = $state({ right: 0, all: 0 })
@@ -25,4 +25,15 @@ export class Predictions {
     const scored = [...this.#predictions.values()].filter(({ right }) => right !== null)
     this.score = { right: scored.filter(({ right }) => right === true).length, all: scored.length }
   }
+}
+
+let latest: { networkId: string; predictions: Predictions } | null = null
+
+/**
+ * Returns the student's predictions in this room. They outlive the class panel, which is created
+ * again when the student switches between voting and watching.
+ */
+export function predictionsIn(networkId: string): Predictions {
+  if (latest?.networkId !== networkId) latest = { networkId, predictions: new Predictions() }
+  return latest.predictions
 }
