@@ -62,6 +62,7 @@ export async function withReport<T>(
  */
 function replayCommand(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
+  if (testPath.endsWith('.suite.ts')) return `npm run test:browsers -- ${relative(root, testPath)}`
   // The test name becomes a regular expression in a shell command. Cut it at the first character
   // that is special to the shell or to regular expressions.
   const [group = ''] = /^[\w ,’:-]*/.exec(currentTestName) ?? []

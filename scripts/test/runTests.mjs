@@ -140,11 +140,11 @@ async function runSimulation({ name, script, options }) {
 
 async function runBrowsers() {
   console.log('Running the cross-browser tests …')
-  const result = await runCommand([process.execPath, 'scripts/test/testBrowsers.mjs'], {
+  const result = await runCommand([process.execPath, 'scripts/test/testBrowsers.mjs', '--all'], {
     timeoutMs: scaledTimeout(TIMEOUT_MS.browsers),
     live: true
   })
-  record('browsers', result, countSummary(result.output, result.ok), ['npm run test:browsers'])
+  record('browsers', result, countSummary(result.output, result.ok), ['npm run test:browsers -- --all'])
 }
 
 async function runModel() {

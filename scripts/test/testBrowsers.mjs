@@ -3,8 +3,9 @@
  * `npm run test:browsers` runs the suite in e2e/browsers in Chromium, Firefox and WebKit. It
  * installs and builds anything that is missing, and ends with the line `N passed, N failed`.
  *
- * `--screenshots` also saves every screen, and contact sheets, in .cache/browsers. All other
- * arguments go to Vitest, for example `mixedRoom -t "plain-http"`.
+ * `--screenshots` also saves every screen, and contact sheets, in .cache/browsers. `--all` includes
+ * the long suites, which otherwise run only by name. All other arguments go to Vitest, for example
+ * `mixedRoom -t "plain-http"`.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,6 +17,8 @@ import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
 
 /** The timeout for the whole cross-browser run, which normally takes a few minutes. */
 const TIMEOUT_MS = 30 * 60_000
+const LONG_SUITES = '**/phoneLesson.suite.ts'
+const OWN_FLAGS = ['--screenshots', '--all']
 const REPORT = join(root, '.cache', 'browsers-report.json')
 
 async function runSuite() {
@@ -23,6 +26,8 @@ async function runSuite() {
   await ensureChromium()
   ensureBrowsers()
   const args = process.argv.slice(2)
+  const vitestArgs = args.filter(arg => !OWN_FLAGS.includes(arg))
+  const skipsLongSuites = vitestArgs.length === 0 && !args.includes('--all')
   const vitest = [
     ...toolCommand('vitest'),
     'run',
@@ -30,10 +35,11 @@ async function runSuite() {
     'e2e/browsers/vitest.config.ts',
     '--reporter=verbose',
     '--reporter=json',
-    `--outputFile.json=${REPORT}`
+    `--outputFile.json=${REPORT}`,
+    ...(skipsLongSuites ? ['--exclude', LONG_SUITES] : vitestArgs)
   ]
   rmSync(REPORT, { force: true })
-  const { ok, timedOut } = await runCommand([...vitest, ...args.filter(arg => arg !== '--screenshots')], {
+  const { ok, timedOut } = await runCommand(vitest, {
     timeoutMs: TIMEOUT_MS,
     live: true,
     env: args.includes('--screenshots') ? { QUORUMBLE_SCREENSHOTS: join(root, '.cache', 'browsers') } : {}

@@ -13,6 +13,8 @@ export interface Size {
   height: number
 }
 
+export type Device = 'laptop' | 'phone'
+
 export const LAPTOP: Size = { width: 1280, height: 800 }
 export const PHONE: Size = { width: 390, height: 844 }
 

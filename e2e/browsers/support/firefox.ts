@@ -5,9 +5,16 @@
 import { launch } from 'puppeteer-core'
 import { browserProgram } from '../../../scripts/test/browserPrograms.mjs'
 import { scaleTimeout } from '../../support/wait'
-import { COMMAND_MS, LAPTOP, type Driver } from './driver'
+import { COMMAND_MS, LAPTOP, PHONE, type Device, type Driver } from './driver'
 
-export async function launchFirefox(proxyPort: number): Promise<Driver> {
+/**
+ * Headless Firefox reports no pointer at all. In its preferences, 6 is a mouse (fine, and able to
+ * hover) and 1 is a finger (coarse).
+ */
+const POINTERS = { laptop: 6, phone: 1 }
+
+export async function launchFirefox(proxyPort: number, device: Device = 'laptop'): Promise<Driver> {
+  const pointer = POINTERS[device]
   const browser = await launch({
     browser: 'firefox',
     executablePath: browserProgram('firefox'),
@@ -27,14 +34,13 @@ export async function launchFirefox(proxyPort: number): Promise<Driver> {
       'network.manage-offline-status': false,
       // Disable mDNS multicast, as in Chromium.
       'media.peerconnection.ice.obfuscate_host_addresses': false,
-      // Headless Firefox reports no pointer at all; 6 is a mouse (fine, and able to hover).
-      'ui.primaryPointerCapabilities': 6,
-      'ui.allPointerCapabilities': 6
+      'ui.primaryPointerCapabilities': pointer,
+      'ui.allPointerCapabilities': pointer
     }
   })
   const page = (await browser.pages())[0] ?? (await browser.newPage())
   page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
-  await page.setViewport(LAPTOP)
+  await page.setViewport(device === 'phone' ? PHONE : LAPTOP)
   return {
     version: (await browser.version()).replace(/^.*\//, ''),
     goto: url => page.goto(url),

@@ -59,6 +59,11 @@ export class Tab {
     return new Tab(engine, await LAUNCHERS[engine](proxyPort))
   }
 
+  /** Launches Firefox with a phone's screen and pointer, so that the page detects a phone. */
+  static async launchFirefoxPhone(proxyPort: number): Promise<Tab> {
+    return new Tab('Firefox', await launchFirefox(proxyPort, 'phone'))
+  }
+
   /**
    * Calls `task` in the page. It cannot use outer variables; arguments and result travel as JSON.
    */
