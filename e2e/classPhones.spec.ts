@@ -84,11 +84,8 @@ describe('phones in a class', () => {
       for (const name of ['Omar', 'Lea']) await room.enter(name, { phone: true })
       await waitForVoters(4)
       await waitForPanel(early, 'This device votes.')
-      const begun = await fetch(`${server.url}/api/class`, {
-        method: 'POST',
-        body: JSON.stringify({ teacher: room.address.split('=')[1], do: { kind: 'begin', name: 'lie' } })
-      })
-      expect(begun.status).toBe(200)
+      await press(room.teacher, /^Byzantine node/)
+      await press(room.teacher, 'Run it now')
       await waitForPanel(early, 'I volunteer')
       await watcher.getByText('Only a device that votes can volunteer').waitFor()
       expect(await watcher.getByRole('button', { name: 'I volunteer' }).count()).toBe(0)

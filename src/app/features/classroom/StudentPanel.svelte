@@ -62,6 +62,8 @@
     const { status, me: agent, agents } = session.node
     return status && ownVote({ status, me: agent, agents })
   })
+  /** Whether the experiment stops this node from voting, which its heading then explains. */
+  const isSilenced = $derived(client.follows && (me?.part === 'out' || running?.name === 'pause'))
   const seeksVolunteer = $derived(running?.name === 'lie' && !board?.pupils.some(({ part }) => part === 'liar'))
   const canVolunteer = $derived(me?.votes === true && vote?.state === 'votes')
   let editing = $state(false)
@@ -132,7 +134,11 @@
         ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span
       >
     </header>
-    {#if vote && !board.isOver}<VoteStatus {vote} {mayLock} isBrief={running !== null || isQuestionOpen} />{/if}
+    {#if vote && !board.isOver && !isSilenced}<VoteStatus
+        {vote}
+        {mayLock}
+        isBrief={running !== null || isQuestionOpen}
+      />{/if}
     {#if client.isLost}<p class="caution" role="status">{connectionLostText(board)}</p>{/if}
     {#if running && board.paused}<p class="caution" role="status">
         {pauseText.heading}
