@@ -17,7 +17,7 @@
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
   import { ownVote } from './ownVote'
-  import { headline, connectionLostText, pauseDetail } from './boardText'
+  import { answeredText, headline, connectionLostText, pauseDetail } from './boardText'
   import { presentCount } from './presentCount'
 
   /**
@@ -206,7 +206,7 @@
           </li>
         {/each}
       </ul>
-      <p class="small muted">{c.answered(question.answers, board.pupils.length)}. {s.answersOpen}</p>
+      <p class="small muted">{answeredText(board)}. {s.answersOpen}</p>
     {:else if board.outcome || question?.counts}
       <h2>{headline(board).heading}</h2>
       <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>
