@@ -10,14 +10,16 @@ import type { HostControls } from '../src/node/runtime/classroom/classHost'
 import { watermarkFileName } from '../src/node/storage/watermarkFileName'
 import { StoreError } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
-import { WATERMARKS_FOLDER, reopenRoom, setRoomAside, storeDirectory } from './node/dataDirectory'
+import { WATERMARKS_FOLDER, reopenRoom, setRoomAside, simulatedDirectory, storeDirectory } from './node/dataDirectory'
 import { ClassFile } from './classroom/classFile'
 import { ClassService } from './classroom/classService'
+import { ServerStudentPool } from './classroom/simulated/studentPool'
 import { ClassAccess } from './http/classAccess'
 import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
 import { createMetrics } from './http/metrics'
 import { nextRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
+import { publicMultiaddr } from './node/publicMultiaddr'
 import type { ServerNode } from './node/serverNode'
 import { StartError } from './cli/startError'
 import type { ServerOptions } from './cli/options'
@@ -26,6 +28,7 @@ import { loadStaticFiles } from './http/staticFiles'
 import { supervise } from './node/supervisor'
 import { isTeacher, loadOrCreateTeacherSecret } from './classroom/teacherSecret'
 import { pageUrls } from './cli/terminal'
+import { startStudentThread } from './threads/studentThread'
 
 /**
  * The folder of the built page. The relative path must also hold in the bundled program, so this
@@ -75,6 +78,7 @@ export async function startServer(
   const files = await loadStaticFiles(dist)
   const metrics = createMetrics(node, () => gate.size)
   let secret: string | null = null
+  let students: ServerStudentPool | null = null
   let endSupervision: (() => void) | null = null
   /**
    * Resolves when the latest switch to another room has finished. `stop` must wait for this
@@ -83,12 +87,21 @@ export async function startServer(
   let changing: Promise<void> = Promise.resolve()
   const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
     opened = room
+    students = new ServerStudentPool({
+      node: room.node,
+      folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
+      relay: publicMultiaddr({ host: options.host, port }),
+      ask: (student, text) => classroom.answerSimulated(student, text, room.node),
+      isSuspended: () => classroom.isSuspended,
+      startThread: startStudentThread
+    })
     endSupervision = supervise(room, roomOptions, { isClassRunning: () => classroom.isRunning(room.node), replaceRoom })
   }
   const closeRoom = async (): Promise<void> => {
-    const previous = opened
-    opened = null
+    const [previous, leaving] = [opened, students]
+    opened = students = null
     endSupervision?.()
+    await leaving?.close()
     await previous?.node.stop()
   }
   /** Archives the current room's data, with its keys, and opens another room. */
@@ -113,6 +126,7 @@ export async function startServer(
   const classroom = new ClassService({
     node,
     controls: () => opened?.controls ?? null,
+    simulated: () => students,
     secret: () => secret,
     address,
     now: () => Date.now(),

@@ -20,7 +20,8 @@ const ENTRIES = {
   library: 'server/library/library.ts',
   agentEntry: 'server/threads/agentService.ts',
   computeEntry: 'server/threads/computeService.ts',
-  plotEntry: 'server/threads/plotService.ts'
+  plotEntry: 'server/threads/plotService.ts',
+  studentEntry: 'server/threads/studentService.ts'
 }
 
 /** The script interpreter loads its WebAssembly from a file in the same folder. */

@@ -4,7 +4,7 @@
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { ClassCall, ClassFrame } from '../../src/bridge/classroom'
+import type { ClassCall, ClassFrame, ClassReply, ClassStudent } from '../../src/bridge/classroom'
 import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '../../src/node/runtime/classroom/classHost'
 import type { ClassInit } from '../../src/node/runtime/classroom/classHost'
 import { CLASS_PATH } from '../http/endpoints'
@@ -19,7 +19,10 @@ import { isTeacher } from './teacherSecret'
  */
 const TOKEN_BYTES = 16
 
-export type ClassServiceInit = Pick<ClassInit, 'address' | 'file' | 'controls' | 'next' | 'node' | 'now'> & {
+export type ClassServiceInit = Pick<
+  ClassInit,
+  'address' | 'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated'
+> & {
   /** The secret in the teacher's URL, or null until the server has read it. */
   secret: () => string | null
 }
@@ -53,6 +56,16 @@ export class ClassService {
     // synchronously.
     void this.#host.answer({ ask: 'board', since: 0, wall: false }, node)
     return this.#host.isOpen
+  }
+
+  /** Answers a message from one of this server's simulated students. */
+  answerSimulated(
+    student: Pick<ClassStudent, 'name' | 'publicKey'>,
+    text: string,
+    node: ServerNode
+  ): Promise<ClassReply> {
+    this.#host.admitSimulated(student)
+    return this.#host.answer({ ask: 'words', text }, node)
   }
 
   end(): void {

@@ -24,6 +24,13 @@ export const MAX_AUTOMATIC_ROOMS = 20
 export const storeDirectory = (dataDirectory: string): string => join(dataDirectory, STORE_FOLDER)
 
 /**
+ * The folder for the databases of a room's simulated students. It is outside the store's folder,
+ * so restoring a backup of the store does not roll back their votes.
+ */
+export const simulatedDirectory = (dataDirectory: string, networkId: string): string =>
+  join(dataDirectory, 'simulated', networkId.slice(0, 16))
+
+/**
  * Archives the current room by renaming the store's folder. The store must be closed.
  * @returns the new folder name, or null if there is no store
  * @throws StartError

@@ -6,6 +6,7 @@ import type { Result } from '../../src/bridge/api'
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { SpaceView } from '../../src/bridge/space'
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
+import type { FinalityView } from '../../src/node/views/finalityView'
 
 export interface ServerNode {
   /** The genesis hash in lower-case hex. */
@@ -24,6 +25,8 @@ export interface ServerNode {
   status(): Status
   mining(): MiningStatus
   slices(): NodeSlices
+  /** Returns the verified blocks and votes above a height, from which a class takes its results. */
+  finality?(above: number): FinalityView
   /** Returns the status of the node's proof-of-space plots. */
   space(command: null): Promise<Result<SpaceView>>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>

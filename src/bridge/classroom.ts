@@ -5,6 +5,7 @@
  */
 import type { ExperimentName, Obstacle } from '../core/classroom/readiness'
 import type { Hex } from './hex'
+import type { SimulationView } from './simulatedStudents'
 
 export type { ExperimentName } from '../core/classroom/readiness'
 
@@ -242,6 +243,8 @@ export interface ClassBoard {
    * saved by older versions do not have this field.
    */
   paused?: { missing: string[] } | null
+  /** Classes saved by older versions do not have this field. */
+  simulated?: SimulationView
   experiment: Experiment | null
   outcome: Outcome | null
   question: ClassQuestion | null
@@ -343,6 +346,10 @@ export type TeacherCommand =
   | { kind: 'wind'; to: number | null }
   | { kind: 'end'; back: boolean }
   | { kind: 'rules'; family?: string; blockIntervalMs?: number }
+  /** Adds or removes simulated students until there are `count`. */
+  | { kind: 'simulate'; count: number }
+  /** Makes a simulated student volunteer for the running Byzantine experiment. */
+  | { kind: 'volunteer' }
   | { kind: 'next' }
   /** Forces a restart of a paused room. */
   | { kind: 'restart' }

@@ -132,6 +132,7 @@ export const classText = {
   here: (n: number) =>
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
   voting: (n: number, of: number) => `${n} of ${plural(of, 'student')} ${n === 1 || of === 1 ? 'votes' : 'vote'}`,
+  simulatedCount: (n: number) => `${n} ${n === 1 ? 'is' : 'are'} simulated`,
   serverAlone: 'The server decides alone',
   serverName: (name: string) => `${name} (server)`,
   open: 'Open this address and type your name.',

@@ -59,7 +59,7 @@ export interface Electorate {
  * With the server, three students make the smallest validator set that tolerates a fault. In a
  * smaller room the server validates alone.
  */
-const MIN_VOTING_STUDENTS = 3
+export const MIN_VOTING_STUDENTS = 3
 /** The most additional voters that are considered, which is the size of a full class. */
 const MAX_MISSING_VOTERS = 64
 

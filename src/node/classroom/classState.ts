@@ -326,10 +326,12 @@ export class ClassState {
     hasOptedOut: key => this.roster.members.get(key)?.follows === false
   }
 
-  /** Returns every student's answers. Removed students are left out. */
+  /** Returns every student's answers. Removed and simulated students are left out. */
   results(now: number): ClassResults {
     this.#recordQuestion()
-    const students = this.board(now).pupils.map(({ publicKey, name }) => ({ publicKey, name }))
+    const students = this.board(now).pupils.flatMap(({ isSimulated, name, publicKey }) =>
+      isSimulated ? [] : { publicKey, name }
+    )
     return { students, questions: this.#history.all }
   }
 
@@ -469,8 +471,8 @@ export class ClassState {
    * Returns the class overview (the board) that the screens display. If nothing has changed, the
    * result is the previous board `before`. Otherwise it is a new board with a higher serial number.
    */
-  refreshBoard(now: number, before: ClassBoard | null): ClassBoard {
-    const board = this.board(now)
+  refreshBoard(now: number, before: ClassBoard | null, simulated?: ClassBoard['simulated']): ClassBoard {
+    const board = { ...this.board(now), simulated }
     if (before !== null && sameBoard(before, board)) return before
     return { ...board, serial: ++this.#boardSerial }
   }

@@ -2,6 +2,7 @@
   import type { ClassBoard, ClassStudent } from '../../../bridge/classroom'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { classText as c } from '../../i18n/classroom'
+  import { rosterText } from '../../i18n/roster'
   import { avatarAt } from '../../ui/avatars/avatars'
   import { eyesOf, stateText } from './boardText'
   import FittedName from './FittedName.svelte'
@@ -64,13 +65,14 @@
       {#if typeof student === 'number'}
         <li aria-hidden="true"><span class="seat"></span></li>
       {:else}
-        {@const label = stateText(student, board)}
+        {@const state = stateText(student, board)}
+        {@const label = student.isSimulated && state === c.states.votes ? rosterText.simulated : state}
         {@const isTarget = !isHalf && student.part !== null}
         {@const isMissing = board.experiment !== null && student.voted === false}
         <li class={{ faded: student.state === 'gone' || isMissing || (isHalf && !student.votes) }}>
           <Avatar known={avatarAt(student.place)} size="var(--face)" eyes={eyesOf(student)} />
           <span class="label">
-            {#if !board.namesHidden || student === server}<FittedName name={student.name} />{/if}
+            {#if !board.namesHidden || student === server || student.isSimulated}<FittedName name={student.name} />{/if}
             {#if !isHalf || !student.votes}<span class={['state', { done: label.startsWith('✓'), target: isTarget }]}
                 >{label}</span
               >{/if}

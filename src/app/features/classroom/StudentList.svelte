@@ -31,6 +31,7 @@
     [...board.pupils].sort(
       (a, b) =>
         Number(a.lacksNode === true) - Number(b.lacksNode === true) ||
+        Number(a.isSimulated === true) - Number(b.isSimulated === true) ||
         SORT_ORDER[a.state] - SORT_ORDER[b.state] ||
         Number(hasYetToAnswer(b.answered)) - Number(hasYetToAnswer(a.answered)) ||
         a.place - b.place

@@ -4,6 +4,7 @@
   import { readinessOf } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
   import { FAMILIES, familyOption } from '../../i18n/families'
+  import { simulatedText } from '../../i18n/simulatedStudents'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
   import {
@@ -18,6 +19,7 @@
   import PartitionEditor from './PartitionEditor.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
   import ResultsDownload from './ResultsDownload.svelte'
+  import SimulatedStudents from './SimulatedStudents.svelte'
   import StudentList from './StudentList.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
   import RewindSlider from './RewindSlider.svelte'
@@ -58,9 +60,16 @@
   const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
   const presentCount = $derived(board.pupils.filter(({ state }) => state === 'here').length)
   const unanswered = $derived(
-    board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name)
+    board.pupils
+      .filter(({ answered, isSimulated, state }) => !answered && !isSimulated && state === 'here')
+      .map(({ name }) => name)
   )
 
+  const offersVolunteer = $derived(
+    running?.name === 'lie' &&
+      !board.pupils.some(({ part }) => part === 'liar') &&
+      board.pupils.some(({ isSimulated, votes }) => isSimulated && votes)
+  )
   const isChecking = $derived(board.outcome?.verdict?.state === 'checking')
   const readinessFor = (name: ExperimentName) => readinessOf(name, board, picked === name ? chosen : [])
   /**
@@ -212,7 +221,12 @@
             onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button
           >{/if}
       </div>
-      {#if unready}<ReadinessNotice {unready} isGeneral={step === 0} />{/if}
+      {#if offersVolunteer}<p>
+          <button class="button" type="button" onclick={() => sendCommand({ kind: 'volunteer' })}
+            >{simulatedText.volunteer}</button
+          >
+        </p>{/if}
+      {#if unready}<ReadinessNotice {board} {sendCommand} {unready} isGeneral={step === 0} />{/if}
       {#if rejection}<p class="error" role="alert">{rejection}</p>{/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
     </section>
@@ -242,7 +256,7 @@
             {#if picked === name && running === null}
               {@const warning = step === 1 && about === name ? null : readinessFor(name)}
               {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
-              {#if warning}<ReadinessNotice unready={warning} />{/if}
+              {#if warning}<ReadinessNotice {board} {sendCommand} unready={warning} />{/if}
               <div class="actions">
                 {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}
                     >{c.askIt}</button
@@ -324,13 +338,16 @@
       <p class="small muted">{c.can}</p>
     </section>
   </main>
-  <aside class="card">
-    <StudentList
-      {board}
-      bind:chosen
-      selectionPrompt={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null}
-      {sendCommand}
-    />
+  <aside>
+    {#if board.simulated}<SimulatedStudents {board} simulated={board.simulated} {sendCommand} />{/if}
+    <div class="card">
+      <StudentList
+        {board}
+        bind:chosen
+        selectionPrompt={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null}
+        {sendCommand}
+      />
+    </div>
   </aside>
 </div>
 
@@ -371,6 +388,9 @@
     gap: var(--gap-3);
   }
   aside {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-4);
     align-self: start;
   }
   .steps {

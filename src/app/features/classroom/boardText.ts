@@ -64,14 +64,17 @@ export function headline(board: ClassBoard): Headline {
 /** Says how many of the students who are here vote. */
 export function voterCountText(board: ClassBoard): string {
   const present = presentStudents(board)
-  const count = c.voting(present.filter(({ votes }) => votes).length, present.length)
+  const voting = c.voting(present.filter(({ votes }) => votes).length, present.length)
+  const simulated = present.filter(({ isSimulated }) => isSimulated).length
+  const count = simulated === 0 ? voting : `${voting}. ${c.simulatedCount(simulated)}`
   const isServerAlone = board.voters === 1 && !board.pupils.some(({ votes }) => votes)
   return isServerAlone ? `${count}. ${c.serverAlone}.` : `${count}.`
 }
 
 /** Says how many students have answered, of those who are here or answered before they left. */
 export function answeredText({ pupils, question }: ClassBoard): string {
-  return c.answered(question?.answers ?? 0, pupils.filter(({ answered, state }) => answered || state === 'here').length)
+  const asked = pupils.filter(({ answered, isSimulated, state }) => answered || (state === 'here' && !isSimulated))
+  return c.answered(question?.answers ?? 0, asked.length)
 }
 
 /** Describes which validators are missing from a paused room and what ends the pause. */
@@ -92,7 +95,7 @@ export function stateText(student: ClassStudent, { question, experiment, outcome
   if (showsVote && student.voted === true) return `✓ ${states.voted}`
   if (student.state !== 'here') return states[student.state]
   if (showsVote) return student.voted === false ? states.missing : states.noVote
-  if (question !== null && question.counts === null && experiment === null && outcome === null)
+  if (!student.isSimulated && question !== null && question.counts === null && experiment === null && outcome === null)
     return student.answered ? `✓ ${states.answered}` : states.thinking
   return student.votes ? states.votes : states.noVote
 }

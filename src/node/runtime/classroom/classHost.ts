@@ -10,6 +10,7 @@ import type {
   ClassFrame,
   ClassUpdate,
   ClassReply,
+  ClassStudent,
   StudentMessage,
   SignedPayload,
   TeacherCommand
@@ -25,6 +26,8 @@ import type { HostNode } from '../../classroom/roomSnapshot'
 import { errorReply, isObject, parseJsonObject, reply } from './classMessages'
 import type { ClassRecord } from './classRecord'
 import { readStudentReport } from '../../classroom/studentReport'
+import { SimulatedClass } from './simulatedClass'
+import type { StudentPool } from './simulatedClass'
 import { StudentSessions, UNKNOWN_SESSION } from './studentSessions'
 
 /**
@@ -85,6 +88,8 @@ export interface ClassInit {
   file: { read(): ClassRecord | null; write(note: ClassRecord): void }
   /** Replaces this room with a new one. */
   next: () => Promise<void>
+  /** Returns the runner of simulated students. A host that cannot run any omits it. */
+  simulated?: () => StudentPool | null
 }
 
 export class ClassHost {
@@ -93,6 +98,7 @@ export class ClassHost {
   #cachedCommand: { message: SignedPayload; at: number } | null = null
   #history: ClassFrame[] = []
   readonly #sessions: StudentSessions
+  readonly #simulated = new SimulatedClass(() => this.init.simulated?.() ?? null)
   /** The time of the last request from a teacher or a projector view. */
   #taughtAt = -Infinity
   #stopPolling: (() => void) | null = null
@@ -117,6 +123,7 @@ export class ClassHost {
     this.#setSuspended(false)
     this.#state = this.#board = this.#cachedCommand = null
     this.#sessions.clear()
+    this.#simulated.dismissAll()
     this.#history = []
   }
 
@@ -124,6 +131,12 @@ export class ClassHost {
     this.#save()
     this.#stopPolling?.()
     this.#stopPolling = null
+  }
+
+  /** Gives a simulated student a place. Only the host calls this, so no page can pose as one. */
+  admitSimulated({ name, publicKey }: Pick<ClassStudent, 'name' | 'publicKey'>): void {
+    const isAdmitted = this.#state?.roster.checkIn(publicKey, this.init.now(), { called: name, isSimulated: true })
+    if (isAdmitted !== true) this.#simulated.pool()?.dismiss(publicKey)
   }
 
   async answer(call: ClassCall, node: HostNode): Promise<ClassReply> {
@@ -251,7 +264,7 @@ export class ClassHost {
       const result = await this.init.controls()!.submit(intent)
       return result.ok ? null : { code: result.code, message: result.message }
     }
-    const result = state.execute(command, this.init.now())
+    const result = this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now())
     return result.ok
       ? null
       : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
@@ -298,7 +311,9 @@ export class ClassHost {
     if (state === null) return
     const now = this.init.now()
     this.#setSuspended(state.shouldSuspendHost)
-    this.#board = state.refreshBoard(now, this.#board)
+    this.#simulated.forgetDeparted(state)
+    this.#board = state.refreshBoard(now, this.#board, this.#simulated.view(state))
+    this.#simulated.follow(state, this.#board)
     const last = this.#history.at(-1)
     if (last?.board === this.#board || (last !== undefined && now - last.at < FRAME_MS) || this.#board.woundTo !== null)
       return

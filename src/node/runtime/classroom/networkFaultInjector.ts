@@ -56,7 +56,7 @@ export class NetworkFaultInjector {
     readonly verify: (check: SignatureCheck) => boolean = verifyZip215
   ) {
     this.#clock = { ...node.clock }
-    this.#publish = node.network.publish
+    this.#publish = node.network.publish.bind(node.network)
     this.#ownKey = node.runtime.status().publicKey
   }
 
@@ -131,7 +131,7 @@ export class NetworkFaultInjector {
   #delayedPublish(ms: number): Network['publish'] {
     return async (topic, bytes) => {
       await new Promise<void>(resolve => this.#clock.after(ms, resolve))
-      return this.#publish.call(this.node.network, topic, bytes)
+      return this.#publish(topic, bytes)
     }
   }
 
@@ -140,10 +140,9 @@ export class NetworkFaultInjector {
    * conflicting block at the same height.
    */
   readonly #equivocatingPublish: Network['publish'] = async (topic, bytes) => {
-    const { network } = this.node
     const conflicting = topic === 'announce' ? await conflictingProposal(this.node, bytes) : null
-    if (conflicting !== null) void this.#publish.call(network, topic, conflicting)
-    return this.#publish.call(network, topic, bytes)
+    if (conflicting !== null) void this.#publish(topic, conflicting)
+    return this.#publish(topic, bytes)
   }
 }
 

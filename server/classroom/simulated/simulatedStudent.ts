@@ -1,0 +1,146 @@
+/**
+ * One simulated student: a full node with its own key, database and libp2p peer. It reports to the
+ * class and obeys the teacher's commands as a student's page does, but answers no questions.
+ */
+import '../../../src/platform/server/polyfills'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { SignedPayload, StudentMessage } from '../../../src/bridge/classroom'
+import type { Hex } from '../../../src/bridge/hex'
+import { classMessageHash } from '../../../src/core/classroom/classSigning'
+import { createSigner } from '../../../src/core/crypto/ed25519'
+import type { Signer } from '../../../src/core/crypto/ed25519'
+import { VerificationCache } from '../../../src/core/crypto/verificationCache'
+import { createSyncVerifier } from '../../../src/core/crypto/verifier'
+import { toHex } from '../../../src/core/encoding/bytes'
+import { studentReportOf } from '../../../src/node/classroom/studentReport'
+import type { Identity } from '../../../src/node/ports'
+import { NetworkFaultInjector } from '../../../src/node/runtime/classroom/networkFaultInjector'
+import { NodeRuntime } from '../../../src/node/runtime/nodeRuntime'
+import { createNodeFastVerifier, nodeFastSign } from '../../../src/platform/crypto/nodeFast'
+import { createTabNetwork } from '../../../src/platform/libp2p/tabNode'
+import { openLevelStore } from '../../../src/platform/server/levelStore'
+import { systemClock } from '../../../src/platform/systemClock'
+import { version } from '../../version'
+import { sayGoodbye } from './sayGoodbye'
+import type { StudentRoom, StudentUpdate } from './threadMessages'
+
+/** How often a student reports to the class, the same as a student's page. */
+const REPORT_INTERVAL_MS = 1000
+/**
+ * The number of blocks for which a recalled student votes before it leaves again. A restarted
+ * authority ignores goodbyes for up to three epochs (see `AbstentionLedger`).
+ */
+const RECALL_BLOCKS = 8
+
+/** All students of a thread share one cache, so each signature is verified only once. */
+const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
+
+type Ask = (message: SignedPayload | StudentMessage) => Promise<StudentUpdate>
+
+export class SimulatedStudent {
+  #token: string | null = null
+  #isVolunteering = false
+
+  private constructor(
+    readonly room: StudentRoom,
+    readonly node: NodeRuntime,
+    readonly signer: Signer,
+    readonly injector: NetworkFaultInjector
+  ) {}
+
+  /**
+   * Starts the student's node. Votes are stored on disk before they are signed (R6), so the node
+   * can be restarted after a crash. It needs no watermark file, because its key exists only in the
+   * database that records its votes.
+   * @param fresh the identity of a new student, or null to restart a stored one
+   */
+  static async open(room: StudentRoom, publicKey: Hex, fresh: Identity | null): Promise<SimulatedStudent> {
+    const store = await openLevelStore(join(room.folder, publicKey), null)
+    try {
+      const identity = await store.identity(() => {
+        if (fresh === null) throw new Error('its database holds no key')
+        return fresh
+      })
+      const network = await createTabNetwork({
+        secretKey: identity.secretKey,
+        networkId: room.networkId,
+        relays: room.relays,
+        webrtc: null,
+        rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
+      })
+      // A pause changes the clock, so each node needs its own.
+      const clock = { ...systemClock }
+      const runtime = await NodeRuntime.open({
+        store,
+        network,
+        identity,
+        genesis: room.genesis,
+        role: 'full',
+        clock,
+        verifier: { verifyAll: async checks => checks.map(check => verifier.verify(check)) },
+        fastSign: nodeFastSign,
+        version
+      })
+      runtime.setVisible(false)
+      const signer = createSigner(identity.secretKey, nodeFastSign)
+      const injector = new NetworkFaultInjector({ network, runtime, clock, signer: async () => signer }, check =>
+        verifier.verify(check)
+      )
+      return new SimulatedStudent(room, runtime, signer, injector)
+    } catch (error) {
+      await store.close()
+      throw error
+    }
+  }
+
+  /** Volunteers for the Byzantine experiment with the next report. */
+  volunteer(): void {
+    this.#isVolunteering = true
+  }
+
+  /** Takes part in the class until `dismissed` is aborted. */
+  async attend(ask: Ask, dismissed: AbortSignal): Promise<void> {
+    const isHost = (key: Uint8Array): boolean => toHex(key) === this.room.host
+    while (!dismissed.aborted) {
+      const update = await ask(this.#token === null ? this.#greeting() : this.#message(this.#token))
+      this.#token = update === null ? null : (update.token ?? this.#token)
+      this.injector.follow(update?.wish ?? null, isHost)
+      await pause(dismissed)
+    }
+    this.injector.follow(null, isHost)
+  }
+
+  #greeting(): SignedPayload {
+    const { name, publicKey } = this.node.status()
+    const text = JSON.stringify({ at: Date.now(), name })
+    return { text, publicKey, signature: toHex(this.signer.sign(classMessageHash(this.room.networkId, text))) }
+  }
+
+  #message(token: string): StudentMessage {
+    const report = studentReportOf(this.node, this.injector.isPartitioned)
+    const follows = this.#isVolunteering
+    this.#isVolunteering = false
+    return { token, since: 0, report, ...(follows && { follows }) }
+  }
+
+  /** Votes until the room finalises blocks again, or until `closing` is aborted. */
+  async helpRoomResume(closing: AbortSignal): Promise<void> {
+    const until = this.node.status().height + RECALL_BLOCKS
+    while (!closing.aborted && this.node.status().finalHeight < until) await pause(closing)
+  }
+
+  /**
+   * Says goodbye and stops the node. Unless `closing` is aborted, it first waits for its
+   * registration, which would otherwise add a validator that has already stopped.
+   */
+  async leave(closing: AbortSignal): Promise<void> {
+    while (!closing.aborted && this.node.status().seat.registeredAt === null) await pause(closing)
+    await sayGoodbye(this.node, this.injector.node.network)
+    await this.node.stop()
+  }
+}
+
+/** Waits for one report interval, or less if the signal is aborted. */
+const pause = (signal: AbortSignal): Promise<void> =>
+  sleep(REPORT_INTERVAL_MS, undefined, { signal }).catch(() => undefined)

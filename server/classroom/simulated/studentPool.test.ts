@@ -1,0 +1,107 @@
+import { existsSync } from 'node:fs'
+import { mkdir, mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { fakeStatus } from '../../testing/fakeNode'
+import { RETAINED_BLOCKS } from './departedStudents'
+import { ServerStudentPool } from './studentPool'
+
+const STORED = ['1', '2'].map(digit => digit.repeat(64))
+const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'crash-safe' }
+
+describe('ServerStudentPool', () => {
+  let folder, status, validators, threads, isSuspended
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'quorumble-pool-'))
+    status = { ...fakeStatus, room: ROOM, height: 10, finalHeight: 10, quorum: { validators: 4, needed: 3 } }
+    validators = []
+    threads = []
+    isSuspended = false
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] })
+    return async () => {
+      vi.useRealTimers()
+      vi.restoreAllMocks()
+      await rm(folder, { recursive: true })
+    }
+  })
+
+  const open = () =>
+    new ServerStudentPool({
+      node: {
+        status: () => status,
+        slices: () => ({ agents: validators.map(publicKey => ({ publicKey, validator: true })) })
+      },
+      folder,
+      isSuspended: () => isSuspended,
+      startThread: (_room, events) => {
+        const thread = { ...events, posted: [], post: message => thread.posted.push(message), end: vi.fn() }
+        threads.push(thread)
+        return thread
+      }
+    })
+  const store = () => Promise.all(STORED.map(key => mkdir(join(folder, key))))
+  const recallsOf = keys => keys.map(publicKey => ({ kind: 'recall', publicKey }))
+
+  it.each([
+    [{}, null],
+    [{ membership: 'invited' }, 'invited'],
+    [{ membership: 'stake' }, 'stake'],
+    [{ membership: 'space' }, 'space'],
+    [{ recovery: 'none' }, 'no-recovery'],
+    [{ authority: { mine: false } }, 'no-recovery'],
+    [{ authority: null }, 'no-recovery']
+  ])('finds that a room with %o has the obstacle %s', (rules, obstacle) => {
+    status.room = { ...ROOM, ...rules }
+    expect(open().obstacle).toBe(obstacle)
+  })
+
+  it('runs a thread only while it has students', () => {
+    const pool = open()
+    expect(threads).toEqual([])
+    pool.add()
+    const [publicKey] = pool.keys
+    pool.dismiss(publicKey)
+    vi.advanceTimersByTime(1000)
+    expect(threads[0].end, 'the student is still saying goodbye').not.toHaveBeenCalled()
+    threads[0].onMessage({ kind: 'stopped', publicKey, failure: null })
+    vi.advanceTimersByTime(1000)
+    expect(threads[0].end).toHaveBeenCalledOnce()
+  })
+
+  it('recalls stored students at the start if the room has no quorum without them', async () => {
+    await store()
+    validators = STORED
+    expect(open().keys, 'they do not rejoin the class').toEqual([])
+    expect(threads[0].posted).toEqual(recallsOf(STORED))
+  })
+
+  it('deletes stored students once the room has continued without them', async () => {
+    await store()
+    validators = [STORED[0]]
+    open()
+    status.finalHeight = 10 + RETAINED_BLOCKS
+    vi.advanceTimersByTime(1000)
+    await vi.waitFor(() => expect(STORED.filter(key => existsSync(join(folder, key)))).toEqual([]), scaledTimeout(5000))
+    expect(threads).toEqual([])
+  })
+
+  it('reports a crash of the thread, and recalls its students if the room then pauses', () => {
+    const logged = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    const pool = open()
+    pool.add()
+    pool.add()
+    validators = pool.keys
+    threads[0].onCrash('out of memory')
+    expect(pool).toMatchObject({ keys: [], failure: 'out of memory' })
+    expect(logged).toHaveBeenCalledOnce()
+    status.paused = { missing: [] }
+    isSuspended = true
+    vi.advanceTimersByTime(1000)
+    expect(threads, 'an experiment caused this pause').toHaveLength(1)
+    isSuspended = false
+    vi.advanceTimersByTime(1000)
+    expect(threads[1].posted).toEqual(recallsOf(validators))
+  })
+})

@@ -1,0 +1,193 @@
+/** Decides which simulated students run in the server's room, and connects them to the class. */
+import { getRandomValues } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { ClassReply, ClassUpdate } from '../../../src/bridge/classroom'
+import type { Hex } from '../../../src/bridge/hex'
+import type { SimulationView } from '../../../src/bridge/simulatedStudents'
+import type { Status } from '../../../src/bridge/views'
+import { publicKeyOf } from '../../../src/core/crypto/ed25519'
+import { toHex } from '../../../src/core/encoding/bytes'
+import { MAX_SIMULATED_STUDENTS } from '../../../src/node/runtime/classroom/simulatedClass'
+import type { StudentPool } from '../../../src/node/runtime/classroom/simulatedClass'
+import type { ServerNode } from '../../node/serverNode'
+import type { StudentThread, StudentThreadEvents } from '../../threads/studentThread'
+import { DepartedStudents } from './departedStudents'
+import type { FromThread, StudentRoom } from './threadMessages'
+
+/** How often the pool checks whether the room needs its departed students. */
+const WATCH_MS = 1000
+/** The maximum number of running nodes. Dismissed students may still be leaving as others join. */
+const MAX_NODES = 2 * MAX_SIMULATED_STUDENTS
+/** The minimum time between two recalls, so that a node that cannot start is not retried at once. */
+const RECALL_INTERVAL_MS = 30_000
+/**
+ * How long a closing room waits for the goodbyes and for the checkpoint that follows them, and how
+ * often it checks. The whole server must stop within eight seconds.
+ */
+const CLOSE_TIMEOUT_MS = 5000
+const CLOSE_POLL_MS = 100
+
+export interface PoolInit {
+  node: Pick<ServerNode, 'genesisBytes' | 'networkId' | 'slices' | 'status'>
+  /** The folder for the databases of this room's simulated students. */
+  folder: string
+  /** The multiaddr of the server's relay. */
+  relay: string
+  /** Passes a message of the student protocol to the class. */
+  ask: (student: { publicKey: Hex; name: string }, text: string) => Promise<ClassReply>
+  /** Whether an experiment has suspended the server's node, whose view is then out of date. */
+  isSuspended: () => boolean
+  startThread: (room: StudentRoom, events: StudentThreadEvents) => StudentThread
+}
+
+export class ServerStudentPool implements StudentPool {
+  /** The name of each student who attends the class, in order of joining. */
+  readonly #attending = new Map<Hex, string>()
+  /** The students whose nodes run, including those who are leaving. */
+  readonly #running = new Set<Hex>()
+  readonly #departed: DepartedStudents
+  readonly #timer: NodeJS.Timeout
+  #thread: StudentThread | null = null
+  #failure: string | null = null
+  #recalledAt = -Infinity
+  #isClosed = false
+
+  constructor(readonly init: PoolInit) {
+    const { height, quorum } = init.node.status()
+    this.#departed = new DepartedStudents(init.folder, height)
+    this.#timer = setInterval(() => this.#watch(), WATCH_MS)
+    // After a crash, do not wait for a pause that is certain to come.
+    if (this.#departedVoters().length > quorum.validators - quorum.needed) this.#recall()
+  }
+
+  get keys(): Hex[] {
+    return [...this.#attending.keys()]
+  }
+
+  get failure(): string | null {
+    return this.#failure
+  }
+
+  get obstacle(): SimulationView['obstacle'] {
+    return obstacleOf(this.init.node.status())
+  }
+
+  add(): boolean {
+    if (this.#isClosed || this.#running.size >= MAX_NODES) return false
+    const secretKey = getRandomValues(new Uint8Array(32))
+    const publicKey = toHex(publicKeyOf(secretKey))
+    const taken = new Set(this.#attending.values())
+    let number = 1
+    while (taken.has(nameOf(number))) number++
+    this.#failure = null
+    this.#attending.set(publicKey, nameOf(number))
+    this.#running.add(publicKey)
+    this.#openThread().post({ kind: 'add', publicKey, identity: { secretKey, name: nameOf(number) } })
+    return true
+  }
+
+  dismiss(publicKey: Hex): void {
+    if (this.#attending.delete(publicKey)) this.#thread?.post({ kind: 'leave', publicKey })
+  }
+
+  volunteer(publicKey: Hex): void {
+    this.#thread?.post({ kind: 'volunteer', publicKey })
+  }
+
+  /**
+   * Stops all students. Call it while the server's node still runs, so that the node can replace
+   * them and the remaining validators can continue without the server.
+   */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    clearInterval(this.#timer)
+    this.#attending.clear()
+    if (this.#thread === null) return
+    this.#thread.post({ kind: 'close' })
+    const deadline = Date.now() + CLOSE_TIMEOUT_MS
+    while (Date.now() < deadline && (this.#running.size > 0 || this.#departedVoters().length > 0))
+      await sleep(CLOSE_POLL_MS)
+    await this.#endThread()
+  }
+
+  #openThread(): StudentThread {
+    const { folder, node, relay, startThread } = this.init
+    const { genesisBytes: genesis, networkId } = node
+    return (this.#thread ??= startThread(
+      { networkId, genesis, relays: [relay], host: node.status().publicKey, folder },
+      { onMessage: message => this.#receive(message), onCrash: reason => this.#onCrash(reason) }
+    ))
+  }
+
+  async #endThread(): Promise<void> {
+    const thread = this.#thread
+    this.#thread = null
+    await thread?.end()
+  }
+
+  #receive(message: FromThread): void {
+    if (message.kind === 'ask') return void this.#answer(message.publicKey, message.text)
+    this.#onStopped(message.publicKey)
+    if (message.failure !== null) this.#fail(message.failure)
+  }
+
+  async #answer(publicKey: Hex, text: string): Promise<void> {
+    const name = this.#attending.get(publicKey)
+    const reply = name === undefined ? null : await this.init.ask({ publicKey, name }, text)
+    const { token, wish } = (reply?.body ?? {}) as ClassUpdate
+    this.#thread?.post({ kind: 'reply', publicKey, update: reply?.status === 200 ? { token, wish } : null })
+  }
+
+  #onStopped(publicKey: Hex): void {
+    this.#attending.delete(publicKey)
+    this.#running.delete(publicKey)
+    this.#departed.add(publicKey, this.init.node.status().height)
+  }
+
+  #onCrash(reason: string): void {
+    this.#thread = null
+    for (const publicKey of this.#running) this.#onStopped(publicKey)
+    this.#fail(reason)
+  }
+
+  #fail(reason: string): void {
+    if (this.#failure === null) console.error(`A simulated student stopped: ${reason}`)
+    this.#failure = reason
+  }
+
+  #watch(): void {
+    if (this.#running.size === 0) void this.#endThread()
+    if (this.#departed.keys.length === 0 || this.init.isSuspended()) return
+    const { finalHeight, paused } = this.init.node.status()
+    void this.#departed.prune(finalHeight)
+    if (paused !== null && Date.now() >= this.#recalledAt + RECALL_INTERVAL_MS) this.#recall()
+  }
+
+  #departedVoters(): Hex[] {
+    const { keys } = this.#departed
+    if (keys.length === 0) return []
+    const { agents } = this.init.node.slices()
+    return keys.filter(key => agents.some(({ publicKey, validator }) => validator && publicKey === key))
+  }
+
+  /** Restarts the departed students that the room still counts as validators. */
+  #recall(): void {
+    for (const publicKey of this.#departedVoters().slice(0, MAX_NODES - this.#running.size)) {
+      this.#recalledAt = Date.now()
+      this.#departed.take(publicKey)
+      this.#running.add(publicKey)
+      this.#openThread().post({ kind: 'recall', publicKey })
+    }
+  }
+}
+
+const nameOf = (number: number): string => `Sim ${number}`
+
+/**
+ * A new key has a vote only in an open room. Simulated students may also be most of the validators,
+ * so they can leave without pausing the room only if this server recovers it (R14).
+ */
+function obstacleOf({ room }: Status): SimulationView['obstacle'] {
+  if (room.membership !== 'open') return room.membership
+  return room.authority?.mine === true && room.carriesOn && room.recovery !== 'none' ? null : 'no-recovery'
+}

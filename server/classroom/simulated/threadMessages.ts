@@ -1,0 +1,33 @@
+/** The messages between the server's main thread and the thread that runs simulated students. */
+import type { ClassUpdate } from '../../../src/bridge/classroom'
+import type { Hex } from '../../../src/bridge/hex'
+import type { Identity } from '../../../src/node/ports'
+import type { Room } from '../../node/roomDiscovery'
+
+/** The data with which the thread starts. */
+export interface StudentRoom extends Room {
+  /** The public key of the server, whose commands the students obey. */
+  host: Hex
+  /** The folder that holds one database per student, named after its public key. */
+  folder: string
+}
+
+/** The part of the class's reply that a simulated student needs. Null if the class refused. */
+export type StudentUpdate = Pick<ClassUpdate, 'token' | 'wish'> | null
+
+export type ToThread =
+  /** Starts a new student, who joins the class. */
+  | { kind: 'add'; publicKey: Hex; identity: Identity }
+  /** Restarts a stored student, who votes until the room works again and then leaves. */
+  | { kind: 'recall'; publicKey: Hex }
+  | { kind: 'volunteer'; publicKey: Hex }
+  | { kind: 'leave'; publicKey: Hex }
+  /** Makes every student say goodbye at once, because the server is closing the room. */
+  | { kind: 'close' }
+  | { kind: 'reply'; publicKey: Hex; update: StudentUpdate }
+
+export type FromThread =
+  /** A message of the student protocol. A student has at most one that awaits a reply. */
+  | { kind: 'ask'; publicKey: Hex; text: string }
+  /** The student's node has stopped and its database is closed. */
+  | { kind: 'stopped'; publicKey: Hex; failure: string | null }

@@ -1,0 +1,76 @@
+/** Runs in the thread of a class's simulated students, and starts and stops them on request. */
+import { setMaxListeners } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { parentPort, workerData } from 'node:worker_threads'
+import { messageOf } from '../../src/bridge/errorMessage'
+import type { Hex } from '../../src/bridge/hex'
+import type { Identity } from '../../src/node/ports'
+import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
+import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages'
+
+/** The time between two starts, which lets the running students vote during the handshakes. */
+const START_INTERVAL_MS = 150
+
+interface Entry {
+  student: SimulatedStudent | null
+  dismissed: AbortController
+  onReply: ((update: StudentUpdate) => void) | null
+}
+
+const room = workerData as StudentRoom
+const entries = new Map<Hex, Entry>()
+const closing = new AbortController()
+// Every student listens to this signal, and the main thread limits their number.
+setMaxListeners(0, closing.signal)
+let nextStartAt = -Infinity
+
+const post = (message: FromThread): void => parentPort?.postMessage(message)
+
+/** @param fresh the identity of a new student, or null for a recalled one */
+async function run(publicKey: Hex, fresh: Identity | null, entry: Entry): Promise<void> {
+  const { signal } = entry.dismissed
+  nextStartAt = Math.max(nextStartAt + START_INTERVAL_MS, performance.now())
+  await sleep(Math.max(0, nextStartAt - performance.now()))
+  if (signal.aborted) return
+  const student = (entry.student = await SimulatedStudent.open(room, publicKey, fresh))
+  const ask = (message: object): Promise<StudentUpdate> =>
+    new Promise(resolve => {
+      entry.onReply = resolve
+      post({ kind: 'ask', publicKey, text: JSON.stringify(message) })
+    })
+  await (fresh === null ? student.helpRoomResume(closing.signal) : student.attend(ask, signal))
+  await student.leave(closing.signal)
+}
+
+async function start(publicKey: Hex, fresh: Identity | null): Promise<void> {
+  const entry: Entry = { student: null, dismissed: new AbortController(), onReply: null }
+  entries.set(publicKey, entry)
+  const failure = await run(publicKey, fresh, entry).then(() => null, messageOf)
+  if (failure !== null) await entry.student?.node.stop()
+  entries.delete(publicKey)
+  post({ kind: 'stopped', publicKey, failure })
+}
+
+// Yamux throws from a microtask if a connection closes just as a stream is opened on it. That ends
+// only one link, so it must not stop every student.
+process.on('uncaughtException', error => {
+  if (error.name !== 'StreamStateError') throw error
+})
+
+parentPort?.on('message', (message: ToThread) => {
+  switch (message.kind) {
+    case 'add':
+      return void start(message.publicKey, message.identity)
+    case 'recall':
+      return void start(message.publicKey, null)
+    case 'volunteer':
+      return entries.get(message.publicKey)?.student?.volunteer()
+    case 'leave':
+      return entries.get(message.publicKey)?.dismissed.abort()
+    case 'reply':
+      return entries.get(message.publicKey)?.onReply?.(message.update)
+    case 'close':
+      closing.abort()
+      for (const { dismissed } of entries.values()) dismissed.abort()
+  }
+})

@@ -1,0 +1,26 @@
+/**
+ * Creates the worker thread that runs a class's simulated students, so that they do not delay the
+ * HTTP server and the relay.
+ */
+import { Worker } from 'node:worker_threads'
+import type { FromThread, StudentRoom, ToThread } from '../classroom/simulated/threadMessages'
+
+export interface StudentThread {
+  post(message: ToThread): void
+  /** Terminates the thread, which closes its sockets and databases. */
+  end(): Promise<unknown>
+}
+
+export interface StudentThreadEvents {
+  onMessage(message: FromThread): void
+  /** Called if the thread has ended because of an error. */
+  onCrash(reason: string): void
+}
+
+export function startStudentThread(room: StudentRoom, events: StudentThreadEvents): StudentThread {
+  const worker = new Worker(new URL('./studentEntry.mjs', import.meta.url), { workerData: room })
+  worker.on('message', (message: FromThread) => events.onMessage(message))
+  // The databases stay locked until the thread has exited.
+  worker.once('error', error => worker.once('exit', () => events.onCrash(error.message)))
+  return { post: message => worker.postMessage(message), end: () => worker.terminate() }
+}
