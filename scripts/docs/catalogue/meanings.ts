@@ -49,7 +49,7 @@ const REPLY_SENDER = 'The peer that received the request, immediately.'
 
 export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
   announce: {
-    what: 'Announces a proposed block. It carries the header, the proposer’s signature, the parent block’s certificate and, if it is small, the body.',
+    what: 'Announces a proposed block. It carries the header, the proposer’s signature, usually the parent block’s certificate and, if it is small, the body.',
     who: 'The proposer, when its turn comes. Other nodes check the message and forward it.',
     rules: ['R1', 'R2', 'R10']
   },
@@ -155,7 +155,7 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     rules: ['R5', 'R9']
   },
   roundsReply: {
-    what: 'Proposals (each with its parent’s certificate), votes and certificates for blocks that are not final yet.',
+    what: 'Proposals (with their parents’ certificates), votes and certificates for blocks that are not final yet.',
     who: REPLY_SENDER,
     rules: ['R4', 'R7']
   },

@@ -22,6 +22,17 @@ import type { StoredBlock } from '../ports'
 import { subjectsOf } from '../storage/blockSubjects'
 
 /**
+ * The largest validator set in which every proposal carries its parent's certificate. The copies
+ * make up for lost votes, but n proposals with n signatures for n peers grow with the cube of n.
+ */
+const SMALL_ROOM_VALIDATORS = 7
+/**
+ * The number of best-ranked proposals that carry the certificate in a larger room. By the time a
+ * worse proposal may get votes, a node that lacks the certificate has asked its peers for it (R7).
+ */
+const RANKS_WITH_CERTIFICATE = 2
+
+/**
  * The size at which a reply stops taking more state chunks. A slow link can deliver this much
  * before the request times out.
  */
@@ -97,9 +108,12 @@ function announcesAt(
           .sort((a, b) => executed(b) - executed(a) || votesFor(b) - votesFor(a) || a.header.rank - b.header.rank)
           .slice(0, limit)
   const announces: Announce[] = []
+  const provenParents = new Set<string>()
   for (const entry of chosen.sort((a, b) => a.header.rank - b.header.rank)) {
     if (budget.bytes <= 0) break
-    const announce = announceOf(tree, rounds, entry)
+    const isRepeat = provenParents.has(entry.parent) && isLargeRoom(rounds, height)
+    provenParents.add(entry.parent)
+    const announce = { ...announceOf(tree, rounds, entry), ...(isRepeat && { parentCertificate: [] }) }
     budget.bytes -= 512 + (announce.body[0] === undefined ? 0 : INLINE_BODY_BYTES)
     budget.count--
     announces.push(announce)
@@ -117,11 +131,15 @@ function selectVotes(byHash: readonly Ballot[], budget: number): Vote[] {
   return chosen.flatMap(({ votes }) => votes).slice(0, budget)
 }
 
+const isLargeRoom = (rounds: RankedRounds, height: number): boolean =>
+  (rounds.setAt(height)?.weights.size ?? 0) > SMALL_ROOM_VALIDATORS
+
 /**
- * Builds the announcement of a block. It includes the parent's certificate whenever there is one,
- * so that a peer that missed the parent's votes can still accept the block (R2, R7).
+ * Builds the announcement of a block. It includes the parent's certificate, so that a peer that
+ * missed the parent's votes can still accept the block (R2, R7).
  * @param isRequested false for a broadcast. If all proposers broadcast at the same time, only the
- *   first-ranked one includes its body.
+ *   first-ranked one includes its body, and in a large room only the first few include the
+ *   certificate.
  */
 export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry, isRequested = true): Announce {
   const parent = tree.get(entry.parent)
@@ -136,10 +154,11 @@ export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEn
     parent?.state != null &&
     tree.rules.familyOf(parent.state).compact
   const inline = body !== null && !compact && TransactionList.value_serializedSize(body) <= INLINE_BODY_BYTES
+  const omitsProof = compact && entry.header.rank >= RANKS_WITH_CERTIFICATE && isLargeRoom(rounds, entry.height)
   return {
     header: entry.header,
     signature: entry.signature,
-    parentCertificate: proof === null ? [] : [proof],
+    parentCertificate: proof === null || omitsProof ? [] : [proof],
     body: inline ? [body] : []
   }
 }
