@@ -46,7 +46,7 @@ const openWith =
     const node = new FakeNode()
     node.lastTickAt = Date.now()
     node.stop = () => store.close()
-    return { node, relayPort: 1 }
+    return { node, acceptWebSocket: ({ socket }) => socket.destroy() }
   }
 
 const dist = (): string => join(root, 'dist')

@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url'
 import type { Status } from '../src/bridge/views'
 import { openLevelStore } from '../src/platform/server/levelStore'
 import { watermarksInFolder } from '../src/platform/server/watermarkFiles'
-import type { RelayNodeInit } from '../src/platform/server/relayNode'
 import type { HostControls } from '../src/node/runtime/classroom/classHost'
 import { watermarkFileName } from '../src/node/storage/watermarkFileName'
 import { StoreError } from '../src/node/ports'
@@ -24,6 +23,7 @@ import type { ServerNode } from './node/serverNode'
 import { StartError } from './cli/startError'
 import type { ServerOptions } from './cli/options'
 import { RelayGate } from './http/relayGate'
+import type { AcceptWebSocket } from './http/relayGate'
 import { loadStaticFiles } from './http/staticFiles'
 import { supervise } from './node/supervisor'
 import { isTeacher, loadOrCreateTeacherSecret } from './classroom/teacherSecret'
@@ -36,18 +36,16 @@ import { startStudentThread } from './threads/studentThread'
  */
 export const DIST = fileURLToPath(new URL('../dist', import.meta.url))
 
-/** A running node and the loopback port of its WebSocket listener. */
+/** A running node and the handler for its relay's WebSockets. */
 export interface OpenedNode {
   node: ServerNode
-  relayPort: number
+  acceptWebSocket: AcceptWebSocket
   /** Lets a class control the node. If omitted, the node cannot host a class. */
   controls?: HostControls
 }
 
-export type OpenOptions = ServerOptions & Pick<RelayNodeInit, 'isLocalPort'>
-
 /** Starts a node on this store. The node closes the store when it stops. */
-export type OpenNode = (store: NodeStore, options: OpenOptions) => Promise<OpenedNode>
+export type OpenNode = (store: NodeStore, options: ServerOptions) => Promise<OpenedNode>
 
 export interface RunningServer {
   port: number
@@ -72,9 +70,8 @@ export async function startServer(
 ): Promise<RunningServer> {
   let opened: OpenedNode | null = null
   const node = (): ServerNode | null => opened?.node ?? null
-  const gate = new RelayGate(() => opened?.relayPort ?? null)
-  const openBehindGate: OpenNode = (store, roomOptions) =>
-    openNode(store, { ...roomOptions, isLocalPort: port => gate.isLocalPort(port) })
+  const gate = new RelayGate(() => opened?.acceptWebSocket ?? null)
+  const openOnPort: OpenNode = (store, roomOptions) => openNode(store, { ...roomOptions, port })
   const files = await loadStaticFiles(dist)
   const metrics = createMetrics(node, () => gate.size)
   let secret: string | null = null
@@ -109,7 +106,7 @@ export async function startServer(
     const change = changing.then(async () => {
       await closeRoom()
       await afterClosing?.()
-      serve(await openNodeOrCloseStore(await openStore(roomOptions), roomOptions, openBehindGate), roomOptions)
+      serve(await openNodeOrCloseStore(await openStore(roomOptions), roomOptions, openOnPort), roomOptions)
     })
     changing = change.catch(() => undefined)
     return change
@@ -145,7 +142,7 @@ export async function startServer(
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode
   try {
-    started = await openNodeOrCloseStore(await openStore(options), options, openBehindGate)
+    started = await openNodeOrCloseStore(await openStore(options), options, openOnPort)
     secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
       await started.node.stop()
       throw error

@@ -18,7 +18,7 @@ const SECTIONS: readonly Section[] = [
   {
     heading: 'Rooms and participants',
     limits: [
-      'src/platform/libp2p/limits.ts MAX_KNOWN_PEERS MAX_RESERVATIONS',
+      'src/platform/libp2p/limits.ts MAX_TABS_PER_RELAY',
       'server/http/relayGate.ts RELAY_LIMITS.maxSocketsPerAddress',
       'src/platform/browser/tabNetwork.ts MAX_TABS',
       'src/platform/browser/identitySlots.ts MAX_SLOTS',

@@ -17,7 +17,7 @@ beforeAll(async () => {
   const options = readOptions(['--data', folder, '--allow-host', 'Allowed.example'], {})!
   const openNode: OpenNode = async store => ({
     node: Object.assign(new FakeNode(), { stop: () => store.close() }),
-    relayPort: 1
+    acceptWebSocket: ({ socket }) => socket.destroy()
   })
   server = await startServer({ ...options, port: 0 }, openNode, join(folder, 'dist'))
 })

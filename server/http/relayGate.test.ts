@@ -1,11 +1,11 @@
 import { createServer as createHttp } from 'node:http'
 import type { Server as HttpServer } from 'node:http'
-import { connect, createServer } from 'node:net'
+import { connect } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { RELAY_LIMITS, RelayGate } from './relayGate'
-import type { RelayLimits } from './relayGate'
+import type { AcceptWebSocket, RelayLimits } from './relayGate'
 
 const cleanups: (() => void)[] = []
 afterEach(() => cleanups.splice(0).forEach(close => close()))
@@ -13,34 +13,26 @@ afterEach(() => cleanups.splice(0).forEach(close => close()))
 const listen = (server: Server | HttpServer): Promise<number> =>
   new Promise(resolve => server.listen(0, '127.0.0.1', () => resolve((server.address() as AddressInfo).port)))
 
-/**
- * A fake libp2p listener that completes the handshake, records the request head and then echoes all
- * data.
- */
-async function echoListener(): Promise<{ port: number; heads: string[]; sockets: Set<Socket> }> {
-  const heads: string[] = []
-  const sockets = new Set<Socket>()
-  const server = createServer(socket => {
+/** A fake relay that completes the handshake, records the request and then echoes all data. */
+function echoListener() {
+  const requests = []
+  const sockets = new Set()
+  const accept = ({ request, socket, head }) => {
     sockets.add(socket)
-    socket.on('error', () => socket.destroy())
     socket.on('close', () => sockets.delete(socket))
-    socket.once('data', first => {
-      const at = first.indexOf('\r\n\r\n') + 4
-      heads.push(first.subarray(0, at).toString())
-      socket.write('HTTP/1.1 101 Switching Protocols\r\n\r\n')
-      socket.write(first.subarray(at))
-      socket.pipe(socket)
-    })
-  })
-  cleanups.push(() => server.close())
-  return { port: await listen(server), heads, sockets }
+    requests.push(request)
+    socket.write('HTTP/1.1 101 Switching Protocols\r\n\r\n')
+    socket.write(head)
+    socket.pipe(socket)
+  }
+  return { accept, requests, sockets }
 }
 
 async function startGate(
-  relayPort: number | null,
+  accept: AcceptWebSocket | null,
   limits: Partial<RelayLimits> = {}
 ): Promise<{ gate: RelayGate; port: number }> {
-  const gate = new RelayGate(() => relayPort, { ...RELAY_LIMITS, ...limits })
+  const gate = new RelayGate(() => accept, { ...RELAY_LIMITS, ...limits })
   const front = createHttp()
   front.on('upgrade', (request, socket, head) => gate.upgrade(request, socket, head))
   cleanups.push(() => {
@@ -77,15 +69,14 @@ describe('RelayGate', () => {
   it.each(['/', '/relay', '/relay?x=1'])(
     'forwards a WebSocket upgrade for the path %s to the libp2p listener, including the handshake',
     async path => {
-      const listener = await echoListener()
-      const { gate, port } = await startGate(listener.port)
+      const listener = echoListener()
+      const { gate, port } = await startGate(listener.accept)
       const client = new Client(port, upgrade(path, 'early'))
       await client.receives('101 Switching')
       await client.receives('early')
       client.socket.write('later')
       await client.receives('later')
-      expect(listener.heads[0]).toMatch(/^GET \/ HTTP\/1\.1\r\n/)
-      expect(listener.heads[0]).toContain('Sec-WebSocket-Key: k3y')
+      expect(listener.requests[0].headers['sec-websocket-key']).toBe('k3y')
       expect(gate.size).toBe(1)
       client.socket.end()
       await vi.waitFor(() => expect([gate.size, listener.sockets.size]).toEqual([0, 0]), scaledTimeout(5000))
@@ -97,26 +88,20 @@ describe('RelayGate', () => {
     ['another protocol', upgrade('/').replace('websocket', 'h2c'), '400'],
     ['another method', upgrade('/').replace('GET', 'POST'), '400']
   ])('rejects an upgrade request that uses %s', async (_, head, status) => {
-    const { port } = await startGate((await echoListener()).port)
+    const { port } = await startGate(echoListener().accept)
     const client = new Client(port, head)
     await client.receives(`HTTP/1.1 ${status}`)
     await client.closes()
   })
 
-  it('returns 503 before the relay has started, and 502 when it is unreachable', async () => {
+  it('returns 503 before the relay has started', async () => {
     const early = new Client((await startGate(null)).port, upgrade('/'))
     await early.receives('HTTP/1.1 503')
-    const gone = createServer()
-    const port = await listen(gone)
-    await new Promise(resolve => gone.close(resolve))
-    const late = new Client((await startGate(port)).port, upgrade('/'))
-    await late.receives('HTTP/1.1 502')
-    await late.closes()
   })
 
   it('enforces the per-address and total socket limits, and frees capacity when a socket closes (S10)', async () => {
-    const listener = await echoListener()
-    const { port } = await startGate(listener.port, { maxSocketsPerAddress: 2 })
+    const listener = echoListener()
+    const { port } = await startGate(listener.accept, { maxSocketsPerAddress: 2 })
     const [first, second] = [new Client(port, upgrade('/')), new Client(port, upgrade('/'))]
     await Promise.all([first.receives('101'), second.receives('101')])
     await new Client(port, upgrade('/')).receives('HTTP/1.1 429')
@@ -124,14 +109,14 @@ describe('RelayGate', () => {
     await vi.waitFor(() => expect(listener.sockets.size).toBe(1), scaledTimeout(5000))
     await new Client(port, upgrade('/')).receives('101')
 
-    const small = await startGate(listener.port, { maxSockets: 1 })
+    const small = await startGate(listener.accept, { maxSockets: 1 })
     await new Client(small.port, upgrade('/')).receives('101')
     await new Client(small.port, upgrade('/')).receives('HTTP/1.1 503')
   })
 
   it('throttles a client to the rate limit without dropping data', async () => {
-    const listener = await echoListener()
-    const { port } = await startGate(listener.port, { bytesPerSecond: 200_000, burstBytes: 10_000 })
+    const listener = echoListener()
+    const { port } = await startGate(listener.accept, { bytesPerSecond: 200_000, burstBytes: 10_000 })
     const client = new Client(port, upgrade('/'))
     await client.receives('101')
     const started = performance.now()
@@ -147,11 +132,11 @@ describe('RelayGate', () => {
   })
 
   it('closes an idle socket, and closes all sockets on shutdown', async () => {
-    const listener = await echoListener()
-    const silent = new Client((await startGate(listener.port, { idleTimeoutMs: 1_000 })).port, upgrade('/'))
+    const listener = echoListener()
+    const silent = new Client((await startGate(listener.accept, { idleTimeoutMs: 1_000 })).port, upgrade('/'))
     await silent.receives('101')
     await silent.closes()
-    const { gate, port } = await startGate(listener.port)
+    const { gate, port } = await startGate(listener.accept)
     const client = new Client(port, upgrade('/'))
     await client.receives('101')
     gate.close()
@@ -160,12 +145,12 @@ describe('RelayGate', () => {
     await vi.waitFor(() => expect(listener.sockets.size).toBe(0), scaledTimeout(5000))
   })
 
-  it('closes the client socket when the listener resets the connection', async () => {
-    const listener = await echoListener()
-    const { gate, port } = await startGate(listener.port)
+  it('closes the client socket when the relay drops the connection', async () => {
+    const listener = echoListener()
+    const { gate, port } = await startGate(listener.accept)
     const client = new Client(port, upgrade('/'))
     await client.receives('101')
-    for (const socket of listener.sockets) socket.resetAndDestroy()
+    for (const socket of listener.sockets) socket.destroy()
     await client.closes()
     await vi.waitFor(() => expect(gate.size).toBe(0), scaledTimeout(5000))
   })

@@ -40,7 +40,7 @@ it('lets two tabs connect to the relay and reach each other through it', async (
     listenPort: 0,
     announce: []
   })
-  const gate = new RelayGate(() => relay.listenPort)
+  const gate = new RelayGate(() => relay.accept)
   const front = new FrontServer({ files: new Map(), gate, handler: async () => false })
   const port = await front.listen('127.0.0.1', 0)
   cleanups.push(() => front.close())

@@ -26,11 +26,12 @@ import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
 import { ensurePlots, openServerPlots } from '../threads/plotThread'
 import { freshServerIdentity, openServerKey } from './serverKey'
+import { pageUrls } from '../cli/terminal'
 import { StartError } from '../cli/startError'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
 import { findRoom } from './roomDiscovery'
 import type { ServerOptions } from '../cli/options'
-import type { OpenedNode, OpenOptions } from '../server'
+import type { OpenedNode } from '../server'
 import { ignoredOptionsWarning } from '../cli/ignoredOptions'
 import { version } from '../version'
 import { recordToFile } from './recordingFile'
@@ -45,7 +46,7 @@ const SALT_BYTES = 32
  */
 export async function openNode(
   store: NodeStore,
-  options: OpenOptions,
+  options: ServerOptions,
   wrapNetwork: (network: Network) => Network = network => network
 ): Promise<OpenedNode> {
   const onInput = options.record === null ? undefined : recordToFile(options.record)
@@ -66,13 +67,12 @@ export async function openNode(
     )
   checkRecovery(genesis.value, options)
   if (options.reanchor) await reopenClosedHeights(store)
-  const { network, listenPort } = await createRelayNetwork({
+  const { network, accept } = await createRelayNetwork({
     secretKey: identity.secretKey,
     networkId,
     listenPort: 0,
     announce: announcedAddresses(options),
-    relays: room?.relays,
-    isLocalPort: options.isLocalPort
+    relays: room?.relays
   })
   const fast = createNodeFastVerifier()
   const runtime: RuntimeOptions = {
@@ -104,7 +104,7 @@ export async function openNode(
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
     submit: (intent: TransactionIntent) => node.submit(intent)
   }
-  return { node, relayPort: listenPort, controls }
+  return { node, acceptWebSocket: accept, controls }
 }
 
 async function createAndStoreGenesis(
@@ -122,12 +122,12 @@ async function createAndStoreGenesis(
 }
 
 /**
- * Returns the server's public addresses, derived from HOST, which the node announces to its peers.
- * Tabs do not use them: /api/bootstrap gives each tab an address derived from the URL that it
- * requested.
+ * Returns the addresses that the node announces to its peers, at which the tabs of another server
+ * of the room connect to this one. This server's own tabs get an address from /api/bootstrap.
  */
 function announcedAddresses({ host, port }: ServerOptions): string[] {
-  const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'
-  const reachable = host === '0.0.0.0' || host === '::' ? ['ip4', '127.0.0.1'] : [kind, host]
-  return [`/${reachable.join('/')}/tcp/${port}/ws`]
+  return pageUrls(host, port).map(url => {
+    const name = new URL(url).hostname.replace(/^\[|\]$/g, '')
+    return `/${{ 4: 'ip4', 6: 'ip6' }[isIP(name)] ?? 'dns4'}/${name}/tcp/${port}/ws`
+  })
 }

@@ -22,6 +22,7 @@ import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/
 import { openLevelStore } from '../../src/platform/server/levelStore'
 import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
 import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
+import type { TabNodeInit } from '../../src/platform/libp2p/tabNode'
 import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
 import { systemClock } from '../../src/platform/systemClock'
 import { createServerComputeThread } from '../threads/computeThread'
@@ -53,6 +54,8 @@ export interface PeerOptions {
   key?: string
   /** The folder for plots. Defaults to the data folder. */
   plots?: string
+  /** A WebRTC transport for direct links to other nodes. By default, all links are relayed. */
+  webrtc?: TabNodeInit['webrtc']
 }
 
 export interface Peer {
@@ -74,6 +77,7 @@ export async function openPeer({
   dataDirectory,
   program,
   key,
+  webrtc = null,
   plots = dataDirectory ?? undefined
 }: PeerOptions): Promise<Peer> {
   const fresh = freshIdentity(name)
@@ -87,7 +91,7 @@ export async function openPeer({
   try {
     const identity = await store.identity(() => fresh)
     const chain = await loadChain(store, text => console.error(text))
-    const network = await joinNetwork(identity, room, program)
+    const network = await joinNetwork(identity, room, program, webrtc)
     const fast = createNodeFastVerifier()
     node = await NodeRuntime.open(
       {
@@ -122,7 +126,8 @@ export async function openPeer({
 async function joinNetwork(
   { secretKey }: Identity,
   { networkId, relays }: Room,
-  program: AgentProgram | null
+  program: AgentProgram | null,
+  webrtc: TabNodeInit['webrtc']
 ): Promise<Network> {
   const configuredRelays = parseConfig(program?.toml ?? '').config?.peers ?? []
   try {
@@ -130,7 +135,7 @@ async function joinNetwork(
       secretKey,
       networkId,
       relays: [...new Set([...relays, ...configuredRelays])],
-      webrtc: null,
+      webrtc,
       rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
     })
   } catch (error) {

@@ -154,7 +154,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     topics: ['values', 'src/node/ports.ts', 'Topic'],
     topic: ['strings', 'src/platform/libp2p/protocols.ts', 'topicName'],
     requests: ['strings', 'src/platform/libp2p/protocols.ts', 'requestProtocol'],
-    peerExchange: ['strings', 'src/platform/libp2p/protocols.ts', 'peersProtocol'],
+    peerExchange: ['strings', 'src/platform/libp2p/protocols.ts', 'peerListProtocol'],
+    peerDirectory: ['strings', 'src/platform/libp2p/protocols.ts', 'directoryProtocol'],
     tabMessage: ['data', 'src/platform/browser/tabNetwork.ts', 'TabMessage'],
     slotProbe: ['data', 'src/platform/browser/slotPresence.ts', 'Probe']
   },

@@ -85,9 +85,9 @@ export function createGossipsub(networkId: string, penalty: (peerId: string) => 
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: message => sha256(message.data),
     fallbackToFloodsub: false,
-    // The author of a message sends it directly to all peers. The gossip mesh is needed only for
-    // peers that have no link to the author or have just lost that link. The mesh is kept small,
-    // because each mesh link carries a copy of every message.
+    // The author of a message sends it to all its gossip peers, and a server forwards it to the
+    // rest (see gossipRouter.ts). The mesh takes over without a server. It is kept small, because
+    // each mesh link carries a copy of every message.
     floodPublish: true,
     D: MESH_DEGREE,
     Dlo: 2,

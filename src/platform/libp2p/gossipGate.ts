@@ -73,10 +73,10 @@ export class GossipGate {
   }
 
   /**
-   * Aborts all gossip streams on these connections, so that both sides reattach and resend their
-   * subscriptions. This repairs a peer that is connected but appears to have no subscriptions.
-   * Gossipsub forgets a peer's topics when an old stream breaks, even if a new stream has already
-   * announced them.
+   * Aborts all gossip streams on these connections. If both sides reattach, they resend their
+   * subscriptions, which repairs a peer that is connected but appears to have none. Gossipsub
+   * forgets a peer's topics when an old stream breaks, even if a new stream has already announced
+   * them.
    */
   reset(connections: readonly Connection[]): void {
     for (const connection of connections) abortGossip(connection, 'gossip with this peer is being reset')

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import '../server/polyfills'
-import type { Network, NetworkHandlers, Topic } from '../../node/ports'
+import type { Network, NetworkHandlers } from '../../node/ports'
 import { networkContract } from '../contract/networkContract'
 import { createRelayNetwork } from '../server/relayNode'
 import type { RelayNode } from '../server/relayNode'
-import { GOSSIP_BATCH_MS, MAX_GOSSIP_BYTES, MAX_INBOUND_REQUESTS_PER_PEER, MAX_REQUEST_BYTES } from './limits'
+import { MAX_GOSSIP_BYTES, MAX_INBOUND_REQUESTS_PER_PEER, MAX_REQUEST_BYTES } from './limits'
 import { createTabNetwork } from './tabNode'
 
 const NETWORK_ID = 'contract'
@@ -78,6 +78,12 @@ describe('Libp2pNetwork', () => {
     )
     expect(a.info().relays).toEqual([{ address: relay.localAddress, state: 'connected', error: null }])
     expect(a.info().addresses).toEqual([`${relay.localAddress}/p2p-circuit/p2p/${a.peerId}`])
+  })
+
+  it('treats two addresses of one relay as one relay', async () => {
+    const relay = await startRelay()
+    const tab = await start(await createTab([relay.localAddress, relay.localAddress.replace(/\/p2p\/\w+$/, '')]))
+    await vi.waitFor(() => expect(tab.info().relays.map(({ state }) => state)).toEqual(['connected']), eventually)
   })
 
   it('reconnects to a restarted relay and to the peers behind it', async () => {
@@ -178,52 +184,6 @@ describe('Libp2pNetwork', () => {
     // The upper bound leaves room for gossip heartbeats and a ping.
     expect(sentByTab).toBeLessThan(1.5 * count)
     sent.mockRestore()
-  })
-
-  /**
-   * Counts the copies that tabs and servers send of each message published by the first of three
-   * tabs. A copy from tab to tab counts twice, because it passes through the relay.
-   */
-  const countCopiesSent = async (topic: Topic, relays: readonly RelayNode[]) => {
-    const received: Set<number>[] = [new Set(), new Set(), new Set()]
-    const addresses = relays.map(({ localAddress }) => localAddress)
-    const join = async (ids: Set<number>) =>
-      start(await createTab(addresses), { onGossip: async (_from, _topic, [id]) => (ids.add(id!), 'accept') })
-    const tabs = await Promise.all(received.map(join))
-    await vi.waitFor(
-      () => expect(tabs.map(tab => tab.links().length)).toEqual(tabs.map(() => tabs.length - 1 + relays.length)),
-      eventually
-    )
-    // Wait until every tab has joined the meshes of the others.
-    await new Promise(resolve => setTimeout(resolve, 2_500))
-    const sent = vi.spyOn(WebSocket.prototype, 'send')
-    const [messages, size] = [20, 20_000]
-    for (let id = 1; id <= messages; id++) {
-      await tabs[0]!.publish(topic, new Uint8Array(size).fill(id))
-      await vi.waitFor(() => expect(received.slice(1).every(ids => ids.has(id))).toBe(true), {
-        ...eventually,
-        interval: 1
-      })
-    }
-    await new Promise(resolve => setTimeout(resolve, 2 * GOSSIP_BATCH_MS))
-    const bytes = sent.mock.calls.reduce((sum, [data]) => sum + (data as Uint8Array).byteLength, 0)
-    sent.mockRestore()
-    return Math.round(bytes / messages / size)
-  }
-
-  it('only the server forwards votes when all tabs are linked to each other', async () => {
-    expect(
-      await countCopiesSent('vote', [await startRelay()]),
-      'five copies for the author’s sends and two for the server’s'
-    ).toBe(7)
-  })
-
-  it('tabs forward votes in a room with two servers, since the servers might not be linked to each other', async () => {
-    expect(await countCopiesSent('vote', [await startRelay(), await startRelay()])).toBeGreaterThan(10)
-  })
-
-  it('tabs always forward a validator’s notice that it stops voting, since that validator might leave before resending the notice', async () => {
-    expect(await countCopiesSent('rest', [await startRelay()])).toBeGreaterThan(7)
   })
 
   it('rejects a message above the size limit', async () => {

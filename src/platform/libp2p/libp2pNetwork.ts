@@ -15,18 +15,11 @@ import type {
 import { RequestError, TOPICS } from '../../node/ports'
 import type { NodeParts } from './createNode'
 import { SCORE_THRESHOLDS } from './gossip'
-import { hasGossipStream } from './gossipGate'
-import {
-  GOSSIP_ATTACH_INTERVAL_MS,
-  GOSSIP_TOPICS_WAIT_MS,
-  GOSSIP_UPGRADE_WAIT_MS,
-  MAX_GOSSIP_BYTES,
-  TARGET_LINKS,
-  UPKEEP_INTERVAL_MS
-} from './limits'
-import { byPreference, LinkManager, transportOf } from './linkManager'
-import { PeerDirectory } from './peerExchange'
-import { requestProtocol, topicName } from './protocols'
+import { GossipRouter } from './gossipRouter'
+import { MAX_GOSSIP_BYTES, UPKEEP_INTERVAL_MS } from './limits'
+import { byPreference, connectionsByPeer, LinkManager, transportOf } from './linkManager'
+import { PeerDirectory } from './peerDirectory'
+import { directoryProtocol, requestProtocol, topicName } from './protocols'
 import { LivenessMonitor } from './livenessMonitor'
 import type { Reservations } from './relayManager'
 import { RelayManager } from './relayManager'
@@ -48,7 +41,8 @@ const VERDICTS: Record<Verdict, TopicValidatorResult> = {
 /**
  * Topics on which a missed message is resent or can be requested again. The list excludes
  * transactions and the messages in which validators announce that they are leaving. The sender of
- * those may go offline right after sending them.
+ * those may go offline right after sending them. A tab does not forward messages on these topics
+ * while a server does.
  */
 const RECOVERABLE_TOPICS: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
 
@@ -79,6 +73,7 @@ export class Libp2pNetwork implements Network {
   readonly #relays: RelayManager
   readonly #links: LinkManager
   readonly #directory = new PeerDirectory()
+  readonly #router: GossipRouter
   readonly #liveness: LivenessMonitor
   readonly #stopped = new AbortController()
   /**
@@ -86,16 +81,10 @@ export class Libp2pNetwork implements Network {
    * links.
    */
   readonly #members = new Set<PeerId>()
-  readonly #attachedAt = new Map<PeerId, number>()
   readonly #nonce = crypto.getRandomValues(new Uint8Array(NONCE_BYTES))
   #published = 0
+  #timer: ReturnType<typeof setInterval> | undefined
   #cut: ReadonlySet<PeerId> = new Set()
-  /**
-   * Whether the room is small enough for every peer to link to every other. If so, this node does
-   * not forward messages on `RECOVERABLE_TOPICS`. Peers receive such messages directly from the
-   * author, and the server's forwarded copies fill any gaps.
-   */
-  #isFullMesh = false
   #handlers: NetworkHandlers | null = null
   #reportedLinks: PeerLink[] = []
 
@@ -106,7 +95,20 @@ export class Libp2pNetwork implements Network {
     this.peerId = parts.libp2p.peerId.toString()
     this.#liveness = new LivenessMonitor(parts.libp2p)
     this.#requests = new RequestProtocol(parts.libp2p, init.networkId)
-    this.#relays = new RelayManager(parts.libp2p, init.networkId, init.relays, init.reservations, () => this.#upkeep())
+    this.#relays = new RelayManager(parts.libp2p, {
+      networkId: init.networkId,
+      addresses: init.relays,
+      reservations: init.reservations,
+      discoversRelays: !init.directory,
+      onChange: () => this.#upkeep()
+    })
+    this.#router = new GossipRouter(parts, {
+      networkId: init.networkId,
+      webrtc: init.webrtc,
+      directory: init.directory ? this.#directory : null,
+      relayTables: () => this.#relays.peerTables(),
+      isActive: (peer, now) => this.#liveness.isActive(peer, now)
+    })
     this.#links = new LinkManager({
       libp2p: parts.libp2p,
       webrtc: init.webrtc,
@@ -127,7 +129,7 @@ export class Libp2pNetwork implements Network {
       (from, bytes) => handlers.onRequest(from, bytes),
       peer => this.#cut.has(peer) || this.#isGraylisted(peer)
     )
-    if (this.#init.directory) await this.#directory.serve(libp2p, this.#init.networkId)
+    if (this.#init.directory) await this.#directory.serve(libp2p, this.#init.networkId, () => this.#upkeep())
     for (const topic of TOPICS) {
       const name = topicName(this.#init.networkId, topic)
       libp2p.services.pubsub.topicValidators.set(name, (from, message) =>
@@ -137,8 +139,7 @@ export class Libp2pNetwork implements Network {
     this.#listen()
     await libp2p.start()
     for (const topic of TOPICS) libp2p.services.pubsub.subscribe(topicName(this.#init.networkId, topic))
-    const timer = setInterval(() => this.#upkeep(), UPKEEP_INTERVAL_MS)
-    this.#stopped.signal.addEventListener('abort', () => clearInterval(timer), { once: true })
+    this.#timer = setInterval(() => this.#upkeep(), UPKEEP_INTERVAL_MS)
     this.#upkeep()
   }
 
@@ -153,8 +154,9 @@ export class Libp2pNetwork implements Network {
     return this.#parts.libp2p.services.pubsub.publish(topicName(this.#init.networkId, topic), data).then(
       ({ recipients }) => {
         this.#parts.gate.flushSoon()
-        const sent = recipients.map(String).filter(peer => linked.includes(peer) && !this.#cut.has(peer))
-        return { sent, failed: linked.filter(peer => !sent.includes(peer)) }
+        const written = new Set(recipients.map(String))
+        const isSent = (peer: PeerId): boolean => !this.#cut.has(peer) && this.#router.reaches(peer, written)
+        return { sent: linked.filter(isSent), failed: linked.filter(peer => !isSent(peer)) }
       },
       // Publishing fails before `start` and after `stop`.
       () => ({ sent: [], failed: linked })
@@ -201,7 +203,7 @@ export class Libp2pNetwork implements Network {
   cut(peers: readonly PeerId[]): void {
     this.#cut = new Set(peers)
     this.#parts.gate.block(this.#cut, this.#parts.libp2p.getConnections())
-    this.#attachedAt.clear()
+    this.#router.resetBackoff()
     this.#upkeep()
   }
 
@@ -211,16 +213,19 @@ export class Libp2pNetwork implements Network {
 
   async stop(): Promise<void> {
     this.#stopped.abort()
+    clearInterval(this.#timer)
     await this.#parts.libp2p.stop()
   }
 
   async #validate(from: PeerId, topic: Topic, message: Message): Promise<TopicValidatorResult> {
-    if (this.#cut.has(from)) return TopicValidatorResult.Ignore
+    // Gossipsub does not apply its graylist to direct peers.
+    if (this.#cut.has(from) || this.#isGraylisted(from)) return TopicValidatorResult.Ignore
     this.#liveness.recordMessage(from, Date.now())
     const size = message.data.length - NONCE_BYTES
     if (size < 0 || size > MAX_GOSSIP_BYTES) return TopicValidatorResult.Reject
     const verdict = await this.#handlers!.onGossip(from, topic, message.data.slice(NONCE_BYTES))
-    return VERDICTS[verdict === 'accept' && this.#isFullMesh && RECOVERABLE_TOPICS.has(topic) ? 'ignore' : verdict]
+    const isRedundant = this.#router.isForwardingRedundant && RECOVERABLE_TOPICS.has(topic)
+    return VERDICTS[verdict === 'accept' && isRedundant ? 'ignore' : verdict]
   }
 
   #listen(): void {
@@ -230,16 +235,20 @@ export class Libp2pNetwork implements Network {
     gate.onStream = changed
     const onIdentify = ({ detail }: CustomEvent<IdentifyResult>) => {
       if (detail.protocols.includes(requestProtocol(this.#init.networkId))) this.#members.add(detail.peerId.toString())
+      if (this.#init.directory && detail.protocols.includes(directoryProtocol(this.#init.networkId)))
+        this.#directory.addRelay(detail.peerId.toString(), detail.listenAddrs.map(withoutPeerId))
       changed()
     }
     libp2p.addEventListener('peer:identify', onIdentify, { signal })
+    libp2p.services.pubsub.addEventListener('subscription-change', changed, { signal })
     libp2p.addEventListener('connection:open', changed, { signal })
     libp2p.addEventListener('connection:close', changed, { signal })
     libp2p.addEventListener(
       'peer:disconnect',
       ({ detail }) => {
         this.#members.delete(detail.toString())
-        this.#attachedAt.delete(detail.toString())
+        this.#router.forget(detail.toString())
+        this.#directory.removeRelay(detail.toString())
         this.#liveness.forget(detail.toString())
         changed()
       },
@@ -257,50 +266,14 @@ export class Libp2pNetwork implements Network {
     this.#relays.upkeep(now)
     this.#links.upkeep(now)
     this.#liveness.upkeep(now)
-    for (const peer of this.#members) this.#attachGossip(peer, now)
-    this.#isFullMesh = this.#detectFullMesh()
+    this.#router.upkeep(this.#gossipPeers(), now)
     this.#reportLinks()
   }
 
-  /**
-   * Returns true if three conditions hold: the room is small enough for a full mesh, this node is
-   * linked to every known peer, and its only other link leads to a single relay.
-   */
-  #detectFullMesh(): boolean {
-    const known = this.#relays.knownPeers()
-    const others = [...this.#members].filter(peer => !known.has(peer))
-    return (
-      known.size <= TARGET_LINKS &&
-      this.#members.size > known.size &&
-      others.length === 1 &&
-      this.#relays.isRelay(others[0]!)
-    )
-  }
-
-  /**
-   * Opens a gossip stream to the peer, both initially and whenever the stream's connection has been
-   * replaced.
-   */
-  #attachGossip(peer: PeerId, now: number): void {
-    const { gate, libp2p } = this.#parts
-    const connections = this.#connections(peer)
-    const best = connections.sort(byPreference)[0]
-    if (!best || this.#cut.has(peer)) return
-    const upgrading =
-      this.#init.webrtc && transportOf(best) === 'relayed' && now - best.timeline.open < GOSSIP_UPGRADE_WAIT_MS
-    const attachedAt = this.#attachedAt.get(peer) ?? 0
-    const { pubsub } = libp2p.services
-    if (!hasGossipStream(connections) || !includes(pubsub.getPeers(), peer)) {
-      if (upgrading || now - attachedAt < GOSSIP_ATTACH_INTERVAL_MS) return
-      this.#attachedAt.set(peer, now)
-      void gate.attach(best)
-    } else if (
-      now - attachedAt > GOSSIP_TOPICS_WAIT_MS &&
-      !includes(pubsub.getSubscribers(topicName(this.#init.networkId, TOPICS[0])), peer)
-    ) {
-      this.#attachedAt.set(peer, now)
-      gate.reset(connections)
-    }
+  /** Returns the open connections to each member that is not cut. */
+  #gossipPeers(): Map<PeerId, Connection[]> {
+    const peers = [...connectionsByPeer(this.#parts.libp2p)]
+    return new Map(peers.filter(([peer]) => this.#members.has(peer) && !this.#cut.has(peer)))
   }
 
   #reportLinks(): void {
@@ -324,8 +297,7 @@ export class Libp2pNetwork implements Network {
   }
 }
 
-const includes = (peers: readonly { toString(): string }[], peer: PeerId) =>
-  peers.some(each => each.toString() === peer)
+const withoutPeerId = (address: Multiaddr): string => address.toString().replace(/\/p2p\/\w+$/, '')
 
 const sameLink = (a: PeerLink, b: PeerLink) =>
   a.peerId === b.peerId && a.transport === b.transport && a.since === b.since

@@ -63,28 +63,25 @@ export const SEND_CHUNK_BYTES = 64 * 1024
 export const TARGET_LINKS = 8
 /** Maximum links per tab, including inbound ones: a tab at this limit rejects new peers. */
 export const MAX_LINKS = 12
-/**
- * Maximum number of peers that a relay lists and that a tab remembers per relay. It is sized for a
- * full classroom server.
- */
-export const MAX_KNOWN_PEERS = 256
 /** Maximum number of relays per room. */
 export const MAX_RELAYS = 4
+/** Maximum number of addresses at which a tab tries another server of the room. */
+export const MAX_RELAY_ADDRESSES = 4
 /**
  * Maximum number of connections of a tab, to relays and peers together. A link to a peer briefly
  * has two connections while it is upgraded to WebRTC.
  */
 export const MAX_TAB_CONNECTIONS = 4 * MAX_LINKS
 /**
- * Maximum number of tabs that hold a reservation on one relay. It is enough for a lecture hall
- * behind one address.
+ * Maximum number of tabs and other nodes that one server lists and relays for at the same time. It
+ * is enough for a lecture hall behind one address.
  */
-export const MAX_RESERVATIONS = 512
+export const MAX_TABS_PER_RELAY = 512
 /**
  * Maximum number of connections of a relay. It allows each tab one stale connection and one new
  * connection.
  */
-export const MAX_RELAY_CONNECTIONS = 2 * MAX_RESERVATIONS
+export const MAX_RELAY_CONNECTIONS = 2 * MAX_TABS_PER_RELAY
 /**
  * Maximum relayed streams per relay connection. This lets one tab be relayed to every possible peer
  * in both directions.
@@ -165,6 +162,11 @@ export const GOSSIP_UPGRADE_WAIT_MS = 3_000
  * sends them as soon as gossip is attached.
  */
 export const GOSSIP_TOPICS_WAIT_MS = 3_000
+/**
+ * How long a relayed link keeps carrying gossip after the server has resumed forwarding. The
+ * server's node ignores messages that it cannot validate until it has caught up.
+ */
+export const GOSSIP_LINGER_MS = 3_000
 /** Delay between attempts to attach gossip to a peer whose stream has broken. */
 export const GOSSIP_ATTACH_INTERVAL_MS = 500
 /** Delay before a new link is first pinged, which lets both sides finish setting it up. */

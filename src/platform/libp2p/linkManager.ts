@@ -31,6 +31,16 @@ export function transportOf(connection: Connection): LinkTransport {
   return names.includes('p2p-circuit') ? 'relayed' : 'websocket'
 }
 
+/** Returns the open connections, grouped by peer id. */
+export function connectionsByPeer(libp2p: Pick<Libp2p, 'getConnections'>): Map<string, Connection[]> {
+  const peers = new Map<string, Connection[]>()
+  for (const connection of libp2p.getConnections()) {
+    const peer = connection.remotePeer.toString()
+    if (connection.status === 'open') peers.set(peer, [...(peers.get(peer) ?? []), connection])
+  }
+  return peers
+}
+
 export interface LinkManagerInit {
   libp2p: Libp2p
   /** Whether to try to replace relayed links with direct ones. */
@@ -95,14 +105,15 @@ export class LinkManager {
       if (this.#hasConnectedRelay())
         for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
     }
-    for (const [peer, relays] of shuffled([...known])) this.#dialIfDue(peer, relays[0]!, now)
-    this.#closeDuplicates(now)
+    const [open, links] = [connectionsByPeer(this.#init.libp2p), this.#linkedPeers().size]
+    for (const [peer, relays] of shuffled([...known]))
+      this.#dialIfDue(peer, relays[0]!, open.get(peer) ?? [], links, now)
+    this.#closeDuplicates(open, now)
   }
 
-  #dialIfDue(peer: string, relay: Multiaddr, now: number): void {
+  #dialIfDue(peer: string, relay: Multiaddr, connections: readonly Connection[], links: number, now: number): void {
     const state = this.#dialStateOf(peer, now)
     if (state.dialling || this.#activeDials >= MAX_CONCURRENT_DIALS) return
-    const connections = this.#connections(peer)
     if (connections.some(connection => transportOf(connection) !== 'relayed')) return
     // A peer that was just admitted or has connected through the relay is already setting up a
     // direct link. A second, parallel handshake would only slow down both sides.
@@ -110,11 +121,7 @@ export class LinkManager {
     const peerPriorityUntil = Math.max(state.knownSince + DIAL_PRIORITY_MS, contactedAt + DIAL_TIMEOUT_MS)
     if (this.#init.libp2p.peerId.toString() > peer && now <= peerPriorityUntil) return
     const upgrade = this.#init.webrtc && state.upgrade.isReady(now)
-    if (
-      connections.length > 0
-        ? upgrade
-        : state.dial.isReady(now) && this.#linkedPeers().size + this.#activeDials < TARGET_LINKS
-    ) {
+    if (connections.length > 0 ? upgrade : state.dial.isReady(now) && links + this.#activeDials < TARGET_LINKS) {
       void this.#dial(peer, relay, state, upgrade)
     }
   }
@@ -154,9 +161,10 @@ export class LinkManager {
    * - If the peer opens another link later, for example through the relay, it may have lost the
    *   best link, so the best link is pinged again.
    */
-  #closeDuplicates(now: number): void {
-    for (const peer of this.#linkedPeers()) {
-      const [best, ...others] = this.#connections(peer).sort(byPreference)
+  #closeDuplicates(open: ReadonlyMap<string, Connection[]>, now: number): void {
+    for (const [peer, connections] of open) {
+      if (connections.length === 1 || this.#init.isRelay(peer)) continue
+      const [best, ...others] = connections.sort(byPreference)
       const age = best ? now - best.timeline.open : 0
       if (!best || transportOf(best) === 'relayed' || age < RELAYED_LINGER_MS || best.rtt === undefined) continue
       const isLower = this.#init.libp2p.peerId.toString() < peer

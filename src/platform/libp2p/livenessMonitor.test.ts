@@ -26,6 +26,7 @@ describe('LivenessMonitor', () => {
     const fake = {
       remotePeer: { toString: () => 'peer' },
       status: 'open',
+      direct: true,
       timeline: { open: Date.now() },
       abort: () => (fake.status = 'closed'),
       newStream: async () => {

@@ -66,7 +66,8 @@ export async function isAlive(connection: Connection, timeoutMs: number): Promis
 /**
  * Detects and closes links that have died silently. Each ping opens a stream (a new data channel on
  * WebRTC) and costs both sides more than many messages do, so peers whose messages are arriving are
- * pinged less often.
+ * pinged less often. Relayed links are not pinged: the relay pings both ends, and closes the link
+ * when it loses either.
  */
 export class LivenessMonitor {
   readonly #libp2p: Pick<Libp2p, 'getConnections'>
@@ -82,6 +83,11 @@ export class LivenessMonitor {
     this.#lastMessageAt.set(peer, now)
   }
 
+  /** Whether a message has recently arrived directly from this peer. */
+  isActive(peer: string, now: number): boolean {
+    return now - (this.#lastMessageAt.get(peer) ?? 0) < PING_INTERVAL_MS
+  }
+
   forget(peer: string): void {
     this.#lastMessageAt.delete(peer)
   }
@@ -89,7 +95,12 @@ export class LivenessMonitor {
   /** Pings every connection that is due. Called periodically. */
   upkeep(now: number): void {
     for (const connection of this.#libp2p.getConnections())
-      if (connection.status === 'open' && !pendingPings.has(connection) && now >= this.#dueAt(connection, now))
+      if (
+        connection.status === 'open' &&
+        connection.direct &&
+        !pendingPings.has(connection) &&
+        now >= this.#dueAt(connection, now)
+      )
         void this.#checkLink(connection, now)
   }
 
@@ -98,7 +109,7 @@ export class LivenessMonitor {
     // Ping a new link early. `LinkManager` closes other links to the same peer only after the new
     // link has answered a ping.
     if (pingedAt === undefined) return connection.timeline.open + FIRST_PING_DELAY_MS
-    const isActive = now - (this.#lastMessageAt.get(connection.remotePeer.toString()) ?? 0) < PING_INTERVAL_MS
+    const isActive = this.isActive(connection.remotePeer.toString(), now)
     return pingedAt + (isActive ? ACTIVE_PEER_PING_INTERVAL_MS : PING_INTERVAL_MS)
   }
 

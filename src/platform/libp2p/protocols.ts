@@ -10,5 +10,7 @@ const base = (networkId: string) => `/quorumble/${networkId}`
 export const topicName = (networkId: string, topic: Topic) => `${base(networkId)}/${topic}`
 /** The request-response protocol (see requests.ts). */
 export const requestProtocol = (networkId: string) => `${base(networkId)}/req/1.0.0`
-/** The protocol by which a relay lists its peers (see peerExchange.ts). */
-export const peersProtocol = (networkId: string) => `${base(networkId)}/peers/1.0.0`
+/** The protocol by which a relay lists its peers (see peerDirectory.ts). */
+export const directoryProtocol = (networkId: string) => `${base(networkId)}/peers/2.0.0`
+/** Version 1 of that protocol, which released tabs and servers use. */
+export const peerListProtocol = (networkId: string) => `${base(networkId)}/peers/1.0.0`

@@ -5,13 +5,14 @@ import type { NetworkInfo } from '../../node/ports'
 import { Backoff } from './backoff'
 import { asError } from './frames'
 import {
-  MAX_KNOWN_PEERS,
   MAX_RELAY_BACKOFF_MS,
   MAX_RELAYS,
+  MAX_TABS_PER_RELAY,
   MIN_RELAY_BACKOFF_MS,
   RELAY_DIAL_TIMEOUT_MS
 } from './limits'
-import { followPeers } from './peerExchange'
+import type { Directory } from './peerDirectory'
+import { emptyDirectory, followDirectory } from './peerDirectory'
 
 /**
  * Makes a circuit relay reservation, so that other peers can reach this node through the relay. The
@@ -21,55 +22,61 @@ export interface Reservations {
   reserve(relay: PeerId): Promise<void>
 }
 
+export interface RelayManagerInit {
+  networkId: string
+  /** The multiaddrs of the relays that this node was told to use. */
+  addresses: readonly string[]
+  reservations: Reservations
+  /** Whether to connect also to the other servers that those relays list. */
+  discoversRelays: boolean
+  /** Called when a relay connects or disconnects and when its directory changes. */
+  onChange(): void
+}
+
 interface Relay {
-  address: Multiaddr
+  /** The relay's addresses. A failed dial moves the first one, which is in use, to the end. */
+  addresses: Multiaddr[]
+  /** The relay's peer id, or null until the first dial if its address does not include one. */
+  peer: string | null
+  isDiscovered: boolean
   state: NetworkInfo['relays'][number]['state']
   error: string | null
   connection: Connection | null
-  peers: Set<string>
+  directory: Directory
   backoff: Backoff
   busy: boolean
 }
 
+const newRelay = (addresses: Multiaddr[], isDiscovered: boolean): Relay => ({
+  addresses,
+  peer: peerIdIn(addresses[0]!),
+  isDiscovered,
+  state: 'connecting',
+  error: null,
+  connection: null,
+  directory: emptyDirectory(),
+  backoff: new Backoff(MIN_RELAY_BACKOFF_MS, MAX_RELAY_BACKOFF_MS),
+  busy: false
+})
+
 /**
- * Maintains a connection, a reservation and a peer list for each relay of the room, and redials
- * relays that were lost.
+ * Maintains a connection, a reservation and a peer directory for each relay of the room, and
+ * redials relays that were lost.
  */
 export class RelayManager {
-  readonly #relays: Relay[]
+  #relays: Relay[]
   readonly #libp2p: Libp2p
-  readonly #networkId: string
-  readonly #reservations: Reservations
-  readonly #onChange: () => void
+  readonly #init: RelayManagerInit
 
-  /**
-   * @param onChange called when a relay connects or disconnects and when it sends a new peer list
-   * @throws if an address is invalid
-   */
-  constructor(
-    libp2p: Libp2p,
-    networkId: string,
-    addresses: readonly string[],
-    reservations: Reservations,
-    onChange: () => void
-  ) {
+  /** @throws if an address is invalid */
+  constructor(libp2p: Libp2p, init: RelayManagerInit) {
     this.#libp2p = libp2p
-    this.#networkId = networkId
-    this.#reservations = reservations
-    this.#onChange = onChange
-    this.#relays = addresses.slice(0, MAX_RELAYS).map(address => ({
-      address: multiaddr(address),
-      state: 'connecting',
-      error: null,
-      connection: null,
-      peers: new Set(),
-      backoff: new Backoff(MIN_RELAY_BACKOFF_MS, MAX_RELAY_BACKOFF_MS),
-      busy: false
-    }))
+    this.#init = init
+    this.#relays = init.addresses.slice(0, MAX_RELAYS).map(address => newRelay([multiaddr(address)], false))
   }
 
   info(): NetworkInfo['relays'] {
-    return this.#relays.map(({ address, state, error }) => ({ address: address.toString(), state, error }))
+    return this.#relays.map(({ addresses, state, error }) => ({ address: addresses[0]!.toString(), state, error }))
   }
 
   /** Whether the peer is a relay that this node is connected to. */
@@ -83,19 +90,32 @@ export class RelayManager {
    */
   knownPeers(): Map<string, Multiaddr[]> {
     const known = new Map<string, Multiaddr[]>()
-    for (const { connection, address, peers } of this.#relays) {
+    for (const { connection, addresses, directory } of this.#relays) {
       if (connection?.status !== 'open') continue
-      const relay = withPeerId(address, connection.remotePeer)
-      for (const peer of peers) known.set(peer, [...(known.get(peer) ?? []), relay])
+      const relay = withPeerId(addresses[0]!, connection.remotePeer)
+      for (const peer of directory.peers.keys()) known.set(peer, [...(known.get(peer) ?? []), relay])
     }
+    known.delete(this.#libp2p.peerId.toString())
+    for (const { connection } of this.#relays) if (connection !== null) known.delete(connection.remotePeer.toString())
     return known
+  }
+
+  /** Returns, for each connected relay, whether it forwards gossip for each of its peers. */
+  peerTables(): Map<string, Directory['peers']> {
+    return new Map(
+      this.#relays.flatMap(({ connection, directory }) =>
+        connection?.status === 'open' ? [[connection.remotePeer.toString(), directory.peers] as const] : []
+      )
+    )
   }
 
   /** Returns the relayed addresses at which other peers can reach this node. */
   ownAddresses(webrtc: boolean): string[] {
     const connected = this.#relays.filter(({ state }) => state === 'connected')
     const suffix = `/p2p-circuit${webrtc ? '/webrtc' : ''}/p2p/${this.#libp2p.peerId.toString()}`
-    return connected.map(({ address, connection }) => withPeerId(address, connection!.remotePeer).toString() + suffix)
+    return connected.map(
+      ({ addresses, connection }) => withPeerId(addresses[0]!, connection!.remotePeer).toString() + suffix
+    )
   }
 
   /**
@@ -103,6 +123,7 @@ export class RelayManager {
    * and periodically.
    */
   upkeep(now: number): void {
+    if (this.#init.discoversRelays) this.#updateDiscovered()
     for (const relay of this.#relays) {
       if (relay.connection && relay.connection.status !== 'open')
         this.#markFailed(relay, 'the connection to the relay was lost', now)
@@ -110,21 +131,46 @@ export class RelayManager {
     }
   }
 
+  /** Adds the servers that connected relays list, and forgets those that are gone and unlisted. */
+  #updateDiscovered(): void {
+    const listed = new Map(this.#relays.flatMap(({ directory }) => [...directory.relays]))
+    this.#relays = this.#relays.filter(
+      ({ isDiscovered, connection, busy, peer }) => !isDiscovered || connection !== null || busy || listed.has(peer!)
+    )
+    for (const [peer, addresses] of listed) {
+      if (this.#relays.length >= MAX_RELAYS || this.#relays.some(relay => relay.peer === peer)) continue
+      const valid = addresses.flatMap(address => parseAddress(`${address}/p2p/${peer}`))
+      if (valid.length > 0) this.#relays.push(newRelay(valid, true))
+    }
+  }
+
   async #connect(relay: Relay): Promise<void> {
     relay.busy = true
     relay.state = 'connecting'
     try {
-      const connection = await this.#libp2p.dial(relay.address, { signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS) })
-      await this.#reservations.reserve(connection.remotePeer)
-      Object.assign(relay, { connection, state: 'connected', error: null })
+      const connection = await this.#libp2p.dial(relay.addresses[0]!, {
+        signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS)
+      })
+      await this.#init.reservations.reserve(connection.remotePeer)
+      const same = this.#relays.find(other => other.connection?.remotePeer.equals(connection.remotePeer) === true)
+      if (same !== undefined) return this.#merge(relay, same)
+      Object.assign(relay, { connection, peer: connection.remotePeer.toString(), state: 'connected', error: null })
       relay.backoff.recordSuccess()
       void this.#followPeerList(relay, connection)
     } catch (error) {
-      this.#markFailed(relay, asError(error).message, Date.now())
+      this.#markFailed(relay, dialFailure(asError(error)), Date.now())
+      relay.addresses.push(relay.addresses.shift()!)
     } finally {
       relay.busy = false
-      this.#onChange()
+      this.#init.onChange()
     }
+  }
+
+  /** One relay can be known under several addresses, but accepts only one subscription per tab. */
+  #merge(duplicate: Relay, kept: Relay): void {
+    kept.addresses.push(...duplicate.addresses)
+    kept.isDiscovered &&= duplicate.isDiscovered
+    this.#relays = this.#relays.filter(relay => relay !== duplicate)
   }
 
   /**
@@ -132,20 +178,16 @@ export class RelayManager {
    * reader, the connection is aborted so that the next dial subscribes again.
    */
   async #followPeerList(relay: Relay, connection: Connection): Promise<void> {
-    await followPeers(connection, this.#networkId, peers => {
-      relay.peers = new Set(peers.slice(0, MAX_KNOWN_PEERS))
-      this.#onChange()
-    })
+    await followDirectory(connection, this.#init.networkId, relay.directory, () => this.#init.onChange())
     if (relay.connection !== connection) return
     if (connection.status === 'open')
       connection.abort(new Error('the relay is not providing a peer list for this room'))
     this.#markFailed(relay, 'the relay is not providing a peer list for this room', Date.now())
-    this.#onChange()
+    this.#init.onChange()
   }
 
   #markFailed(relay: Relay, error: string, now: number): void {
-    Object.assign(relay, { connection: null, state: 'failed', error })
-    relay.peers.clear()
+    Object.assign(relay, { connection: null, state: 'failed', error, directory: emptyDirectory() })
     relay.backoff.recordFailure(now)
   }
 }
@@ -155,6 +197,21 @@ export class RelayManager {
  * learned from the first dial.
  */
 function withPeerId(address: Multiaddr, peer: PeerId): Multiaddr {
-  const hasPeerId = address.getComponents().some(({ name }) => name === 'p2p')
-  return hasPeerId ? address : address.encapsulate(`/p2p/${peer.toString()}`)
+  return peerIdIn(address) === null ? address.encapsulate(`/p2p/${peer.toString()}`) : address
 }
+
+const peerIdIn = (address: Multiaddr): string | null =>
+  address.getComponents().find(({ name }) => name === 'p2p')?.value ?? null
+
+function parseAddress(text: string): Multiaddr[] {
+  try {
+    return [multiaddr(text)]
+  } catch {
+    return []
+  }
+}
+
+const dialFailure = ({ message }: Error): string =>
+  message.includes('RESERVATION_REFUSED')
+    ? `the server already relays for ${MAX_TABS_PER_RELAY} nodes, so other nodes cannot link to this one until one leaves`
+    : message

@@ -1,28 +1,29 @@
 import { setMaxListeners } from 'node:events'
 import './polyfills'
 import { circuitRelayServer } from '@libp2p/circuit-relay-v2'
-import type { Connection } from '@libp2p/interface'
-import { webSockets } from '@libp2p/websockets'
+import type { CircuitRelayService } from '@libp2p/circuit-relay-v2'
+import type { Connection, Libp2p } from '@libp2p/interface'
 import type { Network } from '../../node/ports'
 import { createNode } from '../libp2p/createNode'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
 import { transportOf } from '../libp2p/linkManager'
-import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_RESERVATIONS } from '../libp2p/limits'
+import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_TABS_PER_RELAY } from '../libp2p/limits'
 import { createRelayClient } from '../libp2p/tabNode'
 import { findFreePort } from './freePort'
 import { isOwnAddress } from './ownAddress'
+import { SharedPort } from './sharedPort'
+import type { WebSocketUpgrade } from './sharedPort'
 
 /**
- * The relay listens on loopback only, because the public HTTP server (the front server) forwards
- * all outside connections to it.
+ * The relay itself listens on loopback only. Outside connections come from the public HTTP server
+ * (the front server), through `RelayNode.accept`.
  */
 const LOOPBACK = '127.0.0.1'
 /**
- * Maximum number of new connections per second. libp2p applies this limit per host. All peers
- * arrive through the public HTTP server and so appear as one host, which makes this a limit for the
- * whole room.
+ * Maximum number of new connections per second. libp2p applies this limit per host, and a whole
+ * room behind one router or proxy appears as one host.
  */
-const MAX_INBOUND_PER_SECOND = MAX_RESERVATIONS
+const MAX_INBOUND_PER_SECOND = MAX_TABS_PER_RELAY
 
 export interface RelayNodeInit {
   /** The 32-byte Ed25519 secret key. */
@@ -37,16 +38,12 @@ export interface RelayNodeInit {
   announce: string[]
   /** Multiaddrs of the relays of other servers in the same room. Defaults to none. */
   relays?: readonly string[]
-  /**
-   * Whether a forwarded connection belongs to a client on this machine. `port` is the source port
-   * from which the public HTTP server forwards that connection.
-   */
-  isLocalPort?: ((port: number) => boolean) | undefined
 }
 
 export interface RelayNode {
   network: Network
-  /** The port to which the front server forwards upgraded WebSocket connections. */
+  /** Takes over a WebSocket upgrade that the front server has received. */
+  accept: (upgrade: WebSocketUpgrade) => void
   listenPort: number
   /**
    * The listener's own multiaddr, including the peer id. Peers on the same machine can dial it
@@ -67,16 +64,17 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
   const listenPort = init.listenPort === 0 ? await findFreePort() : init.listenPort
   const { relays = [] } = init
   const relayClient = relays.length === 0 ? null : createRelayClient()
+  const sharedPort = new SharedPort()
   const parts = await createNode({
     secretKey: init.secretKey,
     networkId: init.networkId,
     listen: [`/ip4/${LOOPBACK}/tcp/${listenPort}/ws`],
     announce: init.announce,
-    transports: [webSockets(), ...(relayClient === null ? [] : [relayClient.transport])],
+    transports: [sharedPort.transport, ...(relayClient === null ? [] : [relayClient.transport])],
     gater: {},
     connectionManager: {
       maxConnections: MAX_RELAY_CONNECTIONS,
-      maxIncomingPendingConnections: MAX_RESERVATIONS,
+      maxIncomingPendingConnections: MAX_TABS_PER_RELAY,
       inboundConnectionThreshold: MAX_INBOUND_PER_SECOND
     },
     services: {
@@ -85,28 +83,43 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
         maxOutboundStopStreams: MAX_RELAYED_STREAMS,
         // Where WebRTC is blocked, the relayed link is the only link, so the default limit of 128
         // KiB or two minutes must not apply.
-        reservations: { maxReservations: MAX_RESERVATIONS, applyDefaultLimit: false }
+        reservations: { maxReservations: MAX_TABS_PER_RELAY, applyDefaultLimit: false }
       })
     }
   })
+  releaseReservationsOnDisconnect(parts.libp2p)
   const network = new Libp2pNetwork(parts, {
     networkId: init.networkId,
     relays,
     reservations: { reserve: async relay => relayClient?.reserve(relay) },
     webrtc: false,
     directory: true,
-    isLocal: connection => isLocal(connection, init),
+    isLocal: connection => isLocal(connection, sharedPort),
     rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
   })
-  return { network, listenPort, localAddress: `/ip4/${LOOPBACK}/tcp/${listenPort}/ws/p2p/${network.peerId}` }
+  return {
+    network,
+    accept: upgrade => sharedPort.accept(upgrade),
+    listenPort,
+    localAddress: `/ip4/${LOOPBACK}/tcp/${listenPort}/ws/p2p/${network.peerId}`
+  }
 }
 
 /**
- * Whether the peer is on this machine. All clients arrive from loopback through the front server,
- * so only the source port distinguishes them.
+ * The relay would keep a reservation for two hours after its tab has gone, so former visitors would
+ * fill the server.
  */
-function isLocal(connection: Connection, { isLocalPort }: RelayNodeInit): boolean {
-  const [host, port] = connection.remoteAddr.getComponents()
+function releaseReservationsOnDisconnect(libp2p: Libp2p): void {
+  const { reservations } = libp2p.services['relay'] as CircuitRelayService
+  libp2p.addEventListener('peer:disconnect', ({ detail: peer }) => {
+    // The expiry timer deletes by peer id, so it would also delete this peer's next reservation.
+    reservations.get(peer)?.signal.clear()
+    reservations.delete(peer)
+  })
+}
+
+/** Whether the peer is on this machine. */
+function isLocal(connection: Connection, sharedPort: SharedPort): boolean {
   const isClient = connection.direction === 'inbound' && transportOf(connection) === 'websocket'
-  return isClient ? isLocalPort?.(Number(port?.value)) === true : isOwnAddress(host?.value ?? '')
+  return isClient ? sharedPort.isLocal(connection) : isOwnAddress(connection.remoteAddr.getComponents()[0]?.value ?? '')
 }

@@ -1,0 +1,98 @@
+/** @module-tag slow */
+/** Fills a relay to its stated limit with real WebSockets, through the public port. */
+import '../../src/platform/server/polyfills'
+import { circuitRelayTransport } from '@libp2p/circuit-relay-v2'
+import { identify } from '@libp2p/identify'
+import { noise } from '@libp2p/noise'
+import { ping } from '@libp2p/ping'
+import { webSockets } from '@libp2p/websockets'
+import { yamux } from '@libp2p/yamux'
+import { multiaddr } from '@multiformats/multiaddr'
+import { createLibp2p } from 'libp2p'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { readFrames } from '../../src/platform/libp2p/frames'
+import { MAX_TABS_PER_RELAY } from '../../src/platform/libp2p/limits'
+import { directoryProtocol, peerListProtocol } from '../../src/platform/libp2p/protocols'
+import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
+import { createRelayNetwork } from '../../src/platform/server/relayNode'
+import { FrontServer } from './frontServer'
+import { RelayGate } from './relayGate'
+import { relayMultiaddr } from './requestAddress'
+
+const NETWORK_ID = 'capacity'
+/** The largest peer list that a tab of release 9675733 accepts. */
+const RELEASED_MAX_LIST_BYTES = 53 * 256
+const eventually = () => ({ timeout: scaledTimeout(30_000), interval: 100 })
+const randomSecretKey = () => crypto.getRandomValues(new Uint8Array(32))
+const handlers = { onGossip: async () => 'accept', onRequest: async (_, bytes) => bytes, onLinks: () => undefined }
+
+/** Holds a reservation and a place in the directory, as a tab does, but opens no other links. */
+async function startVisitor(address, protocol) {
+  const node = await createLibp2p({
+    addresses: { listen: [`${address}/p2p-circuit`] },
+    transports: [webSockets(), circuitRelayTransport({ reservationCompletionTimeout: scaledTimeout(30_000) })],
+    connectionEncrypters: [noise()],
+    streamMuxers: [yamux()],
+    connectionMonitor: { enabled: false },
+    services: { identify: identify({ runOnConnectionOpen: false }), ping: ping() }
+  })
+  const stream = await node.dialProtocol(multiaddr(address), protocol)
+  if (protocol === directoryProtocol(NETWORK_ID)) stream.addEventListener('message', () => undefined)
+  return { node, stream }
+}
+
+async function startTab(address) {
+  const rtc = () => ({ dataPath: 'none', peerConnectionsMade: 0 })
+  const tab = await createTabNetwork({
+    secretKey: randomSecretKey(),
+    networkId: NETWORK_ID,
+    relays: [address],
+    webrtc: null,
+    rtc
+  })
+  await tab.start(handlers)
+  onTestFinished(() => tab.stop())
+  return tab
+}
+
+it(
+  'serves the stated number of tabs, refuses one more, and frees a place when a tab leaves',
+  { timeout: scaledTimeout(240_000) },
+  async () => {
+    const relay = await createRelayNetwork({
+      secretKey: randomSecretKey(),
+      networkId: NETWORK_ID,
+      listenPort: 0,
+      announce: []
+    })
+    const front = new FrontServer({
+      files: new Map(),
+      gate: new RelayGate(() => relay.accept),
+      handler: async () => false
+    })
+    const port = await front.listen('127.0.0.1', 0)
+    await relay.network.start(handlers)
+    const visitors = []
+    onTestFinished(async () => {
+      await Promise.all([relay.network.stop(), front.close()])
+      await Promise.all(visitors.map(({ node }) => node.stop()))
+    })
+    const address = relayMultiaddr({ host: '127.0.0.1', port, secure: false }, relay.network.peerId)
+    while (visitors.length < MAX_TABS_PER_RELAY - 2)
+      visitors.push(await startVisitor(address, directoryProtocol(NETWORK_ID)))
+
+    const released = await startVisitor(address, peerListProtocol(NETWORK_ID))
+    visitors.push(released)
+    const lists = readFrames(released.stream, RELEASED_MAX_LIST_BYTES)
+    expect(new TextDecoder().decode((await lists.next()).value.body).split('\n')).toHaveLength(256)
+
+    const last = await startTab(address)
+    await vi.waitFor(() => expect(last.info().relays[0].state).toBe('connected'), eventually())
+    const extra = await startTab(address)
+    await vi.waitFor(() => expect(extra.info().relays[0].error).toContain(`${MAX_TABS_PER_RELAY} nodes`), eventually())
+
+    await visitors[0].node.stop()
+    await vi.waitFor(() => expect(extra.info().relays[0].state).toBe('connected'), eventually())
+  }
+)

@@ -1,0 +1,132 @@
+/**
+ * Decides which links carry gossip. A relayed link passes through the server, so gossip on it makes
+ * the server carry a separately encrypted copy of each message for every pair of tabs. Instead, the
+ * server and its tabs are gossipsub direct peers: a tab sends a message to the server once, and the
+ * server validates it and forwards it to all other tabs.
+ *
+ * A relayed link carries gossip only while the server does not forward between its two ends, as in
+ * a classroom partition. Both ends read that from the relay's peer directory, so they agree.
+ */
+import type { Connection } from '@libp2p/interface'
+import type { GossipSub } from '@libp2p/gossipsub'
+import type { PeerId } from '../../node/ports'
+import { TOPICS } from '../../node/ports'
+import type { NodeParts } from './createNode'
+import { hasGossipStream } from './gossipGate'
+import { GOSSIP_ATTACH_INTERVAL_MS, GOSSIP_LINGER_MS, GOSSIP_TOPICS_WAIT_MS, GOSSIP_UPGRADE_WAIT_MS } from './limits'
+import { byPreference, transportOf } from './linkManager'
+import type { PeerDirectory } from './peerDirectory'
+import { topicName } from './protocols'
+
+export interface GossipRouterInit {
+  networkId: string
+  /** Whether relayed links are being upgraded to WebRTC. */
+  webrtc: boolean
+  /** This node's own directory if it is a server, otherwise null. */
+  directory: PeerDirectory | null
+  /** For each connected relay, whether it forwards gossip to and from each of its peers. */
+  relayTables(): Map<PeerId, ReadonlyMap<PeerId, boolean>>
+  /** Whether gossip has arrived from this peer in the last few seconds. */
+  isActive(peer: PeerId, now: number): boolean
+}
+
+/** Gossipsub's class has a public set of direct peers, which its exported interface omits. */
+type WithDirectPeers = GossipSub & { direct: Set<string> }
+
+export class GossipRouter {
+  readonly #parts: NodeParts
+  readonly #init: GossipRouterInit
+  readonly #attachedAt = new Map<PeerId, number>()
+  /** When each link was last needed for gossip. */
+  readonly #neededAt = new Map<PeerId, number>()
+  /** The tables of the relays that currently forward gossip for this node. */
+  #forwarders = new Map<PeerId, ReadonlyMap<PeerId, boolean>>()
+  #isForwardingRedundant = false
+
+  constructor(parts: NodeParts, init: GossipRouterInit) {
+    this.#parts = parts
+    this.#init = init
+  }
+
+  /** Whether a working server already delivers every message to all of this tab's peers. */
+  get isForwardingRedundant(): boolean {
+    return this.#isForwardingRedundant
+  }
+
+  /** Whether a message sent to `recipients` reaches `peer`, either itself or through a server. */
+  reaches(peer: PeerId, recipients: ReadonlySet<PeerId>): boolean {
+    return recipients.has(peer) || this.#forwardersOf(peer).some(relay => recipients.has(relay))
+  }
+
+  /** Lets gossip with all peers be attached again without delay. */
+  resetBackoff(): void {
+    this.#attachedAt.clear()
+  }
+
+  forget(peer: PeerId): void {
+    this.#attachedAt.delete(peer)
+    this.#neededAt.delete(peer)
+  }
+
+  /** @param peers the open connections to each peer with which gossip is allowed */
+  upkeep(peers: ReadonlyMap<PeerId, Connection[]>, now: number): void {
+    const { directory, networkId } = this.#init
+    const pubsub = this.#parts.libp2p.services.pubsub as WithDirectPeers
+    const ownId = this.#parts.libp2p.peerId.toString()
+    const attached = new Set(pubsub.getPeers().map(String))
+    const subscribed = new Set(pubsub.getSubscribers(topicName(networkId, TOPICS[0])).map(String))
+    const isWorking = (peer: PeerId): boolean => subscribed.has(peer) && hasGossipStream(peers.get(peer) ?? [])
+    this.#forwarders = new Map(
+      [...this.#init.relayTables()].filter(([relay, table]) => table.get(ownId) === true && isWorking(relay))
+    )
+
+    const served = new Set<PeerId>()
+    for (const [peer, connections] of peers) {
+      const best = connections.toSorted(byPreference)[0]!
+      const isRelayed = transportOf(best) === 'relayed'
+      if (directory !== null && !isRelayed && isWorking(peer)) served.add(peer)
+      if (isRelayed && this.#forwardersOf(peer).length > 0) this.#detach(peer, connections, now)
+      else {
+        this.#neededAt.set(peer, now)
+        if (!attached.has(peer) || !hasGossipStream(connections)) this.#attach(peer, best, now)
+        else if (!subscribed.has(peer)) this.#repair(peer, connections, now)
+      }
+    }
+
+    pubsub.direct.clear()
+    for (const peer of [...served, ...this.#forwarders.keys()]) pubsub.direct.add(peer)
+    directory?.setForwarded(served)
+    this.#isForwardingRedundant =
+      directory === null &&
+      [...this.#forwarders].some(
+        ([relay, table]) =>
+          this.#init.isActive(relay, now) && [...peers.keys()].every(peer => peer === relay || table.get(peer) === true)
+      )
+  }
+
+  #forwardersOf(peer: PeerId): PeerId[] {
+    return [...this.#forwarders].flatMap(([relay, table]) => (table.get(peer) === true ? [relay] : []))
+  }
+
+  /** Opens a gossip stream, both initially and whenever the stream's connection has been replaced. */
+  #attach(peer: PeerId, connection: Connection, now: number): void {
+    const isUpgrading =
+      this.#init.webrtc &&
+      transportOf(connection) === 'relayed' &&
+      now - connection.timeline.open < GOSSIP_UPGRADE_WAIT_MS
+    if (isUpgrading || now - (this.#attachedAt.get(peer) ?? 0) < GOSSIP_ATTACH_INTERVAL_MS) return
+    this.#attachedAt.set(peer, now)
+    void this.#parts.gate.attach(connection)
+  }
+
+  /** Resets the streams of a peer whose subscriptions have not arrived. */
+  #repair(peer: PeerId, connections: readonly Connection[], now: number): void {
+    if (now - (this.#attachedAt.get(peer) ?? 0) <= GOSSIP_TOPICS_WAIT_MS) return
+    this.#attachedAt.set(peer, now)
+    this.#parts.gate.reset(connections)
+  }
+
+  #detach(peer: PeerId, connections: readonly Connection[], now: number): void {
+    if (now - (this.#neededAt.get(peer) ?? 0) > GOSSIP_LINGER_MS) this.#parts.gate.reset(connections)
+  }
+}
