@@ -30,6 +30,7 @@ import { tabCost } from './tabCost'
 import { tabLab } from './tabLab'
 import { tabSimulator } from './tabSimulator'
 import { tabTasks } from './tabTasks'
+import { traffic } from './traffic/traffic'
 import { witness } from './witness'
 
 const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
@@ -54,6 +55,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   'tab-cost': tabCost,
   'tab-tasks': tabTasks,
   class: classroom,
+  traffic,
   finality,
   leaving
 }

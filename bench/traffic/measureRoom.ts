@@ -1,0 +1,112 @@
+/**
+ * Runs one room with a server and real libp2p voters, and sends the result to the parent process.
+ * It counts every byte on the loopback interface, so it must run in its own network namespace.
+ */
+import { fork, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Status } from '../../src/bridge/views'
+import { median } from '../measure'
+import type { VoterAnswers } from './voters'
+
+export interface RoomPlan {
+  serverProgram: string
+  /** The number of validators, including the server. */
+  voters: number
+  links: 'direct' | 'relayed'
+  blockIntervalMs: number
+  seconds: number
+}
+
+export interface RoomResult {
+  blocks: number
+  bytesPerBlock: number
+  serverMsPerBlock: number
+  voterMsPerBlock: number
+  finalityMs: number
+  /** The smallest validator set seen during the measurement. */
+  minValidators: number
+  /** The fraction of the links between voters that use WebRTC. */
+  directShare: number
+}
+
+const PORT = 8400
+const SERVER_URL = `http://127.0.0.1:${PORT}`
+/** The time allowed for all nodes to become validators. */
+const JOIN_TIMEOUT_MS = 300_000
+/** The delay before the measurement, in which the last links are set up. */
+const SETTLING_MS = 10_000
+/** The interval between status requests. It is long, because their bytes are counted too. */
+const POLL_INTERVAL_MS = 4000
+
+const plan = JSON.parse(process.argv[2]!) as RoomPlan
+const data = mkdtempSync(join(tmpdir(), 'quorumble-traffic-'))
+const children: ChildProcess[] = []
+process.on('exit', () => {
+  for (const child of children) child.kill('SIGKILL')
+  rmSync(data, { recursive: true, force: true, maxRetries: 5 })
+})
+for (const event of ['disconnect', 'SIGINT', 'SIGTERM']) process.on(event, () => process.exit(1))
+
+const status = async (): Promise<Status> => (await (await fetch(`${SERVER_URL}/api/status`)).json()) as Status
+
+async function untilValidators(count: number): Promise<void> {
+  const deadline = Date.now() + JOIN_TIMEOUT_MS
+  const validators = () =>
+    status()
+      .then(({ quorum }) => quorum.validators)
+      .catch(() => 0)
+  while ((await validators()) < count) {
+    if (Date.now() > deadline) throw new Error(`The room has ${await validators()} validators instead of ${count}.`)
+    await pause(1000)
+  }
+}
+
+const options = ['--port', String(PORT), '--data', data, '--block-interval', String(plan.blockIntervalMs)]
+children.push(spawn(process.execPath, [plan.serverProgram, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }))
+await untilValidators(1)
+const hosts = [Math.floor((plan.voters - 1) / 2), Math.ceil((plan.voters - 1) / 2)].map(count =>
+  fork(new URL('voters.ts', import.meta.url), [SERVER_URL, plan.links, String(count)])
+)
+children.push(...hosts)
+await untilValidators(plan.voters)
+await pause(SETTLING_MS)
+
+const ask = <K extends keyof VoterAnswers>(question: K): Promise<VoterAnswers[K][]> =>
+  Promise.all(
+    hosts.map(async host => {
+      host.send(question)
+      return (await once(host, 'message'))[0] as VoterAnswers[K]
+    })
+  )
+const loopbackBytes = (): number => Number(/lo:\s*(\d+)/.exec(readFileSync('/proc/self/net/dev', 'utf8'))![1])
+async function cpuMs(): Promise<{ server: number; voters: number }> {
+  const metrics = await (await fetch(`${SERVER_URL}/metrics`)).text()
+  const server = 1000 * Number(/^process_cpu_seconds_total (\S+)$/m.exec(metrics)![1])
+  return { server, voters: (await ask('cpuMs')).reduce((sum, ms) => sum + ms) }
+}
+
+const before = { cpu: await cpuMs(), height: (await status()).finalHeight, bytes: loopbackBytes() }
+let minValidators = plan.voters
+for (const end = Date.now() + 1000 * plan.seconds; Date.now() < end;) {
+  await pause(POLL_INTERVAL_MS)
+  minValidators = Math.min(minValidators, (await status()).quorum.validators)
+}
+const after = { bytes: loopbackBytes(), height: (await status()).finalHeight, cpu: await cpuMs() }
+const blocks = after.height - before.height
+if (blocks === 0) throw new Error(`No block became final in ${plan.seconds} s.`)
+const transports = (await ask('transports')).flat()
+const result: RoomResult = {
+  blocks,
+  bytesPerBlock: (after.bytes - before.bytes) / blocks,
+  serverMsPerBlock: (after.cpu.server - before.cpu.server) / blocks,
+  voterMsPerBlock: (after.cpu.voters - before.cpu.voters) / blocks / (plan.voters - 1),
+  finalityMs: median((await ask('finalityMs')).flat()),
+  minValidators,
+  directShare: transports.filter(transport => transport === 'webrtc').length / transports.length
+}
+process.send!(result, () => process.exit(0))
