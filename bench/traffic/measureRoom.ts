@@ -11,7 +11,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Status } from '../../src/bridge/views'
 import { median } from '../measure'
-import type { VoterAnswers } from './voters'
+import type { VoterAnswers } from '../../scripts/test/fixtures/voters'
 
 export interface RoomPlan {
   serverProgram: string
@@ -70,7 +70,7 @@ const options = ['--port', String(PORT), '--data', data, '--block-interval', Str
 children.push(spawn(process.execPath, [plan.serverProgram, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }))
 await untilValidators(1)
 const hosts = [Math.floor((plan.voters - 1) / 2), Math.ceil((plan.voters - 1) / 2)].map(count =>
-  fork(new URL('voters.ts', import.meta.url), [SERVER_URL, plan.links, String(count)])
+  fork(new URL('../../scripts/test/fixtures/voters.ts', import.meta.url), [SERVER_URL, plan.links, String(count)])
 )
 children.push(...hosts)
 await untilValidators(plan.voters)

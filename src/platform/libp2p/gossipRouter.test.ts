@@ -60,7 +60,7 @@ async function copiesSent(author, receivers, topic = 'vote') {
     await vi.waitFor(() => expect(receivers.every(({ received }) => received.has(id))).toBe(true), scaledTimeout(1000))
     // Forwarded copies are batched, so they leave a little later.
     await new Promise(resolve => setTimeout(resolve, 200))
-    return Math.round(sent.mock.calls.reduce((sum, [data]) => sum + data.byteLength, 0) / MESSAGE_BYTES)
+    return Math.round(sent.mock.calls.reduce((sum, [data]) => sum + Number(data.byteLength), 0) / MESSAGE_BYTES)
   } finally {
     sent.mockRestore()
   }

@@ -25,7 +25,9 @@ function simulate(overrides) {
     { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF },
     {
       sent: ({ message }) => void (bytes += message.bytes.length),
-      event: (node, event, at) => void (event.kind === 'final' && finals.push({ node, height: event.height, at }))
+      event(node, event, at) {
+        if (event.kind === 'final') finals.push({ node, height: event.height, at })
+      }
     }
   )
   simulation.runUntil(SIM_EPOCH_MS + scenario.virtualMs)
