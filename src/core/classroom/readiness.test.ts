@@ -13,7 +13,7 @@ const classOf = (voting, ...others) => {
   return {
     pupils,
     otherVotes: 1,
-    voters: pupils.reduce((sum: number, student) => sum + Number(weightOf(student)), 1)
+    voters: pupils.reduce((sum: number, student) => sum + weightOf(student), 1)
   }
 }
 

@@ -2,6 +2,7 @@
  * The history of a class as timestamped snapshots of its state (boards). It covers either the last
  * ten minutes or the contents of a saved file.
  */
+import { untrack } from 'svelte'
 import type { ClassBoard, ClassFrame } from '../../../bridge/classroom'
 import { askClass } from './classTransport'
 
@@ -18,12 +19,16 @@ const RETENTION_MS = 600_000
 export class ClassHistory {
   frames = $state.raw<readonly ClassFrame[]>([])
 
+  #isFromFile = false
+
+  /** Appends the host's newer frames, unless a saved class has been opened. */
   async fetch(): Promise<void> {
-    const reply = await askClass({ ask: 'past', after: this.frames.at(-1)?.at ?? 0 }, REQUEST_TIMEOUT_MS).catch(
-      () => null
-    )
-    if (reply?.status !== 200) return
-    const all = [...this.frames, ...(reply.body as ClassFrame[])]
+    // An effect that calls this must not depend on the frames, or every reply would run it again.
+    const lastAt = (): number => untrack(() => this.frames.at(-1)?.at ?? 0)
+    const reply = await askClass({ ask: 'past', after: lastAt() }, REQUEST_TIMEOUT_MS).catch(() => null)
+    if (reply?.status !== 200 || this.#isFromFile) return
+    // Overlapping requests return the same frames.
+    const all = [...this.frames, ...(reply.body as ClassFrame[]).filter(({ at }) => at > lastAt())]
     const last = all.at(-1)
     // Drop expired snapshots. Also drop the snapshots of an earlier room, so that a new class
     // starts with no history.
@@ -42,6 +47,7 @@ export class ClassHistory {
       const { format, frames } = JSON.parse(await file.text()) as { format?: unknown; frames?: unknown }
       if (format !== FORMAT || !Array.isArray(frames) || !frames.every(isFrame)) return false
       this.frames = frames
+      this.#isFromFile = true
       return frames.length > 0
     } catch {
       return false
