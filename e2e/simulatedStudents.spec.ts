@@ -15,7 +15,7 @@ it('adds the missing voters with one press, and does not count them as the class
 
   await press(teacher, 'Add 2 simulated students')
   await teacher.getByRole('progressbar', { name: 'Simulated students' }).first().waitFor()
-  await teacher.getByText('2 simulated students vote.').waitFor({ timeout })
+  await teacher.getByText('2 simulated students vote.', { exact: true }).waitFor({ timeout })
   await room.waitForStates('simulated', 2)
   expect(await teacher.getByText('Too few students vote').count()).toBe(0)
 
