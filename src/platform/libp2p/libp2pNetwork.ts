@@ -16,7 +16,7 @@ import { RequestError, TOPICS } from '../../node/ports'
 import type { NodeParts } from './createNode'
 import { SCORE_THRESHOLDS } from './gossip'
 import { GossipRouter } from './gossipRouter'
-import { MAX_GOSSIP_BYTES, UPKEEP_INTERVAL_MS } from './limits'
+import { MAX_GOSSIP_BYTES, PRESENCE_BATCH_MS, UPKEEP_INTERVAL_MS } from './limits'
 import { byPreference, connectionsByPeer, LinkManager, transportOf } from './linkManager'
 import { PeerDirectory } from './peerDirectory'
 import { directoryProtocol, requestProtocol, topicName } from './protocols'
@@ -83,6 +83,7 @@ export class Libp2pNetwork implements Network {
   readonly #members = new Set<PeerId>()
   readonly #nonce = crypto.getRandomValues(new Uint8Array(NONCE_BYTES))
   #published = 0
+  #presenceBatch: Promise<void> | null = null
   #timer: ReturnType<typeof setInterval> | undefined
   #cut: ReadonlySet<PeerId> = new Set()
   #handlers: NetworkHandlers | null = null
@@ -224,8 +225,19 @@ export class Libp2pNetwork implements Network {
     const size = message.data.length - NONCE_BYTES
     if (size < 0 || size > MAX_GOSSIP_BYTES) return TopicValidatorResult.Reject
     const verdict = await this.#handlers!.onGossip(from, topic, message.data.slice(NONCE_BYTES))
+    if (verdict === 'accept' && topic === 'presence' && this.#init.directory) await this.#nextPresenceBatch()
     const isRedundant = this.#router.isForwardingRedundant && RECOVERABLE_TOPICS.has(topic)
     return VERDICTS[verdict === 'accept' && isRedundant ? 'ignore' : verdict]
+  }
+
+  /** Resolves for all waiting messages at once, so that gossipsub forwards them in one write. */
+  #nextPresenceBatch(): Promise<void> {
+    return (this.#presenceBatch ??= new Promise(resolve =>
+      setTimeout(() => {
+        this.#presenceBatch = null
+        resolve()
+      }, PRESENCE_BATCH_MS)
+    ))
   }
 
   #listen(): void {

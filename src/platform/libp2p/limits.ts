@@ -24,6 +24,12 @@ export const MAX_GOSSIP_BACKLOG_BYTES = 8 * 1024 * 1024
  * compared with the 500 ms or more that a block takes.
  */
 export const GOSSIP_BATCH_MS = 30
+/**
+ * How long a server collects presence messages before it forwards them. They arrive at all times,
+ * and the packet around a single one is larger than the message. The delay makes the sender's clock
+ * appear late, so it stays below the offset that `RoomClock` tolerates (300 ms).
+ */
+export const PRESENCE_BATCH_MS = 200
 
 /** Maximum request size: a request contains only hashes and heights, never block bodies. */
 export const MAX_REQUEST_BYTES = 64 * 1024
