@@ -3,6 +3,8 @@
  * /api/bootstrap.
  */
 import '../../src/platform/server/polyfills'
+import { once } from 'node:events'
+import { connect } from 'node:net'
 import { afterEach, expect, it, vi } from 'vitest'
 import type { Network, NetworkHandlers } from '../../src/node/ports'
 import { createRelayNetwork } from '../../src/platform/server/relayNode'
@@ -33,7 +35,7 @@ async function started(network: Network): Promise<Network> {
   return network
 }
 
-it('lets two tabs connect to the relay and reach each other through it', async () => {
+async function startRelay() {
   const relay = await createRelayNetwork({
     secretKey: randomSecretKey(),
     networkId: NETWORK_ID,
@@ -46,6 +48,11 @@ it('lets two tabs connect to the relay and reach each other through it', async (
   cleanups.push(() => front.close())
   await started(relay.network)
   const address = relayMultiaddr({ host: '127.0.0.1', port, secure: false }, relay.network.peerId)
+  return { relay, gate, port, address }
+}
+
+it('lets two tabs connect to the relay and reach each other through it', async () => {
+  const { gate, address } = await startRelay()
   const tab = (): Promise<Network> =>
     createTabNetwork({
       secretKey: randomSecretKey(),
@@ -62,4 +69,40 @@ it('lets two tabs connect to the relay and reach each other through it', async (
   expect(gate.size).toBe(2)
   const answer = await a.request(b.peerId, Uint8Array.of(1, 2, 3), 5_000)
   expect(answer).toEqual(Uint8Array.of(1, 2, 3))
+})
+
+it('closes only the socket that sends a malformed WebSocket frame', async () => {
+  const { gate, port } = await startRelay()
+  const socket = connect(port, '127.0.0.1').on('error', () => undefined)
+  const headers = ['Connection: Upgrade', 'Upgrade: websocket', 'Sec-WebSocket-Version: 13']
+  socket.write(
+    ['GET / HTTP/1.1', 'Host: x', ...headers, `Sec-WebSocket-Key: ${btoa('k'.repeat(16))}`, '\r\n'].join('\r\n')
+  )
+  expect(String(await once(socket, 'data'))).toContain('101')
+  // A client must mask its frames.
+  socket.write(Uint8Array.of(0x82, 0x01, 0x00))
+  await vi.waitFor(() => expect(gate.size).toBe(0), CONNECT_TIMEOUT_MS)
+})
+
+it('does not send tabs to a host that an unknown server announces but does not connect from', async () => {
+  const { relay } = await startRelay()
+  const join = async (host: string) => {
+    const init = { secretKey: randomSecretKey(), networkId: NETWORK_ID, listenPort: 0, relays: [relay.localAddress] }
+    const server = await started((await createRelayNetwork({ ...init, announce: [`/ip4/${host}/tcp/1/ws`] })).network)
+    await vi.waitFor(
+      () => expect(relay.network.links().map(link => link.peerId)).toContain(server.peerId),
+      CONNECT_TIMEOUT_MS
+    )
+    return server
+  }
+  await join('127.0.0.2')
+  const honest = await join('127.0.0.1')
+  const rtc = () => ({ dataPath: 'none' as const, peerConnectionsMade: 0 })
+  const init = { secretKey: randomSecretKey(), networkId: NETWORK_ID, relays: [relay.localAddress], webrtc: null, rtc }
+  const tab = await started(await createTabNetwork(init))
+  await vi.waitFor(() => expect(tab.info().relays.length).toBeGreaterThan(1), CONNECT_TIMEOUT_MS)
+  expect(tab.info().relays.map(({ address }) => address)).toEqual([
+    relay.localAddress,
+    `/ip4/127.0.0.1/tcp/1/ws/p2p/${honest.peerId}`
+  ])
 })

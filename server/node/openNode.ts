@@ -81,6 +81,7 @@ export async function openNode(
     identity,
     genesis: genesisBytes,
     role: options.role,
+    isRelay: true,
     anchorAfterMs: options.anchorAfterMs,
     recovery: options.recovery,
     renewsRules: options.carriesOn,
@@ -126,7 +127,9 @@ async function createAndStoreGenesis(
  * of the room connect to this one. This server's own tabs get an address from /api/bootstrap.
  */
 function announcedAddresses({ host, port }: ServerOptions): string[] {
-  return pageUrls(host, port).map(url => {
+  const urls = pageUrls(host, port)
+  // The last of several addresses is loopback, which would lead another device to itself.
+  return urls.slice(0, Math.max(1, urls.length - 1)).map(url => {
     const name = new URL(url).hostname.replace(/^\[|\]$/g, '')
     return `/${{ 4: 'ip4', 6: 'ip6' }[isIP(name)] ?? 'dns4'}/${name}/tcp/${port}/ws`
   })

@@ -44,6 +44,11 @@ export interface NetworkHandlers {
   onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array>
   /** Receives the full list of links whenever it changes, with one entry per peer and transport. */
   onLinks(links: PeerLink[]): void
+  /**
+   * Whether the node is too far from the room's chain to validate current gossip, so that its peers
+   * must not rely on it for forwarding.
+   */
+  isOutOfSync?(): boolean
 }
 
 export class RequestError extends Error {

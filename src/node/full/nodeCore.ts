@@ -317,6 +317,10 @@ export class NodeCore {
     return this.#catchUp.target
   }
 
+  get blocksBehind(): number {
+    return this.#context.blocksBehind
+  }
+
   /** The progress of state sync, or null if none is running. */
   get stateSync(): StateSyncProgress | null {
     return this.#stateSync.progress

@@ -5,6 +5,7 @@
  * handles shutdown. It contains no protocol rules. `NodeRuntime` and `LightRuntime` add what is
  * specific to each kind of node.
  */
+import type { MessageOf } from '../../core/encoding/wire'
 import { toHex } from '../../core/encoding/bytes'
 import type { FastSign } from '../../core/crypto/ed25519'
 import type { AsyncVerifier } from '../../core/crypto/verifier'
@@ -16,7 +17,7 @@ import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } fr
 import type { NodeInfoView, NodeSlices, SignatureCountView, Status, Update } from '../../bridge/views'
 import type { Clock } from '../clock'
 import { StoreWriter } from '../storage/storeWriter'
-import type { Input, Intent, SharedEffect } from '../full/messages'
+import type { Input, Intent, SharedEffect, RequestName } from '../full/messages'
 import { DeliveryCounter } from './network/deliveryCounter'
 import { isRejection } from '../network/ingress'
 import type { IngressContext } from '../network/ingress'
@@ -127,7 +128,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
       await this.options.network.start({
         onGossip: (from, topic, bytes) => this.onGossip(from, topic, bytes),
         onRequest: (from, bytes) => this.#onRequest(from, bytes),
-        onLinks: links => this.onLinks(links)
+        onLinks: links => this.onLinks(links),
+        isOutOfSync: () => this.isOutOfSync()
       })
     } catch (error) {
       await this.halt()
@@ -146,6 +148,14 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   protected abstract parse(intent: TransactionIntent): Promise<ApiResult<Intent>>
   /** Converts a failure into one with a user-facing message. */
   protected abstract explain(failure: Failure): Promise<ApiFailure>
+  /** See `NetworkHandlers.isOutOfSync`. */
+  protected isOutOfSync(): boolean {
+    return false
+  }
+  /** Returns a promise if the answer to this request should wait for data that is on its way. */
+  protected prepareAnswer(_request: MessageOf<RequestName>): Promise<void> | null {
+    return null
+  }
   abstract status(): Status
   abstract slices(): Partial<NodeSlices>
 
@@ -214,6 +224,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   async #onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array> {
     const message = await this.inbound.request(from, bytes)
+    const preparing = isRejection(message) ? null : this.prepareAnswer(message)
+    if (preparing !== null) await preparing
     const answer = isRejection(message)
       ? message
       : await this.answers.ask<Uint8Array>(id => this.input({ type: 'request', id, from, message }))

@@ -2,6 +2,7 @@
  * The runtime of a full node. It extends `LiveNode` with chain storage, vote persistence, serving
  * peers, the user's agent and block queries.
  */
+import type { MessageOf } from '../../core/encoding/wire'
 import { fromHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { Block } from '../../core/schema'
@@ -22,7 +23,7 @@ import { witnessReply } from '../light/witnessService'
 import { submitSignedTransaction } from './submitSignedTransaction'
 import { LiveNode } from './liveNode'
 import type { LiveOptions } from './liveNode'
-import type { CoreEvent, Effect, Input, Intent, SharedEffect } from '../full/messages'
+import type { CoreEvent, Effect, Input, Intent, SharedEffect, RequestName } from '../full/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../network/historyConflicts'
 import { isRejection } from '../network/ingress'
@@ -42,6 +43,7 @@ import { miningView } from '../views/miningView'
 import { miningLogLine, Narrator } from '../views/narrator'
 import { agentsView, chainView, nameOf, roundView, statusView } from '../views/nodeViews'
 import { apiFailure } from '../transactions/rejectionMessages'
+import { awaitBodies } from './network/awaitBodies'
 import { readOwnHistory, resubmit } from './resubmission'
 import { requesterOf, parseIntent } from '../transactions/intents'
 
@@ -59,6 +61,8 @@ const NO_PLOTS: ApiFailure = {
 }
 /** How often the node audits a part of its state and measures event loop delay. */
 const BEAT_INTERVAL_MS = 500
+/** A node that is more blocks behind than this may not know the current validator set. */
+const MAX_FORWARDING_LAG = 2
 
 /**
  * A running thread that generates and scans proof-of-space plots. `end` terminates the thread.
@@ -73,6 +77,8 @@ export interface OpenedPlots {
 }
 
 export interface RuntimeOptions extends LiveOptions, CoreOptions {
+  /** Set for a server, whose tabs get most gossip from it and so ask it first for block bodies. */
+  isRelay?: boolean
   /** Opens a sandbox for user scripts. If omitted, this node runs no scripts. */
   openScripts?: () => Promise<ScriptRunner>
   /**
@@ -95,6 +101,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly agent: OwnAgent
   readonly #core: NodeCore
   readonly #role: RuntimeOptions['role']
+  readonly #isRelay: boolean
   readonly #narrator: Narrator
   /** Recomputes the state root in small periodic steps to detect corruption. */
   readonly #auditor: StateAuditor
@@ -149,6 +156,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     })
     this.#core = core
     this.#role = options.role
+    this.#isRelay = options.isRelay === true
     this.#openPlots = options.openPlots
     this.#narrator = narrator
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
@@ -198,6 +206,16 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     if (message.kind === 'vote') this.#showMessage(from, message.kind, message.value.height)
     else if (message.kind === 'announce') this.#showMessage(from, message.kind, message.value.header.height)
     return this.inbound.count(verdict?.verdict ?? 'ignore', verdict?.code ?? 'stopped')
+  }
+
+  protected override isOutOfSync(): boolean {
+    return this.#core.blocksBehind > MAX_FORWARDING_LAG || this.#whereabouts.parted !== null
+  }
+
+  protected override prepareAnswer(request: MessageOf<RequestName>): Promise<void> | null {
+    return this.#isRelay && request.kind === 'bodiesRequest'
+      ? awaitBodies(this.#core.tree, request.value.hashes, this.timers)
+      : null
   }
 
   #showMessage(peer: PeerId, kind: 'vote' | 'announce', height: number): void {

@@ -12,16 +12,18 @@ const randomSecretKey = () => crypto.getRandomValues(new Uint8Array(32))
 
 async function start(network) {
   const received = new Set()
+  const sync = { isBehind: false }
   await network.start({
-    onGossip: async (_from, _topic, bytes) => (
-      received.add(new DataView(bytes.buffer, bytes.byteOffset).getUint32(0)),
-      'accept'
-    ),
+    onGossip: async (_from, _topic, bytes) => {
+      received.add(new DataView(bytes.buffer, bytes.byteOffset).getUint32(0))
+      return sync.isBehind ? 'ignore' : 'accept'
+    },
+    isOutOfSync: () => sync.isBehind,
     onRequest: async (_from, bytes) => bytes,
     onLinks: () => undefined
   })
   onTestFinished(() => network.stop())
-  return { network, received }
+  return { network, received, sync }
 }
 
 async function startServer(relays = []) {
@@ -85,6 +87,14 @@ describe('gossip between tabs that have only relayed links', { tags: 'slow', tim
     expect(server.received.has(lastId)).toBe(false)
     server.network.cut([])
     await vi.waitFor(async () => expect(await copiesSent(author, [server, ...others])).toBe(3), eventually())
+  })
+
+  it('uses the relayed links while the server’s node is catching up', async () => {
+    const { server, tabs } = await startRoom(3)
+    const [author, ...others] = tabs
+    await vi.waitFor(async () => expect(await copiesSent(author, others)).toBe(3), eventually())
+    server.sync.isBehind = true
+    await vi.waitFor(async () => expect(await copiesSent(author, others)).toBeGreaterThan(3), eventually())
   })
 
   it('reaches a tab that has cut only the server, in both directions', async () => {

@@ -28,6 +28,10 @@ export interface GossipRouterInit {
   relayTables(): Map<PeerId, ReadonlyMap<PeerId, boolean>>
   /** Whether gossip has arrived from this peer in the last few seconds. */
   isActive(peer: PeerId, now: number): boolean
+  /** Whether this node ignores the peer's gossip because of its faults. */
+  isGraylisted(peer: PeerId): boolean
+  /** Whether this node currently drops valid gossip, because it cannot validate it. */
+  isOutOfSync(): boolean
 }
 
 /** Gossipsub's class has a public set of direct peers, which its exported interface omits. */
@@ -75,7 +79,8 @@ export class GossipRouter {
     const ownId = this.#parts.libp2p.peerId.toString()
     const attached = new Set(pubsub.getPeers().map(String))
     const subscribed = new Set(pubsub.getSubscribers(topicName(networkId, TOPICS[0])).map(String))
-    const isWorking = (peer: PeerId): boolean => subscribed.has(peer) && hasGossipStream(peers.get(peer) ?? [])
+    const isWorking = (peer: PeerId): boolean =>
+      subscribed.has(peer) && hasGossipStream(peers.get(peer) ?? []) && !this.#init.isGraylisted(peer)
     this.#forwarders = new Map(
       [...this.#init.relayTables()].filter(([relay, table]) => table.get(ownId) === true && isWorking(relay))
     )
@@ -95,7 +100,7 @@ export class GossipRouter {
 
     pubsub.direct.clear()
     for (const peer of [...served, ...this.#forwarders.keys()]) pubsub.direct.add(peer)
-    directory?.setForwarded(served)
+    directory?.setForwarded(this.#init.isOutOfSync() ? new Set() : served)
     this.#isForwardingRedundant =
       directory === null &&
       [...this.#forwarders].some(

@@ -108,7 +108,9 @@ export class Libp2pNetwork implements Network {
       webrtc: init.webrtc,
       directory: init.directory ? this.#directory : null,
       relayTables: () => this.#relays.peerTables(),
-      isActive: (peer, now) => this.#liveness.isActive(peer, now)
+      isActive: (peer, now) => this.#liveness.isActive(peer, now),
+      isGraylisted: peer => this.#isGraylisted(peer),
+      isOutOfSync: () => this.#handlers?.isOutOfSync?.() === true
     })
     this.#links = new LinkManager({
       libp2p: parts.libp2p,
@@ -248,7 +250,7 @@ export class Libp2pNetwork implements Network {
     const onIdentify = ({ detail }: CustomEvent<IdentifyResult>) => {
       if (detail.protocols.includes(requestProtocol(this.#init.networkId))) this.#members.add(detail.peerId.toString())
       if (this.#init.directory && detail.protocols.includes(directoryProtocol(this.#init.networkId)))
-        this.#directory.addRelay(detail.peerId.toString(), detail.listenAddrs.map(withoutPeerId))
+        this.#directory.addRelay(detail.peerId.toString(), this.#credibleAddresses(detail))
       changed()
     }
     libp2p.addEventListener('peer:identify', onIdentify, { signal })
@@ -280,6 +282,19 @@ export class Libp2pNetwork implements Network {
     this.#liveness.upkeep(now)
     this.#router.upkeep(this.#gossipPeers(), now)
     this.#reportLinks()
+  }
+
+  /**
+   * Returns the announced addresses of another server that this server's tabs may dial. A server
+   * that the operator did not name or start may announce only the host from which it connects.
+   */
+  #credibleAddresses({ connection, listenAddrs }: IdentifyResult): string[] {
+    if (transportOf(connection) !== 'websocket') return []
+    const isOperators = connection.direction === 'outbound' || this.#init.isLocal?.(connection) === true
+    const host = (address: Multiaddr) => address.getComponents()[0]?.value
+    return listenAddrs
+      .filter(address => isOperators || host(address) === host(connection.remoteAddr))
+      .map(withoutPeerId)
   }
 
   /** Returns the open connections to each member that is not cut. */

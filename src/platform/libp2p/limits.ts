@@ -170,7 +170,7 @@ export const GOSSIP_UPGRADE_WAIT_MS = 3_000
 export const GOSSIP_TOPICS_WAIT_MS = 3_000
 /**
  * How long a relayed link keeps carrying gossip after the server has resumed forwarding. The
- * server's node ignores messages that it cannot validate until it has caught up.
+ * server's node needs a moment to find out whether it has fallen behind in the meantime.
  */
 export const GOSSIP_LINGER_MS = 3_000
 /** Delay between attempts to attach gossip to a peer whose stream has broken. */

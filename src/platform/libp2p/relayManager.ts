@@ -5,6 +5,7 @@ import type { NetworkInfo } from '../../node/ports'
 import { Backoff } from './backoff'
 import { asError } from './frames'
 import {
+  MAX_DIAL_BACKOFF_MS,
   MAX_RELAY_BACKOFF_MS,
   MAX_RELAYS,
   MAX_TABS_PER_RELAY,
@@ -55,7 +56,7 @@ const newRelay = (addresses: Multiaddr[], isDiscovered: boolean): Relay => ({
   error: null,
   connection: null,
   directory: emptyDirectory(),
-  backoff: new Backoff(MIN_RELAY_BACKOFF_MS, MAX_RELAY_BACKOFF_MS),
+  backoff: new Backoff(MIN_RELAY_BACKOFF_MS, isDiscovered ? MAX_DIAL_BACKOFF_MS : MAX_RELAY_BACKOFF_MS),
   busy: false
 })
 

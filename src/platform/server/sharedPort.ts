@@ -9,6 +9,7 @@ import type { Connection, Listener } from '@libp2p/interface'
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
+import type { WebSocket } from 'ws'
 
 export interface WebSocketUpgrade {
   request: IncomingMessage
@@ -19,8 +20,11 @@ export interface WebSocketUpgrade {
   isLocal: boolean
 }
 
-/** The class of the WebSocket listener has this public method, which `Listener` does not declare. */
-type WebSocketListener = Listener & { onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void }
+/** The class of the WebSocket listener has these public methods, which `Listener` omits. */
+type WebSocketListener = Listener & {
+  onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void
+  onWsServerConnection(webSocket: WebSocket, request: IncomingMessage): void
+}
 
 const endpointOf = (address: Multiaddr): string =>
   address
@@ -62,8 +66,14 @@ export class SharedPort {
     return this.#localEndpoints.has(endpointOf(connection.remoteAddr))
   }
 
-  /** The listener waits for its WebSockets when it closes, but ends only those from its own port. */
   #adopt(listener: WebSocketListener): Listener {
+    // The listener handles no WebSocket errors, so one malformed frame would end the process.
+    const onConnection = listener.onWsServerConnection.bind(listener)
+    listener.onWsServerConnection = (webSocket, request) => {
+      webSocket.on('error', () => webSocket.terminate())
+      onConnection(webSocket, request)
+    }
+    // It waits for all its WebSockets when it closes, but ends only those from its own port.
     const close = listener.close.bind(listener)
     listener.close = () => {
       this.#listener = null
