@@ -1,7 +1,7 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { GossipBatcher } from './gossipBatcher'
-import { GOSSIP_BATCH_MS } from './limits'
+import { GOSSIP_BATCH_MS, MAX_GOSSIP_BATCH_MS } from './limits'
 
 describe('GossipBatcher', () => {
   let sent: number[][]
@@ -43,6 +43,16 @@ describe('GossipBatcher', () => {
     sendBytes(4)
     await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS)
     expect(sent).toEqual([[1, 2, 3], [4]])
+  })
+
+  it('waits longer after a batch that went to a whole class', async () => {
+    for (let peer = 0; peer < 30; peer++) (await open()).send(Uint8Array.of(0))
+    await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS)
+    sendBytes(1)
+    await vi.advanceTimersByTimeAsync(MAX_GOSSIP_BATCH_MS - 1)
+    expect(sent).toHaveLength(30)
+    await vi.advanceTimersByTimeAsync(1)
+    expect(sent).toHaveLength(31)
   })
 
   it('sends the buffered writes of all streams without the batching delay when flushSoon is called', async () => {

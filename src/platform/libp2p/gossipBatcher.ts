@@ -1,6 +1,6 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import { concat } from '../../core/encoding/bytes'
-import { GOSSIP_BATCH_MS } from './limits'
+import { GOSSIP_BATCH_MS, GOSSIP_BATCH_MS_PER_PEER, MAX_GOSSIP_BATCH_MS } from './limits'
 
 /**
  * Batches gossip writes. Forwarded messages wait briefly and are then sent to each peer in a single
@@ -14,6 +14,7 @@ export class GossipBatcher {
   /** The flush function of each stream that has buffered data. */
   readonly #pendingFlushes = new Set<() => void>()
   #timer: ReturnType<typeof setTimeout> | undefined
+  #windowMs = GOSSIP_BATCH_MS
 
   /** Returns a view of the connection whose new streams batch their writes. */
   wrap(connection: Connection): Connection {
@@ -33,6 +34,8 @@ export class GossipBatcher {
     clearTimeout(this.#timer)
     this.#timer = setTimeout(() => {
       this.#timer = undefined
+      const scaledMs = GOSSIP_BATCH_MS_PER_PEER * this.#pendingFlushes.size
+      this.#windowMs = Math.min(MAX_GOSSIP_BATCH_MS, Math.max(GOSSIP_BATCH_MS, scaledMs))
       for (const flush of this.#pendingFlushes) flush()
     }, ms)
   }
@@ -56,7 +59,7 @@ export class GossipBatcher {
       if (stream.writeStatus !== 'writable') return send(data)
       chunks.push(data.subarray())
       this.#pendingFlushes.add(flush)
-      if (this.#timer === undefined) this.#scheduleFlush(GOSSIP_BATCH_MS)
+      if (this.#timer === undefined) this.#scheduleFlush(this.#windowMs)
       return true
     }
     stream.close = options => {

@@ -25,9 +25,17 @@ export const MAX_GOSSIP_BACKLOG_BYTES = 8 * 1024 * 1024
  */
 export const GOSSIP_BATCH_MS = 30
 /**
+ * A server writes each batch to every tab, so its window grows by this much per peer. Its own votes
+ * flush the batch, so the longer window delays only the last of a block's three phases.
+ */
+export const GOSSIP_BATCH_MS_PER_PEER = 4
+/** The longest batching window, which rooms of 25 nodes reach. */
+export const MAX_GOSSIP_BATCH_MS = 100
+/**
  * How long a server collects presence messages before it forwards them. They arrive at all times,
  * and the packet around a single one is larger than the message. The delay makes the sender's clock
- * appear late, so it stays below the offset that `RoomClock` tolerates (300 ms).
+ * appear late, so together with the batching window it stays within the 300 ms that `RoomClock`
+ * tolerates.
  */
 export const PRESENCE_BATCH_MS = 200
 
