@@ -90,7 +90,7 @@ describe('a classroom lesson', () => {
       await press(teacher, 'Back to normal')
       await waitForProjector('a final block after the partition heals', 'final after')
       await press(teacher, 'Compare')
-      const resultText = await waitForProjector('the correct answer', /Neither half\s*✓ correct/)
+      const resultText = await waitForProjector('the correct answer', /Neither half\s*✓\scorrect/)
       expect(resultText).toContain('Neither half finalised a block.')
       await at(phone, async () => {
         await phone.getByRole('heading', { name: 'Neither half finalised a block.' }).waitFor()

@@ -22,7 +22,7 @@ it('every screen reports that a class has lost its quorum, and the page labels t
       const { teacher } = room
       const voters = [await room.enter('Anna'), await room.enter('Ben'), await room.enter('Mira')]
       await room.waitForStates('voting', voters.length)
-      const phone = await room.enter('Omar', { phone: true })
+      const phone = await room.enter('Omar', { phone: true, watches: true })
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)
       // Disconnect all three students simultaneously. None can then announce its departure, and the
       // room cannot recover between two departures.

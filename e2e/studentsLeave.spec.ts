@@ -54,7 +54,7 @@ describe('a class that loses a third of its students', () => {
         await press(teacher, 'Run it now')
         const [closing, crashing] = students.splice(0, CLASS_SIZE / 3)
         if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
-        await teacher.getByText(/seconds? left$/).waitFor()
+        await teacher.getByText(/seconds? left\./).waitFor()
         await closing!.context().close()
         await crashTab(crashing!)
         await press(teacher, 'Back to normal')

@@ -60,14 +60,16 @@ export class Classroom {
    * phone) and enters a name.
    * @param copy the URL of another copy of the page, where the student types the six-letter class
    *   code instead
+   * @param watches whether the student chooses a light node, which does not vote
    */
-  async enter(name: string, { phone = false, copy = '' } = {}): Promise<Page> {
+  async enter(name: string, { phone = false, copy = '', watches = false } = {}): Promise<Page> {
     const joinUrl = phone ? await scanQrCode(this.projector) : copy === '' ? `${this.server.url}/` : copy
     const student = await openIn(this.#contexts, joinUrl, phone ? PHONE : {}, 'unseen')
     this.students.push(student)
     if (copy !== '') await this.asStudent(student, async () => this.#typeClassCode(student))
     await this.asStudent(student, async () => {
       await student.getByLabel('Your name, shown to the class').fill(name)
+      if (watches) await student.getByLabel('Only watch, without voting').check()
       await press(student, /^Join as/)
       // Wait until the student has joined. The projector view keeps listing the student after the
       // tab is hidden again.

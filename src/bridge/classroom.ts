@@ -118,6 +118,7 @@ export type InconclusiveReason =
   | 'not-applied'
   | 'too-short'
   | 'others-missing'
+  | 'not-recovered'
   | 'no-progress'
   | 'no-turn'
   | 'no-volunteer'
@@ -262,6 +263,10 @@ export interface ClassBoard {
    */
   woundTo: number | null
 }
+
+/** Whether the Byzantine experiment is running and waits for a student to volunteer. */
+export const needsVolunteer = ({ experiment, pupils }: ClassBoard): boolean =>
+  experiment?.name === 'lie' && (experiment.convicted ?? 0) === 0 && !pupils.some(({ part }) => part === 'liar')
 
 /** A snapshot of the shared class state at time `at`, by the server's clock. */
 export interface ClassFrame {

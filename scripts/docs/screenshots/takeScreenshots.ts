@@ -298,6 +298,7 @@ async function captureClass(camera: Camera, browser: Browser, server: RunningSer
     .click()
   await projector.locator('.halves ol li:not(.all)').nth(3).waitFor({ timeout: TIMEOUT_MS })
   await camera.take(projector, 'class-split', '.halves')
+  await teacher.getByText('You can end the experiment now.').waitFor({ timeout: TIMEOUT_MS })
   await teacher.getByRole('button', { name: 'Back to normal' }).click()
   await projector.getByText('final after').waitFor({ timeout: TIMEOUT_MS })
   await teacher.getByRole('button', { name: 'Compare' }).click()

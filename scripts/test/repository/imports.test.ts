@@ -242,6 +242,8 @@ const ALLOWED_IN_PAGE = [
     'encoding/pastedText',
     'limits',
     'classroom/joinCode',
+    'classroom/readiness',
+    'classroom/uniqueName',
     'names',
     'result',
     'social/personalities'

@@ -75,13 +75,14 @@ const reasons: Readonly<Record<InconclusiveReason, string>> = {
   'no-turns': 'The room’s rules name no first proposer, so no node waits for another’s turn.',
   'no-vote': 'The chosen student had no vote, so the room did not depend on that node.',
   'empty-half': 'One half had no votes, so the validators were not split.',
-  'quorum-kept': 'Less than a third of the votes were disconnected, so the others were still a quorum.',
-  'quorum-lost': 'The other validators were no quorum, so this was more than one tolerable fault.',
+  'quorum-kept': 'Less than a third of the votes were disconnected, so the others still formed a quorum.',
+  'quorum-lost': 'The other validators did not form a quorum, so this was more than one tolerable fault.',
   'opted-out': 'Students left the experiment, so the fault was not in force for long enough.',
   asleep: 'Devices that the experiment needed were asleep. Wake them and try again.',
   'not-applied': 'The votes show that some nodes did not apply the fault in time. Try again.',
   'too-short': 'The experiment ended too early to show an effect. Let it run for longer.',
   'others-missing': 'Other validators were missing too, so the result was not due to this fault alone.',
+  'not-recovered': 'The room’s rules let it replace the missing validators, but it had not done so yet. Try again.',
   'no-progress': 'One half held a quorum but finalised no block, so some of its nodes were not voting.',
   'no-turn': 'The slow node never had a turn to propose. Let the experiment run for longer.',
   'no-volunteer': 'No student volunteered, so no node signed two blocks.',
@@ -109,8 +110,8 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   'no-turns': 'The room’s rules name no first proposer, so no node would wait for a slow one.',
   'no-vote': 'The selected student has no vote, so the room would not notice.',
   'empty-half': 'One half has no votes, so the validators would not be split.',
-  'quorum-kept': 'The selected students hold less than a third of the votes, so the others are still a quorum.',
-  'quorum-lost': 'Without the selected students, the others are no quorum.'
+  'quorum-kept': 'The selected students hold less than a third of the votes, so the others still form a quorum.',
+  'quorum-lost': 'Without the selected students, the others do not form a quorum.'
 }
 
 export const classText = {
@@ -186,6 +187,8 @@ export const classText = {
   missing: (needed: number, have: number) =>
     `A quorum is ${plural(needed, 'vote')}, and this half needs ${needed - have} more.`,
   enough: (needed: number) => `A quorum is ${plural(needed, 'vote')}, and this half has enough.`,
+  quorumAsleep: (needed: number) =>
+    `A quorum is ${plural(needed, 'vote')}, and too many devices in this half are asleep.`,
   left: (ms: number) => `${seconds(ms)} left`,
   predictions: 'Your predictions',
   answersTitle: 'Your answers',
@@ -194,12 +197,13 @@ export const classText = {
   votesNeeded: (n: number) => `Quorum: ${plural(n, 'vote')}`,
   together: 'Reconnected',
   blocksOf: (blocks: number, finals: number) =>
-    finals > 0 ? plural(finals, 'final block') : `${plural(blocks, 'tentative block')}, none final`,
+    finals > 0 ? plural(finals, 'final block') : `${plural(blocks, 'tentative block')} reported, none final`,
   otherNodes: 'Votes of all other nodes',
   affectedNodes: (n: number) => `Votes of the affected ${n === 1 ? 'node' : 'nodes'}`,
   finalAfter: (ms: number) => `new block final after ${seconds(ms)}`,
   finalSoon: 'Waiting for the next final block.',
-  dropped: (half: string, n: number) => `${half}: ${plural(n, 'tentative block')} discarded after reconnecting.`,
+  dropped: (half: string, n: number) => `${half} reported ${plural(n, 'tentative block')} that the room did not keep.`,
+  convicted: (n: number) => `${plural(n, 'node')} penalised for signing two blocks`,
   usual: (ms: number) => `Usual gap between final blocks: ${seconds(ms)}`,
   longest: (ms: number) => `Longest gap during the experiment: ${seconds(ms)}`,
   finals: (n: number, ms: number) => `${plural(n, 'block')} became final in ${seconds(ms)}`,
@@ -213,13 +217,14 @@ export const classText = {
     checking: 'Checking the result…',
     checkingMore: 'The server is verifying the blocks and votes from the experiment.',
     inconclusive: 'Inconclusive.',
+    notVerified: 'Not verified.',
     unverified: 'An earlier version saved this result without verifying it.',
     noAnswer: 'No answer counts as correct.',
     quorum: (needed: number, voters: number) =>
       `A final block needs more than two thirds of all votes: ${needed} of ${voters}.`,
     conflict: 'That takes at least a third of the votes signing for both halves, or an inactivity leak.',
     checkpoint:
-      'The others were no quorum, so the room’s authority (its creator) signed a recovery checkpoint with a new validator set.',
+      'The others did not form a quorum, so the room’s authority (its creator) signed a recovery checkpoint with a new validator set.',
     slow: 'The validators wait for the first proposer’s block before they take another. For a quorum they did not need the slow node’s vote.',
     caught: 'Its signatures on two different blocks proved that it broke the rules, so it was permanently excluded.',
     lostTurns: (n: number) => `The slow node lost ${plural(n, 'turn')} to the next proposer`

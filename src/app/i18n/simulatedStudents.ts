@@ -22,7 +22,7 @@ export const simulatedText = {
   joining: (voting: number, count: number) =>
     `Joining: ${voting} of ${students(count)} ${voting === 1 ? 'votes' : 'vote'}.`,
   joiningMore: 'A newcomer votes after about six blocks.',
-  waiting: 'Nobody but the server votes until the class has three students who can.',
+  waiting: 'The server decides alone until three students can vote.',
   voting: (count: number) => `${students(count)} ${count === 1 ? 'votes' : 'vote'}.`,
   busy: 'You can add or remove them when the experiment has ended.',
   over: 'They leave when the class ends.',

@@ -18,7 +18,7 @@ export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie
  * - `no-vote`: a chosen student has no vote.
  * - `empty-half`: one half of a partition has no vote.
  * - `quorum-kept`: the fault should break the quorum, but the others are still one.
- * - `quorum-lost`: the room should tolerate the fault, but the others are no quorum.
+ * - `quorum-lost`: the room should tolerate the fault, but the others do not form a quorum.
  */
 export type Obstacle =
   | 'paused'

@@ -18,6 +18,8 @@ const snapshot = (voters, height, timestamp = START, signers = voters) => ({
   blockIntervalMs: 1000,
   roomAheadMs: 0,
   hasEqualVotes: true,
+  recovery: 'crash-safe',
+  hasLeak: false,
   hasTurns: true,
   agents: voters.map((publicKey, i) => ({ publicKey, name: i === 0 ? 'Lighthouse' : `Moth-${i}`, online: true })),
   self: SERVER,
@@ -93,7 +95,9 @@ describe('ClassState', () => {
     expect(classState.execute({ kind: 'begin', name: 'split' }, now).ok).toBe(true)
     expect(classState.shouldSuspendHost, 'the server belongs to neither side').toBe(true)
     expect(classState.board(now).experiment.halves.map(half => half.voters)).toEqual([3, 3])
-    classState.checkIn(key(11), now)
+    const { serial } = classState.networkCommand(now)
+    for (const n of [1, 11, 11]) classState.checkIn(key(n), now)
+    expect(classState.networkCommand(now).serial, 'nodes apply only a new command').toBe(serial + 1)
     expect(classState.networkCommand(now).groups.map(group => group.length)).toEqual([6, 5])
     classState.execute({ kind: 'normal' }, now)
     expect([classState.shouldSuspendHost, classState.networkCommand(now)]).toEqual([false, null])
@@ -147,6 +151,75 @@ describe('ClassState', () => {
     expect(verdictAtEnd()).toMatchObject({ finding: 'neither-half' })
   })
 
+  describe('a room that pauses without a third of its validators', () => {
+    const pause = (numbers, rules = {}) => {
+      classState.execute({ kind: 'begin', name: 'third', who: numbers.map(key) }, now)
+      const missing = numbers.map(n => ({ publicKey: key(n), name: '' }))
+      classState.update({ ...classState.snapshot, ...rules, missing }, (now += 5000))
+    }
+
+    it.each([
+      ['a checkpoint', {}],
+      ['a leak', { recovery: 'none', hasLeak: true }]
+    ])('has no result while %s can still replace them', (_, rules) => {
+      pause([1, 2, 3], rules)
+      expect(classState.board(now).experiment.hasResult).toBe(false)
+      expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason: 'not-recovered' })
+    })
+
+    it.each([
+      ['none', [1, 2, 3]],
+      ['proven', [1, 2, 3]],
+      ['crash-safe', [1, 2, 3, 4, 5]]
+    ])('has halted if the recovery mode %s cannot replace the students %j', (recovery, numbers) => {
+      pause(numbers, { recovery })
+      expect(verdictAtEnd()).toMatchObject({ finding: 'halted' })
+    })
+  })
+
+  it.each([
+    [3, 2],
+    [4, 2],
+    [6, 3],
+    [8, 4],
+    [29, 11]
+  ])('of %i students disconnects %i as a third, with a spare only if the rest easily recover', (size, count) => {
+    const all = Array.from({ length: size + 1 }, (_, n) => key(n))
+    classState = new ClassState(snapshot(all, 1), () => 0, now)
+    for (const student of all.slice(1)) classState.checkIn(student, now)
+    classState.execute({ kind: 'begin', name: 'third' }, now)
+    expect(classState.networkCommand(now).out).toHaveLength(count)
+  })
+
+  it('blames an opt-out if it gives the others a quorum again', () => {
+    classState.execute({ kind: 'begin', name: 'third', who: [1, 2, 3].map(key) }, now)
+    classState.setParticipation(key(1), false)
+    run(8, without(2, 3))
+    expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason: 'opted-out' })
+  })
+
+  it('counts the final blocks of the whole time that an experiment lasted', () => {
+    classState.execute({ kind: 'begin', name: 'out', who: [key(1)] }, now)
+    run(8, without(1))
+    verdictAtEnd()
+    expect(classState.board(now).outcome).toMatchObject({ finals: 8, lastedMs: 8000 })
+  })
+
+  it('frees the role of a sleeping volunteer, and returns it if that student is convicted', () => {
+    classState.execute({ kind: 'begin', name: 'lie' }, now)
+    classState.setParticipation(key(2), true)
+    const { serial } = classState.networkCommand(now)
+    now += 10_000
+    classState.checkIn(key(3), now)
+    classState.update(classState.snapshot, now)
+    expect(classState.networkCommand(now)).toMatchObject({ liars: [], serial: serial + 1 })
+    classState.setParticipation(key(3), true)
+    expect(classState.networkCommand(now).liars).toEqual([key(3)])
+    classState.update({ ...classState.snapshot, convicted: [key(2)] }, now)
+    expect(classState.networkCommand(now).liars).toEqual([key(2)])
+    expect(verdictAtEnd()).toMatchObject({ finding: 'caught' })
+  })
+
   describe('results', () => {
     const ask = (about, ...choices) => {
       classState.execute({ kind: 'ask', about, text: `About ${about}`, options: ['a', 'b', 'c'] }, now)
@@ -193,6 +266,14 @@ describe('ClassState', () => {
       expect(classState.board(now).question).toBeNull()
       classState.answer(key(1), id, 0)
       expect(classState.results(now).questions).toMatchObject([{ correct: 0, answers: [[key(1), 2]] }])
+    })
+
+    it('keep an open question from a version with other options, but do not score it', () => {
+      ask('out', 0)
+      classState = new ClassState(classState.snapshot, () => 0, now, { ...classState.saved, history: undefined })
+      run(1)
+      disconnectOne(8)
+      expect(classState.results(now).questions).toMatchObject([{ correct: null, answers: [[key(1), 0]] }])
     })
 
     it('drop the oldest questions beyond the limit', () => {

@@ -27,7 +27,7 @@ import { ExperimentRun } from './experimentRun'
 import type { Attendance } from './experimentRun'
 import { chooseTargets } from './experimentTargets'
 import { QuestionHistory } from './questionHistory'
-import { totalWeight } from './roomSnapshot'
+import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, Roster } from './roster'
 import type { Newcomer, SavedRoster } from './roster'
@@ -111,6 +111,8 @@ export class ClassState {
     for (const meme of saved.hidden) this.#hidden.add(meme)
     // A question whose answer the class has seen must not open again.
     if (saved.question !== null && !this.#history.isDecided(saved.question.id)) this.#question = saved.question
+    // Versions without a history had other options, which today's verdicts cannot score.
+    if (this.#question !== null && saved.history === undefined) this.#question = { ...this.#question, about: null }
     this.#order = saved.order
     this.#isOver = saved.isOver
   }
@@ -141,7 +143,9 @@ export class ClassState {
     this.snapshot = snapshot
     this.#updatedAt = now
     const finals = this.#finals.record(snapshot.finals)
+    const affected = this.#experiment?.affected
     this.#experiment?.update(snapshot, finals, now)
+    if (this.#experiment?.affected !== affected) this.#commandSerial++
     if (this.#running !== null && now >= this.#running.until) this.#end(now)
     this.#recordQuestion()
   }
@@ -152,7 +156,7 @@ export class ClassState {
    */
   checkIn(publicKey: Hex, now: number, newcomer?: Newcomer): boolean {
     if (!this.roster.checkIn(publicKey, now, newcomer)) return false
-    if (!this.roster.isRemoved(publicKey)) this.#running?.partition?.admit(publicKey)
+    if (!this.roster.isRemoved(publicKey) && this.#running?.partition?.admit(publicKey) === true) this.#commandSerial++
     return true
   }
 
@@ -274,7 +278,9 @@ export class ClassState {
     if (!Object.hasOwn(EXPERIMENT_ROLES, name)) return fail('unknown-wish', 'there is no experiment with that name')
     if (this.#running !== null) return fail('busy', 'another experiment is still running, so end it first')
     const board = this.board(now)
-    const targets = chooseTargets(name, board, who, this.randomInt)
+    const targets = chooseTargets(name, board, who, this.randomInt, (present, total) =>
+      canRecover(this.snapshot, present, total)
+    )
     if (!targets.ok) return targets
     const obstacle = readinessOf(name, board, targets.value)?.obstacle ?? null
     const plan = { name, targets: targets.value, present: this.roster.presentKeys(now), obstacle }

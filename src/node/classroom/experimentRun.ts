@@ -9,7 +9,7 @@ import { isQuorum, quorumWeight } from '../../core/state/worldState'
 import type { VerifiedBlock, Weights } from '../views/finalityView'
 import type { FinalBlockLog } from './finalBlockLog'
 import { PartitionLog, SIDES } from './partitionLog'
-import { totalWeight } from './roomSnapshot'
+import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
 import { inconclusive, verdictOf } from './verdict'
 import type { Evidence } from './verdict'
@@ -27,7 +27,7 @@ const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
 const AFTER_TURN_MS = 20_000
 /**
  * The time that a fault needs to take full effect. Tabs receive the command within a second, and
- * votes in flight still arrive. Blocks that are proposed in this time do not count.
+ * votes in flight still arrive. Blocks that are proposed in this time do not affect the verdict.
  */
 const SETTLING_MS = 3000
 /** A partition must hold for this many block intervals before a lack of final blocks counts. */
@@ -55,6 +55,7 @@ export interface Attendance {
 export class ExperimentRun {
   readonly name: ExperimentName
   readonly partition: PartitionLog | null
+  /** Replaced by a new set whenever it changes. */
   affected: ReadonlySet<Hex>
   until: number
   #endedAt: number | null = null
@@ -68,6 +69,7 @@ export class ExperimentRun {
   readonly #turns = { all: 0, lost: 0 }
   #lapse: Evidence['lapse'] = null
   #pausedBy: Evidence['pausedBy'] = null
+  #canRecover = true
   #wasRecovered = false
   #hadCheckpoint = false
   #blocksWithoutTargets = 0
@@ -110,12 +112,24 @@ export class ExperimentRun {
     return this.partition?.weights ?? this.#startWeights
   }
 
-  /** Accepts the first volunteer to equivocate, or a replacement for one who has opted out. */
+  /** Accepts the first volunteer to equivocate, or a replacement for one who has left the role. */
   volunteer(publicKey: Hex): void {
     if (this.#room.convicted.includes(publicKey) || this.#convictedCount > 0) return
     if (![...this.affected].every(key => this.attendance.hasOptedOut(key))) return
     this.affected = new Set([publicKey])
     this.#volunteers.add(publicKey)
+    this.#lapse = null
+  }
+
+  /**
+   * Frees the role of a volunteer who is asleep. If an earlier volunteer is convicted after all, the
+   * role returns to that student.
+   */
+  #reviewVolunteer(): void {
+    const convicted = this.#room.convicted.find(key => this.#volunteers.has(key))
+    if (convicted !== undefined) {
+      if (!this.affected.has(convicted)) this.affected = new Set([convicted])
+    } else if ([...this.affected].some(key => !this.attendance.isAwake(key))) this.affected = new Set()
   }
 
   recordReport(publicKey: Hex, report: StudentReport): void {
@@ -148,7 +162,11 @@ export class ExperimentRun {
     const missing = this.#room.missing?.map(({ publicKey }) => publicKey)
     const isOnlyTargets = lapse === null && missing?.length !== 0 && missing?.every(key => this.affected.has(key))
     this.#pausedBy = missing === undefined ? null : isOnlyTargets === true ? 'targets' : 'others'
+    const { weights } = this.#room
+    this.#canRecover = canRecover(this.#room, this.#unaffectedWeight(weights), totalWeight(weights))
+    if (this.name === 'lie') this.#reviewVolunteer()
     for (const block of finals) {
+      this.#finals++
       this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
       this.#lastFinalAt = now
       // The block that includes an earlier checkpoint can follow it by a moment.
@@ -157,7 +175,6 @@ export class ExperimentRun {
         this.#wasRecovered ||= lapse === null
       }
       if (block.timestamp <= this.#settledAt) continue
-      this.#finals++
       if (this.name === 'slow') this.#recordSlowBlock(block, lapse === null, now)
       else if (block.voters.some(key => this.affected.has(key))) {
         this.#blocksWithoutTargets = 0
@@ -187,13 +204,20 @@ export class ExperimentRun {
     if (!this.#hadCheckpoint) this.partition?.recordHealed(block)
   }
 
+  /** Returns the weight of the validators that the fault spares, including those who opted out. */
+  #unaffectedWeight(weights: Weights): number {
+    const following = [...this.affected].filter(key => !this.attendance.hasOptedOut(key))
+    return totalWeight(weights) - totalWeight(weights, following)
+  }
+
   /** Returns why the fault is not in force at the moment, or null if it is. */
   get #currentLapse(): Evidence['lapse'] {
     const { attendance, partition } = this
     const hasOptOut = (keys: Iterable<Hex>): boolean => [...keys].some(key => attendance.hasOptedOut(key))
     const awake = (keys: Iterable<Hex>): Hex[] => [...keys].filter(key => attendance.isAwake(key))
     if (partition === null) {
-      if (hasOptOut(this.affected)) return 'opted-out'
+      const lacksQuorum = !isQuorum(this.#unaffectedWeight(this.weights), totalWeight(this.weights))
+      if (hasOptOut(this.affected) && !(this.name === 'third' && lacksQuorum)) return 'opted-out'
       // A sleeping device is as good as disconnected, but it cannot be slow or equivocate.
       const mustBeAwake = this.name === 'slow' || this.name === 'lie'
       return mustBeAwake && awake(this.affected).length < this.affected.size ? 'asleep' : null
@@ -222,6 +246,7 @@ export class ExperimentRun {
       blocksWithoutTargets: this.#blocksWithoutTargets,
       wasRecovered: this.#wasRecovered,
       pausedBy: this.#pausedBy,
+      canRecover: this.#canRecover,
       turns: this.#turns,
       hasVolunteer: this.#volunteers.size > 0,
       isConvicted: this.#convictedCount > 0,

@@ -8,6 +8,8 @@ import type { Result } from '../../core/result'
 import { isQuorum } from '../../core/state/worldState'
 
 type Student = Electorate['pupils'][number]
+/** Whether validators with the weight `present` can replace all the others. */
+type RecoveryTest = (present: number, total: number) => boolean
 
 const keysOf = (students: readonly Student[]): Hex[] => students.map(({ publicKey }) => publicKey)
 
@@ -19,7 +21,8 @@ export function chooseTargets(
   name: ExperimentName,
   room: Electorate,
   who: unknown,
-  randomInt: (below: number) => number
+  randomInt: (below: number) => number,
+  canRecover: RecoveryTest
 ): Result<Hex[]> {
   if (name === 'pause' || name === 'lie') return ok([])
   const present = room.pupils.filter(({ state }) => state === 'here')
@@ -35,18 +38,22 @@ export function chooseTargets(
   if (chosen.length > 0) return ok(chosen)
   const voters = shuffled.filter(student => weightOf(student) > 0)
   if (voters.length === 0) return fail('too-few', 'this experiment needs at least one student who is present and votes')
-  if (name === 'third') return ok(keysOf(enoughToBreakQuorum(voters, room.voters)))
+  if (name === 'third') return ok(keysOf(chooseThird(voters, room, canRecover)))
   const tolerated = voters.find(({ publicKey }) => readinessOf(name, room, [publicKey]) === null)
   return ok([(tolerated ?? voters[0]!).publicKey])
 }
 
-function enoughToBreakQuorum(voters: readonly Student[], total: number): Student[] {
-  const taken: Student[] = []
-  let left = total
-  for (const voter of voters) {
-    if (!isQuorum(left, total)) break
-    taken.push(voter)
-    left -= weightOf(voter)
-  }
-  return taken
+/**
+ * Takes enough voters to break the quorum, and a spare so that one of them can opt out. It takes no
+ * spare if the recovery would then depend on every remaining voter.
+ */
+function chooseThird(voters: readonly Student[], room: Electorate, canRecover: RecoveryTest): Student[] {
+  const weightOfFirst = (count: number): number =>
+    voters.slice(0, count).reduce((sum, voter) => sum + weightOf(voter), 0)
+  let count = 0
+  while (count < voters.length && isQuorum(room.voters - weightOfFirst(count), room.voters)) count++
+  const present = weightOfFirst(voters.length) + (room.otherVotes ?? 0)
+  const recoversWithout = (taken: number): boolean => canRecover(present - weightOfFirst(taken), room.voters)
+  const hasSpare = count + 2 <= voters.length && recoversWithout(count + 2) === recoversWithout(count)
+  return voters.slice(0, hasSpare ? count + 1 : count)
 }

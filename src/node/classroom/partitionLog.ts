@@ -71,10 +71,16 @@ export class PartitionLog {
     return SIDES.find(side => this.members[side].has(publicKey)) ?? null
   }
 
-  /** Assigns a student who joins late to the smaller half. */
-  admit(publicKey: Hex): void {
+  /**
+   * Assigns a student who joins late to the smaller half.
+   * @returns false if the student already has a half
+   */
+  admit(publicKey: Hex): boolean {
+    if (this.sideOf(publicKey) !== null) return false
     const { left, right } = this.members
-    if (this.sideOf(publicKey) === null) (left.size <= right.size ? left : right).add(publicKey)
+    const smaller = left.size <= right.size ? left : right
+    smaller.add(publicKey)
+    return true
   }
 
   recordReport(publicKey: Hex, { blocks, proof }: StudentReport): void {

@@ -1,6 +1,8 @@
 /** The room as the host's own node sees it. No field comes from a student's report. */
 import type { Hex } from '../../bridge/hex'
 import type { NodeSlices, Status } from '../../bridge/views'
+import { blocksQuorum } from '../../core/consensus/recoveryMode'
+import type { RecoveryMode } from '../../core/consensus/recoveryMode'
 import type { FinalityView, Weights } from '../views/finalityView'
 
 export interface RoomSnapshot extends FinalityView {
@@ -12,6 +14,9 @@ export interface RoomSnapshot extends FinalityView {
   roomAheadMs: number
   /** Whether every live agent becomes a validator, without a deposit or a plot. */
   hasEqualVotes: boolean
+  recovery: RecoveryMode
+  /** Whether an inactivity leak eventually removes absent validators (R12). */
+  hasLeak: boolean
   /** All registered agents, in order of registration. */
   agents: readonly { publicKey: Hex; name: string; online: boolean }[]
   /** The server's own public key. Its node belongs to no student and is left out of experiments. */
@@ -51,11 +56,17 @@ export function roomSnapshotOf(node: HostNode, address: string, above: number): 
     blockIntervalMs: room.blockIntervalMs,
     roomAheadMs,
     hasEqualVotes: room.membership === 'open' || room.membership === 'invited',
+    recovery: room.recovery,
+    hasLeak: room.leakAfter !== null,
     agents: node.slices().agents,
     self: publicKey,
     missing: paused?.missing ?? null
   }
 }
+
+/** Whether the room's rules let validators with the weight `present` replace all the others. */
+export const canRecover = ({ hasLeak, recovery }: RoomSnapshot, present: number, total: number): boolean =>
+  hasLeak || blocksQuorum(recovery, present, total)
 
 /** Returns the combined weight of these keys, or of the whole set if `keys` is omitted. */
 export const totalWeight = (weights: Weights, keys: Iterable<Hex> = weights.keys()): number =>

@@ -6,6 +6,7 @@
  */
 import type { ClassStudent } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
+import { uniqueName } from '../../core/classroom/uniqueName'
 import { checkName } from '../../core/names'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
@@ -195,12 +196,17 @@ export class Roster {
     // Students who are not registered yet get the indexes after the last registered agent.
     let next = places.size
     const taken = new Set<string>()
+    const claim = (wanted: string): string => {
+      const name = uniqueName(wanted, taken)
+      taken.add(name)
+      return name
+    }
     return [...this.#members]
       .map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
       .sort((a, b) => a.place - b.place)
       .map(({ publicKey, member, place }) => ({
         publicKey,
-        name: uniqueName(member.chosen ?? agents[place]?.name ?? member.called ?? 'Student', taken),
+        name: claim(member.chosen ?? agents[place]?.name ?? member.called ?? 'Student'),
         place,
         state: stateOf(member, now),
         ...(member.isSimulated && { isSimulated: true }),
@@ -258,12 +264,4 @@ const lacksNode = ({ hasNode, joinedAt }: Member, now: number): boolean => !hasN
 function validNameOf(called: unknown): string | null {
   const checked = typeof called === 'string' ? checkName(called) : null
   return checked?.ok === true ? checked.value : null
-}
-
-/** Appends a number to a name that is already taken, so two Annas become "Anna" and "Anna 2". */
-function uniqueName(name: string, taken: Set<string>): string {
-  let found = name
-  for (let number = 2; taken.has(found); number++) found = `${name} ${number}`
-  taken.add(found)
-  return found
 }

@@ -34,6 +34,11 @@ export interface Evidence {
   wasRecovered: boolean
   /** Who was missing if the room was paused at the end, otherwise null. */
   pausedBy: 'targets' | 'others' | null
+  /**
+   * Whether the rules let the unaffected validators replace the affected ones. A room also counts as
+   * paused while such a recovery is merely late.
+   */
+  canRecover: boolean
   /** The slow node's turns, and how many of them a lower-ranked block won after the wait (R3). */
   turns: { all: number; lost: number }
   hasVolunteer: boolean
@@ -66,7 +71,8 @@ export function verdictOf(evidence: Evidence): Verdict {
       return blocksWithoutTargets >= MIN_BLOCKS ? found('continued') : noEffect
     case 'third':
       if (wasRecovered) return found('recovered')
-      if (pausedBy !== null) return pausedBy === 'targets' ? found('halted') : inconclusive('others-missing')
+      if (pausedBy === 'others') return inconclusive('others-missing')
+      if (pausedBy === 'targets') return evidence.canRecover ? inconclusive('not-recovered') : found('halted')
       return blocksWithoutTargets >= MIN_BLOCKS ? inconclusive('quorum-kept') : noEffect
     case 'slow':
       if (wasRecovered || pausedBy !== null) return inconclusive('others-missing')

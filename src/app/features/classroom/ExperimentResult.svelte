@@ -22,8 +22,9 @@
             { label: c.affectedNodes(hit), votes: hitVotes },
             { label: c.otherNodes, votes: voters - hitVotes }
           ]
-    // Until the check is complete, the host may not know all final blocks of a half.
-    const isKnown = outcome.verdict?.state === 'conclusive'
+    // Until the check is complete, the host may not know all final blocks of a half. An outcome
+    // from an older version has no verdict, and is shown as it was recorded.
+    const isKnown = outcome.verdict === undefined || outcome.verdict.state === 'conclusive'
     return [
       ...halves.map((half, i) => ({
         label: c.halves[i]!,
@@ -45,6 +46,7 @@
     if (outcome.name === 'pause') return [afterMs === null ? c.finalSoon : `${c.together}: ${c.finalAfter(afterMs)}`]
     if (halves !== null) return halves.flatMap(({ dropped }, i) => (dropped ? [c.dropped(c.halves[i]!, dropped)] : []))
     return [
+      ...(outcome.convicted > 0 ? [c.convicted(outcome.convicted)] : []),
       lostTurns > 0 ? c.results.lostTurns(lostTurns) : c.finals(finals, lastedMs),
       ...(usualMs === null ? [] : [c.usual(usualMs)]),
       c.longest(longestMs)

@@ -6,13 +6,13 @@
 <script lang="ts">
   import { useApp } from '../../shell/appContext'
   import { studentText as s } from '../../i18n/student'
-  import { presentCount } from './presentCount'
+  import { presentStudents } from './presentStudents'
   import { findClass } from './findClass'
   import NameForm from './NameForm.svelte'
   import { rememberNamedRoom } from './namedRoom'
   import { openClass } from './openClass.svelte'
   import { rememberDiscoveredClass, announceName } from './studentClient.svelte'
-  import { nameProblem, uniqueName } from './studentName'
+  import { nameProblem, nameToRegister } from './studentName'
 
   /**
    * The form for joining while a class is running. It asks for the name that the class will see,
@@ -48,7 +48,7 @@
     if (board && !board.isOver) void session.tab.enterClass(board.networkId)
     // Load the code that connects to the class while the node is starting.
     void import('../../shell/Notices.svelte').catch(() => undefined)
-    const displayName = uniqueName(wanted, board?.pupils.map(student => student.name) ?? [])
+    const displayName = nameToRegister(wanted, board?.pupils.map(student => student.name) ?? [])
     void session.tab.join(null, displayName)
     void announceName(session.tab, displayName).catch(() => undefined)
     return ''
@@ -57,7 +57,7 @@
 
 {#if board}
   <div class="card">
-    <p class="small muted">{s.in(board.letters, presentCount(board))}</p>
+    <p class="small muted">{s.in(board.letters, presentStudents(board).length)}</p>
     <NameForm bind:name action={s.join(nameProblem(name) === '' ? name.trim() : '')} onsubmit={join}>
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, PartitionSide } from '../../../bridge/classroom'
   import { classText as c } from '../../i18n/classroom'
+  import { isQuorumAsleep } from './boardText'
   import ClassChain from './ClassChain.svelte'
   import StudentGrid from './StudentGrid.svelte'
 
@@ -26,7 +27,10 @@
       <p class="note">{c.tentative}</p>
       <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
       <div>
-        {#if missing === 0}
+        {#if isQuorumAsleep(board, i)}
+          <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
+          <p class="why">{c.quorumAsleep(board.needed)}</p>
+        {:else if missing === 0}
           <p class="can"><span aria-hidden="true">✓</span> {c.canFinal}</p>
           <p class="why">{c.enough(board.needed)}</p>
         {:else}

@@ -58,7 +58,7 @@
         {pauseDetail(board.paused.missing, board.namesHidden)}
       </p>{:else if experiment?.obstacle}<p class="warning" role="status">
         <strong>{c.readiness.running}</strong>
-        {c.results.reasons[experiment.obstacle]}
+        {c.readiness.obstacles[experiment.obstacle]}
       </p>{/if}
     {#if question && !showsResult}<ProjectedQuestion {board} {question} isCompact={experiment !== null} />{/if}
     <div class="stage">

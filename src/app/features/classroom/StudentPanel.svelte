@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
+  import { needsVolunteer } from '../../../bridge/classroom'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
   import { studentText as s } from '../../i18n/student'
@@ -17,8 +18,8 @@
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
   import { ownVote } from './ownVote'
-  import { answeredText, headline, connectionLostText, pauseDetail } from './boardText'
-  import { presentCount } from './presentCount'
+  import { answeredText, headline, connectionLostText, isQuorumAsleep, pauseDetail } from './boardText'
+  import { presentStudents } from './presentStudents'
 
   /**
    * The class panel on a student's page, which shows the current question, experiment or result. It
@@ -64,7 +65,7 @@
   })
   /** Whether the experiment stops this node from voting, which its heading then explains. */
   const isSilenced = $derived(client.follows && (me?.part === 'out' || running?.name === 'pause'))
-  const seeksVolunteer = $derived(running?.name === 'lie' && !board?.pupils.some(({ part }) => part === 'liar'))
+  const seeksVolunteer = $derived(board !== null && needsVolunteer(board))
   const canVolunteer = $derived(me?.votes === true && vote?.state === 'votes')
   let editing = $state(false)
   let name = $state('')
@@ -129,7 +130,7 @@
     aria-label={c.title}
   >
     <header>
-      <span class="small muted">{s.in(board.letters, presentCount(board))}</span>
+      <span class="small muted">{s.in(board.letters, presentStudents(board).length)}</span>
       <span class="me"
         ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span
       >
@@ -161,7 +162,11 @@
           <h2>{s.stepped}</h2>
         {:else if half !== null && running.halves}
           <h2>{s.halves(c.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
-          <p>{s.canMake(board.needed, running.halves[half]!.voters)}</p>
+          <p>
+            {isQuorumAsleep(board, half)
+              ? c.quorumAsleep(board.needed)
+              : s.canMake(board.needed, running.halves[half]!.voters)}
+          </p>
         {:else if me.part === 'out'}<h2>{s.out}</h2>
           <p>{s.outMore}</p>
         {:else if me.part === 'slow'}<h2>{s.slow}</h2>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { needsVolunteer } from '../../../bridge/classroom'
   import type { ExperimentName, TeacherCommand } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
   import { readinessOf } from '../../../core/classroom/readiness'
@@ -15,6 +16,7 @@
     resultText,
     voterCountText
   } from './boardText'
+  import { presentStudents } from './presentStudents'
   import PausedRoom from './PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
@@ -58,17 +60,13 @@
    * predictions with the outcome.
    */
   const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
-  const presentCount = $derived(board.pupils.filter(({ state }) => state === 'here').length)
+  const present = $derived(presentStudents(board))
   const unanswered = $derived(
-    board.pupils
-      .filter(({ answered, isSimulated, state }) => !answered && !isSimulated && state === 'here')
-      .map(({ name }) => name)
+    present.filter(({ answered, isSimulated }) => !answered && !isSimulated).map(({ name }) => name)
   )
 
   const offersVolunteer = $derived(
-    running?.name === 'lie' &&
-      !board.pupils.some(({ part }) => part === 'liar') &&
-      board.pupils.some(({ isSimulated, votes }) => isSimulated && votes)
+    needsVolunteer(board) && board.pupils.some(({ isSimulated, votes }) => isSimulated && votes)
   )
   const isChecking = $derived(board.outcome?.verdict?.state === 'checking')
   const readinessFor = (name: ExperimentName) => readinessOf(name, board, picked === name ? chosen : [])
@@ -129,8 +127,9 @@
     <div>
       <h1 tabindex="-1" translate="no">{c.code(board.letters)}</h1>
       <p class="muted">
-        {c.here(presentCount)}
-        {#if presentCount > 0}<strong>{voterCountText(board)}</strong>{/if} <span translate="no">{board.address}</span>
+        {c.here(present.length)}
+        {#if present.length > 0}<strong>{voterCountText(board)}</strong>{/if}
+        <span translate="no">{board.address}</span>
       </p>
       {#if board.address === ''}<p class="small muted">
           {c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { verdictOf } from '../../../node/classroom/verdict'
 import { classText } from '../../i18n/classroom'
-import { correctAnswer, headline, pauseDetail, resultText, voterCountText } from './boardText'
+import { correctAnswer, headline, isQuorumAsleep, pauseDetail, resultText, voterCountText } from './boardText'
 
 const outcome = (name, verdict) => ({ name, verdict, voters: 7, needed: 5 })
 const evidence = {
@@ -10,6 +10,7 @@ const evidence = {
   blocksWithoutTargets: 0,
   wasRecovered: false,
   pausedBy: null,
+  canRecover: false,
   turns: { all: 0, lost: 0 },
   hasVolunteer: true,
   isConvicted: false,
@@ -58,7 +59,10 @@ describe('the result of an experiment', () => {
   it('marks no answer while the host is checking, or if an older version saved the outcome', () => {
     for (const verdict of [{ state: 'checking' }, undefined])
       expect(correctAnswer(outcome('split', verdict))).toBeNull()
-    expect(resultText(outcome('split', undefined)).more).toBe(classText.results.unverified)
+    expect(resultText(outcome('split', undefined))).toEqual({
+      heading: 'Not verified.',
+      more: classText.results.unverified
+    })
   })
 })
 
@@ -70,6 +74,19 @@ it('counts the voters among the students who are here', () => {
   expect(voterCountText({ voters: 1, pupils: [pupils[2], pupils[2]] })).toBe(
     '0 of 2 students vote. The server decides alone.'
   )
+})
+
+it('notices a half whose quorum depends on sleeping devices', () => {
+  const board = state => ({
+    needed: 3,
+    experiment: { halves: [{ voters: 3 }, { voters: 0 }] },
+    pupils: [
+      { part: 'left', state: 'here', votes: true, weight: 2 },
+      { part: 'left', state, votes: true }
+    ]
+  })
+  expect([0, 1].map(half => isQuorumAsleep(board('asleep'), half))).toEqual([true, false])
+  expect(isQuorumAsleep(board('here'), 0)).toBe(false)
 })
 
 it('names the disconnected student unless names are hidden', () => {

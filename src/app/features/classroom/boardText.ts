@@ -3,8 +3,10 @@
  * to a question always comes from the host's verdict and is never fixed in advance.
  */
 import type { ClassBoard, ClassStudent, Experiment, Finding, Outcome } from '../../../bridge/classroom'
+import { weightOf } from '../../../core/classroom/readiness'
 import { classText as c } from '../../i18n/classroom'
 import { pauseText } from '../../i18n/pausedRoom'
+import { presentStudents } from './presentStudents'
 
 interface Headline {
   heading: string
@@ -18,7 +20,7 @@ export const correctAnswer = ({ verdict }: Outcome): number | null =>
 export function resultText(outcome: Outcome): Headline {
   const { verdict } = outcome
   const { results } = c
-  if (verdict === undefined) return { heading: results.inconclusive, more: results.unverified }
+  if (verdict === undefined) return { heading: results.notVerified, more: results.unverified }
   if (verdict.state === 'checking') return { heading: results.checking, more: results.checkingMore }
   if (verdict.state === 'inconclusive') return { heading: results.inconclusive, more: results.reasons[verdict.reason] }
   const explanations: Partial<Record<Finding, string>> = {
@@ -38,18 +40,25 @@ function experimentText({ convicted, hadCheckpoint, lostTurns, name }: Experimen
   const { now, nowMore } = c.experiments[name]
   const { live } = c
   const targets = board.pupils.filter(({ part }) => part === 'out' || part === 'slow' || part === 'liar')
+  const isCaught = (convicted ?? 0) > 0
+  if (targets.length === 0 && isCaught) return { heading: c.results.findings.caught, more: live.caught }
   if (targets.length === 0)
     return name === 'split' || name === 'pause' || name === 'lie'
       ? { heading: now, more: nowMore }
       : { heading: live.optedOut, more: '' }
   const who = targets.length === 1 && !board.namesHidden ? targets[0]!.name : live.students(targets.length)
-  if (name === 'lie') return { heading: live.liar(who), more: (convicted ?? 0) > 0 ? live.caught : live.uncaught }
+  if (name === 'lie') return { heading: live.liar(who), more: isCaught ? live.caught : live.uncaught }
   if (name === 'slow')
     return { heading: live.slow(who, targets.length), more: (lostTurns ?? 0) > 0 ? live.lostTurn : nowMore }
   return { heading: live.out(who, targets.length), more: hadCheckpoint === true ? live.recovered : nowMore }
 }
 
-const presentStudents = ({ pupils }: ClassBoard): ClassStudent[] => pupils.filter(({ state }) => state === 'here')
+/** Whether a half of the split room (0 is the left) holds a quorum only with its sleeping devices. */
+export function isQuorumAsleep(board: ClassBoard, half: number): boolean {
+  const awake = presentStudents(board).filter(({ part }) => part === (half === 0 ? 'left' : 'right'))
+  const votes = board.experiment?.halves?.[half]?.voters ?? 0
+  return votes >= board.needed && awake.reduce((sum, student) => sum + weightOf(student), 0) < board.needed
+}
 
 /** Returns the main heading and its subtitle, shared by all screens of a class. */
 export function headline(board: ClassBoard): Headline {

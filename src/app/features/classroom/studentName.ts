@@ -1,4 +1,5 @@
 /** Checks the name that a student types, by the same rules as the chain. */
+import { uniqueName } from '../../../core/classroom/uniqueName'
 import { MAX_NAME_BYTES } from '../../../core/limits'
 import { checkName } from '../../../core/names'
 import { studentText } from '../../i18n/student'
@@ -17,8 +18,7 @@ export function nameProblem(name: string): string {
  * Appends a number if the name is taken, so that a second Anna becomes "Anna 2". A name that has no
  * room for the number is returned as it is, and only the class views number it.
  */
-export function uniqueName(wanted: string, taken: readonly string[]): string {
-  let candidate = wanted
-  for (let number = 2; taken.includes(candidate); number++) candidate = `${wanted} ${number}`
+export function nameToRegister(wanted: string, taken: readonly string[]): string {
+  const candidate = uniqueName(wanted, new Set(taken))
   return checkName(candidate).ok ? candidate : wanted
 }

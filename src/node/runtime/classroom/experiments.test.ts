@@ -285,17 +285,28 @@ describe('disconnecting one voter', () => {
 })
 
 describe('disconnecting a third', () => {
-  it('stalls the room one vote short of a quorum, until a checkpoint replaces the missing validators', async () => {
+  it('stalls the room without a quorum, until a checkpoint replaces the missing validators', async () => {
     await begin('third')
     await room.run(30, board => board.tally?.status === 'waiting')
-    expect(room.board).toMatchObject({ tally: { votes: 4, needed: 5 }, experiment: { hasResult: false } })
+    expect(room.board).toMatchObject({ tally: { votes: 3, needed: 5 }, experiment: { hasResult: false } })
     await room.run(40, hasResult)
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'recovered', answer: 1 })
     expect(room.board.outcome, 'the result uses the set from before').toMatchObject({
       voters: 6,
       needed: 5,
-      hitVotes: 2
+      hitVotes: 3
     })
+  })
+
+  it('still needs a checkpoint if one of the chosen students opts out', async () => {
+    await begin('third')
+    const { publicKey } = room.board.pupils.find(({ part }) => part === 'out')!
+    await room.follow(
+      STUDENTS.find(student => keyOf(student) === publicKey)!,
+      false
+    )
+    await room.run(45, hasResult)
+    expect(await room.finish()).toMatchObject({ finding: 'recovered' })
   })
 
   it('pauses a room that has no authority', async () => {

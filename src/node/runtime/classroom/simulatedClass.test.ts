@@ -25,6 +25,8 @@ const snapshot = (voters, convicted = []) => ({
   blockIntervalMs: 1000,
   roomAheadMs: 0,
   hasEqualVotes: true,
+  recovery: 'crash-safe',
+  hasLeak: false,
   hasTurns: true,
   agents: voters.map(publicKey => ({ publicKey, name: 'Moth', online: true })),
   self: SERVER,

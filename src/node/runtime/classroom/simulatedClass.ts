@@ -2,6 +2,7 @@
  * The rules for a class's simulated students: how many there may be, when one volunteers to
  * equivocate, and when they leave. The host's `StudentPool` runs their nodes.
  */
+import { needsVolunteer } from '../../../bridge/classroom'
 import type { ClassBoard, ClassStudent, TeacherCommand } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
 import type { SimulationView } from '../../../bridge/simulatedStudents'
@@ -119,9 +120,6 @@ export class SimulatedClass {
       if (isSimulated && !this.#has(publicKey)) roster.forget(publicKey)
   }
 }
-
-const needsVolunteer = ({ experiment, pupils }: ClassBoard): boolean =>
-  experiment?.name === 'lie' && !pupils.some(({ part }) => part === 'liar')
 
 const isConvicted = ({ snapshot }: ClassState, key: Hex): boolean => snapshot.convicted.includes(key)
 
