@@ -97,7 +97,7 @@ describe('ClassState', () => {
     expect(classState.board(now).experiment.halves.map(half => half.voters)).toEqual([3, 3])
     const { serial } = classState.networkCommand(now)
     for (const n of [1, 11, 11]) classState.checkIn(key(n), now)
-    expect(classState.networkCommand(now).serial, 'nodes apply only a new command').toBe(serial + 1)
+    expect(classState.networkCommand(now).serial, 'nodes apply only a new command').toBe(Number(serial) + 1)
     expect(classState.networkCommand(now).groups.map(group => group.length)).toEqual([6, 5])
     classState.execute({ kind: 'normal' }, now)
     expect([classState.shouldSuspendHost, classState.networkCommand(now)]).toEqual([false, null])
@@ -212,7 +212,7 @@ describe('ClassState', () => {
     now += 10_000
     classState.checkIn(key(3), now)
     classState.update(classState.snapshot, now)
-    expect(classState.networkCommand(now)).toMatchObject({ liars: [], serial: serial + 1 })
+    expect(classState.networkCommand(now)).toMatchObject({ liars: [], serial: Number(serial) + 1 })
     classState.setParticipation(key(3), true)
     expect(classState.networkCommand(now).liars).toEqual([key(3)])
     classState.update({ ...classState.snapshot, convicted: [key(2)] }, now)
