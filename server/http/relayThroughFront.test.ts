@@ -7,6 +7,7 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { afterEach, expect, it, vi } from 'vitest'
 import type { Network, NetworkHandlers } from '../../src/node/ports'
+import { findFreePort } from '../../src/platform/server/freePort'
 import { createRelayNetwork } from '../../src/platform/server/relayNode'
 import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
 import { relayMultiaddr } from './requestAddress'
@@ -87,13 +88,16 @@ it('closes only the socket that sends a malformed WebSocket frame', async () => 
 it('does not send tabs to a host that an unknown server announces but does not connect from', async () => {
   const { relay } = await startRelay()
   const join = async (host: string) => {
-    const init = { secretKey: randomSecretKey(), networkId: NETWORK_ID, listenPort: 0, relays: [relay.localAddress] }
-    const server = await started((await createRelayNetwork({ ...init, announce: [`/ip4/${host}/tcp/1/ws`] })).network)
+    const listenPort = await findFreePort()
+    const init = { secretKey: randomSecretKey(), networkId: NETWORK_ID, listenPort, relays: [relay.localAddress] }
+    const server = await started(
+      (await createRelayNetwork({ ...init, announce: [`/ip4/${host}/tcp/${listenPort}/ws`] })).network
+    )
     await vi.waitFor(
       () => expect(relay.network.links().map(link => link.peerId)).toContain(server.peerId),
       CONNECT_TIMEOUT_MS
     )
-    return server
+    return `/ip4/${host}/tcp/${listenPort}/ws/p2p/${server.peerId}`
   }
   await join('127.0.0.2')
   const honest = await join('127.0.0.1')
@@ -101,8 +105,5 @@ it('does not send tabs to a host that an unknown server announces but does not c
   const init = { secretKey: randomSecretKey(), networkId: NETWORK_ID, relays: [relay.localAddress], webrtc: null, rtc }
   const tab = await started(await createTabNetwork(init))
   await vi.waitFor(() => expect(tab.info().relays.length).toBeGreaterThan(1), CONNECT_TIMEOUT_MS)
-  expect(tab.info().relays.map(({ address }) => address)).toEqual([
-    relay.localAddress,
-    `/ip4/127.0.0.1/tcp/1/ws/p2p/${honest.peerId}`
-  ])
+  expect(tab.info().relays.map(({ address }) => address)).toEqual([relay.localAddress, honest])
 })

@@ -1,5 +1,6 @@
 /** Tests which links carry gossip, with real sockets. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WebSocket as ServerWebSocket } from 'ws'
 import '../server/polyfills'
 import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
 import { createRelayNetwork } from '../server/relayNode'
@@ -56,15 +57,18 @@ let lastId = 0
 async function copiesSent(author, receivers, topic = 'vote') {
   const [id, message] = [++lastId, new Uint8Array(MESSAGE_BYTES)]
   new DataView(message.buffer).setUint32(0, id)
-  const sent = vi.spyOn(WebSocket.prototype, 'send')
+  // From Node 22 on, tabs use the built-in class, while the server always uses `ws`.
+  const spies = [...new Set([WebSocket.prototype, ServerWebSocket.prototype])].map(each => vi.spyOn(each, 'send'))
   try {
     await author.network.publish(topic, message)
     await vi.waitFor(() => expect(receivers.every(({ received }) => received.has(id))).toBe(true), scaledTimeout(1000))
     // Forwarded copies are batched, so they leave a little later.
     await new Promise(resolve => setTimeout(resolve, 200))
-    return Math.round(sent.mock.calls.reduce((sum, [data]) => sum + Number(data.byteLength), 0) / MESSAGE_BYTES)
+    return Math.round(
+      spies.flatMap(({ mock }) => mock.calls).reduce((sum, [data]) => sum + Number(data.byteLength), 0) / MESSAGE_BYTES
+    )
   } finally {
-    sent.mockRestore()
+    for (const spy of spies) spy.mockRestore()
   }
 }
 

@@ -6,4 +6,8 @@ import { WebSocket } from 'ws'
 import '../withResolvers'
 
 const platform: { WebSocket?: unknown } = globalThis
-platform.WebSocket ??= WebSocket
+// Unlike the standard class, `ws` throws an error event that has no listener. libp2p has none after
+// it has abandoned a dial, so a connection that is refused later would end the process.
+platform.WebSocket ??= new Proxy(WebSocket, {
+  construct: (Socket, [url]: [string]) => new Socket(url).on('error', () => undefined)
+})
