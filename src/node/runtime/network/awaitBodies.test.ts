@@ -4,7 +4,7 @@ import { awaitBodies } from './awaitBodies'
 /** Returns how long the wait takes on a virtual clock if the body arrives at `arrivesAt`. */
 async function waitedMs(hash, arrivesAt) {
   let now = 0
-  const clock = { now: () => now, after: (ms, callback) => ((now += ms), callback(), () => undefined) }
+  const clock = { now: () => now, after: (ms: number, callback) => ((now += ms), callback(), () => undefined) }
   const tree = { get: hex => (hex === '01' ? { transactions: now >= arrivesAt ? [] : null } : undefined) }
   await awaitBodies(tree, [Uint8Array.of(hash)], clock)
   return now
