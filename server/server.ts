@@ -18,7 +18,7 @@ import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
 import { createMetrics } from './http/metrics'
 import { nextRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
-import { publicMultiaddr } from './node/publicMultiaddr'
+import { publicMultiaddrs } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
 import { StartError } from './cli/startError'
 import type { ServerOptions } from './cli/options'
@@ -87,7 +87,7 @@ export async function startServer(
     students = new ServerStudentPool({
       node: room.node,
       folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
-      relay: publicMultiaddr({ host: options.host, port }),
+      relay: publicMultiaddrs({ host: options.host, port }).at(-1)!,
       ask: (student, text) => classroom.answerSimulated(student, text, room.node),
       isSuspended: () => classroom.isSuspended,
       startThread: startStudentThread

@@ -3,6 +3,7 @@
  * codes.
  */
 import { onNpmExit } from '../../scripts/build/npmExit.mjs'
+import { surviveClosedStreams } from '../../src/platform/server/closedStreamErrors'
 import { DEFAULT_DATA_DIRECTORY, HELP, readOptions } from './options'
 import { StartError } from './startError'
 import { startServer } from '../server'
@@ -23,6 +24,7 @@ const STOP_TIMEOUT_MS = 8_000
  */
 export async function run(openNode: OpenNode, dataDirectory: string = DEFAULT_DATA_DIRECTORY): Promise<void> {
   let server: RunningServer | null = null
+  surviveClosedStreams()
   onShutdown(async () => server?.stop())
   await exitOnStartError(async () => {
     const args = process.argv.slice(2)

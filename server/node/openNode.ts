@@ -3,7 +3,6 @@
  * server, it creates a room with itself as the first validator.
  */
 import { getRandomValues } from 'node:crypto'
-import { isIP } from 'node:net'
 import type { TransactionIntent } from '../../src/bridge/api'
 import { toHex } from '../../src/core/encoding/bytes'
 import { encode } from '../../src/core/encoding/codec'
@@ -26,9 +25,9 @@ import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
 import { ensurePlots, openServerPlots } from '../threads/plotThread'
 import { freshServerIdentity, openServerKey } from './serverKey'
-import { pageUrls } from '../cli/terminal'
 import { StartError } from '../cli/startError'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
+import { publicMultiaddrs } from './publicMultiaddrs'
 import { findRoom } from './roomDiscovery'
 import type { ServerOptions } from '../cli/options'
 import type { OpenedNode } from '../server'
@@ -126,11 +125,8 @@ async function createAndStoreGenesis(
  * Returns the addresses that the node announces to its peers, at which the tabs of another server
  * of the room connect to this one. This server's own tabs get an address from /api/bootstrap.
  */
-function announcedAddresses({ host, port }: ServerOptions): string[] {
-  const urls = pageUrls(host, port)
+function announcedAddresses(options: ServerOptions): string[] {
+  const addresses = publicMultiaddrs(options)
   // The last of several addresses is loopback, which would lead another device to itself.
-  return urls.slice(0, Math.max(1, urls.length - 1)).map(url => {
-    const name = new URL(url).hostname.replace(/^\[|\]$/g, '')
-    return `/${{ 4: 'ip4', 6: 'ip6' }[isIP(name)] ?? 'dns4'}/${name}/tcp/${port}/ws`
-  })
+  return addresses.slice(0, Math.max(1, addresses.length - 1))
 }

@@ -1,10 +1,11 @@
-/** Runs in the thread of a class's simulated students, and starts and stops them on request. */
+/** Runs in a thread of simulated students, and starts and stops them on request. */
 import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
 import { messageOf } from '../../src/bridge/errorMessage'
 import type { Hex } from '../../src/bridge/hex'
 import type { Identity } from '../../src/node/ports'
+import { surviveClosedStreams } from '../../src/platform/server/closedStreamErrors'
 import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
 import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages'
 
@@ -51,12 +52,7 @@ async function start(publicKey: Hex, fresh: Identity | null): Promise<void> {
   post({ kind: 'stopped', publicKey, failure })
 }
 
-// Yamux throws from a microtask if a connection closes just as a stream is opened on it. That ends
-// only one link, so it must not stop every student.
-process.on('uncaughtException', error => {
-  if (error.name !== 'StreamStateError') throw error
-})
-
+surviveClosedStreams()
 parentPort?.on('message', (message: ToThread) => {
   switch (message.kind) {
     case 'add':

@@ -1,6 +1,6 @@
 /**
- * Creates the worker thread that runs a class's simulated students, so that they do not delay the
- * HTTP server and the relay.
+ * Creates a worker thread that runs some of a class's simulated students, so that they do not delay
+ * the HTTP server and the relay.
  */
 import { Worker } from 'node:worker_threads'
 import type { FromThread, StudentRoom, ToThread } from '../classroom/simulated/threadMessages'

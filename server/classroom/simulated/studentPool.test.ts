@@ -70,6 +70,15 @@ describe('ServerStudentPool', () => {
     expect(threads[0].end).toHaveBeenCalledOnce()
   })
 
+  it('spreads a large class over threads, so that a crash stops only some students', () => {
+    vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    const pool = open()
+    for (let i = 0; i < 29; i++) pool.add()
+    expect(threads.map(({ posted }) => posted.length)).toEqual([15, 14])
+    threads[0].onCrash('out of memory')
+    expect(pool.keys).toEqual(threads[1].posted.map(({ publicKey }) => publicKey))
+  })
+
   it('recalls stored students at the start if the room has no quorum without them', async () => {
     await store()
     validators = STORED

@@ -12,12 +12,14 @@ import type { StudentPool } from '../../../src/node/runtime/classroom/simulatedC
 import type { ServerNode } from '../../node/serverNode'
 import type { StudentThread, StudentThreadEvents } from '../../threads/studentThread'
 import { DepartedStudents } from './departedStudents'
-import type { FromThread, StudentRoom } from './threadMessages'
+import type { FromThread, StudentRoom, ToThread } from './threadMessages'
 
 /** How often the pool checks whether the room needs its departed students. */
 const WATCH_MS = 1000
 /** The maximum number of running nodes. Dismissed students may still be leaving as others join. */
 const MAX_NODES = 2 * MAX_SIMULATED_STUDENTS
+/** One slow core keeps up with this many nodes in a room of thirty with two-second blocks. */
+const MAX_NODES_PER_THREAD = 15
 /** The minimum time between two recalls, so that a node that cannot start is not retried at once. */
 const RECALL_INTERVAL_MS = 30_000
 /**
@@ -43,11 +45,11 @@ export interface PoolInit {
 export class ServerStudentPool implements StudentPool {
   /** The name of each student who attends the class, in order of joining. */
   readonly #attending = new Map<Hex, string>()
-  /** The students whose nodes run, including those who are leaving. */
-  readonly #running = new Set<Hex>()
+  /** The thread of each student whose node runs, including those who are leaving. */
+  readonly #running = new Map<Hex, StudentThread>()
+  readonly #threads = new Set<StudentThread>()
   readonly #departed: DepartedStudents
   readonly #timer: NodeJS.Timeout
-  #thread: StudentThread | null = null
   #failure: string | null = null
   #recalledAt = -Infinity
   #isClosed = false
@@ -81,17 +83,16 @@ export class ServerStudentPool implements StudentPool {
     while (taken.has(nameOf(number))) number++
     this.#failure = null
     this.#attending.set(publicKey, nameOf(number))
-    this.#running.add(publicKey)
-    this.#openThread().post({ kind: 'add', publicKey, identity: { secretKey, name: nameOf(number) } })
+    this.#start({ kind: 'add', publicKey, identity: { secretKey, name: nameOf(number) } })
     return true
   }
 
   dismiss(publicKey: Hex): void {
-    if (this.#attending.delete(publicKey)) this.#thread?.post({ kind: 'leave', publicKey })
+    if (this.#attending.delete(publicKey)) this.#running.get(publicKey)?.post({ kind: 'leave', publicKey })
   }
 
   volunteer(publicKey: Hex): void {
-    this.#thread?.post({ kind: 'volunteer', publicKey })
+    this.#running.get(publicKey)?.post({ kind: 'volunteer', publicKey })
   }
 
   /**
@@ -102,27 +103,39 @@ export class ServerStudentPool implements StudentPool {
     this.#isClosed = true
     clearInterval(this.#timer)
     this.#attending.clear()
-    if (this.#thread === null) return
-    this.#thread.post({ kind: 'close' })
+    if (this.#threads.size === 0) return
+    for (const thread of this.#threads) thread.post({ kind: 'close' })
     const deadline = Date.now() + CLOSE_TIMEOUT_MS
     while (Date.now() < deadline && (this.#running.size > 0 || this.#departedVoters().length > 0))
       await sleep(CLOSE_POLL_MS)
-    await this.#endThread()
+    await Promise.all([...this.#threads].map(thread => this.#endThread(thread)))
+  }
+
+  #start(message: Extract<ToThread, { kind: 'add' | 'recall' }>): void {
+    const thread =
+      [...this.#threads].find(open => this.#keysOn(open).length < MAX_NODES_PER_THREAD) ?? this.#openThread()
+    this.#running.set(message.publicKey, thread)
+    thread.post(message)
+  }
+
+  #keysOn(thread: StudentThread): Hex[] {
+    return [...this.#running].flatMap(([publicKey, used]) => (used === thread ? [publicKey] : []))
   }
 
   #openThread(): StudentThread {
     const { folder, node, relay, startThread } = this.init
     const { genesisBytes: genesis, networkId } = node
-    return (this.#thread ??= startThread(
+    const thread: StudentThread = startThread(
       { networkId, genesis, relays: [relay], host: node.status().publicKey, folder },
-      { onMessage: message => this.#receive(message), onCrash: reason => this.#onCrash(reason) }
-    ))
+      { onMessage: message => this.#receive(message), onCrash: reason => this.#onCrash(thread, reason) }
+    )
+    this.#threads.add(thread)
+    return thread
   }
 
-  async #endThread(): Promise<void> {
-    const thread = this.#thread
-    this.#thread = null
-    await thread?.end()
+  #endThread(thread: StudentThread): Promise<unknown> {
+    this.#threads.delete(thread)
+    return thread.end()
   }
 
   #receive(message: FromThread): void {
@@ -135,7 +148,9 @@ export class ServerStudentPool implements StudentPool {
     const name = this.#attending.get(publicKey)
     const reply = name === undefined ? null : await this.init.ask({ publicKey, name }, text)
     const { token, wish } = (reply?.body ?? {}) as ClassUpdate
-    this.#thread?.post({ kind: 'reply', publicKey, update: reply?.status === 200 ? { token, wish } : null })
+    this.#running
+      .get(publicKey)
+      ?.post({ kind: 'reply', publicKey, update: reply?.status === 200 ? { token, wish } : null })
   }
 
   #onStopped(publicKey: Hex): void {
@@ -144,9 +159,9 @@ export class ServerStudentPool implements StudentPool {
     this.#departed.add(publicKey, this.init.node.status().height)
   }
 
-  #onCrash(reason: string): void {
-    this.#thread = null
-    for (const publicKey of this.#running) this.#onStopped(publicKey)
+  #onCrash(thread: StudentThread, reason: string): void {
+    this.#threads.delete(thread)
+    for (const publicKey of this.#keysOn(thread)) this.#onStopped(publicKey)
     this.#fail(reason)
   }
 
@@ -156,7 +171,7 @@ export class ServerStudentPool implements StudentPool {
   }
 
   #watch(): void {
-    if (this.#running.size === 0) void this.#endThread()
+    for (const thread of this.#threads) if (this.#keysOn(thread).length === 0) void this.#endThread(thread)
     if (this.#departed.keys.length === 0 || this.init.isSuspended()) return
     const { finalHeight, paused } = this.init.node.status()
     void this.#departed.prune(finalHeight)
@@ -175,8 +190,7 @@ export class ServerStudentPool implements StudentPool {
     for (const publicKey of this.#departedVoters().slice(0, MAX_NODES - this.#running.size)) {
       this.#recalledAt = Date.now()
       this.#departed.take(publicKey)
-      this.#running.add(publicKey)
-      this.#openThread().post({ kind: 'recall', publicKey })
+      this.#start({ kind: 'recall', publicKey })
     }
   }
 }

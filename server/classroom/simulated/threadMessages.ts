@@ -1,4 +1,4 @@
-/** The messages between the server's main thread and the thread that runs simulated students. */
+/** The messages between the server's main thread and a thread that runs simulated students. */
 import type { ClassUpdate } from '../../../src/bridge/classroom'
 import type { Hex } from '../../../src/bridge/hex'
 import type { Identity } from '../../../src/node/ports'

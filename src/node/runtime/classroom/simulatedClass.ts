@@ -13,7 +13,7 @@ import { MAX_STUDENTS } from '../../classroom/roster'
 
 /**
  * The maximum number of simulated students. It is enough for a teacher who rehearses a class of
- * thirty alone, and one thread can still run them all.
+ * thirty alone, which keeps two slow cores busy.
  */
 export const MAX_SIMULATED_STUDENTS = 32
 
