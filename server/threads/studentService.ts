@@ -1,16 +1,13 @@
 /** Runs in a thread of simulated students, and starts and stops them on request. */
 import { setMaxListeners } from 'node:events'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
 import { messageOf } from '../../src/bridge/errorMessage'
 import type { Hex } from '../../src/bridge/hex'
 import type { Identity } from '../../src/node/ports'
 import { surviveClosedStreams } from '../../src/platform/server/closedStreamErrors'
 import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
+import { StartQueue } from '../classroom/simulated/startQueue'
 import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages'
-
-/** The time between two starts, which lets the running students vote during the handshakes. */
-const START_INTERVAL_MS = 150
 
 interface Entry {
   student: SimulatedStudent | null
@@ -23,16 +20,13 @@ const entries = new Map<Hex, Entry>()
 const closing = new AbortController()
 // Every student listens to this signal, and the main thread limits their number.
 setMaxListeners(0, closing.signal)
-let nextStartAt = -Infinity
+const queue = new StartQueue()
 
 const post = (message: FromThread): void => parentPort?.postMessage(message)
 
 /** @param fresh the identity of a new student, or null for a recalled one */
 async function run(publicKey: Hex, fresh: Identity | null, entry: Entry): Promise<void> {
   const { signal } = entry.dismissed
-  nextStartAt = Math.max(nextStartAt + START_INTERVAL_MS, performance.now())
-  await sleep(Math.max(0, nextStartAt - performance.now()))
-  if (signal.aborted) return
   const student = (entry.student = await SimulatedStudent.open(room, publicKey, fresh))
   const ask = (message: object): Promise<StudentUpdate> =>
     new Promise(resolve => {
@@ -46,7 +40,9 @@ async function run(publicKey: Hex, fresh: Identity | null, entry: Entry): Promis
 async function start(publicKey: Hex, fresh: Identity | null): Promise<void> {
   const entry: Entry = { student: null, dismissed: new AbortController(), onReply: null }
   entries.set(publicKey, entry)
-  const failure = await run(publicKey, fresh, entry).then(() => null, messageOf)
+  const failure = await queue
+    .run(() => run(publicKey, fresh, entry), entry.dismissed.signal, fresh === null)
+    .then(() => null, messageOf)
   if (failure !== null) await entry.student?.node.stop()
   entries.delete(publicKey)
   post({ kind: 'stopped', publicKey, failure })
