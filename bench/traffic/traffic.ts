@@ -1,8 +1,7 @@
 /**
  * Measures the bytes and CPU time that an empty block costs in rooms of real libp2p nodes, next to
  * the minimum: every message of the protocol delivered once to every other node, without framing.
- * The bytes include TCP, UDP and IP headers, and count the server's traffic twice, because it
- * forwards each WebSocket from its public port to libp2p over loopback.
+ * The bytes include TCP, UDP and IP headers.
  *
  * `QUORUMBLE_ROOMS=30:relayed:600` selects rooms as voters:links:seconds[:block interval in ms].
  */
