@@ -21,7 +21,7 @@ export const simulatedText = {
   removeAll: 'Remove all',
   joining: (voting: number, count: number) =>
     `Joining: ${voting} of ${students(count)} ${voting === 1 ? 'votes' : 'vote'}.`,
-  joiningMore: 'They start one by one. If that stops, your server is busy, so choose slower blocks.',
+  joiningMore: 'They start one by one, more slowly while your server is busy.',
   waiting: 'The server decides alone until three students can vote.',
   voting: (count: number) => `${students(count)} ${count === 1 ? 'votes' : 'vote'}.`,
   busy: 'You can add or remove them when the experiment has ended.',
