@@ -55,6 +55,11 @@ export type { ConsensusAction } from './consensusAction'
  * heals. A proposer of rank r then waits min(r, MAX_DEFERRAL_SLOTS) + 1 extra slots.
  */
 const MAX_DEFERRAL_SLOTS = 7
+/**
+ * The largest validator set in which simultaneous proposals may all carry a certificate or a body.
+ * The copies make up for lost messages, but they grow with the cube of the room.
+ */
+const SMALL_ROOM_VALIDATORS = 7
 
 /**
  * The maximum number of slots that a sole validator waits for better-ranked proposers. Larger
@@ -347,6 +352,11 @@ export class RankedRounds extends KnownRounds {
     if (known !== null) return [known]
     const epoch = epochOf(height, this.tree.rules.genesis.epochLength)
     return this.notarisedAt(this.#round - 1).flatMap(({ state }) => state!.sets.filter(set => set.epoch === epoch))
+  }
+
+  /** Whether the validator set of a height is large enough for proposers to save traffic (R2). */
+  isLargeRoom(height: number): boolean {
+    return (this.setAt(height)?.weights.size ?? 0) > SMALL_ROOM_VALIDATORS
   }
 
   // ---------------------------------------------------------------------------------- round timing
@@ -758,8 +768,12 @@ export class RankedRounds extends KnownRounds {
     const clock = { start: Math.max(stalled, anchor, parent.seenAt), anchor, slotMs: parent.state!.config.slotMs }
     const family = this.#familyOn(parent)
     const turn = family.turnOf(parent.state!, this.#self, clock)
-    if (turn === null || !this.#isTimeReached(family.proposalTime(parent.state!, turn, this.#self, clock), now)) return
-    this.#useTurn(parent, turn, true, now)
+    if (turn === null) return
+    // A tentative block carries its body, and every node executes it. In a large room the proposers
+    // therefore take turns, and the first block to arrive becomes the others' next parent.
+    const waitSlots = family.compact && this.isLargeRoom(this.#round) ? Math.min(turn.rank, MAX_DEFERRAL_SLOTS) : 0
+    const time = family.proposalTime(parent.state!, turn, this.#self, clock) + waitSlots * clock.slotMs
+    if (this.#isTimeReached(time, now)) this.#useTurn(parent, turn, true, now)
   }
 
   /**

@@ -22,12 +22,7 @@ import type { StoredBlock } from '../ports'
 import { subjectsOf } from '../storage/blockSubjects'
 
 /**
- * The largest validator set in which every proposal carries its parent's certificate. The copies
- * make up for lost votes, but n proposals with n signatures for n peers grow with the cube of n.
- */
-const SMALL_ROOM_VALIDATORS = 7
-/**
- * The number of best-ranked proposals that carry the certificate in a larger room. By the time a
+ * The number of best-ranked proposals that carry the certificate in a large room. By the time a
  * worse proposal may get votes, a node that lacks the certificate has asked its peers for it (R7).
  */
 const RANKS_WITH_CERTIFICATE = 2
@@ -111,7 +106,7 @@ function announcesAt(
   const provenParents = new Set<string>()
   for (const entry of chosen.sort((a, b) => a.header.rank - b.header.rank)) {
     if (budget.bytes <= 0) break
-    const isRepeat = provenParents.has(entry.parent) && isLargeRoom(rounds, height)
+    const isRepeat = provenParents.has(entry.parent) && rounds.isLargeRoom(height)
     provenParents.add(entry.parent)
     const announce = { ...announceOf(tree, rounds, entry), ...(isRepeat && { parentCertificate: [] }) }
     budget.bytes -= 512 + (announce.body[0] === undefined ? 0 : INLINE_BODY_BYTES)
@@ -130,9 +125,6 @@ function selectVotes(byHash: readonly Ballot[], budget: number): Vote[] {
   const chosen = all <= budget ? byHash : [...byHash].sort((a, b) => b.size - a.size)
   return chosen.flatMap(({ votes }) => votes).slice(0, budget)
 }
-
-const isLargeRoom = (rounds: RankedRounds, height: number): boolean =>
-  (rounds.setAt(height)?.weights.size ?? 0) > SMALL_ROOM_VALIDATORS
 
 /**
  * Builds the announcement of a block. It includes the parent's certificate, so that a peer that
@@ -154,7 +146,7 @@ export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEn
     parent?.state != null &&
     tree.rules.familyOf(parent.state).compact
   const inline = body !== null && !compact && TransactionList.value_serializedSize(body) <= INLINE_BODY_BYTES
-  const omitsProof = compact && entry.header.rank >= RANKS_WITH_CERTIFICATE && isLargeRoom(rounds, entry.height)
+  const omitsProof = compact && entry.header.rank >= RANKS_WITH_CERTIFICATE && rounds.isLargeRoom(entry.height)
   return {
     header: entry.header,
     signature: entry.signature,
