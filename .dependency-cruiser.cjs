@@ -224,7 +224,7 @@ module.exports = {
           '^src/bridge/',
           '^src/agent/config/',
           SCRIPT_VIEW,
-          '^src/core/(classroom/(joinCode|readiness)|limits|names|social/personalities|encoding/pastedText)[.]ts$',
+          '^src/core/(classroom/(joinCode|readiness|uniqueName)|limits|names|social/personalities|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'virtua/', '@codemirror/', '@lezer/'),
           '[.]css$'
         ],

@@ -264,10 +264,6 @@ export interface ClassBoard {
   woundTo: number | null
 }
 
-/** Whether the Byzantine experiment is running and waits for a student to volunteer. */
-export const needsVolunteer = ({ experiment, pupils }: ClassBoard): boolean =>
-  experiment?.name === 'lie' && (experiment.convicted ?? 0) === 0 && !pupils.some(({ part }) => part === 'liar')
-
 /** A snapshot of the shared class state at time `at`, by the server's clock. */
 export interface ClassFrame {
   at: number

@@ -113,3 +113,12 @@ function obstacleOfChoice(name: ExperimentName, chosen: number[], students: numb
   if (name === 'third') return isQuorum(room.voters - weight, room.voters) ? 'quorum-kept' : null
   return isQuorum(students + (room.otherVotes ?? 0) - weight, room.voters) ? null : 'quorum-lost'
 }
+
+/** Whether the Byzantine experiment is running and waits for a student to volunteer. */
+export const needsVolunteer = (board: {
+  experiment: { name: ExperimentName; convicted?: number } | null
+  pupils: readonly { part: string | null }[]
+}): boolean =>
+  board.experiment?.name === 'lie' &&
+  (board.experiment.convicted ?? 0) === 0 &&
+  !board.pupils.some(({ part }) => part === 'liar')

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { needsVolunteer } from '../../../bridge/classroom'
+  import { needsVolunteer } from '../../../core/classroom/readiness'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
   import { studentText as s } from '../../i18n/student'

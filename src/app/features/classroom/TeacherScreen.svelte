@@ -1,8 +1,7 @@
 <script lang="ts">
-  import { needsVolunteer } from '../../../bridge/classroom'
   import type { ExperimentName, TeacherCommand } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
-  import { readinessOf } from '../../../core/classroom/readiness'
+  import { needsVolunteer, readinessOf } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
   import { FAMILIES, familyOption } from '../../i18n/families'
   import { simulatedText } from '../../i18n/simulatedStudents'

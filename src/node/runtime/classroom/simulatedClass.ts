@@ -2,7 +2,7 @@
  * The rules for a class's simulated students: how many there may be, when one volunteers to
  * equivocate, and when they leave. The host's `StudentPool` runs their nodes.
  */
-import { needsVolunteer } from '../../../bridge/classroom'
+import { needsVolunteer } from '../../../core/classroom/readiness'
 import type { ClassBoard, ClassStudent, TeacherCommand } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
 import type { SimulationView } from '../../../bridge/simulatedStudents'
