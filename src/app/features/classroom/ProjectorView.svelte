@@ -35,7 +35,9 @@
   const { experiment, outcome, question } = $derived(
     board.isOver ? { experiment: null, outcome: null, question: null } : board
   )
-  const showsResult = $derived(experiment === null && (outcome !== null || question?.counts != null))
+  // A pause has nothing to compare, so the students and the resumed chain stay in view.
+  const hasComparison = $derived(outcome !== null && outcome.name !== 'pause')
+  const showsResult = $derived(experiment === null && (hasComparison || question?.counts != null))
 </script>
 
 <div class="projector">
