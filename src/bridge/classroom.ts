@@ -120,7 +120,7 @@ export type InconclusiveReason =
   | 'others-missing'
   | 'not-recovered'
   | 'no-progress'
-  | 'no-turn'
+  | 'turn-not-reached'
   | 'no-volunteer'
   | 'not-caught'
   | 'unchecked'

@@ -84,7 +84,7 @@ const reasons: Readonly<Record<InconclusiveReason, string>> = {
   'others-missing': 'Other validators were missing too, so the result was not due to this fault alone.',
   'not-recovered': 'The room’s rules let it replace the missing validators, but it had not done so yet. Try again.',
   'no-progress': 'One half held a quorum but finalised no block, so some of its nodes were not voting.',
-  'no-turn': 'The slow node never had a turn to propose. Try again, and wait for its turn.',
+  'turn-not-reached': 'The slow node never had a turn to propose. Try again, and wait for its turn.',
   'no-volunteer': 'No student volunteered, so no node signed two blocks.',
   'not-caught': 'No proof of two signed blocks reached the chain. The volunteer may not have had a turn.',
   unchecked: 'The room has not finalised a block since, so the result could not be verified.'

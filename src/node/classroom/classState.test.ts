@@ -126,7 +126,7 @@ describe('ClassState', () => {
     ['too-few-voters', 'split', () => classState.update(snapshot([SERVER], 2), now), []],
     ['paused', 'third', () => classState.update({ ...snapshot(voters, 2), missing: [] }, now), []],
     ['quorum-kept', 'third', () => undefined, [key(1)]],
-    ['no-turn', 'slow', () => undefined, [key(1)]],
+    ['turn-not-reached', 'slow', () => undefined, [key(1)]],
     ['no-volunteer', 'lie', () => undefined, []]
   ])('declares an experiment inconclusive for the reason %s (%s)', (reason, name, prepare, who) => {
     prepare()

@@ -78,7 +78,7 @@ export function verdictOf(evidence: Evidence): Verdict {
       if (wasRecovered || pausedBy !== null) return inconclusive('others-missing')
       if (turns.lost > 0 && blocksWithoutTargets >= MIN_BLOCKS) return found('waited-on-turn')
       if (lapse !== null || turns.lost > 0) return noEffect
-      return inconclusive(turns.all === 0 ? 'no-turn' : 'not-applied')
+      return inconclusive(turns.all === 0 ? 'turn-not-reached' : 'not-applied')
     case 'lie':
       if (evidence.isConvicted) return found('caught')
       if (!evidence.hasVolunteer) return inconclusive('no-volunteer')
