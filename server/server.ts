@@ -16,6 +16,7 @@ import { ServerStudentPool } from './classroom/simulated/studentPool'
 import { ClassAccess } from './http/classAccess'
 import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
+import { issueIceServers } from './http/iceServers'
 import { createMetrics } from './http/metrics'
 import { nextRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
 import { publicMultiaddrs } from './node/publicMultiaddrs'
@@ -134,10 +135,11 @@ export async function startServer(
     hosts: [hostname(), options.host, ...(options.allowedHosts ?? [])],
     isTeacher: given => isTeacher(secret, given)
   })
+  const iceServers = () => issueIceServers(options.iceServers ?? [], Date.now())
   const front = new FrontServer({
     files,
     gate,
-    handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom, classAccess })
+    handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom, classAccess, iceServers })
   })
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode

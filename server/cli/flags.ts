@@ -10,6 +10,8 @@ export interface Flag {
   /** The placeholder for the flag's value, such as `<file>`. A flag without one is a boolean. */
   readonly value?: string
   readonly short?: string
+  /** Set for a list. The values of a repeated flag are joined with commas. */
+  readonly repeatable?: true
   /** The environment variable that applies when the flag is absent. */
   readonly env?: string
   /** Set for a boolean that is on by default, so that the help shows its `--no-` form. */
@@ -48,6 +50,7 @@ export function readFlags<Table extends FlagTable>(
   syntax: Syntax
 ): { flags: FlagValues<Table>; positionals: string[] } {
   const { values, positionals } = parse(table, args, syntax)
+  for (const [name, value] of Object.entries(values)) if (Array.isArray(value)) values[name] = value.join(',')
   if (!values.help)
     for (const [name, { value, env: variable }] of Object.entries(table))
       if (variable !== undefined)
@@ -56,9 +59,13 @@ export function readFlags<Table extends FlagTable>(
 }
 
 function parse(table: FlagTable, args: readonly string[], { helpCommand, ...syntax }: Syntax) {
-  const options: Record<string, { type: 'string' | 'boolean'; short?: string }> = {}
-  for (const [name, { value, short }] of Object.entries(table))
-    options[name] = { type: value === undefined ? 'boolean' : 'string', ...(short === undefined ? {} : { short }) }
+  const options: Record<string, { type: 'string' | 'boolean'; short?: string; multiple: boolean }> = {}
+  for (const [name, { value, short, repeatable = false }] of Object.entries(table))
+    options[name] = {
+      type: value === undefined ? 'boolean' : 'string',
+      multiple: repeatable,
+      ...(short === undefined ? {} : { short })
+    }
   try {
     return parseArgs({ args: [...args], options, ...syntax })
   } catch (error) {

@@ -13,6 +13,7 @@ describe('readOptions', () => {
       host: '127.0.0.1',
       port: 8080,
       allowedHosts: [],
+      iceServers: [],
       dataDirectory: './data',
       newNetwork: false,
       reopen: null,
@@ -122,6 +123,7 @@ describe('readOptions', () => {
     }
     expect(readOptions([], env)).toEqual({
       allowedHosts: [],
+      iceServers: [],
       reopen: null,
       autoNewRoom: true,
       host: '0.0.0.0',

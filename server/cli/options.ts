@@ -2,15 +2,16 @@
  * Parses the server's options from flags and environment variables. A flag takes precedence, and
  * each error states the cause and the remedy.
  */
-import { readFileSync, statSync } from 'node:fs'
 import { domainToASCII } from 'node:url'
-import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
 import { RECOVERY_MODES } from '../../src/core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../src/core/consensus/recoveryMode'
 import { MAX_AGENT_SPACE_BYTES, PLOT_BYTES } from '../../src/core/limits'
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
+import type { IceServerSetting } from '../http/iceServers'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { Environment, FlagTable } from './flags'
+import { readIceServers } from './iceServerOption'
+import { readSecretFile } from './secretFile'
 import { StartError } from './startError'
 
 export interface ServerOptions {
@@ -18,6 +19,8 @@ export interface ServerOptions {
   port: number
   /** Further host names under which the class is served over plain http. */
   allowedHosts?: readonly string[]
+  /** The STUN and TURN servers that pages use for direct links. */
+  iceServers?: readonly IceServerSetting[]
   dataDirectory: string
   /** Whether to archive the current room's data and create a new room. */
   newNetwork: boolean
@@ -120,8 +123,6 @@ const BLOCK_INTERVAL_MS = {
   /** Maximum block interval, which is one block per day. */
   max: 86_400_000
 }
-/** Maximum size of a passphrase file. Only the first line is used, but notes may follow it. */
-const MAX_PASSPHRASE_FILE_BYTES = 65_536
 /**
  * The allowed range of `--anchor-after`, the seconds without a quorum before a forced restart. A
  * shorter delay would drop a validator that is only reloading its page. The maximum is one day.
@@ -149,6 +150,14 @@ export const SERVER_FLAGS = {
     value: '<name,...>',
     env: 'QUORUMBLE_ALLOW_HOST',
     help: 'serve the class under these domain names over plain http; IP addresses and local names always work'
+  },
+  'ice-server': {
+    value: '<url,...>',
+    repeatable: true,
+    env: 'QUORUMBLE_ICE_SERVER',
+    help:
+      'STUN or TURN servers for direct links between different networks (default: none), for example ' +
+      'stun:turn.example:3478 or turn:user:password@turn.example:3478'
   },
   data: {
     value: '<folder>',
@@ -261,7 +270,9 @@ export const HELP = `Quorumble server: serves the page, relays messages between 
 ${formatFlags(SERVER_FLAGS, [
   ['--version', '', 'print the version'],
   ['', 'QUORUMBLE_PASSPHRASE', 'encrypts the key in the data folder (from this start on) and in exported files'],
-  ['', 'QUORUMBLE_PASSPHRASE_FILE', 'a file whose first line is the passphrase']
+  ['', 'QUORUMBLE_PASSPHRASE_FILE', 'a file whose first line is the passphrase'],
+  ['', 'QUORUMBLE_TURN_SECRET', 'the shared secret of TURN servers that are named without a password'],
+  ['', 'QUORUMBLE_TURN_SECRET_FILE', 'a file whose first line is that secret']
 ])}`
 
 /**
@@ -284,6 +295,7 @@ export function readOptions(
     host: readHost(flags.host),
     port: readPort(flags.port),
     allowedHosts: readAllowedHosts(flags['allow-host']),
+    iceServers: readIceServers(flags['ice-server'], env),
     dataDirectory: flags.data || dataDirectory,
     newNetwork: flags['new-network'] ?? false,
     reopen: flags.reopen ?? null,
@@ -489,23 +501,7 @@ function readPassphrase(env: Environment): Pick<ServerOptions, 'passphrase' | 'l
   if (!file) return { passphrase: env.QUORUMBLE_PASSPHRASE || null }
   if (env.QUORUMBLE_PASSPHRASE)
     throw new StartError('QUORUMBLE_PASSPHRASE and QUORUMBLE_PASSPHRASE_FILE are both set. Set one of them.')
-  let bytes: Buffer
-  try {
-    if (statSync(file).size > MAX_PASSPHRASE_FILE_BYTES)
-      throw new StartError(
-        `${file} is too large to be a passphrase file. Set QUORUMBLE_PASSPHRASE_FILE to a file whose first line is the passphrase.`
-      )
-    bytes = readFileSync(file)
-  } catch (error) {
-    if (error instanceof StartError) throw error
-    throw new StartError(
-      `The passphrase cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Check QUORUMBLE_PASSPHRASE_FILE.`
-    )
-  }
-  const text = decodeTextFile(bytes)
-  if (text === null) throw new StartError(notUnicodeMessage(file))
-  const passphrase = text.split('\n', 1)[0]!
-  if (passphrase === '') throw new StartError(`The first line of ${file} is empty. Put the passphrase on that line.`)
+  const { secret: passphrase, bytes } = readSecretFile(file, 'passphrase', 'QUORUMBLE_PASSPHRASE_FILE')
   // List the ways in which earlier releases may have misread the passphrase. The second entry
   // applies if the file was in a legacy encoding then and has since been converted to UTF-8.
   const legacyPassphrases = [

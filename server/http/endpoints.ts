@@ -106,7 +106,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
     method: 'GET',
     path: '/api/bootstrap',
     description:
-      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used.',
+      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](SERVER.md#stun-and-turn).',
     example: '/api/bootstrap'
   },
   {

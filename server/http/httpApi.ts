@@ -5,6 +5,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Registry } from 'prom-client'
 import type { BlockCheck } from '../../src/bridge/audit'
+import type { IceServer } from '../../src/bridge/iceServers'
 import type { Candidate, Hex, ListName, MiningStatus, ReasonCode } from '../../src/bridge/views'
 import { fromHex } from '../../src/core/encoding/bytes'
 import { relayMultiaddr, requestedAddress } from './requestAddress'
@@ -53,6 +54,8 @@ export interface Bootstrap {
   version: string
   /** The room's rules version. A page that does not support it must be reloaded. */
   rules: number
+  /** The STUN and TURN servers for direct links. Omitted unless the operator names some. */
+  iceServers?: IceServer[]
 }
 
 /** Response of `GET /api/witness/<height or hash>`. */
@@ -73,6 +76,8 @@ export interface HttpApiInit {
   classroom?: ClassService
   /** Decides which requests reach the class. If omitted, all do. */
   classAccess?: ClassAccess
+  /** Returns the STUN and TURN servers, with current credentials. If omitted, there are none. */
+  iceServers?: () => IceServer[]
 }
 
 type Route = (context: {
@@ -81,6 +86,7 @@ type Route = (context: {
   node: ServerNode
   parameter: string
   limiter: WitnessRateLimiter
+  init: HttpApiInit
 }) => void | Promise<void>
 
 /** Prevents a stream of witness requests from stalling the room. */
@@ -144,6 +150,7 @@ export function createHttpApi(init: HttpApiInit): Handler {
         response,
         node,
         limiter,
+        init,
         parameter: (block ?? proof ?? witness)?.[1] ?? ''
       })
     }
@@ -222,7 +229,7 @@ const ROUTES: Readonly<Record<string, Route>> = {
     if (!found.ok) return sendError(request, response, 404, found, CORS_HEADERS)
     sendJson(request, response, 200, found.value, CORS_HEADERS)
   },
-  '/api/bootstrap': ({ request, response, node }) => bootstrap(request, response, node)
+  '/api/bootstrap': ({ request, response, node, init }) => bootstrap(request, response, node, init.iceServers?.() ?? [])
 }
 
 function miningStatus(node: ServerNode): MiningAnswer {
@@ -230,7 +237,12 @@ function miningStatus(node: ServerNode): MiningAnswer {
   return { ...node.mining(), reason, reasonCode, candidates: node.slices().round?.candidates ?? [] }
 }
 
-function bootstrap(request: IncomingMessage, response: ServerResponse, node: ServerNode): void {
+function bootstrap(
+  request: IncomingMessage,
+  response: ServerResponse,
+  node: ServerNode,
+  iceServers: IceServer[]
+): void {
   const address = requestedAddress(request.headers)
   if (address === null) {
     return sendError(
@@ -251,7 +263,8 @@ function bootstrap(request: IncomingMessage, response: ServerResponse, node: Ser
     genesis,
     relays: [relayMultiaddr(address, peerId)],
     version,
-    rules: room.rules
+    rules: room.rules,
+    ...(iceServers.length > 0 && { iceServers })
   }
   sendJson(request, response, 200, answer, CORS_HEADERS)
 }

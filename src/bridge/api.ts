@@ -5,6 +5,7 @@
  * Every argument and result is plain, cloneable data. Expected failures are returned as `Failure`
  * values, so a rejected promise indicates a bug.
  */
+import type { IceServer } from './iceServers'
 import type { StudentReport, SignedPayload } from './classroom'
 import type { TransactionIntent } from './intents'
 import type { LabPiece, LabRoom, LabScript } from './lab'
@@ -98,7 +99,7 @@ export interface StartOptions {
    * The transports to use. All are enabled by default; tests and the Node screen can toggle them.
    */
   transports: { tab: boolean; webrtc: boolean; relay: boolean }
-  iceServers: { urls: string[] }[]
+  iceServers: IceServer[]
   /** Facts about the browser environment that the page can detect but a worker cannot. */
   page: {
     secureContext: boolean

@@ -3,6 +3,7 @@
  * endpoint, which is not an error.
  */
 import type { StartOptions } from '../../bridge/api'
+import { parseIceServers } from '../../bridge/iceServers'
 
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'>
 
@@ -26,8 +27,8 @@ const RETRY_DELAY_MS = 1000
  */
 const MAX_RESPONSE_CHARS = 1_000_000
 /**
- * The maximum number of relays taken from a response. The same limit applies to ICE servers. A
- * longer list means that the server is misconfigured.
+ * The maximum number of relays taken from a response. A longer list means that the server is
+ * misconfigured.
  */
 const MAX_LIST_ENTRIES = 16
 
@@ -78,7 +79,7 @@ export function parseBootstrap(raw: unknown): Bootstrap {
     networkId: isHex(networkId, 64) ? networkId : null,
     genesis: isHex(genesis) ? genesis : null,
     relays: boundedList(relays).filter((relay): relay is string => typeof relay === 'string' && relay.startsWith('/')),
-    iceServers: boundedList(iceServers).filter(isIceServer),
+    iceServers: parseIceServers(iceServers),
     rules: Number.isSafeInteger(rules) ? (rules as number) : null
   }
 }
@@ -89,9 +90,4 @@ function isHex(value: unknown, length?: number): value is string {
   return (
     typeof value === 'string' && /^([0-9a-f]{2})+$/.test(value) && (length === undefined || value.length === length)
   )
-}
-
-function isIceServer(value: unknown): value is { urls: string[] } {
-  const urls = (value as { urls?: unknown } | null)?.urls
-  return Array.isArray(urls) && urls.every(url => typeof url === 'string')
 }
