@@ -156,6 +156,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     requests: ['strings', 'src/platform/libp2p/protocols.ts', 'requestProtocol'],
     peerExchange: ['strings', 'src/platform/libp2p/protocols.ts', 'peerListProtocol'],
     peerDirectory: ['strings', 'src/platform/libp2p/protocols.ts', 'directoryProtocol'],
+    iceServers: ['strings', 'src/platform/libp2p/protocols.ts', 'iceServerProtocol'],
     tabMessage: ['data', 'src/platform/browser/tabNetwork.ts', 'TabMessage'],
     slotProbe: ['data', 'src/platform/browser/slotPresence.ts', 'Probe']
   },

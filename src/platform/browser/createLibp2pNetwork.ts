@@ -9,8 +9,8 @@ export interface BrowserLibp2pInit {
   networkId: string
   relays: readonly string[]
   /**
-   * STUN and TURN servers chosen by the user. There are none by default, so that no third party
-   * learns about the room.
+   * The STUN and TURN servers to use if the relays name none. The list is empty by default, so that
+   * no third party learns about the room.
    */
   iceServers: RTCIceServer[]
   /** The port to the page's WebRTC broker (`serveRtc`), or null to use relayed links only. */
@@ -35,8 +35,13 @@ export async function createLibp2pNetwork(init: BrowserLibp2pInit): Promise<Netw
     dataPath: facade?.dataPath() ?? 'none',
     peerConnectionsMade: facade?.peerConnectionsMade() ?? 0
   })
-  const { secretKey, networkId, relays, iceServers } = init
-  const transport = webrtc?.webRTC({ rtcConfiguration: { iceServers } }) ?? null
+  const { secretKey, networkId, relays } = init
+  // Always give a list. Without one, libp2p would use public STUN servers.
+  const rtcConfiguration = async (): Promise<RTCConfiguration> => {
+    const named = await network.iceServers()
+    return { iceServers: named.length > 0 ? named : init.iceServers }
+  }
+  const transport = webrtc?.webRTC({ rtcConfiguration }) ?? null
   const network = await createTabNetwork({ secretKey, networkId, relays, webrtc: transport, rtc })
   const stop = network.stop.bind(network)
   network.stop = async () => {

@@ -90,7 +90,7 @@ class RtcBroker {
     if (this.#connections.size >= MAX_OPEN_CONNECTIONS) return this.#reportFailed(name)
     let connection: RTCPeerConnection
     try {
-      connection = new RTCPeerConnection(configuration)
+      connection = createPeerConnection(configuration)
     } catch {
       return this.#reportFailed(name)
     }
@@ -203,6 +203,28 @@ class RtcBroker {
 
   #post(message: ToWorker): void {
     this.#port.postMessage(message)
+  }
+}
+
+/**
+ * Leaves out the STUN and TURN servers that this browser rejects. A single such entry makes the
+ * constructor throw, which would prevent every direct link.
+ */
+function createPeerConnection(configuration: RTCConfiguration): RTCPeerConnection {
+  try {
+    return new RTCPeerConnection(configuration)
+  } catch {
+    const connection = new RTCPeerConnection({ ...configuration, iceServers: [] })
+    const accepted: RTCIceServer[] = []
+    for (const server of configuration.iceServers ?? []) {
+      try {
+        connection.setConfiguration({ ...configuration, iceServers: [...accepted, server] })
+        accepted.push(server)
+      } catch {
+        // The connection keeps the servers that were accepted so far.
+      }
+    }
+    return connection
   }
 }
 

@@ -16,6 +16,8 @@ import { RequestError, TOPICS } from '../../node/ports'
 import type { NodeParts } from './createNode'
 import { SCORE_THRESHOLDS } from './gossip'
 import { GossipRouter } from './gossipRouter'
+import { IceServerCache, serveIceServers } from './iceServerExchange'
+import type { IceServer } from './iceServerExchange'
 import { MAX_GOSSIP_BYTES, PRESENCE_BATCH_MS, UPKEEP_INTERVAL_MS } from './limits'
 import { byPreference, connectionsByPeer, LinkManager, transportOf } from './linkManager'
 import { PeerDirectory } from './peerDirectory'
@@ -55,6 +57,8 @@ export interface Libp2pNetworkInit {
   webrtc: boolean
   /** Whether to serve the list of connected peers, as a relay does. */
   directory: boolean
+  /** Returns the STUN and TURN servers that a relay names to its tabs. Defaults to none. */
+  iceServers?(): IceServer[]
   /** Whether a connection comes from this machine. Only a server can determine that. */
   isLocal?(connection: Connection): boolean
   /**
@@ -73,6 +77,7 @@ export class Libp2pNetwork implements Network {
   readonly #relays: RelayManager
   readonly #links: LinkManager
   readonly #directory = new PeerDirectory()
+  readonly #iceServers: IceServerCache
   readonly #router: GossipRouter
   readonly #liveness: LivenessMonitor
   readonly #stopped = new AbortController()
@@ -96,6 +101,7 @@ export class Libp2pNetwork implements Network {
     this.peerId = parts.libp2p.peerId.toString()
     this.#liveness = new LivenessMonitor(parts.libp2p)
     this.#requests = new RequestProtocol(parts.libp2p, init.networkId)
+    this.#iceServers = new IceServerCache(init.networkId)
     this.#relays = new RelayManager(parts.libp2p, {
       networkId: init.networkId,
       addresses: init.relays,
@@ -125,6 +131,14 @@ export class Libp2pNetwork implements Network {
     return this.#links.admits(peer, Date.now())
   }
 
+  /**
+   * Returns the STUN and TURN servers that the configured relays name. Discovered relays are not
+   * asked, because anyone can add a server to a room.
+   */
+  iceServers(): Promise<IceServer[]> {
+    return this.#iceServers.current(this.#relays.configuredConnections(), Date.now())
+  }
+
   async start(handlers: NetworkHandlers): Promise<void> {
     const { libp2p } = this.#parts
     this.#handlers = handlers
@@ -133,6 +147,7 @@ export class Libp2pNetwork implements Network {
       peer => this.#cut.has(peer) || this.#isGraylisted(peer)
     )
     if (this.#init.directory) await this.#directory.serve(libp2p, this.#init.networkId, () => this.#upkeep())
+    if (this.#init.directory) await serveIceServers(libp2p, this.#init.networkId, () => this.#init.iceServers?.() ?? [])
     for (const topic of TOPICS) {
       const name = topicName(this.#init.networkId, topic)
       libp2p.services.pubsub.topicValidators.set(name, (from, message) =>

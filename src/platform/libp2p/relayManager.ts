@@ -80,6 +80,11 @@ export class RelayManager {
     return this.#relays.map(({ addresses, state, error }) => ({ address: addresses[0]!.toString(), state, error }))
   }
 
+  /** Returns the connections to the relays that this node was told to use, not discovered ones. */
+  configuredConnections(): Connection[] {
+    return this.#relays.flatMap(({ connection, isDiscovered }) => (isDiscovered ? [] : (connection ?? [])))
+  }
+
   /** Whether the peer is a relay that this node is connected to. */
   isRelay(peer: string): boolean {
     return this.#relays.some(({ connection }) => connection?.remotePeer.toString() === peer)
