@@ -1,6 +1,6 @@
 /** Saves diagnostics when a spec fails, and reports the command that reruns it. */
 import { cp, mkdir, writeFile } from 'node:fs/promises'
-import { basename, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -62,7 +62,9 @@ export async function withReport<T>(
  */
 function replayCommand(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
-  if (testPath.endsWith('.suite.ts')) return `npm run test:browsers -- ${relative(root, testPath)}`
+  // A suite's folder has the same name as its command.
+  if (testPath.endsWith('.suite.ts'))
+    return `npm run test:${basename(dirname(testPath))} -- ${relative(root, testPath)}`
   // The test name becomes a regular expression in a shell command. Cut it at the first character
   // that is special to the shell or to regular expressions.
   const [group = ''] = /^[\w ,’:-]*/.exec(currentTestName) ?? []

@@ -28,6 +28,7 @@ const TIMEOUT_MS = {
   sim: 10 * MINUTE_MS,
   e2e: 60 * MINUTE_MS,
   browsers: 20 * MINUTE_MS,
+  networks: 45 * MINUTE_MS,
   model: 10 * MINUTE_MS
 }
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
@@ -138,13 +139,14 @@ async function runSimulation({ name, script, options }) {
   recordSingle(`simulator: ${name}`, `npm run ${script} -- ${options}${script === 'sim' ? ' --trust-own' : ''}`, result)
 }
 
-async function runBrowsers() {
-  console.log('Running the cross-browser tests …')
-  const result = await runCommand([process.execPath, 'scripts/test/testBrowsers.mjs', '--all'], {
-    timeoutMs: scaledTimeout(TIMEOUT_MS.browsers),
+/** @param {'browsers' | 'networks'} kind @param {string} script */
+async function runAllSuites(kind, script) {
+  console.log(`Running the suites in e2e/${kind} …`)
+  const result = await runCommand([process.execPath, script, '--all'], {
+    timeoutMs: scaledTimeout(TIMEOUT_MS[kind]),
     live: true
   })
-  record('browsers', result, countSummary(result.output, result.ok), ['npm run test:browsers -- --all'])
+  record(kind, result, countSummary(result.output, result.ok), [`npm run test:${kind} -- --all`])
 }
 
 async function runModel() {
@@ -196,5 +198,6 @@ const jobs = [
 await Promise.all([runVitest('unit', 'vitest.config.ts').then(() => drainJobs(jobs)), drainJobs(jobs)])
 // Browser specs run in real time, so they get the machine to themselves.
 await runVitest('e2e', 'e2e/vitest.config.ts')
-if (plan.browsers) await runBrowsers()
+if (plan.browsers) await runAllSuites('browsers', 'scripts/test/testBrowsers.mjs')
+if (plan.networks) await runAllSuites('networks', 'scripts/test/testNetworks.mjs')
 finish()

@@ -11,6 +11,7 @@
  * @property {string[]} e2e Vitest options for the browser specs
  * @property {Simulation[]} simulations
  * @property {boolean} browsers whether to run `npm run test:browsers`
+ * @property {boolean} networks whether to run `npm run test:networks`
  * @property {boolean} model whether to run `npm run model`
  */
 
@@ -72,6 +73,7 @@ export const QUICK_PLAN = {
   e2e: ['--tags-filter=quick'],
   simulations: eachFamily(1),
   browsers: false,
+  networks: false,
   model: false
 }
 
@@ -83,6 +85,7 @@ export const FULL_PLAN = {
   e2e: [],
   simulations: ALL_SIMULATIONS,
   browsers: true,
+  networks: true,
   model: true
 }
 
@@ -104,6 +107,7 @@ export function shardPlan({ index, count }) {
     e2e: options,
     simulations,
     browsers: false,
+    networks: false,
     model: index === count
   }
 }

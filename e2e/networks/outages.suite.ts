@@ -1,0 +1,89 @@
+/**
+ * Devices that leave the Wi-Fi for minutes. The durations are longer than every timeout in the
+ * default settings, including the two minutes after which a server may force a recovery.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { removeAllHosts } from './support/host'
+import {
+  expectHealthyRoom,
+  expectPaymentWorks,
+  joinClass,
+  LAPTOP_URL,
+  pay,
+  reported,
+  startClass,
+  waitForDirectLinks,
+  waitForFinalBlocks
+} from './support/room'
+
+const SHORT_OUTAGE_MS = 30_000
+const LONG_OUTAGE_MS = 180_000
+
+describe('a class with outages', () => {
+  let room
+  beforeAll(() =>
+    reported('outages', async () => {
+      room = await startClass(['Anna', 'Ben', 'Cleo', 'Dev', 'Emi'])
+      await waitForDirectLinks(room.students)
+    })
+  )
+  afterAll(removeAllHosts)
+
+  async function expectRecovery(nodes = room.students) {
+    await expectHealthyRoom(room.server, nodes)
+    await waitForDirectLinks(nodes)
+  }
+
+  /** Checks that the students finalise a transfer without the laptop, and waits out the outage. */
+  async function continueWithoutLaptop() {
+    const outage = sleep(LONG_OUTAGE_MS)
+    await waitForFinalBlocks(room.students, 4)
+    await expectPaymentWorks(room.students[0], room.students[1])
+    await outage
+  }
+
+  it.each([SHORT_OUTAGE_MS, LONG_OUTAGE_MS])('takes back a phone that was offline for %i ms', outageMs =>
+    reported('outages-phone', async () => {
+      const [anna, ...others] = room.students
+      room.wifi.setCarrier(anna.host, false)
+      const waitUntilFinal = await pay(anna, others[0])
+      await Promise.all([sleep(outageMs), waitForFinalBlocks(others, 4)])
+      room.wifi.setCarrier(anna.host, true)
+      await waitUntilFinal()
+      await expectRecovery()
+    })
+  )
+
+  it('takes back a server that was suspended', () =>
+    reported('outages-lid', async () => {
+      room.server.signal('SIGSTOP')
+      await continueWithoutLaptop()
+      room.server.signal('SIGCONT')
+      await expectRecovery()
+    }))
+
+  async function cutOffLaptop() {
+    room.wifi.setInRange(room.laptop, false)
+    // Messages that were already on their way may finalise another block or two.
+    await waitForFinalBlocks(room.students, 2)
+    const { finalHeight } = await room.server.status()
+    await continueWithoutLaptop()
+    expect(await room.server.status()).toMatchObject({ finalHeight })
+    room.wifi.setInRange(room.laptop, true)
+  }
+
+  it('keeps one chain when the server is cut off alone', () =>
+    reported('outages-server', async () => {
+      await cutOffLaptop()
+      await expectRecovery()
+    }))
+
+  it('keeps one chain when the server is cut off together with a voting tab of the teacher', () =>
+    reported('outages-teacher', async () => {
+      const nodes = [...room.students, await joinClass(room.laptop, LAPTOP_URL, 'Teacher')]
+      await expectRecovery(nodes)
+      await cutOffLaptop()
+      await expectRecovery(nodes)
+    }))
+})

@@ -1,0 +1,46 @@
+// @ts-check
+/** What the commands for the cross-browser and network suites have in common. */
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { countVitest, replayCommandsFor } from './testResults.mjs'
+import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
+
+/** @typedef {import('./testResults.mjs').Count} Count */
+
+/**
+ * Runs the suites in e2e/<kind>, and prints how to replay those that fail.
+ * @param {'browsers' | 'networks'} kind
+ * @param {{args: string[], timeoutMs: number, env?: Record<string, string>, prefix?: string[]}} options
+ *   `args` go to Vitest, and `prefix` is a command that wraps it
+ * @returns {Promise<Count>}
+ */
+export async function runSuites(kind, { args, timeoutMs, env = {}, prefix = [] }) {
+  const reportFile = join(root, '.cache', `${kind}-report.json`)
+  const reporters = ['--reporter=verbose', '--reporter=json', `--outputFile.json=${reportFile}`]
+  const vitest = [...toolCommand('vitest'), 'run', '--config', `e2e/${kind}/vitest.config.ts`, ...reporters, ...args]
+  rmSync(reportFile, { force: true })
+  const { ok, timedOut } = await runCommand([...prefix, ...vitest], { timeoutMs, live: true, env })
+  if (timedOut) console.error(`The suite was stopped after ${timeoutMs / 60_000} minutes.`)
+  /** @type {unknown} */
+  const report = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')) : null
+  const count = countVitest(report, ok)
+  if (count.failed > 0) {
+    // The tests of a file share a room, so they are replayed together.
+    const commands = replayCommandsFor(report, root, `npm run test:${kind} --`, { wholeFiles: true })
+    console.log(`To replay:\n  ${commands.join('\n  ') || `npm run test:${kind}`}`)
+  }
+  return count
+}
+
+/**
+ * Prints the line `N passed, N failed` and sets the exit code. A rejection counts as one failure.
+ * @param {Promise<Pick<Count, 'passed' | 'failed'>>} run
+ */
+export async function printSummary(run) {
+  const { passed, failed } = await run.catch((/** @type {unknown} */ error) => {
+    console.error(error instanceof Error ? error.message : error)
+    return { passed: 0, failed: 1 }
+  })
+  console.log(`${passed} passed, ${failed} failed`)
+  process.exitCode = failed === 0 ? 0 : 1
+}

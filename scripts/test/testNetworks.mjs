@@ -1,0 +1,82 @@
+// @ts-check
+/**
+ * `npm run test:networks` runs the suites in e2e/networks, which give the server and each student
+ * a host of their own. It installs anything that is missing, and ends with `N passed, N failed`.
+ *
+ * `--all` includes the long suites, which otherwise run only by name. All other arguments go to
+ * Vitest, for example `twoNats`.
+ */
+import { spawnSync } from 'node:child_process'
+import { delimiter } from 'node:path'
+import { ensureChromium } from './chromium.mjs'
+import { printSummary, runSuites } from './runSuites.mjs'
+import { installOnDebian, which } from './systemPackages.mjs'
+import { ensureInstalled } from '../build/setup.mjs'
+
+/** The timeout for all suites together, which is several times what they need. */
+const TIMEOUT_MS = 90 * 60_000
+const LONG_SUITES = '**/outages.suite.ts'
+/** The programs that the suites run, and the Debian package of each. */
+const PACKAGES = {
+  ip: 'iproute2',
+  nft: 'nftables',
+  curl: 'curl',
+  openssl: 'openssl',
+  nginx: 'nginx-light',
+  turnserver: 'coturn'
+}
+/**
+ * Runs a command in new user, network, mount and process namespaces. The command can then build
+ * hosts without being root and has no route to the real network. When it ends, the kernel removes
+ * every host and process. `ip netns` keeps its names in /run, so that gets a private mount.
+ */
+const SANDBOX = [
+  ...['unshare', '--user', '--map-root-user', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'],
+  ...['sh', '-c', 'mount -t tmpfs none /run && ip link set lo up && "$@"; exit $?', 'sandbox']
+]
+
+const missingPackages = () =>
+  Object.entries(PACKAGES).flatMap(([program, name]) => (which([program]) === undefined ? [name] : []))
+
+/** @param {string[]} command @returns {string | null} why the command failed */
+function failureOf([file = '', ...args]) {
+  const { status, stderr, error } = spawnSync(file, args, { encoding: 'utf8' })
+  return status === 0 ? null : (error?.message ?? stderr.trim())
+}
+
+/** @returns {string | null} why this machine cannot build hosts, and what to do about it */
+function prepareNamespaces() {
+  if (process.platform !== 'linux') return 'Network namespaces exist only on Linux. Use a Linux machine or WSL 2.'
+  const remedy = 'Allow unprivileged user namespaces, or in a container use --privileged.'
+  const refusal = failureOf(['unshare', '--user', '--map-root-user', '--net', 'true'])
+  if (refusal !== null) return `This system does not allow network namespaces (${refusal}). ${remedy}`
+  if (missingPackages().length > 0) installOnDebian(missingPackages())
+  if (missingPackages().length > 0) return `Some programs are missing. Install ${missingPackages().join(', ')}.`
+  const failure = failureOf([
+    ...SANDBOX,
+    'sh',
+    '-c',
+    'ip netns add probe && ip link add type veth && nft add table bridge probe'
+  ])
+  return failure === null ? null : `This system cannot build test hosts (${failure}). ${remedy}`
+}
+
+async function run() {
+  // Debian keeps nft and nginx in folders that only root has on its PATH.
+  process.env.PATH = [process.env.PATH, '/usr/sbin', '/sbin'].join(delimiter)
+  const obstacle = prepareNamespaces()
+  if (obstacle !== null) {
+    console.log(`Skipped all network tests. ${obstacle}`)
+    return { passed: 0, failed: 0 }
+  }
+  await ensureInstalled()
+  await ensureChromium()
+  const args = process.argv.slice(2)
+  return runSuites('networks', {
+    args: args.length === 0 ? ['--exclude', LONG_SUITES] : args.filter(arg => arg !== '--all'),
+    timeoutMs: TIMEOUT_MS,
+    prefix: SANDBOX
+  })
+}
+
+await printSummary(run())
