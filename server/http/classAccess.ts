@@ -21,8 +21,7 @@ const MAX_LOGGED_HOSTS = 8
 const CROSS_ORIGIN: ApiError = {
   code: 'cross-origin',
   message:
-    'A page of another site cannot use this class. Open the page that this server provides. ' +
-    'If you did, the reverse proxy must pass the Host header unchanged.'
+    'A page of another site cannot use this class. Open the page that this server provides. If you did, reload it.'
 }
 
 const BAD_HOST: ApiError = { code: 'bad-host', message: 'The Host header is not a valid host and port.' }
@@ -80,7 +79,9 @@ function isCrossOrigin(headers: IncomingHttpHeaders): boolean {
   const site = headers['sec-fetch-site']
   if (site !== undefined) return site !== 'same-origin' && site !== 'none'
   if (headers.origin === undefined) return false
-  // Another origin cannot add X-Forwarded-Host without a preflight request, which is refused.
+  // Another origin cannot add either of these headers without a preflight request, which is
+  // refused. The page sends X-Requested-With, because a proxy may have rewritten Host.
+  if (headers['x-requested-with'] === 'quorumble') return false
   const forwardedHost = String(headers['x-forwarded-host'] ?? '').split(',')[0]!
   const originHost = /^https?:\/\/(.+)$/.exec(headers.origin)?.[1]
   return originHost === undefined || ![headers.host ?? '', forwardedHost].some(host => isSameHost(host, originHost))

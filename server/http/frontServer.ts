@@ -6,10 +6,13 @@ import { createServer } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
+import { answerPreflight } from './cors'
 import { POST_PATHS } from './endpoints'
+import { ONLY_WEBSOCKET_UPGRADES, replayWithoutUpgrade, wantsWebSocket } from './ignoredUpgrade'
+import { ownPath, withClosingSlash } from './mountPath'
 import { StartError } from '../cli/startError'
 import type { RelayGate } from './relayGate'
-import { sendError, sendFile, sendNotFoundPage } from './responses'
+import { send, sendError, sendFile, sendNotFoundPage } from './responses'
 import type { StaticFile } from './staticFiles'
 
 /**
@@ -73,13 +76,15 @@ export class FrontServer {
       headersTimeout: HEADERS_TIMEOUT_MS,
       requestTimeout: REQUEST_TIMEOUT_MS,
       keepAliveTimeout: KEEP_ALIVE_MS,
-      connectionsCheckingInterval: TIMEOUT_CHECK_MS
+      connectionsCheckingInterval: TIMEOUT_CHECK_MS,
+      ...ONLY_WEBSOCKET_UPGRADES
     })
     // The relay gate sets a separate timeout on relayed sockets.
     this.server.timeout = init.idleTimeoutMs ?? IDLE_TIMEOUT_MS
     this.server.on('connection', (socket: Socket) => this.admit(socket))
     this.server.on('request', (request, response) => this.answerInTurn(request, response))
     this.server.on('upgrade', (request, socket, head) => {
+      if (!wantsWebSocket(request)) return replayWithoutUpgrade(this.server, request, socket, head)
       this.httpSockets.delete(socket)
       init.gate.upgrade(request, socket, head)
     })
@@ -166,7 +171,9 @@ export class FrontServer {
         code: 'url-too-long',
         message: `The URL is longer than ${MAX_URL_LENGTH} characters.`
       })
-    const path = url.split(/[?#]/)[0] ?? '/'
+    const requestedPath = url.split(/[?#]/)[0] ?? '/'
+    const path = ownPath(requestedPath, file => this.init.files.has(file))
+    if (answerPreflight(request, response, path)) return
     const isAllowedPost = request.method === 'POST' && POST_PATHS.includes(path)
     if (request.method !== 'GET' && request.method !== 'HEAD' && !isAllowedPost) {
       return sendError(
@@ -188,7 +195,9 @@ export class FrontServer {
     if (await this.init.handler(request, response, path)) return
     const file = this.init.files.get(path)
     if (file) return sendFile(request, response, file)
-    sendNotFoundPage(request, response, this.init.files.size > 0)
+    const folder = request.headers.accept?.includes('text/html') ? withClosingSlash(path) : null
+    if (folder !== null) return send(request, response, 302, { location: folder + url.slice(requestedPath.length) }, '')
+    sendNotFoundPage(request, response, path, this.init.files.size > 0)
   }
 }
 

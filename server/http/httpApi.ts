@@ -2,7 +2,7 @@
  * The server's HTTP API. Errors have the form `{code, message}`, and `ENDPOINTS` describes the
  * routes for docs/API.md.
  */
-import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Registry } from 'prom-client'
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { IceServer } from '../../src/bridge/iceServers'
@@ -11,6 +11,7 @@ import { fromHex } from '../../src/core/encoding/bytes'
 import { relayMultiaddr, requestedAddress } from './requestAddress'
 import type { ClassService } from '../classroom/classService'
 import type { ClassAccess } from './classAccess'
+import { CORS_HEADERS } from './cors'
 import { CLASS_PATH, ENDPOINTS, LIST_NAMES } from './endpoints'
 import type { Handler } from './frontServer'
 import type { ServerNode } from '../node/serverNode'
@@ -32,9 +33,6 @@ export const MAX_TICK_AGE_MS = 10_000
 const WITNESS_COOLDOWN_FACTOR = 4
 /** A witness request that finishes faster than this causes no cooldown. */
 const MIN_COOLDOWN_WORK_MS = 10
-
-/** Allows any origin to read the API, which exposes only data that is public on the network. */
-const CORS_HEADERS: OutgoingHttpHeaders = { 'access-control-allow-origin': '*' }
 
 /**
  * Response of `GET /api/mining/status`: why this node may or may not propose a block, and the

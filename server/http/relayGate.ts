@@ -6,6 +6,7 @@ import type { Socket } from 'node:net'
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { WebSocketUpgrade } from '../../src/platform/server/sharedPort'
+import { ownPath } from './mountPath'
 import { isLocalClient } from './requestAddress'
 import { throttledSocket } from './throttledSocket'
 
@@ -47,7 +48,7 @@ export const RELAY_LIMITS: RelayLimits = {
   idleTimeoutMs: 120_000
 }
 
-/** libp2p dials the root path. `/relay` is an alias for proxies that route by path. */
+/** Clients dial the root path, or `relay` if the server is below a path of a proxy. */
 const PATHS = new Set(['/', '/relay'])
 
 export class RelayGate {
@@ -87,7 +88,7 @@ export class RelayGate {
   }
 
   private rejectionStatus(request: IncomingMessage, address: string): string | null {
-    if (!PATHS.has((request.url ?? '').split('?')[0] ?? '')) return '404 Not Found'
+    if (!PATHS.has(ownPath((request.url ?? '').split('?')[0] ?? ''))) return '404 Not Found'
     if (request.method !== 'GET' || String(request.headers.upgrade).toLowerCase() !== 'websocket')
       return '400 Bad Request'
     if (this.closed || this.sockets.size >= this.limits.maxSockets) return '503 Service Unavailable'

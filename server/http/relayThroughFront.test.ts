@@ -6,6 +6,7 @@ import '../../src/platform/server/polyfills'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { afterEach, expect, it, vi } from 'vitest'
+import { relaysSeenFrom } from '../../src/bridge/serverUrl'
 import type { Network, NetworkHandlers } from '../../src/node/ports'
 import { findFreePort } from '../../src/platform/server/freePort'
 import { createRelayNetwork } from '../../src/platform/server/relayNode'
@@ -52,8 +53,9 @@ async function startRelay() {
   return { relay, gate, port, address }
 }
 
-it('lets two tabs connect to the relay and reach each other through it', async () => {
-  const { gate, address } = await startRelay()
+it.each(['/', '/my%20class/räume/'])('lets two tabs reach each other through a relay at %s', async path => {
+  const { gate, port, address: advertised } = await startRelay()
+  const address = relaysSeenFrom(new URL(`http://127.0.0.1:${port}${path}`), [advertised])[0]!
   const tab = (): Promise<Network> =>
     createTabNetwork({
       secretKey: randomSecretKey(),

@@ -8,7 +8,8 @@ import { isOwnAddress } from '../../src/platform/server/ownAddress'
 
 /** A DNS name has at most 253 characters, and an IPv6 address has fewer. */
 const MAX_HOST_LENGTH = 253
-const DNS_NAME = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*\.?$/i
+/** Accepts underscores, which are common in the names that proxies give their upstream servers. */
+const DNS_NAME = /^(?!-)[\w-]{1,63}(?<!-)(\.(?!-)[\w-]{1,63}(?<!-))*\.?$/i
 
 /** The address to which the client sent its request. */
 export interface RequestedAddress {

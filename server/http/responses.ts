@@ -114,10 +114,16 @@ export async function sendFile(request: IncomingMessage, response: ServerRespons
   send(request, response, 200, { ...headers, ...encoding, 'content-type': file.type }, gzipped ?? file.bytes)
 }
 
-/** Sends the HTML 404 page. */
-export function sendNotFoundPage(request: IncomingMessage, response: ServerResponse, pageIsBuilt: boolean): void {
+/** Sends the HTML 404 page. Its link is relative, because the server may be below a path. */
+export function sendNotFoundPage(
+  request: IncomingMessage,
+  response: ServerResponse,
+  path: string,
+  pageIsBuilt: boolean
+): void {
+  const home = '../'.repeat(Math.max(0, path.split('/').length - 2)) || './'
   const explanation = pageIsBuilt
-    ? '<p>There is nothing at this address.</p><p><a href="/">Open Quorumble</a></p>'
+    ? `<p>There is nothing at this address.</p><p><a href="${home}">Open Quorumble</a></p>`
     : '<p>The server is running, but the page is not built yet. Run <code>npm run build</code>, or start with <code>npm start</code>.</p>'
   const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Not found · Quorumble</title><h1>Not found</h1>${explanation}</html>`
   send(request, response, 404, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }, html)

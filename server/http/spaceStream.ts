@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { ServerNode } from '../node/serverNode'
+import { CORS_HEADERS } from './cors'
 
 /** How often the plot status is read. */
 const POLL_INTERVAL_MS = 1000
@@ -26,8 +27,10 @@ export function streamSpace(response: ServerResponse, node: ServerNode): boolean
   listeners++
   response.writeHead(200, {
     'content-type': 'text/event-stream',
-    'cache-control': 'no-store',
-    'access-control-allow-origin': '*'
+    // Proxies would otherwise hold events back, to compress them or to fill a buffer.
+    'cache-control': 'no-store, no-transform',
+    'x-accel-buffering': 'no',
+    ...CORS_HEADERS
   })
   let lastSent = ''
   let lastSentAt = 0

@@ -2,6 +2,7 @@
  * Fetches the genesis and relays of a server's room from its address, as a page does from the
  * server that delivered it.
  */
+import { isTemporaryStatus, relaysSeenFrom, serverFolder } from '../../src/bridge/serverUrl'
 import { fromHex, toHex } from '../../src/core/encoding/bytes'
 import { decodeGenesis } from '../../src/core/chain/genesis'
 import { networkIdOf } from '../../src/core/crypto/signing'
@@ -9,7 +10,7 @@ import { StartError } from '../cli/startError'
 
 /** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
 const REQUEST_TIMEOUT_MS = 10_000
-/** How long to keep retrying while the server is starting, and the delay between attempts. */
+/** How long to keep retrying while the server is starting or its proxy cannot reach it, and the delay between attempts. */
 const STARTUP_TIMEOUT_MS = 30_000
 const RETRY_DELAY_MS = 500
 /** Maximum response length in characters. The page applies the same limit. */
@@ -31,18 +32,20 @@ export interface Room {
  */
 export async function findRoom(address: string): Promise<Room> {
   const url = parseServerAddress(address)
-  const answer = await fetchBootstrap(new URL('api/bootstrap', url))
-  const room = readRoom(answer)
+  const folder = serverFolder(url)
+  const response = await fetchBootstrap(folder)
+  const room = readRoom(await response.text().catch(() => ''))
   if (room === null)
     throw new StartError(
-      `${url.origin} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`
+      `${nameOf(folder)} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`
     )
   const invitedRoomId = /^#\/room\/([0-9a-f]{64})/.exec(url.hash)?.[1]
   if (invitedRoomId !== undefined && invitedRoomId !== room.networkId)
     throw new StartError(
-      `The server at ${url.origin} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`
+      `The server at ${nameOf(folder)} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`
     )
-  return room
+  // A proxy may have redirected the request, for example to https.
+  return { ...room, relays: relaysSeenFrom(new URL('..', response.url), room.relays) }
 }
 
 /**
@@ -62,7 +65,8 @@ export async function findSharedRoom(addresses: readonly string[]): Promise<Room
   return { ...room, relays: [...new Set(rooms.flatMap(({ relays }) => relays))] }
 }
 
-function parseServerAddress(given: string): URL {
+/** @throws StartError if the text is not an address */
+export function parseServerAddress(given: string): URL {
   // Strip the punctuation around an address that was copied from a sentence or an email.
   const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
   const withScheme = /^https?:\/\//i.test(text) ? text : `http://${text}`
@@ -73,15 +77,25 @@ function parseServerAddress(given: string): URL {
   return new URL(withScheme)
 }
 
-async function fetchBootstrap(url: URL): Promise<string> {
+const nameOf = (folder: URL): string => folder.href.replace(/\/$/, '')
+
+async function fetchBootstrap(folder: URL): Promise<Response> {
+  const url = new URL('api/bootstrap', folder)
   const deadline = Date.now() + STARTUP_TIMEOUT_MS
   for (;;) {
     const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch((error: unknown) => {
       const { cause, message } = error as Error
       const reason = (cause as NodeJS.ErrnoException | undefined)?.code ?? message
-      throw new StartError(`No server responds at ${url.origin} (${reason}). Start the server, or check the address.`)
+      throw new StartError(
+        `No server responds at ${nameOf(folder)} (${reason}). Start the server, or check the address.`
+      )
     })
-    if (response.status !== 503 || Date.now() > deadline) return response.text()
+    if (!isTemporaryStatus(response.status)) return response
+    await response.body?.cancel()
+    if (Date.now() > deadline)
+      throw new StartError(
+        `The server at ${nameOf(folder)} has been unavailable for ${STARTUP_TIMEOUT_MS / 1000} s (HTTP ${response.status}). It may be restarting, or stopped behind its proxy. Try again later.`
+      )
     await new Promise(resolve => setTimeout(resolve, RETRY_DELAY_MS))
   }
 }

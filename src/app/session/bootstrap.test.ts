@@ -5,7 +5,7 @@ const ID = 'cd'.repeat(32)
 const serverResponse = {
   networkId: ID,
   genesis: '00ff',
-  relays: ['/ip4/127.0.0.1/tcp/8080/ws'],
+  relays: ['/dns4/host/tcp/80/ws'],
   version: '0.1.0',
   rules: 4
 }
@@ -48,7 +48,10 @@ describe('parseBootstrap', () => {
 describe('fetchBootstrap', () => {
   it('resolves the API URL relative to the page’s folder', async () => {
     serve(() => Response.json(serverResponse))
-    expect(await fetchBootstrap('http://host/some/folder/index.html')).toEqual(expectedBootstrap)
+    expect(await fetchBootstrap('http://host/some/folder/index.html')).toEqual({
+      ...expectedBootstrap,
+      relays: ['/dns4/host/tcp/80/ws/http-path/some%2Ffolder%2Frelay']
+    })
     expect(vi.mocked(fetch).mock.calls[0]![0]).toEqual(new URL('http://host/some/folder/api/bootstrap'))
   })
 

@@ -3,6 +3,7 @@
  * endpoint, which is not an error.
  */
 import type { StartOptions } from '../../bridge/api'
+import { isTemporaryStatus, relaysSeenFrom } from '../../bridge/serverUrl'
 import { parseIceServers } from '../../bridge/iceServers'
 
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'>
@@ -42,7 +43,7 @@ export async function fetchBootstrap(base: string): Promise<Bootstrap> {
   try {
     for (;;) {
       const answer = await requestBootstrap(new URL('api/bootstrap', base))
-      if (answer !== 'not yet') return answer
+      if (answer !== 'not yet') return { ...answer, relays: relaysSeenFrom(new URL('.', base), answer.relays) }
       if (Date.now() >= deadline) return NO_SERVER
       await new Promise(resolve => setTimeout(resolve, RETRY_DELAY_MS))
     }
@@ -58,7 +59,7 @@ async function requestBootstrap(url: URL): Promise<Bootstrap | 'not yet'> {
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       headers: { accept: 'application/json' }
     })
-    if (response.status === 503) return 'not yet'
+    if (isTemporaryStatus(response.status)) return 'not yet'
     if (!response.ok) return NO_SERVER
     const text = await response.text()
     return text.length > MAX_RESPONSE_CHARS ? NO_SERVER : parseBootstrap(JSON.parse(text))

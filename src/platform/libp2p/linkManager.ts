@@ -3,6 +3,7 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import type { LinkTransport } from '../../node/ports'
 import { compareTransports } from '../network/transports'
 import { Backoff } from './backoff'
+import { withoutHttpPath } from './httpPath'
 import { asError } from './frames'
 import {
   DIAL_JITTER_MS,
@@ -133,7 +134,9 @@ export class LinkManager {
     state.dialling = true
     this.#activeDials++
     await new Promise(resolve => setTimeout(resolve, Math.random() * DIAL_JITTER_MS))
-    const address = relay.encapsulate(direct ? `/p2p-circuit/webrtc/p2p/${peer}` : `/p2p-circuit/p2p/${peer}`)
+    const address = withoutHttpPath(relay).encapsulate(
+      direct ? `/p2p-circuit/webrtc/p2p/${peer}` : `/p2p-circuit/p2p/${peer}`
+    )
     try {
       // Without `force`, libp2p would return the existing relayed connection instead of dialling.
       await this.#init.libp2p.dial(address, { force: direct, signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) })

@@ -32,7 +32,8 @@ const WRITE_TIMEOUT_MS = 10_000
  */
 const COALESCE_MS_PER_SUBSCRIBER = 4
 /** A server's WebSocket address, without a peer id. */
-const RELAY_ADDRESS = /^\/(?:ip4|ip6|dns|dns4|dns6)\/[\w.:-]{1,253}\/tcp\/\d{1,5}\/(?:ws|wss|tls\/ws)$/
+const RELAY_ADDRESS =
+  /^\/(?:ip4|ip6|dns|dns4|dns6)\/[\w.:-]{1,253}\/tcp\/\d{1,5}\/(?:ws|wss|tls\/ws)(?:\/http-path\/[\w.~%-]{1,200})?$/
 
 /** A tab's copy of one relay's table. */
 export interface Directory {

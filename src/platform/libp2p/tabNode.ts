@@ -3,6 +3,7 @@ import type { Transport } from '@libp2p/interface'
 import { webSockets } from '@libp2p/websockets'
 import type { Libp2pOptions } from 'libp2p'
 import { createNode } from './createNode'
+import { withHttpPaths } from './httpPath'
 import { Libp2pNetwork } from './libp2pNetwork'
 import type { Libp2pNetworkInit } from './libp2pNetwork'
 import { MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits'
@@ -56,7 +57,7 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
     networkId: init.networkId,
     listen: init.webrtc ? ['/webrtc'] : [],
     announce: [],
-    transports: [webSockets(), transport, ...(init.webrtc ? [init.webrtc] : [])],
+    transports: [withHttpPaths(webSockets()), transport, ...(init.webrtc ? [init.webrtc] : [])],
     gater: {
       // Allow every address. By default, libp2p in a browser refuses to dial private or unencrypted
       // addresses, and the address of a server on a school network is both.

@@ -8,6 +8,9 @@ import type { ClassChannelMessage, ClassCall, ClassReply } from '../../../bridge
 /** The reply used when the host has no class API. */
 const NOT_FOUND: ClassReply = { status: 404, body: null }
 
+/** Shows the server that a request comes from its own page, since no other origin may send it. */
+const SAME_ORIGIN_PROOF = { 'x-requested-with': 'quorumble' }
+
 /**
  * Whether the page has a server, or null if not yet known. This holds for as long as the page is
  * open.
@@ -54,7 +57,7 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number): Promise<Clas
     url.search = `after=${call.after}`
   }
   if (call.ask === 'board') url.search = `${call.wall ? 'wall&' : ''}since=${call.since}`
-  const init = call.ask === 'words' ? { method: 'POST', body: call.text } : {}
+  const init = call.ask === 'words' ? { method: 'POST', body: call.text, headers: SAME_ORIGIN_PROOF } : {}
   const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) })
   // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
   // JSON.

@@ -1,0 +1,31 @@
+/** Opens the API to pages of any origin. It exposes only data that is public on the network. */
+import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
+import { CLASS_PATH, POST_PATHS } from './endpoints'
+
+/** How long a browser may reuse a preflight response. Chromium allows at most two hours. */
+const PREFLIGHT_MAX_AGE_S = 7200
+
+export const CORS_HEADERS: OutgoingHttpHeaders = {
+  'access-control-allow-origin': '*',
+  'access-control-expose-headers': 'retry-after'
+}
+
+/**
+ * Answers an OPTIONS request for the public API. The class gets no such answer, which `ClassAccess`
+ * relies on.
+ * @returns false, without responding, for any other request
+ */
+export function answerPreflight(request: IncomingMessage, response: ServerResponse, path: string): boolean {
+  if (request.method !== 'OPTIONS' || !path.startsWith('/api/') || path.startsWith(CLASS_PATH)) return false
+  const methods = POST_PATHS.includes(path) ? 'GET, HEAD, POST, OPTIONS' : 'GET, HEAD, OPTIONS'
+  response.writeHead(204, {
+    ...CORS_HEADERS,
+    allow: methods,
+    'access-control-allow-methods': methods,
+    'access-control-allow-headers': request.headers['access-control-request-headers'] ?? 'content-type',
+    'access-control-max-age': PREFLIGHT_MAX_AGE_S,
+    vary: 'access-control-request-headers'
+  })
+  response.end()
+  return true
+}

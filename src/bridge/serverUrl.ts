@@ -1,0 +1,38 @@
+/**
+ * Derives a server's addresses from the URL of its page. Behind a reverse proxy, only the client
+ * knows the scheme, host, port and path at which it reaches the server.
+ */
+
+/** Returns the folder of a server's page. The URL may lack the closing slash or name the HTML file. */
+export function serverFolder(page: string | URL): URL {
+  const { origin, pathname } = new URL(page)
+  return new URL(origin + pathname.replace(/\/[^/]*\.html?$|\/*$/i, '/'))
+}
+
+/**
+ * Returns the multiaddr of the relay of the server whose page is in `folder`, without a peer id.
+ * Below a path it ends in `relay`, because libp2p drops a closing slash and a proxy would answer
+ * the bare path with a redirect, which a WebSocket cannot follow.
+ */
+export function relayAddressAt({ protocol, hostname, port, pathname }: URL): string {
+  const isSecure = protocol === 'https:'
+  const kind = hostname.startsWith('[') ? 'ip6' : /^[\d.]+$/.test(hostname) ? 'ip4' : 'dns4'
+  const endpoint = `/${kind}/${hostname.replace(/^\[|\]$/g, '')}/tcp/${port || (isSecure ? 443 : 80)}`
+  const path = pathname === '/' ? '' : `/http-path/${encodeURIComponent(`${pathname.slice(1)}relay`)}`
+  return `${endpoint}${isSecure ? '/tls' : ''}/ws${path}`
+}
+
+/**
+ * Corrects the relays of a bootstrap response. The first is the server's own, at the address that
+ * the server inferred from the request's headers, so only its peer id is kept.
+ */
+export function relaysSeenFrom(folder: URL, [own, ...others]: readonly string[]): string[] {
+  return own === undefined ? [] : [relayAddressAt(folder) + (/\/p2p\/\w+$/.exec(own)?.[0] ?? ''), ...others]
+}
+
+/**
+ * Whether an HTTP status means "try again": a server that is starting or busy, or a proxy whose
+ * server is down. Cloudflare uses 520 to 530 for the latter.
+ */
+export const isTemporaryStatus = (status: number): boolean =>
+  [408, 429, 502, 503, 504].includes(status) || (status >= 520 && status <= 530)
