@@ -10,6 +10,7 @@ import { watermarkFileName } from '../src/node/storage/watermarkFileName'
 import { StoreError } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
 import { WATERMARKS_FOLDER, reopenRoom, setRoomAside, simulatedDirectory, storeDirectory } from './node/dataDirectory'
+import { AdvertisedAddress } from './address/advertisedAddress'
 import { ClassFile } from './classroom/classFile'
 import { ClassService } from './classroom/classService'
 import { ServerStudentPool } from './classroom/simulated/studentPool'
@@ -19,7 +20,7 @@ import { createHttpApi } from './http/httpApi'
 import { issueIceServers } from './http/iceServers'
 import { createMetrics } from './http/metrics'
 import { nextRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
-import { publicMultiaddrs } from './node/publicMultiaddrs'
+import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
 import { StartError } from './cli/startError'
 import type { ServerOptions } from './cli/options'
@@ -28,7 +29,6 @@ import type { AcceptWebSocket } from './http/relayGate'
 import { loadStaticFiles } from './http/staticFiles'
 import { supervise } from './node/supervisor'
 import { isTeacher, loadOrCreateTeacherSecret } from './classroom/teacherSecret'
-import { pageUrls } from './cli/terminal'
 import { startStudentThread } from './threads/studentThread'
 
 /**
@@ -50,6 +50,7 @@ export type OpenNode = (store: NodeStore, options: ServerOptions) => Promise<Ope
 
 export interface RunningServer {
   port: number
+  address: AdvertisedAddress
   networkId: string
   /** If false, only the API works, and other paths explain how to build the page. */
   pageIsBuilt: boolean
@@ -88,7 +89,7 @@ export async function startServer(
     students = new ServerStudentPool({
       node: room.node,
       folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
-      relay: publicMultiaddrs({ host: options.host, port }).at(-1)!,
+      relay: localMultiaddr(options.host, port),
       ask: (student, text) => classroom.answerSimulated(student, text, room.node),
       isSuspended: () => classroom.isSuspended,
       startThread: startStudentThread
@@ -120,7 +121,8 @@ export async function startServer(
       )
     })
   }
-  const address = (): string => pageUrls(options.host, port)[0]!.replace(/^http:\/\/|\/$/g, '')
+  const address = new AdvertisedAddress(options)
+  const publicHosts = options.publicUrl === undefined ? [] : [new URL(options.publicUrl).hostname]
   const classroom = new ClassService({
     node,
     controls: () => opened?.controls ?? null,
@@ -132,7 +134,7 @@ export async function startServer(
     file: new ClassFile(options.dataDirectory)
   })
   const classAccess = new ClassAccess({
-    hosts: [hostname(), options.host, ...(options.allowedHosts ?? [])],
+    hosts: [hostname(), options.host, ...publicHosts, ...(options.allowedHosts ?? [])],
     isTeacher: given => isTeacher(secret, given)
   })
   const iceServers = () => issueIceServers(options.iceServers ?? [], Date.now())
@@ -144,6 +146,7 @@ export async function startServer(
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode
   try {
+    await address.start(port)
     started = await openNodeOrCloseStore(await openStore(options), options, openOnPort)
     secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
       await started.node.stop()
@@ -153,15 +156,18 @@ export async function startServer(
     // so no request is checked against a missing secret.
     serve(started, options)
   } catch (error) {
+    address.stop()
     await front.close()
     throw error
   }
   return {
     port,
+    address,
     networkId: started.node.networkId,
     pageIsBuilt: files.size > 0,
     secret,
     stop: async () => {
+      address.stop()
       classroom.end()
       await changing
       await closeRoom()

@@ -4,6 +4,7 @@
  */
 import { afterAll, describe, expect, it } from 'vitest'
 import { serverStatus } from '../support/node'
+import { teacherUrlOf } from '../support/teacherUrl'
 import { ENGINES, LAPTOP, PHONE } from './support/driver'
 import { layoutFaults, waitForStableLayout } from './support/layout'
 import { SECURE_HOST } from './support/proxy'
@@ -87,7 +88,7 @@ const SCREENS: Screen[] = [
   { name: 'class-wall', reach: (tab, room) => load(tab, room, 'wall', '#/class'), ready: '.projector h1' },
   {
     name: 'class-teacher',
-    reach: (tab, room) => load(tab, room, 'teacher', /#\/class\/teacher=[\w-]+/.exec(room.server.output())![0]),
+    reach: async (tab, room) => load(tab, room, 'teacher', new URL(await teacherUrlOf(room.server)).hash),
     ready: '.teacher h1'
   },
   {

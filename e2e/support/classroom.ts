@@ -9,6 +9,7 @@ import { sharedBrowser } from './chromium'
 import { showTab, hideTab, openPage } from './page'
 import type { TabVisibility } from './page'
 import type { RunningServer } from './server'
+import { teacherUrlOf } from './teacherUrl'
 import { waitFor } from './wait'
 
 /**
@@ -33,8 +34,7 @@ export class Classroom {
   ) {}
 
   static async open(server: RunningServer): Promise<Classroom> {
-    const printed = async () => /http\S+#\/class\/teacher=[\w-]+/.exec(server.output())?.[0]
-    const address = (await waitFor('the teacher’s address', printed, found => found !== undefined, VOTES_MS))!
+    const address = await teacherUrlOf(server)
     const contexts: BrowserContext[] = []
     const projector = await openIn(contexts, `${server.url}/#/class`, { viewport: { width: 1280, height: 720 } })
     const room = new Classroom(server, address, projector, await openIn(contexts, address))

@@ -12,7 +12,7 @@ import { root } from './runCommand.mjs'
 await ensureInstalled()
 
 const args = process.argv.slice(2)
-const onlyPrintsInfo = ['--help', '-h', '--version'].some(flag => args.includes(flag))
+const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url'].some(flag => args.includes(flag))
 if (!onlyPrintsInfo) ensurePageBuilt('npm start')
 
 // The server detects that this process was killed when the IPC channel closes.

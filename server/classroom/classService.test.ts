@@ -5,6 +5,7 @@ import { classMessageHash } from '../../src/core/classroom/classSigning'
 import { verifyZip215 } from '../../src/core/crypto/ed25519'
 import { signerAt } from '../../src/core/testing/network'
 import { MAX_STUDENTS } from '../../src/node/classroom/roster'
+import { AdvertisedAddress } from '../address/advertisedAddress'
 import { ClassService } from './classService'
 import { FrontServer } from '../http/frontServer'
 import { createHttpApi } from '../http/httpApi'
@@ -28,7 +29,7 @@ function start() {
     node: () => node,
     controls: () => controls,
     secret: () => SECRET,
-    address: () => 'here',
+    address: new AdvertisedAddress({ host: 'here', port: 80, dataDirectory: '' }),
     now: () => now,
     file: { read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) },
     next: async () => {

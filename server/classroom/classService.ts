@@ -4,9 +4,14 @@
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { ClassCall, ClassFrame, ClassReply, ClassStudent } from '../../src/bridge/classroom'
+import { PAGE_URL_HEADER } from '../../src/bridge/classAddress'
+import type { ClassCall, ClassFrame, ClassReply, ClassStudent, ClassUpdate } from '../../src/bridge/classroom'
+import { joinCodeOfAddress } from '../../src/core/classroom/joinCode'
+import { pronounceableCodeOf } from '../../src/node/classroom/pronounceableCode'
 import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '../../src/node/runtime/classroom/classHost'
 import type { ClassInit } from '../../src/node/runtime/classroom/classHost'
+import { errorReply, parseJsonObject } from '../../src/node/runtime/classroom/classMessages'
+import type { AdvertisedAddress } from '../address/advertisedAddress'
 import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
 import { readRequestBody } from '../http/requestBody'
@@ -19,10 +24,14 @@ import { isTeacher } from './teacherSecret'
  */
 const TOKEN_BYTES = 16
 
-export type ClassServiceInit = Pick<
-  ClassInit,
-  'address' | 'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated'
-> & {
+const UNKNOWN_ADDRESS = errorReply(
+  409,
+  'unknown-address',
+  'The server does not have this address at the moment. Choose one from the list.'
+)
+
+export type ClassServiceInit = Pick<ClassInit, 'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated'> & {
+  address: Pick<AdvertisedAddress, 'seenFrom' | 'choices' | 'choose'>
   /** The secret in the teacher's URL, or null until the server has read it. */
   secret: () => string | null
 }
@@ -30,9 +39,10 @@ export type ClassServiceInit = Pick<
 export class ClassService {
   readonly #host: ClassHost
 
-  constructor(init: ClassServiceInit) {
+  constructor(private readonly init: ClassServiceInit) {
     this.#host = new ClassHost({
       ...init,
+      address: () => init.address.seenFrom('').address,
       isTeacher: given => isTeacher(init.secret(), given),
       draw: below => randomInt(below),
       token: () => randomBytes(TOKEN_BYTES).toString('base64url'),
@@ -74,11 +84,34 @@ export class ClassService {
 
   async answer(request: IncomingMessage, response: ServerResponse, path: string, node: ServerNode): Promise<void> {
     const call = await readClassCall(request, path)
-    const { body, status } = call === null ? BODY_TOO_LARGE : await this.#host.answer(call, node)
+    const pageUrl = String(request.headers[PAGE_URL_HEADER] ?? '')
+    const { body, status } = call === null ? BODY_TOO_LARGE : await this.#answerPage(call, pageUrl, node)
     if (call?.ask === 'past') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
     // Close the connection after an oversized body, or its unread part would be parsed as the next
     // request.
     sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
+  }
+
+  /** Answers a call, and gives the reply the address and the join code that this page should show. */
+  async #answerPage(call: ClassCall, pageUrl: string, node: ServerNode): Promise<ClassReply> {
+    const message = call.ask === 'words' ? parseJsonObject(call.text) : null
+    const isFromTeacher = isTeacher(this.init.secret(), message?.['teacher'])
+    const command = (isFromTeacher ? message?.['do'] : null) as { kind?: unknown; address?: unknown } | null | undefined
+    const isChoice = command?.kind === 'address'
+    if (isChoice && !(await this.init.address.choose(command.address))) return UNKNOWN_ADDRESS
+    const reply = await this.#host.answer(
+      isChoice ? { ask: 'words', text: JSON.stringify({ ...message, do: undefined }) } : call,
+      node
+    )
+    if (call.ask === 'past' || reply.status !== 200) return reply
+    const update = reply.body as ClassUpdate
+    const seen = this.init.address.seenFrom(pageUrl)
+    const { address } = seen
+    const letters = joinCodeOfAddress(address) ?? pronounceableCodeOf(update.board?.networkId ?? node.networkId)
+    const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, letters } }
+    if (isFromTeacher) body.advertised = { ...seen, letters, choices: this.init.address.choices }
+    else if (call.ask === 'board' && call.wall) body.advertised = { ...seen, letters }
+    return { ...reply, body }
   }
 }
 

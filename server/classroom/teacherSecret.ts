@@ -5,6 +5,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { StartError } from '../cli/startError'
 
 const FILE_NAME = 'teacher'
 const SECRET_PATTERN = /^[\w-]{22}$/
@@ -22,6 +23,26 @@ export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<
   await writeFile(path, `${secret}\n`, { mode: 0o600 })
   return secret
 }
+
+/**
+ * Reads the secret without creating one, because the caller may run as another user than the server.
+ * @throws StartError if the folder has no readable secret
+ */
+export async function readTeacherSecret(dataDirectory: string): Promise<string> {
+  const path = join(dataDirectory, FILE_NAME)
+  const stored = await readFile(path, 'utf8').catch((error: unknown) => {
+    const { code } = error as NodeJS.ErrnoException
+    throw new StartError(
+      code === 'ENOENT'
+        ? `${dataDirectory} has no teacher's address yet. Start the server first, or name its folder with --data.`
+        : `${path} cannot be read (${code}). Run this command as the server's user, and check --data.`
+    )
+  })
+  if (SECRET_PATTERN.test(stored.trim())) return stored.trim()
+  throw new StartError(`${path} is damaged. Restart the server to get a new teacher's address.`)
+}
+
+export const teacherUrl = (pageUrl: string, secret: string): string => `${pageUrl}#/class/teacher=${secret}`
 
 /** Compares in constant time. A missing or malformed secret matches nothing. */
 export function isTeacher(secret: string | null, given: unknown): boolean {

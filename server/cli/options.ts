@@ -7,6 +7,7 @@ import { RECOVERY_MODES } from '../../src/core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../src/core/consensus/recoveryMode'
 import { MAX_AGENT_SPACE_BYTES, PLOT_BYTES } from '../../src/core/limits'
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
+import { readPublicUrl } from '../address/publicUrl'
 import type { IceServerSetting } from '../http/iceServers'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { Environment, FlagTable } from './flags'
@@ -17,6 +18,10 @@ import { StartError } from './startError'
 export interface ServerOptions {
   host: string
   port: number
+  /** The URL that students open, with a trailing slash, if it is not an address of this machine. */
+  publicUrl?: string | undefined
+  /** Print the teacher's address and exit. */
+  printsTeacherUrl?: boolean | undefined
   /** Further host names under which the class is served over plain http. */
   allowedHosts?: readonly string[]
   /** The STUN and TURN servers that pages use for direct links. */
@@ -146,6 +151,12 @@ export const SERVER_FLAGS = {
     env: 'HOST',
     help: 'address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network'
   },
+  'public-url': {
+    value: '<url>',
+    env: 'QUORUMBLE_PUBLIC_URL',
+    help: "the address that students open, such as https://school.example/class/ (default: this machine's likeliest)"
+  },
+  'teacher-url': { help: "print the teacher's address of the server with these options and exit" },
   'allow-host': {
     value: '<name,...>',
     env: 'QUORUMBLE_ALLOW_HOST',
@@ -294,6 +305,8 @@ export function readOptions(
   const options: ServerOptions = {
     host: readHost(flags.host),
     port: readPort(flags.port),
+    publicUrl: readPublicUrl(flags['public-url']),
+    printsTeacherUrl: flags['teacher-url'],
     allowedHosts: readAllowedHosts(flags['allow-host']),
     iceServers: readIceServers(flags['ice-server'], env),
     dataDirectory: flags.data || dataDirectory,
@@ -413,7 +426,11 @@ function readPort(text: string | undefined): number {
 }
 
 function readHost(text: string | undefined): string {
-  const host = text || '127.0.0.1'
+  const host = (text || '127.0.0.1').replace(/^\[(.+)\]$/, '$1')
+  if (/^fe[89ab][\da-f]:|%/i.test(host))
+    throw new StartError(
+      `HOST is "${host}", a link-local IPv6 address, which browsers cannot open. Give :: for every IPv6 and IPv4 address.`
+    )
   if (/[\s/]/.test(host))
     throw new StartError(
       `HOST is "${host}", which is not an address. Give 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`

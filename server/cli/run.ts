@@ -8,7 +8,9 @@ import { DEFAULT_DATA_DIRECTORY, HELP, readOptions } from './options'
 import { StartError } from './startError'
 import { startServer } from '../server'
 import type { OpenNode, RunningServer } from '../server'
-import { banner, pageUrls } from './terminal'
+import { printTeacherUrl } from './teacherUrl'
+import { addressChange, banner } from './terminal'
+import type { Terminal } from './terminal'
 import { version } from '../version'
 
 /**
@@ -31,14 +33,18 @@ export async function run(openNode: OpenNode, dataDirectory: string = DEFAULT_DA
     if (args.includes('--version')) return console.log(version)
     const options = readOptions(args, process.env, dataDirectory)
     if (options === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory))
+    if (options.printsTeacherUrl) return printTeacherUrl(options)
     if (options.replay !== null)
       return console.log(await (await import('./replay')).replayRecording(options, options.replay))
     if (options.transfer !== null) return console.log(await (await import('./exportImport')).exportOrImport(options))
     server = await startServer(options, openNode)
-    const terminal = { isTTY: process.stdout.isTTY, columns: process.stdout.columns, forceQr: process.env.QR === '1' }
-    console.log(
-      banner({ ...server, urls: pageUrls(options.host, server.port), dataDirectory: options.dataDirectory }, terminal)
-    )
+    const terminal = (): Terminal => ({
+      isTTY: process.stdout.isTTY,
+      columns: process.stdout.columns,
+      forceQr: process.env.QR === '1'
+    })
+    console.log(banner({ ...server, dataDirectory: options.dataDirectory }, terminal()))
+    server.address.onChange(address => console.log(addressChange(address, terminal())))
   })
 }
 

@@ -1,28 +1,11 @@
 import { encodeQR } from 'qr'
 import { describe, expect, it } from 'vitest'
-import { banner, pageUrls, qrCode } from './terminal'
+import type { Advertised } from '../address/advertisedAddress'
+import { addressChange, banner, qrCode } from './terminal'
 
 const URL = 'http://192.168.1.20:8080/'
 const wide = { isTTY: true, columns: 120, forceQr: false }
 const piped = { isTTY: false, columns: 0, forceQr: false }
-
-describe('pageUrls', () => {
-  const interfaces = {
-    lo: [{ address: '127.0.0.1', family: 'IPv4', internal: true }],
-    eth0: [
-      { address: '192.168.1.20', family: 'IPv4', internal: false },
-      { address: 'fe80::1', family: 'IPv6', internal: false }
-    ]
-  } as unknown as Parameters<typeof pageUrls>[2]
-
-  it('lists local network addresses first when listening on all interfaces', () => {
-    expect(pageUrls('0.0.0.0', 8080, interfaces)).toEqual([URL, 'http://127.0.0.1:8080/'])
-  })
-  it('lists only the given host when listening on one address', () => {
-    expect(pageUrls('127.0.0.1', 8080, interfaces)).toEqual(['http://127.0.0.1:8080/'])
-    expect(pageUrls('::1', 8080, interfaces)).toEqual(['http://[::1]:8080/'])
-  })
-})
 
 describe('QR code', () => {
   it('draws the whole QR code, with two of its squares in each terminal character', () => {
@@ -43,21 +26,62 @@ describe('QR code', () => {
   })
 })
 
+const LOCAL = 'http://127.0.0.1:8080/'
+const onNetwork: Advertised = { url: URL, kind: 'network', source: 'automatic' }
+
 describe('banner', () => {
   const init = {
-    urls: ['http://127.0.0.1:8080/'],
+    address: { current: onNetwork, otherUrls: [LOCAL], teacherUrls: [LOCAL, URL] },
     dataDirectory: './data',
     networkId: 'ab'.repeat(32),
-    pageIsBuilt: true
+    pageIsBuilt: true,
+    secret: 's'.repeat(22)
   }
+  const bannerAt = (change: Partial<Advertised>): string =>
+    banner({ ...init, address: { ...init.address, current: { ...onNetwork, ...change } } }, piped)
 
-  it('shows the URL, the network, the data folder and how to stop the server', () => {
-    const text = banner(init, piped)
-    for (const part of ['http://127.0.0.1:8080/', 'abababababababab', './data', 'Ctrl-C', '--host 0.0.0.0'])
+  it('shows the URL, its QR code, the network, the data folder and how to stop the server', () => {
+    const text = banner(init, wide)
+    for (const part of [`Quorumble is running at ${URL}\n`, 'abababababababab', './data', 'Press Ctrl-C to stop.'])
       expect(text).toContain(part)
-    expect(text).not.toContain('npm run build')
+    expect(text).toContain(qrCode(URL, wide))
+    expect(text).not.toMatch(/npm run build|--host/)
+  })
+  it('gives a terminal the teacher’s address on loopback first, and then for another device', () => {
+    expect(banner(init, wide).match(/\S+teacher=\S+/g)).toEqual(
+      [LOCAL, URL].map(url => `${url}#/class/teacher=${init.secret}`)
+    )
+  })
+  it.each([false, true])('keeps the secret out of redirected output (QR=%s), and says how to get it', forceQr => {
+    const text = banner(init, { ...piped, forceQr })
+    expect(text).not.toContain(init.secret)
+    expect(text).toContain('--teacher-url')
+  })
+  it.each<[Partial<Advertised>, string]>([
+    [{ kind: 'loopback' }, '--host 0.0.0.0'],
+    [{ kind: 'loopback', offline: 'no-network' }, 'Join a network'],
+    [{ kind: 'loopback', offline: 'ipv6-only' }, '--host ::'],
+    [{ kind: 'vpn' }, 'VPN'],
+    [{ kind: 'virtual' }, '--public-url']
+  ])('warns about the address %j', (change, remedy) => {
+    expect(bannerAt(change)).toContain(remedy)
   })
   it('explains how to build the page when it is missing', () => {
     expect(banner({ ...init, pageIsBuilt: false }, piped)).toContain('npm run build')
   })
+})
+
+describe('a change of address', () => {
+  it('shows the new address and its QR code', () => {
+    expect(addressChange(onNetwork, wide)).toContain(`Students now open ${URL}`)
+    expect(addressChange(onNetwork, wide)).toContain(qrCode(URL, wide))
+  })
+  it.each<Partial<Advertised>>([{ isGone: true }, { kind: 'loopback', offline: 'no-network' }])(
+    'offers nothing to open when the address is %j',
+    change => {
+      expect(addressChange({ ...onNetwork, ...change }, wide)).toMatch(
+        /^\n {2}(This machine no longer|No network).*\n$/
+      )
+    }
+  )
 })

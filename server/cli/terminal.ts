@@ -1,35 +1,19 @@
-/** Formats the start-up banner and its QR code for the terminal. */
-import { networkInterfaces } from 'node:os'
-import type { NetworkInterfaceInfo } from 'node:os'
+/** Formats the start-up banner, changes of address and their QR codes for the terminal. */
 import { encodeQR } from 'qr'
+import type { Advertised, AdvertisedAddress } from '../address/advertisedAddress'
+import { teacherUrl } from '../classroom/teacherSecret'
 
 /**
  * The width of the blank border around the QR code, in modules (squares). The standard requires
  * four, but two worked with every phone tested on a dark terminal.
  */
 const QR_BORDER = 2
-const ANY_HOST = new Set(['0.0.0.0', '::'])
 
 export interface Terminal {
   isTTY: boolean
   columns: number
   /** Set by QR=1 to print the code even if the output is not a terminal. */
   forceQr: boolean
-}
-
-/** Returns the URLs at which the page can be opened. The first is the best one to share. */
-export function pageUrls(
-  host: string,
-  port: number,
-  interfaces: NodeJS.Dict<NetworkInterfaceInfo[]> = networkInterfaces()
-): string[] {
-  const url = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${port}/`
-  if (!ANY_HOST.has(host)) return [url(host)]
-  const local = Object.values(interfaces).flatMap(list => list ?? [])
-  const reachable = local
-    .filter(address => !address.internal && address.family === 'IPv4')
-    .map(address => address.address)
-  return [...reachable, '127.0.0.1'].map(url)
 }
 
 /**
@@ -54,26 +38,67 @@ export function qrCode(url: string, terminal: Terminal): string | null {
 
 const halfBlock = (upper: boolean, lower: boolean): string => (upper ? (lower ? '█' : '▀') : lower ? '▄' : ' ')
 
+export interface BannerInit {
+  address: Pick<AdvertisedAddress, 'current' | 'otherUrls' | 'teacherUrls'>
+  dataDirectory: string
+  networkId: string
+  pageIsBuilt: boolean
+  secret: string
+}
+
 /** Returns the text that is printed once the server is running. */
-export function banner(
-  init: { urls: readonly string[]; dataDirectory: string; networkId: string; pageIsBuilt: boolean; secret: string },
-  terminal: Terminal
-): string {
-  const [first = '', ...others] = init.urls
+export function banner(init: BannerInit, terminal: Terminal): string {
+  const { current, otherUrls, teacherUrls } = init.address
+  const [teacher, otherDevice] = teacherUrls.map(url => teacherUrl(url, init.secret))
   const lines = [
+    `Quorumble is running at ${current.url}`,
+    ...otherUrls.map((url, index) => `${(index === 0 ? 'It also listens at' : '').padEnd(23)} ${url}`),
+    // Redirected output ends up in logs, which more people can read than may control the class.
+    terminal.isTTY
+      ? `To teach a class, open  ${teacher}`
+      : "To teach a class, get the teacher's address: run the same command with --teacher-url added.",
+    ...(terminal.isTTY && otherDevice !== undefined ? [`or, on another device,  ${otherDevice}`] : []),
     '',
-    `  Quorumble is running at ${first}`,
-    ...others.map(url => `                          ${url}`),
-    `  To teach a class, open    ${first}#/class/teacher=${init.secret}`,
-    '',
-    '  This port serves the page, the relay, the bootstrap data, an archive node and the HTTP API (api/status).',
-    `  Network ${init.networkId.slice(0, 16)}, data in ${init.dataDirectory}.`
+    'This port serves the page, the relay, the bootstrap data, an archive node and the HTTP API (api/status).',
+    `Network ${init.networkId.slice(0, 16)}, data in ${init.dataDirectory}.`,
+    ...(init.pageIsBuilt ? [] : ['The page is not built: run "npm run build", or start with "npm start".']),
+    ...warningsAbout(current),
+    'Press Ctrl-C to stop.'
   ]
-  if (!init.pageIsBuilt) lines.push('  The page is not built: run "npm run build", or start with "npm start".')
-  if (init.urls.length === 1 && /\/\/(127\.|localhost|\[::1\])/.test(first))
-    lines.push('  Only this machine can connect. To allow the local network, run: npm start -- --host 0.0.0.0')
-  lines.push('  Press Ctrl-C to stop.', '')
-  const code = qrCode(first, terminal)
-  if (code !== null) lines.push(code, '')
-  return lines.join('\n')
+  return paragraph(lines, qrCode(current.url, terminal))
+}
+
+/** Returns the text that is printed when the advertised address changes. */
+export function addressChange(advertised: Advertised, terminal: Terminal): string {
+  const { url, kind, isGone } = advertised
+  if (isGone || kind === 'loopback') return paragraph(warningsAbout(advertised), null)
+  return paragraph(
+    [`The address has changed. Students now open ${url}`, ...warningsAbout(advertised)],
+    qrCode(url, terminal)
+  )
+}
+
+const WARNINGS = {
+  'no-network':
+    'No network address was found, so only this machine can connect. Join a network, or give the address with --public-url.',
+  'ipv6-only': 'This network offers only IPv6. To let other devices connect, start the server with --host ::',
+  loopback: 'Only this machine can connect. To allow the local network, run: npm start -- --host 0.0.0.0',
+  'link-local': 'No router gave this machine an address, so other devices may not reach it. Check the network.',
+  vpn: "This address belongs to a VPN. If students are not on it, choose another on the teacher's screen or give --public-url.",
+  virtual:
+    'This address belongs to a container or virtual machine. If students cannot open it, give their address with --public-url.'
+}
+
+function warningsAbout({ url, kind, offline, source, isGone }: Advertised): string[] {
+  if (isGone)
+    return [
+      `This machine no longer has the address of ${url}. Restart the server with --host 0.0.0.0, which follows the network.`
+    ]
+  const problem = offline ?? kind
+  return problem === 'network' || source === 'public-url' ? [] : [WARNINGS[problem]]
+}
+
+function paragraph(lines: readonly string[], code: string | null): string {
+  const indented = lines.map(line => (line === '' ? '' : `  ${line}`))
+  return ['', ...indented, '', ...(code === null ? [] : [code, ''])].join('\n')
 }

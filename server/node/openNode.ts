@@ -70,7 +70,7 @@ export async function openNode(
     secretKey: identity.secretKey,
     networkId,
     listenPort: 0,
-    announce: announcedAddresses(options),
+    announce: publicMultiaddrs(options),
     relays: room?.relays
   })
   const fast = createNodeFastVerifier()
@@ -119,14 +119,4 @@ async function createAndStoreGenesis(
   )
   await store.init(bytes)
   return bytes
-}
-
-/**
- * Returns the addresses that the node announces to its peers, at which the tabs of another server
- * of the room connect to this one. This server's own tabs get an address from /api/bootstrap.
- */
-function announcedAddresses(options: ServerOptions): string[] {
-  const addresses = publicMultiaddrs(options)
-  // The last of several addresses is loopback, which would lead another device to itself.
-  return addresses.slice(0, Math.max(1, addresses.length - 1))
 }

@@ -1,11 +1,33 @@
+/** Spells the addresses of the server's port as multiaddrs. */
 import { isIP } from 'node:net'
+import { hostAddresses, listensEverywhere, localHost } from '../address/hostAddresses'
+import { listAdapters, NO_ROUTING } from '../address/systemNetwork'
 import type { ServerOptions } from '../cli/options'
-import { pageUrls } from '../cli/terminal'
 
-/** Returns the multiaddrs of the server's port. The last is on loopback if it listens there. */
-export function publicMultiaddrs({ host, port }: Pick<ServerOptions, 'host' | 'port'>): string[] {
-  return pageUrls(host, port).map(url => {
-    const name = new URL(url).hostname.replace(/^\[|\]$/g, '')
-    return `/${{ 4: 'ip4', 6: 'ip6' }[isIP(name)] ?? 'dns4'}/${name}/tcp/${port}/ws`
-  })
+/**
+ * Returns the addresses that the node announces to its peers, at which the tabs of another server
+ * of the room connect to this one. This server's own tabs get an address from /api/bootstrap.
+ */
+export function publicMultiaddrs(
+  { host, port, publicUrl }: Pick<ServerOptions, 'host' | 'port' | 'publicUrl'>,
+  adapters = listAdapters()
+): string[] {
+  const own = hostAddresses(host, adapters, NO_ROUTING).map(address => webSocketMultiaddr(address.host, port))
+  const all = publicUrl === undefined ? own : [multiaddrOfUrl(new URL(publicUrl)), ...own]
+  // The last of several addresses is loopback, which would lead another device to itself.
+  return [...new Set(listensEverywhere(host) && all.length > 1 ? all.slice(0, -1) : all)]
+}
+
+/** Returns the address at which this machine reaches the server, whichever network it is on. */
+export const localMultiaddr = (host: string, port: number): string => webSocketMultiaddr(localHost(host), port)
+
+function multiaddrOfUrl({ hostname, pathname, port, protocol }: URL): string {
+  const isSecure = protocol === 'https:'
+  const address = webSocketMultiaddr(hostname, Number(port || (isSecure ? 443 : 80)), isSecure)
+  return pathname === '/' ? address : `${address}/http-path/${encodeURIComponent(pathname.slice(1))}`
+}
+
+function webSocketMultiaddr(host: string, port: number, isSecure = false): string {
+  const name = host.replace(/^\[|\]$/g, '')
+  return `/${{ 4: 'ip4', 6: 'ip6' }[isIP(name)] ?? 'dns4'}/${name}/tcp/${port}${isSecure ? '/tls' : ''}/ws`
 }

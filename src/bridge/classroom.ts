@@ -4,6 +4,7 @@
  * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
 import type { ExperimentName, Obstacle } from '../core/classroom/readiness'
+import type { ClassAddress } from './classAddress'
 import type { Hex } from './hex'
 import type { SimulationView } from './simulatedStudents'
 
@@ -351,6 +352,8 @@ export type TeacherCommand =
   | { kind: 'simulate'; count: number }
   /** Makes a simulated student volunteer for the running Byzantine experiment. */
   | { kind: 'volunteer' }
+  /** Chooses one of the server's addresses for the class. Null leaves the choice to the server. */
+  | { kind: 'address'; address: string | null }
   | { kind: 'next' }
   /** Forces a restart of a paused room. */
   | { kind: 'restart' }
@@ -372,6 +375,8 @@ export interface ClassUpdate {
   token?: string
   /** Sent only in reply to the teacher's `results` command. */
   results?: ClassResults
+  /** Sent only by a server, to the projector view and the teacher's screen. */
+  advertised?: ClassAddress
 }
 
 /**

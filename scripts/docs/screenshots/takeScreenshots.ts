@@ -20,6 +20,7 @@ import { joinTab, status, waitForStatus } from '../../../e2e/support/node'
 import { openPage } from '../../../e2e/support/page'
 import { startServer } from '../../../e2e/support/server'
 import type { RunningServer } from '../../../e2e/support/server'
+import { teacherUrlOf } from '../../../e2e/support/teacherUrl'
 import { waitFor } from '../../../e2e/support/wait'
 import { Camera } from './camera'
 import { captureLab } from './labScreenshots'
@@ -278,10 +279,7 @@ async function capturePhone(camera: Camera, browser: Browser, server: RunningSer
  */
 async function captureClass(camera: Camera, browser: Browser, server: RunningServer, student: Page): Promise<void> {
   const projector = await openPage(await newContext(browser, server.url), `${server.url}/#/class`)
-  const teacher = await openPage(
-    await newContext(browser, server.url),
-    /http\S+#\/class\/teacher=[\w-]+/.exec(server.output())![0]
-  )
+  const teacher = await openPage(await newContext(browser, server.url), await teacherUrlOf(server))
   await projector
     .locator('.projector .state')
     .nth(TABS - 1)

@@ -16,6 +16,7 @@ import type { ClassBoard, ExperimentName, TeacherCommand } from '../../../src/br
 import type { AgentView } from '../../../src/bridge/views'
 import { findFreePort } from '../../../src/platform/server/freePort'
 import { simulatedDirectory } from '../../node/dataDirectory'
+import { readTeacherSecret } from '../teacherSecret'
 
 const MAIN = fileURLToPath(new URL('../../main.ts', import.meta.url))
 const STUDENTS = 6
@@ -44,10 +45,11 @@ async function startServer(): Promise<void> {
   server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
   let output = ''
   server.stdout!.on('data', (chunk: Buffer) => (output += chunk.toString()))
-  while ((secret = /teacher=(\S+)\s/.exec(output)?.[1]) === undefined) {
+  while (!output.includes('Press Ctrl-C to stop.')) {
     if (server.exitCode !== null) throw new Error(`The server did not start: ${output}`)
     await sleep(100)
   }
+  secret = await readTeacherSecret(data)
 }
 
 async function stopServer(signal: NodeJS.Signals): Promise<number | null> {
