@@ -159,12 +159,14 @@ export interface SharedCheckpoint extends Checkpoint {
  *   the peer ids whose commands are accepted. It is null if there is no server and the room's
  *   founder directs the class.
  * - `host`: hosts the class in this tab, which founded the room.
+ * - `leaveThrough`: connects to the node's server at this new multiaddr and says goodbye there.
  */
 export type ClassroomRequest =
   | { say: string }
   | { tell: 'blocks' }
   | { follow: SignedPayload | null; servers: readonly string[] | null }
   | { host: true }
+  | { leaveThrough: string }
 export type ClassroomResponse = SignedPayload | StudentReport | null
 
 export interface NodeApi {

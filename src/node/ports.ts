@@ -93,6 +93,11 @@ export interface Network {
    * An empty list heals the partition.
    */
   cut(peers: readonly PeerId[]): void
+  /**
+   * Reconnects to a known relay at this multiaddr, which ends in the relay's peer id. A network
+   * without relays lacks this method.
+   */
+  moveRelay?(address: string): void
   /** Reports a peer that sent invalid data. The adapter lowers its score and may disconnect it. */
   penalise(peer: PeerId, reason: string): void
   stop(): Promise<void>

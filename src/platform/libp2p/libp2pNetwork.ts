@@ -225,6 +225,11 @@ export class Libp2pNetwork implements Network {
     this.#upkeep()
   }
 
+  moveRelay(address: string): void {
+    this.#relays.move(address)
+    this.#upkeep()
+  }
+
   penalise(peer: PeerId, _reason: string): void {
     this.#parts.penalties.add(peer, Date.now())
   }

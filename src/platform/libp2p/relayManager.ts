@@ -85,6 +85,17 @@ export class RelayManager {
     return this.#relays.flatMap(({ connection, isDiscovered }) => (isDiscovered ? [] : (connection ?? [])))
   }
 
+  /** Replaces the addresses of the relay whose peer id ends `address`, and drops its connection. */
+  move(address: string): void {
+    const [moved] = parseAddress(address)
+    const relay = moved && this.#relays.find(({ peer }) => peer !== null && peer === peerIdIn(moved))
+    if (moved === undefined || relay === undefined) return
+    relay.addresses = [moved]
+    relay.backoff.recordSuccess()
+    // A connection to the old address can look open for many seconds, and a dial would reuse it.
+    relay.connection?.abort(new Error('the relay has a new address'))
+  }
+
   /** Whether the peer is a relay that this node is connected to. */
   isRelay(peer: string): boolean {
     return this.#relays.some(({ connection }) => connection?.remotePeer.toString() === peer)

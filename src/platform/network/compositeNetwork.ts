@@ -114,6 +114,10 @@ export class CompositeNetwork implements Network {
     for (const network of this.#running) network.cut(peers)
   }
 
+  moveRelay(address: string): void {
+    for (const network of this.#running) network.moveRelay?.(address)
+  }
+
   penalise(peer: PeerId, reason: string): void {
     for (const network of this.#running) network.penalise(peer, reason)
   }

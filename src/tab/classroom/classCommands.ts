@@ -12,6 +12,7 @@ import { studentReportOf } from '../../node/classroom/studentReport'
 import { NetworkFaultInjector } from '../../node/runtime/classroom/networkFaultInjector'
 import { peerIdOfPublicKey } from '../../node/peerIds'
 import { systemClock } from '../../platform/systemClock'
+import { leaveThrough } from './leaveThrough'
 import { hostClass } from './tabClassHost'
 import type { KeyedStore, OpenedNode } from '../openNode'
 
@@ -54,6 +55,7 @@ export async function handleClassRequest(
     await hostClass(node, await signerOf(node))
     return OK
   }
+  if ('leaveThrough' in request) return leaveThrough(node, request.leaveThrough)
   if ('tell' in request)
     return { ok: true, value: studentReportOf(node.runtime, injectors.get(node)?.isPartitioned === true) }
   const { network, runtime } = node

@@ -102,6 +102,7 @@ export class DeferredNetwork implements Network {
   links = (): PeerLink[] => this.inner.links().filter(({ peerId }) => this.#isAllowed(peerId))
   info: Network['info'] = () => this.inner.info()
   cut: Network['cut'] = peers => this.inner.cut(peers)
+  moveRelay = (address: string): void => this.inner.moveRelay?.(address)
   penalise: Network['penalise'] = (peer, reason) => this.inner.penalise(peer, reason)
   stop: Network['stop'] = () => this.inner.stop()
 }

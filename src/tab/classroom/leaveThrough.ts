@@ -1,0 +1,54 @@
+/**
+ * Lets a node leave in good order after its server has moved to another address. Its key cannot
+ * follow, because a browser stores it for the old address only. With the node's goodbye, the room
+ * can replace it by a recovery checkpoint (R14) and needs no forced restart.
+ */
+import type { Result } from '../../bridge/api'
+import { goodbyeHelps } from '../../node/recovery/goodbye'
+import type { OpenedNode } from '../openNode'
+
+/** Covers a dial of the old address that is still under way, and two dials of the new one. */
+const CONNECT_TIMEOUT_MS = 20_000
+/** The longest wait for the server to fetch the blocks that were finalised without it. */
+const CATCH_UP_TIMEOUT_MS = 15_000
+/**
+ * A node abstains only if it has heard from the authority lately (R13). This wait covers one of the
+ * authority's presence messages, which come every two slots.
+ */
+const PRESENCE_WAIT_SLOTS = 3
+/** The time for a goodbye to be stored and sent, and to be repeated once. */
+const GOODBYE_MS = 1000
+/** How often the node's state is checked while it waits for the server. */
+const POLL_INTERVAL_MS = 100
+
+const NOT_FOUND: Result<null> = { ok: false, code: 'no-server', message: 'The server does not answer at this address.' }
+
+const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))
+
+async function becomesTrue(condition: () => boolean, timeoutMs: number): Promise<boolean> {
+  const deadline = Date.now() + timeoutMs
+  while (!condition() && Date.now() < deadline) await sleep(POLL_INTERVAL_MS)
+  return condition()
+}
+
+/** @param address the server's new multiaddr, which ends in its peer id */
+export async function leaveThrough({ network, runtime }: OpenedNode, address: string): Promise<Result<null>> {
+  const server = address.split('/p2p/')[1]
+  const relay = () => network.info().relays.find(each => each.address.endsWith(`/p2p/${server}`))
+  const previous = relay()?.address
+  if (previous === undefined) return NOT_FOUND
+  network.moveRelay(address)
+  if (!(await becomesTrue(() => relay()?.state === 'connected', CONNECT_TIMEOUT_MS))) {
+    network.moveRelay(previous)
+    return NOT_FOUND
+  }
+  const { finalHeight } = runtime.status()
+  await becomesTrue(
+    () => runtime.slices().peers.some(peer => peer.peerId === server && (peer.finalHeight ?? -1) >= finalHeight),
+    CATCH_UP_TIMEOUT_MS
+  )
+  await sleep(Math.min(CATCH_UP_TIMEOUT_MS, PRESENCE_WAIT_SLOTS * (runtime.slices().round?.slotMs ?? 0)))
+  if (goodbyeHelps(runtime.status())) await runtime.submit({ kind: 'leave' })
+  await sleep(GOODBYE_MS)
+  return { ok: true, value: null }
+}
