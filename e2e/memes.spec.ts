@@ -494,16 +494,16 @@ describe('hostile memes', () => {
       Buffer.from(
         '<svg xmlns="http://www.w3.org/2000/svg" onload="window.pwned=1"><image href="https://evil.example/x.png"/></svg>'
       ),
-      /Only PNG, JPEG, WebP and GIF files can be opened/
+      /This file is not a picture that can be opened/
     ],
     [
       'page.png',
       Buffer.from('<!doctype html><script>window.pwned=1</script>'),
-      /Only PNG, JPEG, WebP and GIF files can be opened/
+      /This file is not a picture that can be opened/
     ],
     ['huge.png', pngBomb(20_000), /This picture is too large/],
     ['cut.png', pngBomb(64).subarray(0, 50), /cannot read this picture/],
-    ['fat.png', Buffer.concat([pngBomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
+    ['fat.png', Buffer.concat([pngBomb(64), Buffer.alloc(135_000_000)]), /larger than 128 MB/]
   ] as const)('rejects a hostile picture (%s) with an explanation', (name, buffer, message) =>
     report(`hostile ${name}`, async () => {
       const [page] = pages as [Page, Page, Page]

@@ -103,16 +103,23 @@ export const memeText = {
   picture: {
     lead: 'Use your own picture as the background. The chain stores only drawing instructions, so a meme with your own picture can be saved as a PNG but not published.',
     choose: 'Choose a picture',
+    opening: 'Opening the picture…',
     drop: 'Remove the picture',
     facts: (width: number, height: number, bytes: number) =>
       `${width} × ${height}, ${byteSize(bytes)} after compression on this device.`,
     inUse:
       'A meme that uses your own picture cannot be published. Remove the picture to publish the meme, or save the meme as a PNG.',
     rejected: {
-      'not-a-picture': 'Only PNG, JPEG, WebP and GIF files can be opened. Convert a HEIC or RAW photo to JPEG first.',
-      'too-large-file': 'The file is larger than 32 MB. Choose a smaller one.',
+      'empty-file': 'This file is empty. If the photo is stored in the cloud, download it to this device first.',
+      'not-a-picture':
+        'This file is not a picture that can be opened. Choose a JPEG, PNG, WebP, GIF, AVIF or HEIC file.',
+      raw: 'This is a RAW or TIFF file. Export it as JPEG from your photo app, or take a screenshot of it.',
+      video: 'This is a video. Pause it at the moment you want, take a screenshot, and choose that.',
+      heic: 'This browser cannot read this HEIC photo. Export it as JPEG or take a screenshot of it. On an iPhone, Settings › Camera › Formats › Most Compatible saves new photos as JPEG.',
+      avif: 'This browser cannot read this AVIF picture. Export it as JPEG or take a screenshot of it.',
+      'too-large-file': 'The file is larger than 128 MB. Choose a smaller one.',
       'too-many-pixels':
-        'This picture is too large. The limits are 65 megapixels for JPEG, 16 megapixels for other formats, and 16,384 pixels per side. Choose a smaller one.',
+        'This picture is too large. The limits are 210 megapixels for JPEG, 65 for HEIC and AVIF, 16 for other formats, and 16,384 pixels per side. Choose a smaller one, or take a screenshot of it.',
       'cannot-decode':
         'The browser cannot read this picture. It may be damaged, or too large for this device. Choose another one.',
       'too-large-encoded': 'This picture cannot be compressed to less than 100 kB. Choose a simpler one.'

@@ -29,14 +29,9 @@
   <p class="muted small">{text.lead}</p>
   <label class="button">
     {text.choose}
-    <input
-      class="visually-hidden"
-      type="file"
-      accept="image/png,image/jpeg,image/webp,image/gif"
-      onchange={open}
-      disabled={busy}
-    />
+    <input class="visually-hidden" type="file" accept="image/*" onchange={open} disabled={busy} />
   </label>
+  <p class={['muted', !busy && 'visually-hidden']} role="status">{busy ? text.opening : ''}</p>
   {#if studio.backdrop}
     <p>{text.facts(studio.backdrop.bitmap.width, studio.backdrop.bitmap.height, studio.backdrop.bytes)}</p>
     <button class="button" type="button" onclick={() => (studio.backdrop = null)}>{text.drop}</button>

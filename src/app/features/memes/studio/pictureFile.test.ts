@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { FILE_BYTES_MAX, backgroundFor, openPicture, checkPictureFile, pictureSize } from './pictureFile'
+import { FILE_BYTES_MAX, backgroundFor, openPicture, checkPictureFile } from './pictureFile'
+import { pictureSize } from './pictureHeader'
 
 const bytesOf = (...parts: (string | number[])[]) => {
   const bytes = parts.flatMap(part =>
@@ -32,6 +34,18 @@ const webpLossless = (w: number, h: number) => {
 const webpLossy = (w: number, h: number) =>
   bytesOf('RIFF', u32(0), 'WEBPVP8 ', u32(10), [0, 0, 0, 0x9d, 0x01, 0x2a], le16(w), le16(h))
 
+const box = (type: string, ...parts: number[][]) => [
+  ...u32(8 + parts.flat().length),
+  ...Buffer.from(type),
+  ...parts.flat()
+]
+const ftyp = (brand: string) => box('ftyp', [...Buffer.from(brand)], u32(0))
+const heif = (brand: string, ...sizes: number[][]) =>
+  bytesOf(
+    ftyp(brand),
+    box('meta', u32(0), box('iprp', box('ipco', ...sizes.map(size => box('ispe', u32(0), ...size.map(u32))))))
+  )
+
 describe('checking a picture file’s header before decoding', () => {
   it.each([
     ['png', png],
@@ -51,7 +65,8 @@ describe('checking a picture file’s header before decoding', () => {
     ['jpeg', jpeg(20_000, 20_000)],
     ['webp', webpX(20_000, 20_000)],
     ['lossless webp', webpLossless(16_384, 16_384)],
-    ['a 108-megapixel JPEG', jpeg(12_000, 9000)],
+    ['a square JPEG of the longest side', jpeg(16_384, 16_384)],
+    ['an AVIF whose thumbnail is listed first', heif('avif', [160, 120], [16_000, 16_000])],
     ['a PNG as large as a photograph', png(8000, 6000)],
     ['a very wide PNG that is one pixel high', png(20_000, 1)],
     ['a PNG whose pixel count overflows 32 bits', png(0xffff_ffff, 0xffff_ffff)]
@@ -64,17 +79,41 @@ describe('checking a picture file’s header before decoding', () => {
     ['an HTML page', bytesOf('<!doctype html><script>alert(1)</script>')],
     ['an SVG with a byte order mark', bytesOf([0xef, 0xbb, 0xbf], '<svg onload=alert(1)>')],
     ['a zip', bytesOf('PK', [3, 4])],
-    ['an empty file', new Uint8Array(0)],
     ['a truncated PNG', png(10, 10).subarray(0, 20)],
-    ['a picture with zero width', png(0, 10)],
-    ['a JPEG without dimensions', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16))],
-    ['a JPEG with a zero-length segment', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(0), new Array<number>(40).fill(0xff))]
+    ['a picture with zero width', png(0, 10)]
   ])('rejects %s as not a picture', (_, head) => expect(checkPictureFile(1000, head)).toBe('not-a-picture'))
+
+  it.each([
+    ['no dimensions', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16))],
+    ['a zero-length segment', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(0), new Array<number>(40).fill(0xff))]
+  ])('reports a JPEG with %s as damaged', (_, head) => expect(checkPictureFile(1000, head)).toBe('cannot-decode'))
+
+  it.each(['heic', 'avif'])('reads the dimensions of a real %s file', type => {
+    const file = readFileSync(new URL(`../../../testing/photos/photo.${type}`, import.meta.url))
+    expect(pictureSize(file)).toMatchObject({ type, width: 80 })
+    expect(checkPictureFile(3_000_000, heif(type, [512, 512], [8064, 6048]))).toBeNull()
+  })
+
+  it.each([
+    ['DNG', bytesOf('II*', [0]), 'raw'],
+    ['NEF', bytesOf('MM', [0], '*'), 'raw'],
+    ['CR3', bytesOf(ftyp('crx ')), 'raw'],
+    ['RAF', bytesOf('FUJIFILMCCD-RAW'), 'raw'],
+    ['MOV', bytesOf(ftyp('qt  ')), 'video'],
+    ['MP4', bytesOf(ftyp('isom')), 'video'],
+    ['WebM', bytesOf([0x1a, 0x45, 0xdf, 0xa3]), 'video']
+  ])('names the format of a %s file, however large it is', (_, head, error) =>
+    expect(checkPictureFile(2 * FILE_BYTES_MAX, head)).toBe(error)
+  )
+
+  it('reports an empty file', async () => expect(await openPicture(new Blob([]))).toBe('empty-file'))
 
   it.each([
     [5712, 4284],
     [8064, 6048],
     [9248, 6936],
+    [12_000, 9000],
+    [16_320, 12_240],
     [16_382, 3628]
   ])('accepts a phone photograph of %i × %i pixels', (width, height) =>
     expect(checkPictureFile(20_000_000, jpeg(width, height))).toBeNull()

@@ -1,103 +1,54 @@
 /**
  * Opens a picture file from the user's device.
  *
- * The header is checked before anything is decoded, so a decompression bomb or a picture of 20,000
- * × 20,000 pixels is rejected by its declared size. Only PNG, JPEG, WebP and GIF are accepted,
- * which excludes SVG and HTML. An accepted picture is re-encoded, so none of its metadata or
- * original bytes remain.
+ * The header is checked before anything is decoded, so a decompression bomb is rejected by its
+ * declared size. Only raster formats are accepted, which excludes SVG and HTML. An accepted picture
+ * is re-encoded, so none of its metadata, such as the location, or original bytes remain.
  */
+import { jpegOrientation } from './jpegHeader'
+import { isJpeg, pictureSize, unsupportedFormat, type PictureSize } from './pictureHeader'
+import { decodeReducedJpeg } from './reducedJpeg'
 
-/** The largest file that is read. A 48-megapixel photograph is about half this size. */
-export const FILE_BYTES_MAX = 32 * 1024 * 1024
-/** The most pixels that are decoded, which limits the bitmap to 64 MB of memory. */
-const PIXELS_MAX = 16_000_000
+/** The largest picture file that is read. It leaves room for a detailed 200-megapixel photograph. */
+export const FILE_BYTES_MAX = 128 * 1024 * 1024
+/** The most pixels of a PNG, GIF or WebP picture, which limits the bitmap to 64 MB of memory. */
+const DRAWING_PIXELS_MAX = 16_000_000
 /**
- * The higher pixel limit for JPEGs. Phone cameras produce up to 64 megapixels, and the decoded
- * bitmap is released immediately.
+ * The most pixels of a photograph that the browser decodes at full size. The bitmap takes 260 MB
+ * and is released immediately.
  */
-const JPEG_PIXELS_MAX = 65_000_000
+const PHOTO_PIXELS_MAX = 65_000_000
+/** The most pixels of a JPEG, which can be decoded at a reduced size. Phones reach 200 million. */
+const JPEG_PIXELS_MAX = 210_000_000
+const PIXELS_MAX: Record<PictureSize['type'], number> = {
+  png: DRAWING_PIXELS_MAX,
+  gif: DRAWING_PIXELS_MAX,
+  webp: DRAWING_PIXELS_MAX,
+  heic: PHOTO_PIXELS_MAX,
+  avif: PHOTO_PIXELS_MAX,
+  jpeg: JPEG_PIXELS_MAX
+}
 /** The longest side in pixels, which is enough for a panorama. */
 const SIDE_MAX = 16_384
 /** Limits for the re-encoded picture: its size in bytes and its side length in pixels. */
 const ENCODED_BYTES_MAX = 100 * 1024
 const ENCODED_SIDE = 1024
-/**
- * How much of a file is searched for its dimensions. In a JPEG, they follow the thumbnail and the
- * colour profile.
- */
+/** How much of a file is read to identify it. */
 const HEADER_BYTES = 512 * 1024
 const QUALITIES = [0.9, 0.8, 0.65, 0.5, 0.35] as const
 const SIDES = [ENCODED_SIDE, 768, 512] as const
 
 export type PictureError =
+  | 'empty-file'
   | 'not-a-picture'
+  | 'raw'
+  | 'video'
+  | 'heic'
+  | 'avif'
   | 'too-large-file'
   | 'too-many-pixels'
   | 'cannot-decode'
   | 'too-large-encoded'
-
-export interface PictureSize {
-  type: 'png' | 'jpeg' | 'webp' | 'gif'
-  width: number
-  height: number
-}
-
-const ascii = (bytes: Uint8Array, at: number, length: number): string =>
-  String.fromCharCode(...bytes.subarray(at, at + length))
-
-/**
- * Finds a JPEG's dimensions by skipping from segment to segment. They are in the first segment with
- * a marker from C0 to CF, except C4, C8 and CC (ITU T.81, table B.1).
- */
-function jpegSize(bytes: Uint8Array, view: DataView): PictureSize | null {
-  for (let at = 2; at + 9 < bytes.length;) {
-    if (bytes[at] !== 0xff) return null
-    const marker = bytes[at + 1]!
-    if (marker === 0xff) {
-      at++
-      continue
-    }
-    if (marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker))
-      return { type: 'jpeg', width: view.getUint16(at + 7), height: view.getUint16(at + 5) }
-    const length = view.getUint16(at + 2)
-    if (length < 2) return null
-    at += 2 + length
-  }
-  return null
-}
-
-function webpSize(bytes: Uint8Array, view: DataView): PictureSize | null {
-  const kind = ascii(bytes, 12, 4)
-  if (kind === 'VP8X')
-    return {
-      type: 'webp',
-      width: 1 + (view.getUint32(24, true) & 0xffffff),
-      height: 1 + (view.getUint32(26, true) >>> 8)
-    }
-  if (kind === 'VP8L') {
-    const bits = view.getUint32(21, true)
-    return { type: 'webp', width: 1 + (bits & 0x3fff), height: 1 + ((bits >>> 14) & 0x3fff) }
-  }
-  return kind === 'VP8 '
-    ? { type: 'webp', width: view.getUint16(26, true) & 0x3fff, height: view.getUint16(28, true) & 0x3fff }
-    : null
-}
-
-/**
- * Reads a picture's type and dimensions from its first bytes. Returns null if the format is
- * unsupported or the header is truncated.
- */
-export function pictureSize(bytes: Uint8Array): PictureSize | null {
-  if (bytes.length < 30) return null
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  if (ascii(bytes, 0, 8) === '\x89PNG\r\n\x1a\n' && ascii(bytes, 12, 4) === 'IHDR')
-    return { type: 'png', width: view.getUint32(16), height: view.getUint32(20) }
-  if (/^GIF8[79]a$/.test(ascii(bytes, 0, 6)))
-    return { type: 'gif', width: view.getUint16(6, true), height: view.getUint16(8, true) }
-  if (bytes[0] === 0xff && bytes[1] === 0xd8) return jpegSize(bytes, view)
-  if (ascii(bytes, 0, 4) === 'RIFF' && ascii(bytes, 8, 4) === 'WEBP') return webpSize(bytes, view)
-  return null
-}
 
 /**
  * Checks whether a file is safe to decode.
@@ -106,11 +57,13 @@ export function pictureSize(bytes: Uint8Array): PictureSize | null {
  * @returns The reason for rejecting the file, or null if it can be opened.
  */
 export function checkPictureFile(fileBytes: number, head: Uint8Array): PictureError | null {
+  if (fileBytes === 0) return 'empty-file'
+  const unsupported = unsupportedFormat(head)
+  if (unsupported !== null) return unsupported
   if (fileBytes > FILE_BYTES_MAX) return 'too-large-file'
   const size = pictureSize(head)
-  if (size === null || size.width === 0 || size.height === 0) return 'not-a-picture'
-  const maxPixels = size.type === 'jpeg' ? JPEG_PIXELS_MAX : PIXELS_MAX
-  return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > maxPixels
+  if (size === null || size.width === 0 || size.height === 0) return isJpeg(head) ? 'cannot-decode' : 'not-a-picture'
+  return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > PIXELS_MAX[size.type]
     ? 'too-many-pixels'
     : null
 }
@@ -130,16 +83,55 @@ export async function openPicture(file: Blob): Promise<LocalPicture | PictureErr
   return decodeAndShrink(file).catch(() => 'cannot-decode')
 }
 
+const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer())
+
 async function decodeAndShrink(file: Blob): Promise<LocalPicture | PictureError> {
-  const head = new Uint8Array(await file.slice(0, HEADER_BYTES).arrayBuffer())
-  const error = checkPictureFile(file.size, head)
+  let bytes = await bytesOf(file.slice(0, HEADER_BYTES))
+  // A portrait photograph can have megabytes of depth data before its dimensions.
+  if (isJpeg(bytes) && file.size <= FILE_BYTES_MAX) bytes = await bytesOf(file)
+  const error = checkPictureFile(file.size, bytes)
   if (error !== null) return error
-  const decoded = await createImageBitmap(new Blob([file], { type: `image/${pictureSize(head)!.type}` }))
+  const { type, width, height } = pictureSize(bytes)!
+  let decoded =
+    width * height > PHOTO_PIXELS_MAX
+      ? null
+      : await createImageBitmap(new Blob([file], { type: `image/${type}` })).catch(() => null)
+  // This also rescues a smaller photograph on a device that lacks the memory for its bitmap.
+  if (type === 'jpeg') decoded ??= await reducedBitmap(bytes)
+  if (decoded === null) return type === 'heic' || type === 'avif' ? type : 'cannot-decode'
   try {
     return await encodeSmall(decoded)
   } finally {
     decoded.close()
   }
+}
+
+/** The linear transforms that turn a picture upright, for the EXIF orientations from 1 to 8. */
+const UPRIGHT_TRANSFORMS = [
+  [1, 0, 0, 1],
+  [-1, 0, 0, 1],
+  [-1, 0, 0, -1],
+  [1, 0, 0, -1],
+  [0, 1, 1, 0],
+  [0, 1, -1, 0],
+  [0, -1, -1, 0],
+  [0, -1, 1, 0]
+] as const
+
+/** Returns the upright central square of a JPEG, at an eighth of its size. */
+async function reducedBitmap(bytes: Uint8Array): Promise<ImageBitmap | null> {
+  const pixels = await decodeReducedJpeg(bytes)
+  if (pixels === null) return null
+  const { rgba, width, height } = pixels
+  const stored = await createImageBitmap(new ImageData(rgba, width, height))
+  const side = Math.min(width, height)
+  const canvas = new OffscreenCanvas(side, side)
+  const context = canvas.getContext('2d')!
+  const [a, b, c, d] = UPRIGHT_TRANSFORMS[jpegOrientation(bytes) - 1]!
+  context.setTransform(a, b, c, d, side / 2, side / 2)
+  context.drawImage(stored, -width / 2, -height / 2)
+  stored.close()
+  return canvas.transferToImageBitmap()
 }
 
 const [LIGHT_BACKGROUND, DARK_BACKGROUND] = ['#ffffff', '#16181f']
