@@ -135,7 +135,7 @@ describe('a class', () => {
       await devtools.send('Emulation.setAutoDarkModeOverride', { enabled: mode === 'forced dark' })
       for (const theme of ['light', 'dark']) {
         await page.evaluate(name => (document.documentElement.dataset.theme = name), theme)
-        const png = await page.locator('.projector svg[shape-rendering=crispEdges]').first().screenshot()
+        const png = await page.locator('.projector .qr img').first().screenshot()
         const row = await reader.evaluate(
           async bytes => {
             const bitmap = await createImageBitmap(new Blob([Uint8Array.from(bytes)]))

@@ -61,7 +61,7 @@ const SCREENS: Screen[] = [
     },
     ready: FINAL_BLOCK
   },
-  { name: 'invite', reach: click(/^Invite/), ready: '.qr svg' },
+  { name: 'invite', reach: click(/^Invite/), ready: '.qr img' },
   { name: 'studio', reach: '#/memes', ready: '.studio canvas' },
   {
     name: 'studio-published',

@@ -251,7 +251,7 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await camera.take(page, 'agent', 'main section')
   await goTo(page, '#/')
   await page.getByRole('button', { name: /^Invite/ }).click()
-  await camera.take(page, 'invite', '.qr svg')
+  await camera.take(page, 'invite', '.qr img')
   await closeDialog(page)
 }
 

@@ -4,24 +4,33 @@
   /**
    * Renders an address as a QR code. `plain` lowers the error correction, which gives fewer and
    * larger squares that scan from further away.
+   *
+   * Cameras expect black on white. The code is a bitmap, because dark-mode extensions and high
+   * contrast recolour shapes, and printing drops backgrounds.
    */
   let { text, label, plain = false }: { text: string; label: string; plain?: boolean } = $props()
-  const modules = $derived(encodeQR(text, 'raw', { border: 2, ...(plain && { ecc: 'low' as const }) }))
-  const path = $derived(modules.flatMap((row, y) => row.map((on, x) => (on ? `M${x} ${y}h1v1h-1z` : ''))).join(''))
+  /** Several pixels per square keep the edges sharp in PDF viewers, which smooth images. */
+  const PIXELS_PER_MODULE = 4
+  const src = $derived(
+    encodeQR(text, 'data-url', { border: 2, scale: PIXELS_PER_MODULE, ...(plain && { ecc: 'low' as const }) })
+  )
 </script>
 
-<svg viewBox="0 0 {modules.length} {modules.length}" role="img" aria-label={label} shape-rendering="crispEdges"
-  ><path d={path} /></svg
->
+<img {src} alt={label} />
 
 <style>
-  /* Cameras expect black on white, whatever the theme, forced dark mode or high contrast. */
-  svg {
+  img {
     display: block;
     width: 100%;
-    background: #fff;
-    fill: #000;
+    aspect-ratio: 1;
+    image-rendering: pixelated;
+    /* Opts out of Chromium's automatic dark mode, which inverts images that have few colours. */
     color-scheme: only light;
-    forced-color-adjust: none;
+  }
+  /* Cancels the system's inversion of the whole screen. */
+  @media (inverted-colors: inverted) {
+    img {
+      filter: invert(1);
+    }
   }
 </style>
