@@ -6,11 +6,15 @@ import './shell/font.css'
 import './shell/tokens.css'
 import './shell/base.css'
 import './shell/blockFrame.css'
+import './shell/forcedColours.css'
+import './shell/print.css'
 import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
 import { fetchBootstrap } from './session/bootstrap'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
+import { useLightThemeInPrint } from './shell/printTheme'
+import { repairHash } from './shell/repairHash'
 import { parseRoute } from './shell/routes'
 import { openRtcWire } from './session/rtcWire'
 import { Session } from './session/session.svelte'
@@ -59,14 +63,15 @@ const session = new Session({
 })
 window.quorumble = createConsoleApi(session)
 document.getElementById('unstarted')?.remove()
+useLightThemeInPrint()
 // The projector view and the teacher's screen do not run a node.
-const isClassRoute = () => location.hash.startsWith('#/class')
+const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')
 const isClassPage = isClassRoute()
 const target = document.body
 onhashchange = () => isClassRoute() !== isClassPage && location.reload()
 if (isClassPage)
   void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) =>
-    mount(ClassPage, { target, props: { hash: location.hash } })
+    mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } })
   )
 else mount(App, { target, props: { session } })
 

@@ -152,9 +152,11 @@ function parseCast(text: string | undefined, nodes: number): Cast | null {
  * @returns null if the query does not describe a run
  */
 export function parseLabLink(query: string): LabLink | null {
-  if (query.length > MAX_LINK_LENGTH) return null
+  // A run's parameters have one-letter names. Others were appended on the way, for tracking.
+  const parts = query.split('&').filter(part => part[1] === '=')
+  if (parts.join('&').length > MAX_LINK_LENGTH) return null
   // Valid links never contain percent-encoding, so none is decoded.
-  const values = new Map(query.split('&').map(part => [part.slice(0, 1), part.slice(2)]))
+  const values = new Map(parts.map(part => [part.slice(0, 1), part.slice(2)]))
   const [family, mode = null, ...more] = (values.get('r') ?? '').split('.')
   const [nodes, at] = [parseInteger(values.get('n') ?? '5'), parseInteger(values.get('t') ?? '0')]
   const pace = values.has('p') ? parseInteger(values.get('p')) : undefined

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { parseLabLink } from '../../bridge/labLink'
+import { repairHash } from './repairHash'
 import { blockHref, blockQuery, parseRoute, MAX_RELAY_ADDRESS_LENGTH, MAX_ROOM_RELAYS, roomHref } from './routes'
 
 const ID = 'ab'.repeat(32)
@@ -93,6 +95,30 @@ describe('parseRoute', () => {
     expect(relays).toHaveLength(MAX_ROOM_RELAYS)
     expect(new Set(relays).size).toBe(MAX_ROOM_RELAYS)
     expect(relays.every(relay => relay.startsWith('/ip4/10.0.0.'))).toBe(true)
+  })
+})
+
+describe.each<[string, (hash: string) => string]>([
+  ['tracking parameters after a question mark', hash => `${hash}?utm_source=moodle&fbclid=IwA-1`],
+  ['parameters that start like the lab’s own', hash => `${hash}&source=chat&ref=x&ts=1&authuser=0`],
+  ['HTML entities', hash => hash.replaceAll('&', '&amp;')],
+  ['percent-encoding', hash => `#${encodeURIComponent(hash.slice(1))}`],
+  ['double percent-encoding', hash => `#${encodeURIComponent(encodeURIComponent(hash.slice(1)))}`],
+  ['an encoded query', hash => hash.replace(/\?.*/, encodeURIComponent)],
+  ['a second fragment', hash => `${hash}#_=_`],
+  ['a zero-width space and a line break', hash => `${hash}%E2%80%8B%0A`],
+  ['the end of a Markdown link', hash => `${hash}%29.`]
+])('a link that arrives with %s', (_, mangle) => {
+  it('opens the same screen', () => {
+    const room = roomHref(ID, ['/ip4/10.0.0.1/tcp/1/ws', '/dns4/a.test/tcp/443/wss'], { height: 16, hash: ID })
+    for (const hash of [room, '#/', '#/chain/block/7', '#/agent/shared/ab-_', '#/proof/block/2'])
+      expect(parseRoute(mangle(hash)), hash).toEqual(parseRoute(hash))
+    for (const path of ['/lab/lesson/3', '/class/teacher=ab-_c']) expect(repairHash(mangle(`#${path}`)).path).toBe(path)
+  })
+
+  it('opens the same lab run', () => {
+    const query = 'r=midnight.lowestHash&n=4&s=7&t=6090&a=split.0-1.5900'
+    expect(parseLabLink(repairHash(mangle(`#/lab?${query}`)).query)).toEqual(parseLabLink(query)!)
   })
 })
 

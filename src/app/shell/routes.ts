@@ -3,6 +3,7 @@
  * host.
  */
 import type { Checkpoint, Hex } from '../../bridge/views'
+import { repairHash } from './repairHash'
 
 export type Route =
   | { screen: 'now' }
@@ -52,11 +53,6 @@ const MAX_BLOCK_ID_LENGTH = 64
 
 /** A shared agent is a packed configuration and script of at most 32,000 characters. */
 const SHARED_AGENT_PATTERN = /^[\w-]{1,32000}$/
-/**
- * Punctuation that never ends a valid route, including the percent-encoded forms that some browsers
- * produce.
- */
-const TRAILING_PUNCTUATION = /(?:[^\w/=-]|%(?:2[02]|3E|C2%BB|E2%80%[9A]\w))+$/i
 const HASH_PATTERN = /^[0-9a-f]{64}$/
 
 /**
@@ -64,8 +60,7 @@ const HASH_PATTERN = /^[0-9a-f]{64}$/
  * @param hash `location.hash`, with or without the leading `#`
  */
 export function parseRoute(hash: string): Route {
-  // A link copied from a sentence often includes the punctuation that follows it.
-  const [path, query] = splitOnce(hash.replace(/^#/, '').replace(TRAILING_PUNCTUATION, ''), '?')
+  const { path, query } = repairHash(hash)
   const parts = path.split('/').filter(part => part !== '')
   const unknown = (reason: 'no-such-screen' | 'bad-room-link'): Route => ({ screen: 'unknown', path, reason })
   if (parts.length === 0) return { screen: 'now' }
@@ -155,9 +150,4 @@ function parseRoomQuery(query: string): { relays: string[]; checkpoint: Checkpoi
 function parseCheckpoint(text: string): Checkpoint | null {
   const [, height, hash] = /^([1-9]\d{0,9})-([0-9a-f]{64})$/.exec(text) ?? []
   return hash === undefined || Number(height) >= 2 ** 32 ? null : { height: Number(height), hash }
-}
-
-function splitOnce(text: string, separator: string): [string, string] {
-  const at = text.indexOf(separator)
-  return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)]
 }

@@ -1,6 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { copyText } from './clipboard'
 
+const offerManualCopy = vi.hoisted(() => vi.fn())
+vi.mock('./handover', () => ({ offerManualCopy }))
+
 afterEach(() => void vi.unstubAllGlobals())
 
 function stubDocument(execCommand) {
@@ -37,10 +40,12 @@ it('copies through a text selection on plain HTTP, and then restores the focus',
   expect(button.focus).toHaveBeenCalled()
 })
 
-it('returns false when both the Clipboard API and the fallback fail', async () => {
+it('shows the text for manual copying when both the Clipboard API and the fallback fail', async () => {
   vi.stubGlobal('navigator', {
     clipboard: { writeText: () => Promise.reject(new DOMException('denied', 'NotAllowedError')) }
   })
   stubDocument(() => false)
   expect(await copyText('a link')).toBe(false)
+  await vi.dynamicImportSettled()
+  expect(offerManualCopy).toHaveBeenCalledWith('a link')
 })

@@ -6,7 +6,8 @@
 /**
  * Call this directly in the click handler, and pass a promise if the text is not ready yet. Safari
  * rejects a write that starts after an `await`.
- * @returns false if the browser allows neither the Clipboard API nor the fallback
+ * @returns false if the browser allows neither the Clipboard API nor the fallback. A dialog
+ *   then shows the text.
  */
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
   try {
@@ -19,7 +20,10 @@ export async function copyText(text: string | Promise<string>): Promise<boolean>
       ])
     return true
   } catch {
-    return copyBySelection(await text)
+    const ready = await text
+    if (copyBySelection(ready)) return true
+    void import('./handover').then(({ offerManualCopy }) => offerManualCopy(ready))
+    return false
   }
 }
 

@@ -21,13 +21,15 @@ export type Palette = Record<(typeof TOKENS)[number], string> & { isDark: boolea
 
 export function readPalette(within: Element): Palette {
   const probe = document.createElement('i')
+  // Forced colours would resolve every token to the system's text colour.
+  probe.style.setProperty('forced-color-adjust', 'none')
   within.append(probe)
   const colours = TOKENS.map(token => {
     probe.style.color = `var(--${token})`
     return [token, getComputedStyle(probe).color]
   })
   probe.remove()
-  const chosen = document.documentElement.dataset.theme
+  const chosen = matchMedia('(forced-colors: active)').matches ? undefined : document.documentElement.dataset.theme
   const isDark = chosen === undefined ? matchMedia('(prefers-color-scheme: dark)').matches : chosen === 'dark'
   return { ...(Object.fromEntries(colours) as Record<(typeof TOKENS)[number], string>), isDark }
 }

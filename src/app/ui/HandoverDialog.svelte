@@ -1,0 +1,60 @@
+<script lang="ts">
+  import { t } from '../i18n'
+  import { handoverText } from '../i18n/handover'
+
+  /**
+   * Shows content that the browser may not have copied or saved. It does not use `Dialog`, because
+   * it is mounted outside the app and also serves the class pages.
+   * @param fileName null if the content was meant for the clipboard
+   */
+  let {
+    content,
+    fileName,
+    onclose
+  }: { content: { text: string } | { pictureUrl: string } | null; fileName: string | null; onclose: () => void } =
+    $props()
+  const id = $props.id()
+  const { copy, download } = handoverText
+</script>
+
+<dialog {@attach dialog => dialog.showModal()} aria-labelledby={id} {onclose}>
+  <form method="dialog" class="stack wide">
+    <h2 {id}>{fileName === null ? copy.heading : download.heading}</h2>
+    <p>
+      {#if fileName === null}{copy.advice}{:else}
+        {download.advice(fileName)}
+        {content === null ? download.other : 'text' in content ? download.text : download.picture}
+      {/if}
+    </p>
+    {#if content !== null && 'text' in content}
+      <textarea
+        class="mono"
+        readonly
+        rows="5"
+        aria-label={handoverText.field}
+        value={content.text}
+        onfocus={event => event.currentTarget.select()}></textarea>
+    {:else if content !== null}
+      <img src={content.pictureUrl} alt={fileName} />
+    {/if}
+    <p><button class="button">{t.close}</button></p>
+  </form>
+</dialog>
+
+<style>
+  dialog {
+    width: min(32rem, calc(100vw - 1.5rem));
+    padding: var(--gap-5);
+    border: 1px solid var(--edge);
+    border-radius: var(--radius);
+    background: var(--card);
+    color: var(--text);
+    overflow-wrap: anywhere;
+  }
+  dialog::backdrop {
+    background: rgb(8 9 16 / 0.62);
+  }
+  img {
+    width: 100%;
+  }
+</style>
