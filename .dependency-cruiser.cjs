@@ -38,7 +38,7 @@ const SCHEMA = '^src/core/schema[.]ts$'
 /**
  * The core definitions (limits, names and personalities) that validate an agent's configuration.
  */
-const AGENT_CONFIG_RULES = '^src/core/(limits|result|names|encoding/bytes|social/personalities)[.]ts$'
+const AGENT_CONFIG_RULES = '^src/core/(limits|result|text/displayName|encoding/bytes|social/personalities)[.]ts$'
 /** The data that an agent script receives, and the script's memory limit. */
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
@@ -151,7 +151,7 @@ module.exports = {
           '^src/node/',
           LAB,
           '^src/platform/crypto/nodeFast[.]ts$',
-          '^src/platform/server/fileLines[.]ts$',
+          '^src/platform/server/(fileLines|output)[.]ts$',
           '^src/platform/sandbox/quickjs[.]ts$'
         ],
         node: true
@@ -224,7 +224,7 @@ module.exports = {
           '^src/bridge/',
           '^src/agent/config/',
           SCRIPT_VIEW,
-          '^src/core/(classroom/(joinCode|readiness|uniqueName)|limits|names|social/personalities|encoding/pastedText)[.]ts$',
+          '^src/core/(classroom/(joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'virtua/', '@codemirror/', '@lezer/'),
           '[.]css$'
         ],

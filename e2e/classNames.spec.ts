@@ -1,7 +1,8 @@
-/** Tests what a student sees when a name is invalid or the teacher has set it. */
+/** Tests what a student sees when a name is in another script, is invalid or is set by the teacher. */
 import { expect, it, onTestFinished } from 'vitest'
-import { Classroom } from './support/classroom'
+import { Classroom, VOTES_MS } from './support/classroom'
 import { startServer } from './support/server'
+import { waitFor } from './support/wait'
 
 it('tells a renamed student that the teacher has set the name, and closes the name form', async () => {
   const server = await startServer({ intervalMs: 2000 })
@@ -25,24 +26,47 @@ it('tells a renamed student that the teacher has set the name, and closes the na
   expect(await room.projector.locator('.projector .name').allInnerTexts()).toEqual(['Ben'])
 })
 
-it('keeps the error about a name until the student edits it, and accepts 32 bytes', async () => {
+it('shows long and right-to-left names in full, and registers what the chain accepts', async () => {
+  const PERSIAN = 'علی\u200Cرضا'
+  const LONG = 'María 👩\u200D💻 del Carmen Fernández de la Torre'
   const server = await startServer({ intervalMs: 2000 })
   onTestFinished(() => server.stop())
   const room = await Classroom.open(server)
   onTestFinished(() => room.close())
-  const student = await room.enter('я'.repeat(16))
+  const student = await room.enter(PERSIAN)
+  await room.enter(LONG)
+
+  const registered = async () => (await fetch(`${server.url}/api/agents`)).text()
+  const onChain = ['"علیرضا"', '"María 👩💻 del Carmen Fern"']
+  await waitFor('both names on the chain', registered, text => onChain.every(name => text.includes(name)), VOTES_MS)
+  await room.waitForStates('votes', 2)
+  const direction = (name: string) =>
+    room.teacher.getByText(name, { exact: true }).evaluate(element => getComputedStyle(element).direction)
+  expect([await direction(PERSIAN), await direction(LONG)]).toEqual(['rtl', 'ltr'])
 
   await room.asStudent(student, async () => {
+    await waitFor(
+      'an isolated name in the title',
+      () => student.title(),
+      title => title.includes('\u2068علیرضا\u2069'),
+      VOTES_MS
+    )
     await student.getByRole('button', { name: 'Change my name' }).click()
     const field = student.getByLabel('Your name, shown to the class')
     const error = student.getByRole('alert').filter({ hasText: 'This name is too long' })
-    await field.fill('я'.repeat(17))
+    await field.fill('я'.repeat(65))
+    await error.waitFor()
     await field.press('Enter')
     for (let polls = 0; polls < 2; polls++) await student.waitForResponse(/api\/class/)
     expect(await error.isVisible()).toBe(true)
-    await field.fill('Яна')
-    await error.waitFor({ state: 'detached' })
+
+    // An input method's draft is not judged, although an accent alone is not a name.
+    await field.clear()
+    const input = await student.context().newCDPSession(student)
+    await input.send('Input.imeSetComposition', { text: '\u0301', selectionStart: 1, selectionEnd: 1 })
+    expect([await field.inputValue(), await field.getAttribute('aria-invalid')]).toEqual(['\u0301', 'false'])
+    await input.send('Input.insertText', { text: 'Zoe\u0308' })
     await field.press('Enter')
   })
-  await room.waitForProjector('the new name', 'Яна')
+  await room.waitForProjector('the new name', 'Zoë')
 })

@@ -31,7 +31,7 @@ function allowedValuesText({ kind }: ConfigKey): string {
     case 'toggle':
       return 'true, false'
     case 'text':
-      return '1 to 32 bytes'
+      return '1 to 64 characters'
   }
 }
 

@@ -24,6 +24,7 @@ const SECTIONS: readonly Section[] = [
       'src/platform/browser/identitySlots.ts MAX_SLOTS',
       'src/platform/libp2p/limits.ts TARGET_LINKS MAX_LINKS',
       'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
+      'src/core/text/displayName.ts MAX_DISPLAY_NAME_LENGTH',
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
       'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED',
       'src/node/classroom/questionHistory.ts MAX_QUESTIONS',

@@ -10,7 +10,7 @@ import { encode } from '../../src/core/encoding/codec'
 import { createSigner, publicKeyOf } from '../../src/core/crypto/ed25519'
 import { Transaction } from '../../src/core/schema'
 import { signTransaction as sign } from '../../src/core/crypto/signing'
-import { checkName } from '../../src/core/names'
+import { checkDisplayName } from '../../src/core/text/displayName'
 import { readKeyFile, writeKeyFile } from '../../src/node/storage/keyFile'
 import { payloadOf } from '../../src/node/transactions/payloads'
 import { parseIntent } from '../../src/node/transactions/intents'
@@ -38,11 +38,11 @@ export interface Newcomer {
 
 /** @returns the text of a key file for a new key that has not signed anything */
 export function newKey({ name, networkId }: Newcomer): ApiResult<string> {
-  const checked = checkName(name)
+  const checked = checkDisplayName(name)
   if (!checked.ok) return { ok: false, code: 'bad-name', message: `This name cannot be used: ${checked.detail}.` }
   if (fromHex(networkId)?.length !== 32) return BAD_NETWORK
   const secretKey = getRandomValues(new Uint8Array(32))
-  return { ok: true, value: writeKeyFile({ secretKey, name: checked.value }, networkId, { height: 0, promises: 0 }) }
+  return { ok: true, value: writeKeyFile({ secretKey, name: checked.onChain }, networkId, { height: 0, promises: 0 }) }
 }
 
 export interface Unsigned {

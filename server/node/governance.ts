@@ -6,6 +6,8 @@ import type { TransactionIntent } from '../../src/bridge/api'
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { firstConfig } from './firstGenesis'
 import type { ServerOptions } from '../cli/options'
+import { onChainName } from '../../src/core/text/displayName'
+import { printLine } from '../../src/platform/server/output'
 
 /** How often to check whether the node is ready to submit the operator's transactions. */
 const ELIGIBILITY_POLL_MS = 2000
@@ -20,7 +22,8 @@ interface OperatorRequest {
 export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): void {
   const change = familyChange(node, options)
   if (change !== null) submitWhenEligible(node, [change])
-  const guests = options.invited.map(({ publicKey, name }): OperatorRequest => {
+  const guests = options.invited.map(({ publicKey, name: typed }): OperatorRequest => {
+    const name = onChainName(typed) ?? typed
     return {
       intent: { kind: 'invite', publicKey, name },
       acceptedMessage: `${name} is invited.`,
@@ -78,6 +81,6 @@ function submitWhenEligible(node: NodeRuntime, requests: readonly OperatorReques
 async function submitAll(node: NodeRuntime, requests: readonly OperatorRequest[]): Promise<void> {
   for (const { intent, acceptedMessage, rejectedMessage } of requests) {
     const result = await node.submit(intent)
-    console.log(result.ok ? acceptedMessage : `${rejectedMessage}: ${result.message}`)
+    printLine(result.ok ? acceptedMessage : `${rejectedMessage}: ${result.message}`)
   }
 }

@@ -9,7 +9,8 @@ import { defaultName } from '../../src/agent/names'
 import type { AgentProgram } from '../../src/agent/config/config'
 import { parseConfig } from '../../src/agent/config/toml'
 import { publicKeyOf } from '../../src/core/crypto/ed25519'
-import { checkName } from '../../src/core/names'
+import { checkDisplayName } from '../../src/core/text/displayName'
+import { abbreviate } from '../../src/core/text/graphemes'
 import { loadChain } from '../../src/node/storage/storedChain'
 import { readKeyFile, importWatermark } from '../../src/node/storage/keyFile'
 import { agentIdText, watermarkFileName } from '../../src/node/storage/watermarkFileName'
@@ -32,6 +33,7 @@ import { openServerPlots } from '../threads/plotThread'
 import { findSharedRoom } from './roomDiscovery'
 import type { Room } from './roomDiscovery'
 import { version } from '../version'
+import { printError } from '../../src/platform/server/output'
 
 export interface PeerOptions {
   /**
@@ -90,7 +92,7 @@ export async function openPeer({
   let node: NodeRuntime | null = null
   try {
     const identity = await store.identity(() => fresh)
-    const chain = await loadChain(store, text => console.error(text))
+    const chain = await loadChain(store, text => printError(text))
     const network = await joinNetwork(identity, room, program, webrtc)
     const fast = createNodeFastVerifier()
     node = await NodeRuntime.open(
@@ -178,9 +180,9 @@ async function openStoreWithKey(key: string, dataDirectory: string | null, netwo
 function freshIdentity(name: string | null): Identity {
   const secretKey = getRandomValues(new Uint8Array(32))
   if (name === null) return { secretKey, name: defaultName(publicKeyOf(secretKey)) }
-  const checked = checkName(name)
-  if (!checked.ok) throw new StartError(`"${name.slice(0, 64)}" is not a valid name: ${checked.detail}.`)
-  return { secretKey, name: checked.value }
+  const checked = checkDisplayName(name)
+  if (!checked.ok) throw new StartError(`"${abbreviate(name, 64)}" is not a valid name: ${checked.detail}.`)
+  return { secretKey, name: checked.onChain }
 }
 
 async function openStore(dataDirectory: string | null, networkId: string): Promise<NodeStore> {

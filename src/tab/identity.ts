@@ -4,6 +4,9 @@ import { publicKeyOf } from '../core/crypto/ed25519'
 import { checkName } from '../core/names'
 import type { Identity } from '../node/ports'
 import { StartFailure } from './startFailure'
+import { isolate } from '../core/text/direction'
+import { checkDisplayName } from '../core/text/displayName'
+import { abbreviate } from '../core/text/graphemes'
 
 /**
  * @param name the agent's name, or null to derive one from the key
@@ -14,10 +17,16 @@ export function createIdentity(name: string | null): Identity {
   return { secretKey, name: name === null ? defaultName(publicKeyOf(secretKey)) : validateName(name) }
 }
 
-/** @throws StartFailure `bad-name` */
+/**
+ * @returns the on-chain name for a typed name. A name that the chain accepts is not checked
+ *   further, because it may belong to an agent that is already registered.
+ * @throws StartFailure `bad-name`
+ */
 export function validateName(name: string): string {
-  const checked = checkName(name)
+  const exact = checkName(name)
+  if (exact.ok) return exact.value
+  const checked = checkDisplayName(name)
   if (!checked.ok)
-    throw new StartFailure(checked.code, `“${name.slice(0, 64)}” is not a valid name: ${checked.detail}.`)
-  return checked.value
+    throw new StartFailure(checked.code, `“${isolate(abbreviate(name, 64))}” is not a valid name: ${checked.detail}.`)
+  return checked.onChain
 }

@@ -68,7 +68,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'name',
     kind: { type: 'text' },
     effect: 'next-start',
-    doc: 'Name of a new agent, 1 to 32 bytes. An agent that is already registered keeps its name.',
+    doc: 'Name of a new agent, 1 to 64 characters. The chain stores the first 32 bytes. An agent that is already registered keeps its name.',
     aliases: [],
     get: config => config.name,
     set: (config, name: string | null) => ({ ...config, name })

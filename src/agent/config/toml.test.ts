@@ -71,6 +71,7 @@ describe('parseConfig', () => {
 
   it.each([
     ['name', 'name = "Moth"', { name: 'Moth' }],
+    ['a name with a joined emoji', 'name = "Muba 👨\u200D🎨"', { name: 'Muba 👨\u200D🎨' }],
     ['peers', 'peers = ["/dns4/host/tcp/1/ws"]', { peers: ['/dns4/host/tcp/1/ws'] }],
     ['block_interval', 'block_interval = 0.25', { blockIntervalMs: 250 }],
     ['max_block_size', 'max_block_size = 1024', { maxBlockSize: 1024 }],
@@ -120,7 +121,7 @@ describe('parseConfig', () => {
   })
 
   it.each([
-    ['a name that is too long', `name = "${'x'.repeat(33)}"`, 'name', 1],
+    ['a name that is too long', `name = "${'x'.repeat(65)}"`, 'name', 1],
     ['an invisible name', 'name = "\\u200b"', 'name', 1],
     ['a negative block interval', 'block_interval = -1', 'block_interval', 1],
     ['a block interval above one hour', 'block_interval = 3600.001', 'block_interval', 1],

@@ -3,7 +3,7 @@
  * Unknown keys are errors, because a misspelt limit would otherwise be silently ignored.
  */
 import { parse, stringify, TomlError } from 'smol-toml'
-import { checkName } from '../../core/names'
+import { checkDisplayName } from '../../core/text/displayName'
 import { checkPersonality, PERSONALITY_TYPES, personalityOf } from '../../core/social/personalities'
 import type { Personality, PersonalityType } from '../../core/social/personalities'
 import { findKeyLine, setTomlValue } from './tomlLines'
@@ -198,7 +198,7 @@ function readValue({ key, kind }: ConfigKey, value: unknown): ReadResult {
 }
 
 function readName(value: unknown): ReadResult {
-  const name = typeof value === 'string' ? checkName(value) : null
+  const name = typeof value === 'string' ? checkDisplayName(value) : null
   if (name === null) return invalid('name must be text in quotes, such as "Moth".')
   return name.ok ? valid(name.value) : invalid(`This name cannot be used: ${name.detail}.`)
 }

@@ -2,6 +2,7 @@
 import type { RoomRules } from '../../bridge/views'
 import { duration, interval } from '../ui/format'
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 /** Formats a time as its UTC day, such as `Thursday 24 December`. */
 const utcDay = (ms: number): string =>
@@ -127,10 +128,9 @@ export const roomText = {
     name: 'Name',
     badKey: 'A public key has 64 hex digits. Copy it from the guest’s Node screen.',
     known: 'This key already belongs to a member.',
-    badName: 'Give the guest a name of 1 to 32 characters.',
     do: 'Invite',
-    sent: (name: string) => `The invitation for ${name} is waiting to be included in a block.`,
-    done: (name: string) => `${name} is invited and becomes a member as soon as their node is online.`,
+    sent: (name: string) => `The invitation for ${isolate(name)} is waiting to be included in a block.`,
+    done: (name: string) => `${isolate(name)} is invited and becomes a member as soon as their node is online.`,
     another: 'Invite another'
   }
 }

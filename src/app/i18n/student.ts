@@ -1,5 +1,7 @@
 /** Text for a student's page in a class. */
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
+import { abbreviate } from '../../core/text/graphemes'
 
 export const studentText = {
   in: (letters: string, n: number) =>
@@ -26,11 +28,8 @@ export const studentText = {
   watch: 'Only watch',
   keepScreenOn: 'Keep the screen on: a locked device cannot vote.',
   name: 'Your name, shown to the class',
-  noName: 'Type your name first.',
-  tooLong: (bytes: number) =>
-    `This name is too long. Shorten it to ${bytes} English letters; accented letters, other alphabets and emoji count as two to four each.`,
-  invisible: 'This name contains an invisible character, as some emoji do. Type it again without emoji.',
-  join: (name: string) => (name === '' ? 'Join' : `Join as ${name}`),
+  fullName: (onChainNote: string) => `The class sees your full name. ${onChainNote}`,
+  join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
   keep: 'That’s me',
   changeName: 'Change my name',
   answersOpen:

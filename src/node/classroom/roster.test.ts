@@ -14,6 +14,28 @@ function rosterOf(members: readonly string[], nodes: readonly string[] = []): Ro
 }
 
 describe('Roster', () => {
+  it.each([
+    [
+      'María del Carmen Fernández de la Torre',
+      'María del Carmen Fernández de',
+      'María del Carmen Fernández de la Torre'
+    ],
+    ['علی\u200Cرضا', 'علیرضا', 'علی\u200Cرضا'],
+    ['Anna', 'Moth', 'Moth'],
+    ['\u3164', '\u3164', 'Student']
+  ])('lists a student who joined as %j and registered as %j as %j, also after a restart', (called, name, listed) => {
+    const roster = new Roster(0)
+    roster.checkIn(ANNA, 0, { called })
+    for (const each of [roster, new Roster(0, roster.saved)])
+      expect(each.list([{ publicKey: ANNA, name }], 0)).toMatchObject([{ name: listed }])
+  })
+
+  it('numbers names that differ only in invisible characters', () => {
+    const roster = rosterOf(keys(1, 3))
+    for (const [i, name] of ['Anna', 'Anna\u3164', 'An\u200Dna'].entries()) roster.rename(key(i + 1), name)
+    expect(roster.list([], 0).map(({ name }) => name)).toEqual(['Anna', 'Anna 2', 'An\u200Dna 3'])
+  })
+
   it('admits a whole class with nodes after throw-away keys have taken every place', () => {
     const students = keys(1, MAX_STUDENTS)
     const roster = rosterOf(keys(1000, MAX_STUDENTS))

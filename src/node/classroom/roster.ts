@@ -6,10 +6,10 @@
  */
 import type { ClassStudent } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
-import { uniqueName } from '../../core/classroom/uniqueName'
-import { checkName } from '../../core/names'
+import { UniqueNames } from '../../core/classroom/uniqueName'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
+import { checkDisplayName, onChainName } from '../../core/text/displayName'
 
 /**
  * The maximum number of people in a class, enough for two school classes and their teachers. The
@@ -38,7 +38,7 @@ export interface Member {
   chosen: string | null
   /** Whether the teacher set the name, which the student then cannot change. */
   isNameLocked?: boolean
-  /** The name reported by the student's node, used until the node is registered on the chain. */
+  /** The full name with which the student joined. The chain may hold only its start. */
   called: string | null
   joinedAt: number
   seenAt: number
@@ -179,7 +179,7 @@ export class Roster {
     if (member === undefined) return UNKNOWN_STUDENT
     if (member.isNameLocked === true && !isFromTeacher)
       return fail('name-locked', 'the teacher has set your name, so ask the teacher to change it')
-    const checked = checkName(name)
+    const checked = checkDisplayName(name)
     if (!checked.ok) return checked
     member.chosen = checked.value
     if (isFromTeacher) member.isNameLocked = true
@@ -195,18 +195,13 @@ export class Roster {
     const places = new Map(agents.map(({ publicKey }, place) => [publicKey, place]))
     // Students who are not registered yet get the indexes after the last registered agent.
     let next = places.size
-    const taken = new Set<string>()
-    const claim = (wanted: string): string => {
-      const name = uniqueName(wanted, taken)
-      taken.add(name)
-      return name
-    }
+    const names = new UniqueNames()
     return [...this.#members]
       .map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
       .sort((a, b) => a.place - b.place)
       .map(({ publicKey, member, place }) => ({
         publicKey,
-        name: claim(member.chosen ?? agents[place]?.name ?? member.called ?? 'Student'),
+        name: names.claim(member.chosen ?? joinedNameOf(member, agents[place]?.name) ?? 'Student'),
         place,
         state: stateOf(member, now),
         ...(member.isSimulated && { isSimulated: true }),
@@ -261,7 +256,13 @@ const stateOf = ({ seenAt }: Member, now: number): ClassStudent['state'] =>
 
 const lacksNode = ({ hasNode, joinedAt }: Member, now: number): boolean => !hasNode && now - joinedAt >= NODE_START_MS
 
+/** The full name counts only while it agrees with the name that the student has registered. */
+function joinedNameOf({ called }: Member, registered: string | undefined): string | null {
+  if (registered === undefined || registered === called) return called
+  return called !== null && onChainName(called) === registered ? called : validNameOf(registered)
+}
+
 function validNameOf(called: unknown): string | null {
-  const checked = typeof called === 'string' ? checkName(called) : null
+  const checked = typeof called === 'string' ? checkDisplayName(called) : null
   return checked?.ok === true ? checked.value : null
 }

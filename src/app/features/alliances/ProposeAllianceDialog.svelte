@@ -6,6 +6,9 @@
   import Dialog from '../../ui/Dialog.svelte'
   import NumberInput from '../../ui/NumberInput.svelte'
   import { wholeNumber, type NumberRule } from '../../ui/parseNumber'
+  import { onChainName } from '../../../core/text/displayName'
+  import { nameProblem, onChainNote } from '../../ui/nameFeedback'
+  import NameInput from '../../ui/NameInput.svelte'
 
   /** A dialog for proposing an alliance with custom terms or with several other members. */
   let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } =
@@ -38,6 +41,7 @@
   let members = $state<string[]>([initial.publicKey])
   let purpose = $state<AlliancePurpose>('blockProduction')
   let label = $state('')
+  let labelRejection = $state('')
   let durationTenths = $state<number | null>(
     Math.max(1, Math.round((initial.terms.durationBlocks * intervalMs * 10) / HOUR_MS))
   )
@@ -63,13 +67,18 @@
       failure = text.noAgents
       return
     }
+    const onChainLabel = purpose === 'custom' ? onChainName(label) : ''
+    if (onChainLabel === null) {
+      labelRejection = nameProblem(label)
+      return
+    }
     const { memeBoost, rewardShare, breakPenalty } = numbers
     if (durationTenths === null || memeBoost === null || rewardShare === null || breakPenalty === null) return
     const result = await session.tab.submit({
       kind: 'propose-alliance',
       members: [...members],
       purpose,
-      label: purpose === 'custom' ? label : '',
+      label: onChainLabel,
       terms: {
         ...$state.snapshot(terms),
         durationBlocks: Math.min(
@@ -109,7 +118,7 @@
             bind:group={members}
             disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
           />
-          {agent.name}</label
+          <bdi>{agent.name}</bdi></label
         >
       {/each}
     </fieldset>
@@ -119,7 +128,13 @@
     >
     {#if purpose === 'custom'}
       <label for="{id}-label">{text.label}</label>
-      <input id="{id}-label" bind:value={label} maxlength="32" autocomplete="off" required />
+      <NameInput
+        id="{id}-label"
+        required
+        note={onChainNote(label)}
+        bind:value={label}
+        bind:rejection={labelRejection}
+      />
     {/if}
     <label for="{id}-hours">{text.hours}</label>
     <NumberInput

@@ -12,7 +12,10 @@
   import { rememberNamedRoom } from './namedRoom'
   import { openClass } from './openClass.svelte'
   import { rememberDiscoveredClass, announceName } from './studentClient.svelte'
-  import { nameProblem, nameToRegister } from './studentName'
+  import { nameToRegister } from './studentName'
+  import { checkDisplayName } from '../../../core/text/displayName'
+  import { rememberDisplayName } from '../../session/displayName'
+  import { onChainNote } from '../../ui/nameFeedback'
 
   /**
    * The form for joining while a class is running. It asks for the name that the class will see,
@@ -23,6 +26,8 @@
   const REFRESH_INTERVAL_MS = 2000
   const board = $derived(openClass.board)
   const hasClass = $derived(board !== null)
+  const checked = $derived(checkDisplayName(name))
+  const note = $derived(onChainNote(name))
   let onlyWatches = $state(session.settings.role === 'light')
 
   async function refresh(): Promise<void> {
@@ -49,6 +54,7 @@
     // Load the code that connects to the class while the node is starting.
     void import('../../shell/Notices.svelte').catch(() => undefined)
     const displayName = nameToRegister(wanted, board?.pupils.map(student => student.name) ?? [])
+    rememberDisplayName(displayName)
     void session.tab.join(null, displayName)
     void announceName(session.tab, displayName).catch(() => undefined)
     return ''
@@ -58,7 +64,12 @@
 {#if board}
   <div class="card">
     <p class="small muted">{s.in(board.letters, presentStudents(board).length)}</p>
-    <NameForm bind:name action={s.join(nameProblem(name) === '' ? name.trim() : '')} onsubmit={join}>
+    <NameForm
+      bind:name
+      action={s.join(checked.ok ? checked.value : '')}
+      note={note && s.fullName(note)}
+      onsubmit={join}
+    >
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />
         <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>

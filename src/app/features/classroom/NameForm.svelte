@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import { checkDisplayName } from '../../../core/text/displayName'
   import { studentText as s } from '../../i18n/student'
-  import { nameProblem } from './studentName'
+  import { nameProblem } from '../../ui/nameFeedback'
+  import NameInput from '../../ui/NameInput.svelte'
 
   /**
    * Asks for a student's name. `onsubmit` receives a valid name and resolves to the reason why it
@@ -10,52 +12,47 @@
   let {
     name = $bindable(),
     action,
+    note = '',
     onsubmit,
     children
-  }: { name: string; action: string; onsubmit: (name: string) => Promise<string>; children?: Snippet } = $props()
+  }: {
+    name: string
+    action: string
+    note?: string
+    onsubmit: (name: string) => Promise<string>
+    children?: Snippet
+  } = $props()
 
   let rejection = $state('')
   let isSubmitting = false
-  const error = $derived(rejection || (name.trim() === '' ? '' : nameProblem(name)))
 
   async function submit(event: SubmitEvent) {
     event.preventDefault()
+    const checked = checkDisplayName(name)
     rejection = nameProblem(name)
-    if (rejection !== '' || isSubmitting) return
+    if (!checked.ok || isSubmitting) return
     isSubmitting = true
-    rejection = await onsubmit(name.trim()).finally(() => (isSubmitting = false))
+    rejection = await onsubmit(checked.value).finally(() => (isSubmitting = false))
   }
 </script>
 
-<form onsubmit={submit} novalidate>
+<form class="stack" onsubmit={submit} novalidate>
   <label for="class-name"><strong>{s.name}</strong></label>
-  <div class="actions">
-    <input
-      id="class-name"
-      required
-      autocomplete="given-name"
-      enterkeyhint="go"
-      aria-invalid={error !== ''}
-      aria-describedby={error === '' ? undefined : 'class-name-error'}
-      bind:value={name}
-      oninput={() => (rejection = '')}
-    />
+  <NameInput
+    id="class-name"
+    required
+    autocomplete="given-name"
+    enterkeyhint="go"
+    {note}
+    bind:value={name}
+    bind:rejection
+  >
     <button class="button primary" type="submit">{action}</button>
-  </div>
-  {#if error}<p id="class-name-error" class="error" role="alert">{error}</p>{/if}
+  </NameInput>
   {@render children?.()}
 </form>
 
 <style>
-  form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--gap-2);
-  }
-  input {
-    flex: 1 1 12rem;
-    width: auto;
-  }
   button {
     overflow-wrap: anywhere;
   }

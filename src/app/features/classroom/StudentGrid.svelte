@@ -110,6 +110,7 @@
   }
   .beside li {
     --face: 2em;
+    --name-alignment: start;
     grid-template-columns: auto minmax(0, 1fr);
     place-items: center start;
     align-content: center;

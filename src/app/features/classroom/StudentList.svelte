@@ -7,6 +7,8 @@
   import { avatarAt } from '../../ui/avatars/avatars'
   import AdmissionControls from './AdmissionControls.svelte'
   import { eyesOf, stateText } from './boardText'
+  import { nameProblem } from '../../ui/nameFeedback'
+  import NameInput from '../../ui/NameInput.svelte'
 
   /**
    * The teacher's list of students, with those who may need help first and entries without a node last.
@@ -25,6 +27,7 @@
   } = $props()
   let open = $state<Hex | null>(null)
   let name = $state('')
+  let rejection = $state('')
   const SORT_ORDER = { asleep: 0, gone: 2, here: 1 } as const
   const hasYetToAnswer = (answered: boolean) => board.question !== null && board.question.counts === null && !answered
   const students = $derived(
@@ -41,10 +44,12 @@
   function toggleEditor(key: Hex, currentName: string) {
     open = open === key ? null : key
     name = currentName
+    rejection = ''
   }
   async function rename(event: SubmitEvent, who: Hex) {
     event.preventDefault()
-    if (await sendCommand({ kind: 'rename', who, name })) open = null
+    rejection = nameProblem(name)
+    if (rejection === '' && (await sendCommand({ kind: 'rename', who, name }))) open = null
   }
 </script>
 
@@ -65,7 +70,7 @@
             />{/if}
           <Avatar known={avatarAt(student.place)} size="30px" eyes={eyesOf(student)} />
           <span class="name">
-            <strong translate="no">{student.name}</strong>
+            <strong translate="no" dir="auto">{student.name}</strong>
             {#if student.isSimulated}<span class="small muted">{rosterText.simulated}</span>{/if}
           </span>
           <span class="small muted">{student.lacksNode ? rosterText.noNode : stateText(student, board)}</span>
@@ -79,21 +84,22 @@
           >
         </div>
         {#if open === student.publicKey}
-          <form class="actions" onsubmit={event => rename(event, student.publicKey)}>
-            <input aria-label={c.newName(student.name)} maxlength="32" required autocomplete="off" bind:value={name} />
-            <button class="button" type="submit">{c.rename}</button>
-            <button
-              class="button danger"
-              type="button"
-              onclick={() => sendCommand({ kind: 'remove', who: student.publicKey, back: false })}>{c.remove}</button
-            >
+          <form onsubmit={event => rename(event, student.publicKey)} novalidate>
+            <NameInput aria-label={c.newName(student.name)} required bind:value={name} bind:rejection>
+              <button class="button" type="submit">{c.rename}</button>
+              <button
+                class="button danger"
+                type="button"
+                onclick={() => sendCommand({ kind: 'remove', who: student.publicKey, back: false })}>{c.remove}</button
+              >
+            </NameInput>
           </form>
         {/if}
       </li>
     {/each}
     {#each board.removed as { publicKey, name } (publicKey)}
       <li class="row">
-        <span class="muted" translate="no">{name}</span>
+        <span class="muted" translate="no" dir="auto">{name}</span>
         <span class="small muted">{c.removed}</span>
         <button class="button" type="button" onclick={() => sendCommand({ kind: 'remove', who: publicKey, back: true })}
           >{c.bringBack}</button
@@ -128,9 +134,8 @@
     line-height: 1.2;
   }
   .row strong {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    justify-self: start;
+    overflow-wrap: anywhere;
   }
   .row > .small {
     margin-inline-start: auto;
@@ -138,9 +143,5 @@
   }
   form {
     padding: 0 var(--gap-2) var(--gap-3);
-  }
-  form input {
-    flex: 1 1 9rem;
-    width: auto;
   }
 </style>

@@ -20,6 +20,7 @@
   import { ownVote } from './ownVote'
   import { answeredText, headline, connectionLostText, isQuorumAsleep, pauseDetail } from './boardText'
   import { presentStudents } from './presentStudents'
+  import { rememberDisplayName } from '../../session/displayName'
 
   /**
    * The class panel on a student's page, which shows the current question, experiment or result. It
@@ -93,6 +94,7 @@
   /** Replaces a penalised agent with a new one that has the same name. */
   async function rejoinAsNewNode() {
     const displayName = me!.name
+    rememberDisplayName(displayName)
     if ((await eraseAgent(session)).ok) await session.tab.join(null, displayName)
   }
   function answer(option: number) {
@@ -132,7 +134,8 @@
     <header>
       <span class="small muted">{s.in(board.letters, presentStudents(board).length)}</span>
       <span class="me"
-        ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span
+        ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" />
+        <strong translate="no" dir="auto">{me.name}</strong></span
       >
     </header>
     {#if vote && !board.isOver && !isSilenced}<VoteStatus
@@ -265,6 +268,7 @@
     gap: var(--gap-2);
   }
   .me {
+    overflow-wrap: anywhere;
     display: flex;
     align-items: center;
     gap: var(--gap-2);

@@ -14,6 +14,7 @@ import type {
 import type { Status } from '../../../bridge/views'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'
+import { displayNameOf } from '../../session/displayName'
 
 /** How often the node's state is reported during a class. The projector lags by a second or two. */
 const REPORT_INTERVAL_MS = 1000
@@ -206,7 +207,7 @@ export class StudentClient {
     if (target?.networkId !== networkId) return this.#reset()
     if (target.token !== null) return (this.#token = target.token)
     const signed = await this.tab.ask(api =>
-      api.classroom({ say: JSON.stringify({ at: Date.now() + target.aheadMs, name }) })
+      api.classroom({ say: JSON.stringify({ at: Date.now() + target.aheadMs, name: displayNameOf(name) }) })
     )
     this.#isStarting = !signed.ok
     if (!signed.ok || signed.value === null || 'blocks' in signed.value) return null

@@ -1,19 +1,12 @@
 import { expect, it } from 'vitest'
-import { nameProblem, nameToRegister } from './studentName'
-
-it.each(['Anna', 'a'.repeat(32), 'я'.repeat(16), ` ${'李'.repeat(10)} `, 'e\u0301'.repeat(16)])(
-  'accepts the name “%s”, which fits into 32 bytes',
-  name => expect(nameProblem(name)).toBe('')
-)
-
-it.each([
-  ['a'.repeat(33), /too long/],
-  ['李'.repeat(11), /too long/],
-  ['  ', /Type your name/],
-  ['An\u200Bna', /invisible/]
-])('says what is wrong with the name “%s”', (name, problem) => expect(nameProblem(name)).toMatch(problem))
+import { nameToRegister } from './studentName'
 
 it('numbers a name that is taken, unless the number would make it too long', () => {
   expect(nameToRegister('Anna', ['Anna', 'Anna 2'])).toBe('Anna 3')
-  expect(nameToRegister('a'.repeat(32), ['a'.repeat(32)])).toBe('a'.repeat(32))
+  expect(nameToRegister('a'.repeat(64), ['a'.repeat(64)])).toBe('a'.repeat(64))
+})
+
+it.each(['An\u200Dna', 'Anna\uFE0F', 'Anna\u3164', 'Ａｎｎａ'])('takes %j for another Anna', name => {
+  expect(nameToRegister(name, ['Anna', 'Anna\u00A02'])).toBe(`${name} 3`)
+  expect(nameToRegister('Anna', [name])).toBe('Anna 2')
 })

@@ -6,6 +6,9 @@
   import { useApp } from '../../shell/appContext'
   import { shortHash } from '../../ui/format'
   import Dialog from '../../ui/Dialog.svelte'
+  import { onChainName } from '../../../core/text/displayName'
+  import { nameProblem, onChainNote } from '../../ui/nameFeedback'
+  import NameInput from '../../ui/NameInput.svelte'
 
   /**
    * Lets the authority of an invitation-only room admit a public key. Suggests the connected nodes
@@ -15,12 +18,11 @@
   const { session } = useApp()
 
   const OTHER = 'other'
-  /** The size in bytes of the name field on the chain. */
-  const MAX_NAME_LENGTH = 32
 
   let pickedKey = $state('')
   let typedKey = $state('')
   let name = $state('')
+  let nameRejection = $state('')
   let error = $state('')
   let sent = $state.raw<{ key: string; name: string } | null>(null)
   const members = $derived(session.node.names)
@@ -29,18 +31,13 @@
 
   async function send(event: SubmitEvent) {
     event.preventDefault()
-    const trimmedName = name.trim()
-    error = !/^[0-9a-f]{64}$/.test(key)
-      ? roomText.admit.badKey
-      : members.has(key)
-        ? roomText.admit.known
-        : trimmedName === ''
-          ? roomText.admit.badName
-          : ''
-    if (error !== '') return
-    const result = await session.tab.submit({ kind: 'invite', publicKey: key, name: trimmedName })
+    const guestName = onChainName(name)
+    nameRejection = nameProblem(name)
+    error = !/^[0-9a-f]{64}$/.test(key) ? roomText.admit.badKey : members.has(key) ? roomText.admit.known : ''
+    if (error !== '' || guestName === null) return
+    const result = await session.tab.submit({ kind: 'invite', publicKey: key, name: guestName })
     if (!result.ok) error = result.message
-    else sent = { key, name: trimmedName }
+    else sent = { key, name: guestName }
   }
   function reset() {
     sent = null
@@ -80,13 +77,7 @@
         />
       {/if}
       <label for="guest-name">{roomText.admit.name}</label>
-      <input
-        id="guest-name"
-        bind:value={name}
-        maxlength={MAX_NAME_LENGTH}
-        autocomplete="off"
-        aria-describedby="guest-error"
-      />
+      <NameInput id="guest-name" note={onChainNote(name)} bind:value={name} bind:rejection={nameRejection} />
       <p id="guest-error" class="error" role="alert">{error}</p>
       <div class="actions">
         <button class="button primary" type="submit">{roomText.admit.do}</button>

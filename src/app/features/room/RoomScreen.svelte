@@ -6,6 +6,10 @@
   import { suggestName } from './suggestName'
   import { shortHash } from '../../ui/format'
   import JoinPanel from './JoinPanel.svelte'
+  import { onChainName } from '../../../core/text/displayName'
+  import { rememberDisplayName } from '../../session/displayName'
+  import { nameProblem, onChainNote } from '../../ui/nameFeedback'
+  import NameInput from '../../ui/NameInput.svelte'
 
   /**
    * The screen that a room link or QR code opens. It describes the room and lets the user join with
@@ -24,17 +28,20 @@
   const savedName = session.settings.name
   const suggested = savedName ?? suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
   let nameInput = $state(suggested)
+  let rejection = $state('')
   const name = $derived(nameInput.trim() || suggested)
-
-  const isNameRejected = $derived(
-    hasSubmitted && session.tab.phase === 'failed' && session.tab.failure?.code === 'bad-name'
-  )
+  const registeredName = $derived(savedName ?? onChainName(name))
 
   async function join(event: SubmitEvent) {
     event.preventDefault()
+    if (registeredName === null) {
+      rejection = nameProblem(name)
+      return
+    }
+    if (savedName === null) rememberDisplayName(name)
     hasSubmitted = true
     if (session.live) await session.tab.stop()
-    await session.tab.join(room, name)
+    await session.tab.join(room, registeredName)
     if (session.live) router.go('#/')
   }
 </script>
@@ -61,26 +68,22 @@
     {:else if isInRoom}
       <p>{checkpoint ? checkpointText.running : joinText.already}</p>
       <a class="button primary" href="#/">{joinText.goNow}</a>
-    {:else if !hasSubmitted || isNameRejected || session.tab.phase === 'simulation'}
+    {:else if !hasSubmitted || session.tab.phase === 'simulation'}
       {#if checkpoint}<p>{checkpointText.trusts}</p>{/if}
       <form class="stack" onsubmit={join} novalidate>
         {#if savedName === null}
-          <label class="stack"
-            >{joinText.name}
-            <input
-              bind:value={nameInput}
-              maxlength="32"
-              autocomplete="nickname"
-              spellcheck="false"
-              enterkeyhint="go"
-              aria-describedby="name-note name-error"
-            />
-            <span id="name-note" class="muted small">{joinText.nameNote}</span></label
-          >
+          <label for="room-name">{joinText.name}</label>
+          <NameInput
+            id="room-name"
+            autocomplete="nickname"
+            enterkeyhint="go"
+            note={onChainNote(name) || joinText.nameNote}
+            bind:value={nameInput}
+            bind:rejection
+          />
         {/if}
-        <p id="name-error" class="error" role="alert">{isNameRejected ? joinText.badName : ''}</p>
         <button class="button primary" type="submit"
-          >{session.live ? joinText.switch(name) : joinText.join(name)}</button
+          >{session.live ? joinText.switch(registeredName) : joinText.join(registeredName)}</button
         >
       </form>
       <p class="muted small">{joinText.note}</p>
@@ -102,7 +105,7 @@
       </dl>
     </details>
   </section>
-  {#if hasSubmitted && !isNameRejected && session.tab.phase !== 'simulation'}<JoinPanel />{/if}
+  {#if hasSubmitted && session.tab.phase !== 'simulation'}<JoinPanel />{/if}
 </div>
 
 <style>
@@ -112,9 +115,6 @@
   }
   label {
     font-weight: 600;
-  }
-  label .muted {
-    font-weight: 400;
   }
   summary {
     color: var(--muted);

@@ -6,6 +6,7 @@
   import NumberInput from '../../../ui/NumberInput.svelte'
   import { SHARE, type NumberRule } from '../../../ui/parseNumber'
   import PersonalityField from './PersonalityField.svelte'
+  import { onChainNote } from '../../../ui/nameFeedback'
 
   /**
    * The form control for one configuration key. It shows when a change takes effect if that differs
@@ -21,6 +22,8 @@
   /** The text that the user typed if it was rejected, or null to show the configured value. */
   let rejectedInput = $state<string | null>(null)
   const displayedText = $derived(rejectedInput ?? textOf(value))
+  /** The name as typed. Showing the normalised name instead would interrupt an input method. */
+  let typedName = $state<string | null>(null)
   const describedBy = $derived(`${id}-doc${error === '' ? '' : ` ${id}-error`}`)
 
   function textOf(current: unknown): string {
@@ -30,6 +33,11 @@
   function set(next: unknown, typed: string | null = null) {
     error = workbench.set(key, next) ?? ''
     rejectedInput = error === '' ? null : typed
+  }
+
+  function setName(text: string) {
+    typedName = text
+    set(text === '' ? null : text, text)
   }
 
   function toggle(option: string, on: boolean) {
@@ -73,13 +81,16 @@
   {:else if kind.type === 'text'}
     <input
       id="{id}-input"
-      value={displayedText}
-      maxlength="64"
+      dir="auto"
+      value={typedName ?? displayedText}
       autocomplete="off"
       aria-describedby={describedBy}
       aria-invalid={error !== ''}
-      oninput={({ currentTarget: { value: text } }) => set(text === '' ? null : text, text)}
+      oninput={({ currentTarget: { value: text } }) => setName(text)}
+      onblur={() => (typedName = null)}
     />
+    {@const note = error === '' ? onChainNote(displayedText) : ''}
+    {#if note}<p class="small muted">{note}</p>{/if}
   {:else if kind.type === 'milli' && kind.unit === ''}
     <div class="check">
       <input

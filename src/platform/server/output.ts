@@ -1,0 +1,17 @@
+/**
+ * Prints lines that contain text from users, peers, scripts or files. Such text must not start a
+ * line of its own, send commands to the terminal or reorder the line.
+ */
+
+/** Line breaks and tabs become a space, direction controls are dropped, other controls are escaped. */
+export const asOneLine = (text: string): string =>
+  text
+    .replaceAll(/[\t\n\v\f\r\u0085\p{Zl}\p{Zp}]+/gu, ' ')
+    .replaceAll(/\p{Bidi_Control}/gu, '')
+    .replaceAll(/\p{Cc}/gu, control => `\\x${control.codePointAt(0)!.toString(16).padStart(2, '0')}`)
+
+/** Prints exactly one line to standard output. */
+export const printLine = (text: string): void => console.log(asOneLine(text))
+
+/** Prints exactly one line to standard error. */
+export const printError = (text: string): void => console.error(asOneLine(text))
