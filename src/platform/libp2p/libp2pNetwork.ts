@@ -14,6 +14,7 @@ import type {
 } from '../../node/ports'
 import { RequestError, TOPICS } from '../../node/ports'
 import type { NodeParts } from './createNode'
+import { EstablishedLinks } from './establishedLinks'
 import { SCORE_THRESHOLDS } from './gossip'
 import { GossipRouter } from './gossipRouter'
 import { IceServerCache, serveIceServers } from './iceServerExchange'
@@ -78,6 +79,7 @@ export class Libp2pNetwork implements Network {
   readonly #links: LinkManager
   readonly #directory = new PeerDirectory()
   readonly #iceServers: IceServerCache
+  readonly #established = new EstablishedLinks()
   readonly #router: GossipRouter
   readonly #liveness: LivenessMonitor
   readonly #stopped = new AbortController()
@@ -189,16 +191,11 @@ export class Libp2pNetwork implements Network {
 
   links(): PeerLink[] {
     const links = new Map<string, PeerLink>()
-    for (const connection of this.#parts.libp2p.getConnections()) {
+    for (const connection of this.#establishedConnections()) {
       const peerId = connection.remotePeer.toString()
       const transport = transportOf(connection)
       const link = links.get(peerId + transport)
-      if (
-        connection.status !== 'open' ||
-        !this.#members.has(peerId) ||
-        (link && link.since <= connection.timeline.open)
-      )
-        continue
+      if (!this.#members.has(peerId) || (link && link.since <= connection.timeline.open)) continue
       links.set(peerId + transport, {
         peerId,
         transport,
@@ -268,6 +265,7 @@ export class Libp2pNetwork implements Network {
     const changed = () => this.#upkeep()
     gate.onStream = changed
     const onIdentify = ({ detail }: CustomEvent<IdentifyResult>) => {
+      this.#established.recordIdentify(detail.connection)
       if (detail.protocols.includes(requestProtocol(this.#init.networkId))) this.#members.add(detail.peerId.toString())
       if (this.#init.directory && detail.protocols.includes(directoryProtocol(this.#init.networkId)))
         this.#directory.addRelay(detail.peerId.toString(), this.#credibleAddresses(detail))
@@ -319,7 +317,7 @@ export class Libp2pNetwork implements Network {
 
   /** Returns the open connections to each member that is not cut. */
   #gossipPeers(): Map<PeerId, Connection[]> {
-    const peers = [...connectionsByPeer(this.#parts.libp2p)]
+    const peers = [...connectionsByPeer({ getConnections: () => this.#establishedConnections() })]
     return new Map(peers.filter(([peer]) => this.#members.has(peer) && !this.#cut.has(peer)))
   }
 
@@ -334,9 +332,11 @@ export class Libp2pNetwork implements Network {
   }
 
   #connections(peer: PeerId): Connection[] {
-    return this.#parts.libp2p
-      .getConnections()
-      .filter(({ remotePeer, status }) => status === 'open' && remotePeer.toString() === peer)
+    return this.#establishedConnections().filter(({ remotePeer }) => remotePeer.toString() === peer)
+  }
+
+  #establishedConnections(): Connection[] {
+    return this.#parts.libp2p.getConnections().filter(connection => this.#established.has(connection))
   }
 
   #isGraylisted(peer: PeerId): boolean {

@@ -92,6 +92,12 @@ export const MAX_TAB_CONNECTIONS = 4 * MAX_LINKS
  */
 export const MAX_TABS_PER_RELAY = 512
 /**
+ * Lifetime of a relay reservation, which also ends when its node disconnects. The relay states the
+ * expiry on its own clock and the node reads it on another, so the lifetime must exceed any likely
+ * difference between them. It is 24 days, because a timer cannot run for 25.
+ */
+export const RESERVATION_TTL_MS = 24 * 24 * 3_600_000
+/**
  * Maximum number of connections of a relay. It allows each tab one stale connection and one new
  * connection.
  */

@@ -4,6 +4,7 @@ import { webSockets } from '@libp2p/websockets'
 import type { Libp2pOptions } from 'libp2p'
 import { createNode } from './createNode'
 import { withHttpPaths } from './httpPath'
+import { asError } from './frames'
 import { Libp2pNetwork } from './libp2pNetwork'
 import type { Libp2pNetworkInit } from './libp2pNetwork'
 import { MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits'
@@ -40,10 +41,20 @@ export function createRelayClient(): { transport: TransportFactory; reserve: Res
   return {
     transport: (components: Components) => (circuit = circuitRelayTransport()(components) as CircuitTransport),
     reserve: async relay => {
-      await circuit?.reservationStore.addRelay(relay, 'configured')
+      try {
+        await circuit?.reservationStore.addRelay(relay, 'configured')
+      } catch (error) {
+        if (!seemsExpired(asError(error))) throw error
+      }
     }
   }
 }
+
+/**
+ * Whether the relay granted a reservation whose expiry has already passed on this device's clock.
+ * libp2p then fails to store the negative lifetime, but the relay honours the reservation.
+ */
+const seemsExpired = ({ message, name }: Error): boolean => name === 'InvalidParametersError' && message.includes('ttl')
 
 /**
  * Creates the network of a node that has no public address. It reaches peers through relays, and

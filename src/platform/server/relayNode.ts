@@ -7,7 +7,7 @@ import type { Network } from '../../node/ports'
 import { createNode } from '../libp2p/createNode'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
 import { transportOf } from '../libp2p/linkManager'
-import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_TABS_PER_RELAY } from '../libp2p/limits'
+import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_TABS_PER_RELAY, RESERVATION_TTL_MS } from '../libp2p/limits'
 import { createRelayClient } from '../libp2p/tabNode'
 import { findFreePort } from './freePort'
 import { isOwnAddress } from './ownAddress'
@@ -83,7 +83,11 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
         maxOutboundStopStreams: MAX_RELAYED_STREAMS,
         // Where WebRTC is blocked, the relayed link is the only link, so the default limit of 128
         // KiB or two minutes must not apply.
-        reservations: { maxReservations: MAX_TABS_PER_RELAY, applyDefaultLimit: false }
+        reservations: {
+          maxReservations: MAX_TABS_PER_RELAY,
+          applyDefaultLimit: false,
+          reservationTtl: RESERVATION_TTL_MS
+        }
       })
     }
   })
@@ -106,7 +110,7 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
 }
 
 /**
- * The relay would keep a reservation for two hours after its tab has gone, so former visitors would
+ * The relay would keep a reservation for weeks after its tab has gone, so former visitors would
  * fill the server.
  */
 function releaseReservationsOnDisconnect(libp2p: Libp2p): void {
