@@ -16,7 +16,7 @@ export interface ClassStudent {
   name: string
   /**
    * The student's position in the order of joining the room. This number selects the student's
-   * avatar, so every screen shows the same avatar.
+   * avatar, so every screen shows the same avatar. It stays when the student returns with a new key.
    */
   place: number
   state: 'here' | 'asleep' | 'gone'
@@ -41,6 +41,10 @@ export interface ClassStudent {
    * although it has had time to. A script can create such entries in any number.
    */
   lacksNode?: boolean
+  /** Set if the student is absent, so that a page with a new key can take this place back. */
+  canReturn?: boolean
+  /** The other keys that have held this place, if the student has returned with a new one. */
+  otherKeys?: Hex[]
 }
 
 /** A summary of a block for the class views. */
@@ -201,6 +205,13 @@ export interface ClassResults {
   questions: AnsweredQuestion[]
 }
 
+export interface ClassPause {
+  /** The names of the missing validators. */
+  missing: string[]
+  /** Those of `missing` who are back in the class with a new key, which has no vote yet. */
+  returned?: string[]
+}
+
 export interface ClassBoard {
   networkId: Hex
   /** The version number of the shared class state. It increases with every change. */
@@ -241,10 +252,10 @@ export interface ClassBoard {
   /** Unset while the host's node is suspended. */
   tally?: ClassTally
   /**
-   * The names of the missing validators while the room is paused for lack of a quorum. Classes
-   * saved by older versions do not have this field.
+   * Set while the room is paused for lack of a quorum. Classes saved by older versions do not have
+   * this field.
    */
-  paused?: { missing: string[] } | null
+  paused?: ClassPause | null
   /** Classes saved by older versions do not have this field. */
   simulated?: SimulationView
   experiment: Experiment | null
@@ -339,6 +350,10 @@ export type TeacherCommand =
   | { kind: 'results' }
   | { kind: 'rename'; who: Hex; name: string }
   | { kind: 'remove'; who: Hex; back: boolean }
+  /** Makes the entry `who` the continuation of the entry `into`, whose name and answers it takes. */
+  | { kind: 'merge'; who: Hex; into: Hex }
+  /** Undoes the latest return or merge of this entry. */
+  | { kind: 'separate'; who: Hex }
   /** Closes the class to new students, or opens it again. */
   | { kind: 'close'; back: boolean }
   /** Deletes the entries of all students who have no node. */
@@ -377,6 +392,14 @@ export interface ClassUpdate {
   results?: ClassResults
   /** Sent only by a server, to the projector view and the teacher's screen. */
   advertised?: ClassAddress
+  /** The student's own score. It is sent once the class has ended. */
+  score?: ClassScore
+}
+
+/** How many of a student's predictions an experiment has decided, and how many were correct. */
+export interface ClassScore {
+  right: number
+  all: number
 }
 
 /**

@@ -17,6 +17,17 @@ export const pauseText = {
   missingCount: (count: number) =>
     count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`,
   resumes: 'The room resumes by itself when enough validators return.',
+  afterReturn: {
+    names: (names: readonly string[]) => `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} back`,
+    count: (count: number) => `${plural(count, 'student')} ${count === 1 ? 'is' : 'are'} back`,
+    why: 'at a new address or on a new device, but the room still waits for the votes of the old pages.',
+    teacherCan: 'The teacher can continue the room.',
+    effects: [
+      'Continuing forces a restart. Names, answers and this server’s blocks are kept, and the students vote again within seconds. Others can still return later.',
+      'If the old pages went on without this server, the blocks that they finalised are lost. To lose nothing, ask the students to enter the class code in their old pages instead.'
+    ],
+    confirm: 'Continue with those present'
+  },
   newRoom: 'Start a new room…',
   restart: {
     open: 'Force a restart…',

@@ -1,8 +1,15 @@
 /** Text for the controls with which the teacher decides who has a place in the class. */
 export const rosterText = {
   close: 'Close the class to new students',
-  closed: 'Students on this list can still return. Anyone who rejoins as a new node counts as new.',
+  closed:
+    'Students on this list can still return, also on another device. Anyone who rejoins as a new node counts as new.',
   simulated: 'simulated',
+  newDevice: 'new device',
+  returned: (name: string) =>
+    `${name} came back on another device, browser or address, and took this place by its name. If someone else did that, undo it: each keeps their own answers.`,
+  separate: 'Not the same student',
+  sameAs: 'Same student as…',
+  merge: 'Merge',
   noNode: 'no node',
   withoutNode: (count: number) =>
     count === 1

@@ -68,5 +68,29 @@ export const studentText = {
   print: 'Print',
   removed: 'The teacher has removed your node from the class. The teacher can also let your node back in.',
   keepsTrying: 'This page joins by itself as soon as it can.',
+  back: {
+    question: 'Were you in this class before?',
+    same: (name: string) => `Yes, I am ${name}`,
+    sameMore: 'You get your place and your answers back. The teacher sees that you are on a new device.',
+    different: 'No, I am a different student',
+    present: (name: string) =>
+      `${name} is already here. If that is you, use that page, or close it and wait a few seconds to get your place back. Otherwise a number is added to your name.`,
+    refused: 'If you were in this class before, enter the same name to get your place back.',
+    action: 'Get my place back',
+    notFound: 'No absent student has this name. If your other page is still open, close it and try again.',
+    awaitsRestart:
+      'You have your place and your answers back. The room is paused, and this device will vote once the teacher continues it.'
+  },
+  moved: {
+    heading: 'The server cannot be reached.',
+    more: 'This page keeps trying. If the projector shows a new code or address, connect to the same network as the teacher and enter it here.',
+    label: 'New class code or address',
+    go: 'Follow the class',
+    looking: (host: string) => `Looking for the class at ${host}…`,
+    opening: (host: string) => `Found the class. Opening ${host}…`,
+    notFound: (host: string) =>
+      `This class does not answer at ${host}. Check the code, and that this device is on the same network as the teacher.`,
+    openAnyway: (host: string) => `Open ${host} anyway`
+  },
   watching: 'Replay the class'
 }

@@ -8,8 +8,10 @@
 import type {
   AnsweredQuestion,
   ClassBoard,
+  ClassPause,
   ClassQuestion,
   ClassResults,
+  ClassScore,
   NetworkCommand,
   ClassStudent,
   StudentReport,
@@ -152,7 +154,7 @@ export class ClassState {
 
   /**
    * Adds a student, or records that a known student is still present.
-   * @returns false if the class is full or closed
+   * @returns false if the roster refuses the student
    */
   checkIn(publicKey: Hex, now: number, newcomer?: Newcomer): boolean {
     if (!this.roster.checkIn(publicKey, now, newcomer)) return false
@@ -178,7 +180,7 @@ export class ClassState {
       option >= open.options.length
     )
       return
-    this.roster.members.get(publicKey)!.option = option
+    this.roster.choose(publicKey, option)
   }
 
   /**
@@ -222,6 +224,10 @@ export class ClassState {
       case 'remove':
         this.#commandSerial++
         return command.back ? this.roster.bringBack(command.who, now) : this.roster.remove(command.who)
+      case 'merge':
+        return this.roster.merge(command.who, command.into)
+      case 'separate':
+        return this.roster.separate(command.who, now)
       case 'close':
         this.roster.isClosed = !command.back
         return ok(null)
@@ -309,8 +315,8 @@ export class ClassState {
     const { about, id, options, text } = this.#question
     const verdict = this.#experiment?.name === about ? this.#experiment.outcome?.verdict : undefined
     const answer = verdict?.state === 'conclusive' ? verdict.answer : null
-    const answers = [...this.roster.members].flatMap(([key, { option }]): [Hex, number][] =>
-      option === null || option >= options.length ? [] : [[key, option]]
+    const answers = [...this.roster.members].flatMap(([key, { option, optionKey }]): [Hex, number][] =>
+      option === null || option >= options.length ? [] : [[optionKey ?? key, option]]
     )
     this.#history.record({
       id,
@@ -338,7 +344,12 @@ export class ClassState {
     const students = this.board(now).pupils.flatMap(({ isSimulated, name, publicKey }) =>
       isSimulated ? [] : { publicKey, name }
     )
-    return { students, questions: this.#history.all }
+    return { students, questions: this.#history.byStudent(key => this.roster.holderOf(key) ?? key) }
+  }
+
+  /** Returns a student's score once the class has ended. */
+  finalScoreOf(publicKey: Hex): ClassScore | undefined {
+    return this.#isOver ? this.#history.scoreOf(this.roster.keysOf(publicKey)) : undefined
   }
 
   /**
@@ -355,7 +366,7 @@ export class ClassState {
    */
   networkCommand(now: number): NetworkCommand | null {
     const experiment = this.#running
-    const removed = this.roster.removedKeys
+    const removed = this.roster.removedKeys.flatMap(key => this.roster.keysOf(key))
     if (experiment === null && removed.length === 0) return null
     const sides = experiment?.partition?.members
     const hit = (...names: string[]): Hex[] =>
@@ -411,14 +422,17 @@ export class ClassState {
    * Returns the missing validators if the room is paused, otherwise null. Also returns null while
    * the server's node is suspended for an experiment, because that node then cannot see the room.
    */
-  #paused(students: readonly ClassStudent[], now: number): { missing: string[] } | null {
+  #paused(students: readonly ClassStudent[], now: number): ClassPause | null {
     const { missing } = this.snapshot
     if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
-    return {
-      missing: missing.map(
-        ({ publicKey, name }) => students.find(student => student.publicKey === publicKey)?.name ?? name
-      )
-    }
+    const entries = missing.map(({ publicKey, name }) => {
+      const holder = this.roster.holderOf(publicKey)
+      const student = students.find(each => each.publicKey === holder)
+      const isBack = student !== undefined && holder !== publicKey && student.canReturn !== true
+      return { name: student?.name ?? name, isBack: isBack && !this.roster.isRemoved(student.publicKey) }
+    })
+    const returned = entries.filter(({ isBack }) => isBack).map(({ name }) => name)
+    return { missing: entries.map(({ name }) => name), ...(returned.length > 0 && { returned }) }
   }
 
   board(now: number): ClassBoard {

@@ -1,5 +1,6 @@
 /** Keeps the questions of a class with each student's answer, for the teacher's results. */
-import type { AnsweredQuestion } from '../../bridge/classroom'
+import type { AnsweredQuestion, ClassScore } from '../../bridge/classroom'
+import type { Hex } from '../../bridge/hex'
 
 /** The number of questions that a class remembers for its results. Older ones are dropped. */
 export const MAX_QUESTIONS = 50
@@ -14,6 +15,27 @@ export class QuestionHistory {
   /** Oldest first. */
   get all(): AnsweredQuestion[] {
     return [...this.#byId.values()]
+  }
+
+  /**
+   * Returns the questions with one answer per student. Answers are stored under the key that gave
+   * them, so that the teacher can separate two keys again.
+   * @param studentOf returns the current key of the student who used this key
+   */
+  byStudent(studentOf: (key: Hex) => Hex): AnsweredQuestion[] {
+    return this.all.map(question => ({
+      ...question,
+      answers: [...new Map(question.answers.map(([key, option]) => [studentOf(key), option]))]
+    }))
+  }
+
+  /** Returns the score of the student who has used these keys. */
+  scoreOf(keys: readonly Hex[]): ClassScore {
+    const marks = this.all.flatMap(({ answers, correct }) => {
+      const option = answers.findLast(([key]) => keys.includes(key))?.[1]
+      return correct === null || option === undefined ? [] : [option === correct]
+    })
+    return { right: marks.filter(Boolean).length, all: marks.length }
   }
 
   /** Whether an experiment has shown the correct answer to this question. */

@@ -3,6 +3,10 @@
  *
  * Keys cost nothing and a whole class can share one IP address, so neither identifies a student.
  * When places run out, the roster therefore prefers keys that belong to a node in the room.
+ *
+ * A browser keeps its key for one address only, so a student who returns at another address or on
+ * another device has a new key. A place can therefore pass from key to key. One key holds it at a
+ * time, and no secret key ever moves.
  */
 import type { ClassStudent } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
@@ -21,6 +25,8 @@ export const MAX_STUDENTS = 64
  * this limit, one is forgotten and can join again, starting with those who have no node.
  */
 export const MAX_REMOVED = 128
+/** The most keys that can have held one place. A student needs one per address and browser. */
+export const MAX_KEYS_PER_PLACE = 16
 /**
  * How long a student's page can go without reporting before the student is shown as asleep. Visible
  * pages report every second, and hidden pages less often.
@@ -51,10 +57,14 @@ export interface Member {
   isRemoved: boolean
   /** The option that the student chose for the teacher's current question. */
   option: number | null
+  /** The key that chose `option`, if the place has passed to another key since. */
+  optionKey?: Hex
+  /** Every key that has held this place, in order of first use. Unset if there was only one. */
+  keys?: Hex[]
 }
 
 export interface SavedRoster {
-  members: [Hex, Pick<Member, 'chosen' | 'isNameLocked' | 'called' | 'isRemoved' | 'option'>][]
+  members: [Hex, Pick<Member, 'chosen' | 'isNameLocked' | 'called' | 'isRemoved' | 'option' | 'optionKey' | 'keys'>][]
   /** Classes saved by older versions do not have this field. */
   isClosed?: boolean
 }
@@ -63,9 +73,11 @@ export interface Newcomer {
   /** The name reported by the student's node, not yet validated. */
   called?: unknown
   isSimulated?: boolean
+  /** The key of the absent student that this newcomer claims to be, not yet validated. */
+  replaces?: unknown
 }
 
-export type Refusal = 'class-closed' | 'class-full'
+export type Refusal = 'class-closed' | 'class-full' | 'place-in-use' | 'place-removed'
 
 /** The fields of a student's entry on the board that do not depend on the lesson. */
 export type RosterEntry = Omit<ClassStudent, 'votes' | 'answered' | 'part'>
@@ -75,6 +87,7 @@ const UNKNOWN_STUDENT = fail('unknown-agent', 'no student in this class has that
 export class Roster {
   readonly #members = new Map<Hex, Member>()
   #nodeKeys: ReadonlySet<Hex> = new Set()
+  #connectedKeys: ReadonlySet<Hex> = new Set()
   /** Whether the teacher has closed the class to new students. Members can always return. */
   isClosed: boolean
 
@@ -89,9 +102,9 @@ export class Roster {
     return {
       members: [...this.#members]
         .filter(([, { isSimulated }]) => !isSimulated)
-        .map(([key, { called, chosen, isNameLocked, isRemoved, option }]) => [
+        .map(([key, { called, chosen, isNameLocked, isRemoved, option, optionKey, keys }]) => [
           key,
-          { called, chosen, isNameLocked, isRemoved, option }
+          { called, chosen, isNameLocked, isRemoved, option, optionKey, keys }
         ]),
       isClosed: this.isClosed
     }
@@ -106,6 +119,18 @@ export class Roster {
     return this.#keysWhere(({ isRemoved }) => isRemoved)
   }
 
+  /** Returns every key that has held the place of this member, in order of first use. */
+  keysOf(publicKey: Hex): Hex[] {
+    return this.#members.get(publicKey)?.keys ?? [publicKey]
+  }
+
+  /** Returns the key that now holds the place that `publicKey` holds or once held. */
+  holderOf(publicKey: Hex): Hex | undefined {
+    return this.#members.has(publicKey)
+      ? publicKey
+      : this.#keysWhere(({ keys }) => keys?.includes(publicKey) === true)[0]
+  }
+
   presentKeys(now: number): Hex[] {
     return this.#keysWhere(member => !member.isRemoved && stateOf(member, now) === 'here')
   }
@@ -114,34 +139,85 @@ export class Roster {
     return this.#members.get(publicKey)?.isRemoved === true
   }
 
-  /** Records the keys of the room's registered agents and of the peers of the host's node. */
-  recordNodes(keys: Iterable<Hex>): void {
+  /**
+   * @param keys the keys of the room's registered agents and of the peers of the host's node
+   * @param connected the keys of the nodes that the host's node is in contact with now
+   */
+  recordNodes(keys: Iterable<Hex>, connected: Iterable<Hex> = []): void {
     this.#nodeKeys = new Set(keys)
-    for (const [key, member] of this.#members) member.hasNode ||= this.#nodeKeys.has(key)
+    this.#connectedKeys = new Set(connected)
+    for (const [key, member] of this.#members)
+      member.hasNode ||= this.keysOf(key).some(each => this.#nodeKeys.has(each))
   }
 
   /** Returns why `checkIn` would refuse this student, or null if it would not. */
-  refusalOf(publicKey: Hex, now: number): Refusal | null {
-    if (this.#members.has(publicKey)) return null
+  refusalOf(publicKey: Hex, now: number, { replaces }: Newcomer = {}): Refusal | null {
+    if (this.#members.has(publicKey) || this.#placeToResume(publicKey, replaces, now) !== undefined) return null
+    const holder = this.holderOf(publicKey)
+    if (holder !== undefined) return this.isRemoved(holder) ? 'place-removed' : 'place-in-use'
     if (this.isClosed) return 'class-closed'
     return this.#isFull && this.#replaceableKey(this.#nodeKeys.has(publicKey), now) === undefined ? 'class-full' : null
   }
 
   /**
-   * Adds a student, or records that a known student is still present. A simulated student can join
-   * a closed class, because the teacher adds it.
-   * @returns false if the class is full or closed
+   * Adds a student, gives a returning one their place back, or records that a known student is
+   * still present. A simulated student can join a closed class, because the teacher adds it.
+   * @returns false if the student is refused
    */
-  checkIn(publicKey: Hex, now: number, { called, isSimulated = false }: Newcomer = {}): boolean {
+  checkIn(publicKey: Hex, now: number, { called, isSimulated = false, replaces }: Newcomer = {}): boolean {
+    const resumed = this.#placeToResume(publicKey, replaces, now)
+    if (resumed !== undefined && this.#members.has(publicKey)) this.merge(publicKey, resumed)
+    else if (resumed !== undefined) this.#handOver(resumed, publicKey, [...this.keysOf(resumed), publicKey])
     const known = this.#members.get(publicKey)
     if (known !== undefined) {
       known.seenAt = now
       return true
     }
+    if (this.holderOf(publicKey) !== undefined) return false
     const hasNode = isSimulated || this.#nodeKeys.has(publicKey)
     if ((this.isClosed && !isSimulated) || !this.#makeRoom(hasNode, now)) return false
     this.#members.set(publicKey, { ...newMember(now), called: validNameOf(called), hasNode, isSimulated })
     return true
+  }
+
+  /** Gives the place of `into` to `publicKey`, for a student who is on the list twice. */
+  merge(publicKey: Hex, into: Hex): Result<null> {
+    const [newer, older] = [this.#members.get(publicKey), this.#members.get(into)]
+    if (newer === undefined || older === undefined) return UNKNOWN_STUDENT
+    if (newer === older || [newer, older].some(({ isRemoved, isSimulated }) => isRemoved || isSimulated))
+      return fail('cannot-merge', 'choose two different students who are neither removed nor simulated')
+    const keys = [...this.keysOf(into), ...this.keysOf(publicKey)]
+    if (keys.length > MAX_KEYS_PER_PLACE)
+      return fail('cannot-merge', `one student can use at most ${MAX_KEYS_PER_PLACE} keys in a class`)
+    this.#handOver(into, publicKey, keys)
+    Object.assign(older, { seenAt: newer.seenAt, follows: newer.follows, hasNode: older.hasNode || newer.hasNode })
+    if (newer.option !== null) Object.assign(older, { option: newer.option, optionKey: newer.optionKey })
+    return ok(null)
+  }
+
+  /**
+   * Takes the newest key out of a place, with the answers that it gave. That key gets an entry of
+   * its own unless the class is full.
+   */
+  separate(publicKey: Hex, now: number): Result<null> {
+    const member = this.#members.get(publicKey)
+    if (member === undefined) return UNKNOWN_STUDENT
+    if (member.keys === undefined || member.isRemoved)
+      return fail('cannot-separate', 'only an entry that is marked as being on a new device can be separated')
+    const [kept, newest] = [member.keys.slice(0, -1), member.keys.at(-1)!]
+    const absentSince = now - ASLEEP_AFTER_MS - 1
+    const called = member.chosen ?? member.called
+    const split = { ...newMember(now), called, seenAt: absentSince, hasNode: this.#nodeKeys.has(newest) }
+    if ((member.optionKey ?? publicKey) === newest) [split.option, member.option] = [member.option, null]
+    if (publicKey === newest) [split.seenAt, member.seenAt] = [member.seenAt, absentSince]
+    this.#handOver(publicKey, publicKey === newest ? kept.at(-1)! : publicKey, kept)
+    if (!this.#isFull) this.#members.set(newest, split)
+    return ok(null)
+  }
+
+  /** Records a member's answer to the current question. */
+  choose(publicKey: Hex, option: number): void {
+    Object.assign(this.#members.get(publicKey)!, { option, optionKey: undefined })
   }
 
   /** Deletes a member's entry. Unlike a removed student, a forgotten one can join again. */
@@ -197,16 +273,56 @@ export class Roster {
     let next = places.size
     const names = new UniqueNames()
     return [...this.#members]
-      .map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
+      .map(([publicKey, member]) => {
+        const first = places.get(this.keysOf(publicKey)[0]!)
+        const registered = first === undefined ? undefined : agents[first]!.name
+        return { publicKey, member, registered, place: first ?? places.get(publicKey) ?? next++ }
+      })
       .sort((a, b) => a.place - b.place)
-      .map(({ publicKey, member, place }) => ({
+      .map(({ publicKey, member, place, registered }) => ({
         publicKey,
-        name: names.claim(member.chosen ?? joinedNameOf(member, agents[place]?.name) ?? 'Student'),
+        name: names.claim(member.chosen ?? joinedNameOf(member, registered) ?? 'Student'),
         place,
         state: stateOf(member, now),
         ...(member.isSimulated && { isSimulated: true }),
-        ...(lacksNode(member, now) && { lacksNode: true })
+        ...(lacksNode(member, now) && { lacksNode: true }),
+        ...(this.#canBeClaimed(publicKey, now) && { canReturn: true }),
+        ...(member.keys !== undefined && { otherKeys: member.keys.filter(key => key !== publicKey) })
       }))
+  }
+
+  /**
+   * Returns the holder of the place that passes to this key: a place that the key held before, or
+   * else the one that it claims. A page that joined automatically has an entry already, and can
+   * claim a place until that entry has been given a name.
+   */
+  #placeToResume(publicKey: Hex, replaces: unknown, now: number): Hex | undefined {
+    const holder = this.holderOf(publicKey)
+    if (holder !== undefined && holder !== publicKey) return this.#isVacant(holder, now) ? holder : undefined
+    const own = this.#members.get(publicKey)
+    if (own !== undefined && (own.chosen !== null || own.keys !== undefined)) return undefined
+    return typeof replaces === 'string' && this.#canBeClaimed(replaces, now) ? replaces : undefined
+  }
+
+  /** A hidden page reports rarely, so a student counts as absent only if the node is silent too. */
+  #isVacant(holder: Hex, now: number): boolean {
+    const member = this.#members.get(holder)
+    if (member === undefined || member.isRemoved || member.isSimulated) return false
+    return stateOf(member, now) !== 'here' && !this.#connectedKeys.has(holder)
+  }
+
+  #canBeClaimed(holder: Hex, now: number): boolean {
+    return this.#isVacant(holder, now) && this.keysOf(holder).length < MAX_KEYS_PER_PLACE
+  }
+
+  /** @param keys every key of the place from now on, which may contain duplicates */
+  #handOver(from: Hex, to: Hex, keys: readonly Hex[]): void {
+    const member = this.#members.get(from)!
+    const distinct = [...new Set(keys)]
+    member.keys = distinct.length > 1 ? distinct : undefined
+    if (member.option !== null) member.optionKey ??= from
+    this.#members.delete(from)
+    this.#members.set(to, member)
   }
 
   #keysWhere(matches: (member: Member) => boolean): Hex[] {

@@ -4,11 +4,13 @@
 
   interface Props {
     missing: readonly string[]
+    /** The missing validators who are back with a new key. */
+    returned?: readonly string[]
     onrestart: () => void
     onnewroom: () => void
   }
   /** Tells the teacher that the room is paused, and offers a forced restart or a new room. */
-  let { missing, onrestart, onnewroom }: Props = $props()
+  let { missing, returned = [], onrestart, onnewroom }: Props = $props()
   const text = pauseText.restart
   let isConfirming = $state(false)
   const focus = (element: HTMLElement) => element.focus()
@@ -24,7 +26,15 @@
     <h2>{pauseText.heading}</h2>
     <p>{pauseDetail(missing)}</p>
   </div>
-  {#if isConfirming}
+  {#if returned.length > 0}
+    <ul>
+      {#each pauseText.afterReturn.effects as sentence (sentence)}<li>{sentence}</li>{/each}
+    </ul>
+    <div class="actions">
+      <button class="button primary" type="button" onclick={restart}>{pauseText.afterReturn.confirm}</button>
+      <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
+    </div>
+  {:else if isConfirming}
     <h3 tabindex="-1" {@attach focus}>{text.title}</h3>
     <ul>
       {#each text.effects as sentence (sentence)}<li>{sentence}</li>{/each}

@@ -6,6 +6,7 @@
   import { rosterText } from '../../i18n/roster'
   import { avatarAt } from '../../ui/avatars/avatars'
   import AdmissionControls from './AdmissionControls.svelte'
+  import PlaceControls from './PlaceControls.svelte'
   import { eyesOf, stateText } from './boardText'
   import { nameProblem } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
@@ -72,6 +73,7 @@
           <span class="name">
             <strong translate="no" dir="auto">{student.name}</strong>
             {#if student.isSimulated}<span class="small muted">{rosterText.simulated}</span>{/if}
+            {#if student.otherKeys}<span class="small muted">{rosterText.newDevice}</span>{/if}
           </span>
           <span class="small muted">{student.lacksNode ? rosterText.noNode : stateText(student, board)}</span>
           <button
@@ -94,6 +96,7 @@
               >
             </NameInput>
           </form>
+          <PlaceControls {board} {student} {sendCommand} />
         {/if}
       </li>
     {/each}

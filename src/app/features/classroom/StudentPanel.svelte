@@ -10,11 +10,16 @@
   import { avatarAt } from '../../ui/avatars/avatars'
   import { keepScreenOn } from '../../ui/wakeLock'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { predictionsIn } from './predictions.svelte'
+  import { predictionsIn } from './predictions'
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
   import { StudentClient } from './studentClient.svelte'
   import ExperimentResult from './ExperimentResult.svelte'
   import NameForm from './NameForm.svelte'
+  import NewAddressForm from './NewAddressForm.svelte'
+  import RefusedStudent from './RefusedStudent.svelte'
+  import ReturnChoice from './ReturnChoice.svelte'
+  import { claimedPlace } from './returningStudent'
+  import type { PlaceChoice } from './returningStudent'
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
   import { ownVote } from './ownVote'
@@ -44,8 +49,15 @@
   const isQuestionOpen = $derived(
     question !== null && question.counts === null && running === null && board?.outcome === null
   )
+  /** How long the server must be silent before the page offers to look for it at a new address. */
+  const OFFER_NEW_ADDRESS_MS = 8000
+  const mayHaveMoved = $derived(
+    client.lostSince !== null && board?.address !== '' && clock.seconds - client.lostSince >= OFFER_NEW_ADDRESS_MS
+  )
+  /** Whether the room is paused and waits for the key that this student had before. */
+  const awaitsRestart = $derived(me !== null && board?.paused?.returned?.includes(me.name) === true)
   $effect(() => {
-    hidesBanner = running !== null || (board !== null && me === null && !client.isHost)
+    hidesBanner = running !== null || awaitsRestart || (board !== null && me === null && !client.isHost)
     classModeration.hidden = board?.hidden ?? []
     classModeration.studioLocked = board?.studioLocked ?? false
   })
@@ -70,22 +82,26 @@
   const canVolunteer = $derived(me?.votes === true && vote?.state === 'votes')
   let editing = $state(false)
   let name = $state('')
+  let choice = $state<PlaceChoice>(null)
 
-  $effect(() => {
-    if (board) predictions.update(board)
-  })
   /** Each student is asked for a name once per room, regardless of how they joined. */
   let namedRoomId = $state(getNamedRoom())
   const needsName = $derived(me !== null && (editing || namedRoomId !== board?.networkId))
 
+  /** The others on the list, among whom a page that joined automatically may find its student. */
+  const others = $derived(editing || me?.otherKeys ? [] : (board?.pupils.filter(student => student !== me) ?? []))
+
   async function saveName(chosenName: string): Promise<string> {
-    const rejection = await client.send({ name: chosenName })
+    const { networkId } = board!
+    const place = claimedPlace(chosenName, others, choice)
+    if (place !== null) await client.claimPlace(place.publicKey)
+    const rejection = me?.otherKeys && place !== null ? null : await client.send({ name: chosenName })
     if (rejection !== null) {
       if (rejection.code !== 'name-locked') return rejection.message
       // No other name would be accepted either, so explain why and close the form.
       announcer.announceNow(rejection.message)
     }
-    namedRoomId = board!.networkId
+    namedRoomId = networkId
     rememberNamedRoom(namedRoomId)
     editing = false
     name = ''
@@ -98,7 +114,7 @@
     if ((await eraseAgent(session)).ok) await session.tab.join(null, displayName)
   }
   function answer(option: number) {
-    predictions.record(question!.id, option)
+    predictions.set(question!.id, option)
     chosen = option
     void client.send({ answer: { question: question!.id, option } })
   }
@@ -106,7 +122,7 @@
    * The answer that the student chose. It is set locally as soon as the student answers, because
    * the class state can take a second to update.
    */
-  let chosen = $derived(question === null ? null : predictions.optionOf(question.id))
+  let chosen = $derived(question === null ? null : (predictions.get(question.id) ?? null))
   const dropped = $derived.by(() => {
     const own =
       board?.outcome?.halves?.flatMap(({ blocks }) =>
@@ -125,6 +141,7 @@
         !question &&
         !board.outcome &&
         !needsName &&
+        !mayHaveMoved &&
         !board.isOver &&
         session.node.status?.reasonCode !== 'penalised' &&
         'slim'
@@ -138,23 +155,27 @@
         <strong translate="no" dir="auto">{me.name}</strong></span
       >
     </header>
-    {#if vote && !board.isOver && !isSilenced}<VoteStatus
+    {#if vote && !board.isOver && !isSilenced && !mayHaveMoved && !awaitsRestart}<VoteStatus
         {vote}
         {mayLock}
         isBrief={running !== null || isQuestionOpen}
       />{/if}
-    {#if client.isLost}<p class="caution" role="status">{connectionLostText(board)}</p>{/if}
-    {#if running && board.paused}<p class="caution" role="status">
+    {#if mayHaveMoved}<NewAddressForm name={me.name} />
+    {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
+    {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>
+    {:else if running && board.paused}<p class="caution" role="status">
         {pauseText.heading}
         {pauseDetail(board.paused.missing)}
       </p>{/if}
     {#if board.isOver}
       {#await import('./StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary
           {board}
-          score={predictions.score}
+          score={client.score}
         />{/await}
     {:else if needsName}
-      <NameForm bind:name action={s.keep} onsubmit={saveName} />
+      <NameForm bind:name action={s.keep} onsubmit={saveName}>
+        <ReturnChoice {name} students={others} bind:choice />
+      </NameForm>
     {/if}
     {#if session.node.status?.reasonCode === 'penalised'}
       <p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{s.newNode}</button></p>
@@ -233,7 +254,7 @@
 {:else if board}
   <p class="card">{s.removed}</p>
 {:else if client.refusal}
-  <p class="caution" role="status">{client.refusal} {s.keepsTrying}</p>
+  <RefusedStudent {client} refusal={client.refusal} onnamed={networkId => (namedRoomId = networkId)} />
 {/if}
 
 <style>

@@ -8,9 +8,11 @@ import type {
   ClassCall,
   ClassUpdate,
   ClassReply,
+  ClassScore,
   StudentMessage,
   SignedPayload
 } from '../../../bridge/classroom'
+import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'
@@ -51,6 +53,18 @@ interface DiscoveredClass {
 }
 
 let discovered: DiscoveredClass | null = null
+/** The key of the absent student whose place this page asks for, until the class has replied. */
+let claimedKey: Hex | undefined
+
+const greetingText = (name: string, aheadMs: number): string =>
+  JSON.stringify({ at: Date.now() + aheadMs, name, replaces: claimedKey })
+
+/** Sends a signed greeting. A claim is made only once, so that the teacher can undo it. */
+async function greet(greeting: SignedPayload): Promise<ClassReply> {
+  const reply = await request(toClassCall(greeting))
+  if (reply.status === 200) claimedKey = undefined
+  return reply
+}
 
 export function rememberDiscoveredClass({ board, now }: ClassUpdate): void {
   discovered = board && { networkId: board.networkId, aheadMs: now - Date.now(), token: null }
@@ -60,13 +74,15 @@ export function rememberDiscoveredClass({ board, now }: ClassUpdate): void {
  * Registers the student while the node is still starting. The key is available about a second
  * before the node runs, so the name appears on the projector sooner. If this fails, `StudentClient`
  * registers the student later.
+ * @param replaces the key under which a returning student is on the class list
  */
-export async function announceName(tab: TabNode, name: string): Promise<void> {
+export async function announceName(tab: TabNode, name: string, replaces?: Hex): Promise<void> {
+  claimedKey = replaces
   while (tab.phase === 'starting' && discovered?.token === null) {
     const joining = discovered
-    const signed = await tab.startingApi?.classroom({ say: JSON.stringify({ at: Date.now() + joining.aheadMs, name }) })
+    const signed = await tab.startingApi?.classroom({ say: greetingText(name, joining.aheadMs) })
     if (signed?.ok === true && signed.value !== null && 'text' in signed.value) {
-      const reply = await request(toClassCall(signed.value))
+      const reply = await greet(signed.value)
       if (reply.status === 200) joining.token = (reply.body as ClassUpdate).token ?? null
       return
     }
@@ -82,14 +98,19 @@ interface Rejection {
   message: string
 }
 
+/** The codes with which a class refuses a page that may be admitted later. */
+const REFUSAL_CODES = ['class-full', 'class-closed', 'place-in-use', 'place-removed']
+
 export class StudentClient {
   board = $state.raw<ClassBoard | null>(null)
-  /** Why the class does not admit this student, because it is full or closed, or else ''. */
-  refusal = $state('')
+  /** Why the class does not admit this page, or null. */
+  refusal = $state.raw<Rejection | null>(null)
+  /** The student's score over all of their devices, once the class has ended. */
+  score = $state.raw<ClassScore>({ right: 0, all: 0 })
   aheadMs = $state(0)
   follows = $state(true)
-  /** Whether the last request to the class failed. */
-  isLost = $state(false)
+  /** When the first of the requests was sent that have failed in a row, or null if none has. */
+  lostSince = $state<number | null>(null)
   /** Whether this tab founded the room, in which case it hosts the class and is not a student. */
   isHost = $state(false)
   /** The student's input that has not reached the class yet. */
@@ -140,15 +161,23 @@ export class StudentClient {
     return this.#sync()
   }
 
+  /** Asks for the place of the absent student with this key, by greeting the class again. */
+  async claimPlace(publicKey: Hex): Promise<void> {
+    claimedKey = publicKey
+    this.#token = null
+    await this.#sync()
+  }
+
   async #sync(): Promise<Rejection | null> {
+    const sentAt = Date.now()
     const message = this.#unsent
     this.#unsent = {}
     try {
       const result = await this.#exchange(message)
-      this.isLost = false
+      this.lostSince = null
       if (result !== false) return result === true ? null : result
     } catch {
-      this.isLost = true
+      this.lostSince ??= sentAt
     }
     // Queue the message again. Input that arrived in the meantime is newer and takes precedence.
     this.#unsent = { ...message, ...this.#unsent }
@@ -206,31 +235,31 @@ export class StudentClient {
     this.#isStarting = false
     if (target?.networkId !== networkId) return this.#reset()
     if (target.token !== null) return (this.#token = target.token)
-    const signed = await this.tab.ask(api =>
-      api.classroom({ say: JSON.stringify({ at: Date.now() + target.aheadMs, name: displayNameOf(name) }) })
-    )
+    const say = greetingText(displayNameOf(name), target.aheadMs)
+    const signed = await this.tab.ask(api => api.classroom({ say }))
     this.#isStarting = !signed.ok
     if (!signed.ok || signed.value === null || 'blocks' in signed.value) return null
-    const reply = await request(toClassCall(signed.value))
+    const reply = await greet(signed.value)
     if (reply.status !== 200) {
-      const { code, message } = (reply.body ?? {}) as Partial<Rejection>
-      return this.#reset(code === 'class-full' || code === 'class-closed' ? message : '')
+      const rejection = reply.body as Rejection | null
+      return this.#reset(REFUSAL_CODES.includes(rejection?.code ?? '') ? rejection : null)
     }
-    this.refusal = ''
+    this.refusal = null
     const update = reply.body as ClassUpdate
     this.#token = update.token ?? null
     await this.#applyUpdate(update)
     return this.#token
   }
 
-  #reset(refusal = ''): null {
+  #reset(refusal: Rejection | null = null): null {
     this.refusal = refusal
     this.#token = this.board = null
     this.#since = 0
     return null
   }
 
-  async #applyUpdate({ board, now, wish: command }: ClassUpdate): Promise<void> {
+  async #applyUpdate({ board, now, score, wish: command }: ClassUpdate): Promise<void> {
+    if (score !== undefined) this.score = score
     this.aheadMs = now - Date.now()
     if (board !== null) {
       if (board.experiment?.since !== this.board?.experiment?.since) this.follows = true

@@ -167,7 +167,7 @@ export class ClassHost {
   #open(node: HostNode, saved: SavedClass | null): ClassState {
     this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#poll())
     this.#state = new ClassState(roomSnapshotOf(node, this.init.address(), 0), this.init.draw, this.init.now(), saved)
-    this.#state.roster.recordNodes(nodeKeysOf(node))
+    recordNodes(this.#state, node)
     this.#refresh()
     this.#save()
     return this.#state
@@ -212,7 +212,7 @@ export class ClassHost {
     // Update the teacher's view of the class immediately after a student's action. A student's
     // report of blocks is shown only after the next poll.
     if (message.answer !== undefined || message.name !== undefined || message.follows !== undefined) this.#refresh()
-    return reply(this.#updateSince(message.since))
+    return reply({ ...this.#updateSince(message.since), score: state.finalScoreOf(publicKey) })
   }
 
   async #handleTeacher(
@@ -292,7 +292,7 @@ export class ClassHost {
     }
     state.update(this.#isSuspended ? state.snapshot : roomSnapshotOf(node, this.init.address(), state.finalHeight), now)
     // The snapshot is frozen while the node is suspended, but the roster needs its current peers.
-    state.roster.recordNodes(nodeKeysOf(node))
+    recordNodes(state, node)
     this.#refresh()
     this.#save()
   }
@@ -359,7 +359,13 @@ export const BODY_TOO_LARGE = errorReply(
   `The request is too large. A class message can have at most ${MAX_MESSAGE_LENGTH} characters.`
 )
 
-function nodeKeysOf(node: HostNode): Hex[] {
+function recordNodes({ roster }: ClassState, node: HostNode): void {
   const { agents, peers } = node.slices()
-  return [...agents, ...peers].flatMap(({ publicKey }) => publicKey ?? [])
+  const keysOf = (nodes: readonly { publicKey: Hex | null }[]) => nodes.flatMap(({ publicKey }) => publicKey ?? [])
+  // The link to a device that has left the network stays open until it times out.
+  const silent = new Set(keysOf(agents.filter(({ online }) => !online)))
+  roster.recordNodes(
+    keysOf([...agents, ...peers]),
+    keysOf(peers).filter(key => !silent.has(key))
+  )
 }

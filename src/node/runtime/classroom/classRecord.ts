@@ -51,8 +51,9 @@ function isWellFormed({ taughtAt, class: saved }: ClassRecord): boolean {
     [networkId, ...hidden.values()].every(isString) &&
     [isOver, order.studioLocked, order.namesHidden].every(isBoolean) &&
     members.every(
-      ([key, { chosen, called, isRemoved, option }]) =>
-        isString(key) &&
+      ([key, { chosen, called, isRemoved, option, optionKey = key, keys = [key] }]) =>
+        [key, optionKey, ...keys.values()].every(isString) &&
+        keys.includes(key) &&
         [chosen, called].every(name => name === null || isString(name)) &&
         isBoolean(isRemoved) &&
         (option === null || Number.isInteger(option))

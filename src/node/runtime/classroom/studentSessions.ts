@@ -26,7 +26,13 @@ const BAD_GREETING = errorReply(
 
 const REFUSALS: Record<Refusal, ClassReply> = {
   'class-full': errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`),
-  'class-closed': errorReply(403, 'class-closed', 'The class is closed to new students. Ask the teacher to open it.')
+  'class-closed': errorReply(403, 'class-closed', 'The class is closed to new students. Ask the teacher to open it.'),
+  'place-in-use': errorReply(
+    403,
+    'place-in-use',
+    'Your place in the class is in use on another device or browser. If that is you, close this page. If not, tell the teacher.'
+  ),
+  'place-removed': errorReply(403, 'place-removed', 'The teacher has removed you from the class.')
 }
 
 export const UNKNOWN_SESSION = errorReply(
@@ -38,7 +44,8 @@ export const UNKNOWN_SESSION = errorReply(
 export class StudentSessions {
   /**
    * Each member's session token, and the time in the greeting that earned it. A later greeting
-   * replaces the session, and the same or an earlier one is a replay.
+   * replaces the session, and the same or an earlier one is a replay. A key that has passed its place
+   * on keeps its entry for that reason.
    */
   readonly #sessions = new Map<Hex, { token: string; greetedAt: number }>()
 
@@ -63,12 +70,14 @@ export class StudentSessions {
     // Encode the key again, so that upper-case digits cannot make it a second student.
     const publicKey = toHex(key)
     if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
-    const refusal = state.roster.refusalOf(publicKey, now)
+    const newcomer = { called: greeting?.['name'], replaces: greeting?.['replaces'] }
+    const refusal = state.roster.refusalOf(publicKey, now, newcomer)
     if (refusal !== null) return REFUSALS[refusal]
     const message = classMessageHash(state.snapshot.networkId, text)
     if (!verifyZip215({ publicKey: key, message, signature: signed })) return BAD_GREETING
-    state.checkIn(publicKey, now, { called: greeting?.['name'] })
-    for (const former of this.#sessions.keys()) if (!state.roster.members.has(former)) this.#sessions.delete(former)
+    state.checkIn(publicKey, now, newcomer)
+    for (const former of this.#sessions.keys())
+      if (state.roster.holderOf(former) === undefined) this.#sessions.delete(former)
     const token = this.newToken()
     this.#sessions.set(publicKey, { token, greetedAt })
     return token

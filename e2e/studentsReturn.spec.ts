@@ -1,0 +1,106 @@
+/** Tests a class whose server gets a new address, where the students' browsers have no key. */
+import { readFile } from 'node:fs/promises'
+import type { Page } from 'playwright-core'
+import { expect, it, onTestFinished } from 'vitest'
+import { Classroom, FINAL_MS, press, VOTES_MS } from './support/classroom'
+import { serverStatus, waitForStatus } from './support/node'
+import { openOldNetwork } from './support/oldNetwork'
+import { hideTab, openPage, showTab } from './support/page'
+import { startServer } from './support/server'
+import { waitFor } from './support/wait'
+
+const NAMES = ['Anna', 'Ben', 'Cleo']
+const NAME_FIELD = 'Your name, shown to the class'
+
+/** Fills a class at the server's old address. Every student votes and has answered a question. */
+async function classAtOldAddress() {
+  const server = await startServer()
+  onTestFinished(() => server.stop())
+  const network = await openOldNetwork(server.port)
+  onTestFinished(() => network.close())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  const oldPages: Page[] = []
+  for (const name of NAMES) {
+    // Direct links would survive on loopback, although they do not survive a change of network.
+    const context = (await room.visit('about:blank')).context()
+    const page = await openPage(context, `${network.url}/?transports=relay`, 'unseen')
+    await join(page, name)
+    oldPages.push(page)
+  }
+  await room.waitForStates('voting', NAMES.length)
+  const teach = (command: object) =>
+    fetch(`${server.url}/api/class`, {
+      method: 'POST',
+      body: JSON.stringify({ teacher: room.address.split('teacher=')[1], do: command })
+    })
+  await teach({ kind: 'ask', about: null, text: 'Tea?', options: ['Yes', 'No'] })
+  for (const page of oldPages) await room.asStudent(page, () => press(page, /Yes$/))
+  await room.waitForStates('✓ answered', NAMES.length)
+  await teach({ kind: 'clear' })
+  await room.teacher.getByLabel('Close the class to new students').check()
+  network.vanish()
+  await room.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
+  return { room, oldPages }
+}
+
+/** @param asWhom the absent student whose place the form must offer */
+async function join(page: Page, typed: string | null, asWhom?: string): Promise<void> {
+  await showTab(page)
+  if (typed !== null) await page.getByLabel(NAME_FIELD).fill(typed)
+  if (asWhom !== undefined) await page.getByRole('radio', { name: `Yes, I am ${asWhom}`, checked: true }).waitFor()
+  await press(page, /^Join as/)
+  await page.getByRole('region', { name: 'Class', exact: true }).waitFor()
+  await hideTab(page)
+}
+
+async function scanAndReturn({ server }: Classroom, oldPage: Page, name: string): Promise<Page> {
+  const page = await openPage(oldPage.context(), `${server.url}/`, 'unseen')
+  await join(page, name.toLowerCase(), name)
+  return page
+}
+
+async function expectSameClass({ server, teacher }: Classroom, pages: Page[]): Promise<void> {
+  for (const page of pages) await waitForStatus(page, 'a vote for the returned student', s => s.validator, VOTES_MS)
+  const { finalHeight } = await serverStatus(server.url)
+  const read = () => serverStatus(server.url)
+  await waitFor('more final blocks', read, now => now.finalHeight > finalHeight + 2, FINAL_MS)
+  const download = teacher.waitForEvent('download')
+  await press(teacher, 'Download results (CSV)')
+  const rows = (await readFile(await (await download).path(), 'utf8')).trim().split(/\r?\n/).slice(1)
+  expect(rows.map(row => row.replaceAll('"', '').split(',').slice(0, 5))).toEqual(
+    NAMES.map(name => [name, '1', '0', '0', 'Yes'])
+  )
+}
+
+it('gives students who scan the new code their places back, and the teacher continues in one step', async () => {
+  const { room, oldPages } = await classAtOldAddress()
+  const { teacher } = room
+  const pages: Page[] = []
+  for (const [i, name] of NAMES.entries()) pages.push(await scanAndReturn(room, oldPages[i]!, name))
+  await teacher.getByText(/(?=.*Anna)(?=.*Ben)(?=.*Cleo).* are back/).waitFor()
+  await room.asStudent(pages[0]!, () => pages[0]!.getByText('once the teacher continues it').waitFor())
+  await press(teacher, 'Continue with those present')
+  await expectSameClass(room, pages)
+
+  await teacher.getByRole('button', { name: 'More about Anna' }).click()
+  await press(teacher, 'Not the same student')
+  await room.asStudent(pages[0]!, () => pages[0]!.getByText('Anna 2', { exact: true }).first().waitFor())
+})
+
+it('needs no forced restart if a third of the votes follow from their old pages', async () => {
+  const { room, oldPages } = await classAtOldAddress()
+  const [anna, ...others] = oldPages as [Page, ...Page[]]
+  const { finalHeight } = await serverStatus(room.server.url)
+  await showTab(anna)
+  await anna.getByLabel('New class code or address').fill(await room.projector.locator('.letters').innerText())
+  await press(anna, 'Follow the class')
+  await anna.waitForURL(`${room.server.url}/**`)
+  await join(anna, null, 'Anna')
+  const read = () => serverStatus(room.server.url)
+  await waitFor('the room to recover by itself', read, now => now.finalHeight > finalHeight + 2, FINAL_MS)
+
+  const pages = [anna]
+  for (const [i, page] of others.entries()) pages.push(await scanAndReturn(room, page, NAMES[i + 1]!))
+  await expectSameClass(room, pages)
+})

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import type { ClassStudent } from '../../../bridge/classroom'
+  import { studentText } from '../../i18n/student'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { avatarAt } from '../../ui/avatars/avatars'
+  import { claimedPlace, namesakes } from './returningStudent'
+  import type { PlaceChoice } from './returningStudent'
+
+  interface Props {
+    name: string
+    students: readonly ClassStudent[]
+    choice: PlaceChoice
+    /** Whether the class admits new students. */
+    admitsNew?: boolean
+  }
+  /** Asks a student who types a name from the class list whether that entry is theirs. */
+  let { name, students, choice = $bindable(), admitsNew = true }: Props = $props()
+  const text = studentText.back
+  const matches = $derived(namesakes(name, students))
+  const absent = $derived(matches.filter(({ canReturn }) => canReturn))
+  const claimed = $derived(claimedPlace(name, students, choice))
+</script>
+
+{#if absent.length > 0}
+  <fieldset>
+    <legend><strong>{text.question}</strong></legend>
+    {#each absent as student (student.publicKey)}
+      <label class="check">
+        <input
+          type="radio"
+          name="class-place"
+          checked={claimed === student}
+          onchange={() => (choice = student.publicKey)}
+        />
+        <span>{text.same(student.name)}</span>
+        <Avatar known={avatarAt(student.place)} size="30px" eyes="open" />
+      </label>
+    {/each}
+    {#if admitsNew}
+      <label class="check">
+        <input type="radio" name="class-place" checked={claimed === null} onchange={() => (choice = 'new')} />
+        {text.different}
+      </label>
+    {/if}
+    {#if claimed}<p class="small muted" role="status">{text.sameMore}</p>{/if}
+  </fieldset>
+{:else if matches[0] && admitsNew}
+  <p class="small muted" role="status">{text.present(matches[0].name)}</p>
+{/if}
+
+<style>
+  fieldset {
+    min-width: 0;
+    margin: 0;
+    padding: var(--gap-2) var(--gap-3) var(--gap-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+  }
+  legend {
+    padding-inline: var(--gap-1);
+  }
+  label {
+    display: flex;
+  }
+  span {
+    overflow-wrap: anywhere;
+  }
+</style>
