@@ -43,6 +43,10 @@ async function until(read, accept) {
 }
 
 it('parses a comma-separated list of servers', () => {
+  expect(serverUrls({ nodeAddress: 'https://class.example/q, lab/q', nodePort: 81 })).toEqual([
+    'https://class.example/q',
+    'http://lab:81/q'
+  ])
   expect(serverUrls({ nodeAddress: '10.0.0.1, ::1,relay.example:81', nodePort: 8080 })).toEqual([
     'http://10.0.0.1:8080',
     'http://[::1]:8080',

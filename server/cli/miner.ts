@@ -76,15 +76,16 @@ async function loadOrCreateKey(path: string, networkId: string): Promise<string>
 }
 
 /**
- * Converts the comma-separated `nodeAddress` into URLs. An entry without its own port uses
- * `nodePort`.
+ * Converts the comma-separated `nodeAddress` into URLs. An entry with neither a scheme nor a port
+ * uses `nodePort`.
  */
 export function serverUrls({ nodeAddress, nodePort }: Pick<MinerSettings, 'nodeAddress' | 'nodePort'>): string[] {
   return nodeAddress.split(',').map(text => {
-    const host = text.trim()
+    if (/^\s*https?:\/\//i.test(text)) return text.trim()
+    const [, host = '', path = ''] = /^([^/]*)(.*)/.exec(text.trim())!
     // An IPv6 address without brackets also contains colons, which must not be mistaken for a port.
     const isBare = host.split(':').length > 2 && !host.startsWith('[')
-    return `http://${isBare ? `[${host}]:${nodePort}` : /:\d+$/.test(host) ? host : `${host}:${nodePort}`}`
+    return `http://${isBare ? `[${host}]:${nodePort}` : /:\d+$/.test(host) ? host : `${host}:${nodePort}`}${path}`
   })
 }
 

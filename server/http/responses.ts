@@ -105,6 +105,10 @@ export async function sendFile(request: IncomingMessage, response: ServerRespons
     vary: 'accept-encoding',
     'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache'
   }
+  if (file.scriptHashes)
+    headers['content-security-policy'] = CONTENT_SECURITY_POLICY.replace(/script-src[^;]*/, sources =>
+      [sources, ...file.scriptHashes!].join(' ')
+    )
   if (matchesEtag(request.headers['if-none-match'], etag)) {
     response.writeHead(304, { ...SECURITY_HEADERS, ...headers })
     response.end()

@@ -7,6 +7,7 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
+import { declareServer, OWN_SERVER } from '../../src/bridge/serverUrl'
 
 /**
  * The maximum number of files to load. The page has a few dozen, so a folder with more than this is
@@ -46,6 +47,8 @@ export interface StaticFile {
   etag: string
   /** True if the name contains a content hash, so the file can be cached indefinitely. */
   immutable: boolean
+  /** The hashes of an HTML file's inline scripts, as sources for a content security policy. */
+  scriptHashes?: string[]
   /**
    * Returns the gzip variant, which is created on first use, or null if compression is not
    * worthwhile.
@@ -69,7 +72,7 @@ export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<strin
       throw new Error(
         `${folder} is too large to be the built page: it has over ${MAX_FILES} files or ${MAX_BYTES} bytes.`
       )
-    files.set(url, staticFile(url, content))
+    files.set(url, url === '/index.html' ? pageFile(url, content) : staticFile(url, content))
   }
   const index = files.get('/index.html')
   if (index) files.set('/', index)
@@ -89,6 +92,15 @@ async function listFiles(folder: string): Promise<string[]> {
     visible.filter(entry => entry.isDirectory()).map(entry => listFiles(join(folder, entry.name)))
   )
   return [...visible.filter(entry => entry.isFile()).map(entry => join(folder, entry.name)), ...nested.flat()]
+}
+
+/** Marks the page as coming from a server, so that it waits for this server whenever it is away. */
+function pageFile(url: string, bytes: Buffer): StaticFile {
+  const html = declareServer(bytes.toString(), OWN_SERVER)
+  // Browsers hash a script after normalising its line endings.
+  const scripts = [...html.replaceAll('\r\n', '\n').matchAll(/<script>(.*?)<\/script>/gs)]
+  const scriptHashes = scripts.map(([, code]) => `'sha256-${createHash('sha256').update(code!).digest('base64')}'`)
+  return { ...staticFile(url, Buffer.from(html)), scriptHashes }
 }
 
 function staticFile(url: string, bytes: Buffer): StaticFile {

@@ -11,7 +11,9 @@ import './shell/print.css'
 import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
-import { fetchBootstrap } from './session/bootstrap'
+import { createBootstrap } from './session/bootstrap'
+import { declaredServer } from './session/declaredServer'
+import { showServerWaits } from './shell/serverWaitNotice'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { useLightThemeInPrint } from './shell/printTheme'
 import { repairHash } from './shell/repairHash'
@@ -44,7 +46,7 @@ const storage = browserStorage()
 const settings = new Settings(storage, location.search, browserStorage('sessionStorage'))
 const session = new Session({
   backend: workerBackend,
-  bootstrap: () => fetchBootstrap(document.baseURI),
+  bootstrap: createBootstrap(declaredServer(), location.protocol === 'https:'),
   rtcWire: async () => openRtcWire(),
   page: {
     secureContext: isSecureContext,
@@ -62,7 +64,8 @@ const session = new Session({
   rules: rulesFromQuery(location.search)
 })
 window.quorumble = createConsoleApi(session)
-document.getElementById('unstarted')?.remove()
+for (const id of ['unstarted', 'downloading', 'unloaded']) document.getElementById(id)?.remove()
+showServerWaits()
 useLightThemeInPrint()
 // The projector view and the teacher's screen do not run a node.
 const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')

@@ -22,7 +22,10 @@ beforeEach(() => {
   })
   worker.addEventListener('message', ({ data }) => received.push(data))
 })
-afterEach(() => void vi.useRealTimers())
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
 
 it('queues messages until the worker is listening, then delivers them in order', () => {
   worker.postMessage('first', ['port'])
@@ -57,4 +60,23 @@ it('does not replace a worker that failed or was terminated', () => {
   other.terminate()
   vi.advanceTimersByTime(60_000)
   expect(spawned).toHaveLength(2)
+})
+
+it('loads a worker again for as long as the server restarts, and reports a file that stays missing', async () => {
+  let status = 502
+  vi.stubGlobal('location', { href: 'http://host/' })
+  vi.stubGlobal('fetch', async () => ({ status }))
+  const onError = vi.fn()
+  worker.addEventListener('error', onError)
+  const failToLoad = async (times: number) => {
+    for (let i = 0; i < times; i++) {
+      spawned.at(-1).dispatchEvent(new Event('error'))
+      await vi.advanceTimersByTimeAsync(3000)
+    }
+  }
+  await failToLoad(20)
+  expect([spawned.length, onError.mock.calls.length]).toEqual([21, 0])
+  status = 200
+  await failToLoad(3)
+  expect([spawned.length, onError.mock.calls.length]).toEqual([23, 1])
 })

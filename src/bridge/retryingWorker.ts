@@ -2,8 +2,9 @@
  * A worker wrapper that retries loading. A worker's code consists of several files, and a request
  * for one can hang without an error, which would leave the page waiting indefinitely. The wrapper
  * queues messages until the worker reports that it is listening, and replaces a worker that does
- * not report in time.
+ * not report in time or whose download fails while the server restarts.
  */
+import { createLoadRetry } from './serverRestart'
 
 /** The first message that a worker posts, once it is ready to receive messages. */
 export const LISTENING = 'listening'
@@ -22,6 +23,9 @@ export class RetryingWorker {
   #queued: [unknown, Transferable[]][] | null = []
   readonly #listeners: [type: WorkerEventType, listener: EventListener, options?: AddEventListenerOptions][] = []
   #timer: ReturnType<typeof setTimeout> | undefined
+  readonly #shouldRetryLoad = createLoadRetry()
+  /** False once the worker has been terminated or has failed for good. */
+  #mayRetry = true
 
   /** @param createWorker starts a worker whose last statement posts LISTENING */
   constructor(readonly createWorker: () => Worker) {
@@ -50,6 +54,7 @@ export class RetryingWorker {
   removeEventListener(): void {}
 
   terminate(): void {
+    this.#mayRetry = false
     clearTimeout(this.#timer)
     this.#worker.terminate()
   }
@@ -57,13 +62,28 @@ export class RetryingWorker {
   #spawn(timeoutMs: number): Worker {
     const worker = this.createWorker()
     worker.addEventListener('message', event => event.data === LISTENING && this.#flushQueue())
-    worker.addEventListener('error', () => clearTimeout(this.#timer))
+    worker.addEventListener('error', event => {
+      clearTimeout(this.#timer)
+      // Only an error that the worker's code has thrown has a message.
+      if (event.message || this.#queued === null || !this.#mayRetry) return
+      event.stopImmediatePropagation()
+      void this.#retryOrFail(worker, timeoutMs)
+    })
     for (const args of this.#listeners) worker.addEventListener(...args)
     this.#timer = setTimeout(() => {
       worker.terminate()
       this.#worker = this.#spawn(2 * timeoutMs)
     }, timeoutMs)
     return worker
+  }
+
+  async #retryOrFail(failed: Worker, timeoutMs: number): Promise<void> {
+    const shouldRetry = await this.#shouldRetryLoad()
+    if (!this.#mayRetry) return
+    this.#mayRetry = shouldRetry
+    if (!shouldRetry) return void failed.dispatchEvent(new Event('error'))
+    failed.terminate()
+    this.#worker = this.#spawn(timeoutMs)
   }
 
   #flushQueue(): void {

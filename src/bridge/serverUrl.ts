@@ -36,3 +36,15 @@ export function relaysSeenFrom(folder: URL, [own, ...others]: readonly string[])
  */
 export const isTemporaryStatus = (status: number): boolean =>
   [408, 429, 502, 503, 504].includes(status) || (status >= 520 && status <= 530)
+
+/** The `<meta>` element in which a copy of the page declares its server. */
+export const SERVER_META_NAME = 'quorumble-server'
+/** The declaration of a page that a server has delivered itself. */
+export const OWN_SERVER = './'
+
+/** Returns the page's HTML with its server declared as `OWN_SERVER` or as an absolute URL. */
+export const declareServer = (html: string, server: string): string =>
+  html.replace(
+    new RegExp(`(<meta name="${SERVER_META_NAME}" content=")[^"]*`),
+    (_, start: string) => start + server.replace(/[&"<>]/g, character => `&#${character.codePointAt(0)};`)
+  )

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { fetchBootstrap, NO_SERVER, parseBootstrap } from './bootstrap'
+import { createBootstrap, NO_SERVER, parseBootstrap } from './bootstrap'
 
 const ID = 'cd'.repeat(32)
 const serverResponse = {
@@ -45,69 +45,64 @@ describe('parseBootstrap', () => {
   )
 })
 
-describe('fetchBootstrap', () => {
-  it('resolves the API URL relative to the page’s folder', async () => {
-    serve(() => Response.json(serverResponse))
-    expect(await fetchBootstrap('http://host/some/folder/index.html')).toEqual({
-      ...expectedBootstrap,
-      relays: ['/dns4/host/tcp/80/ws/http-path/some%2Ffolder%2Frelay']
-    })
-    expect(vi.mocked(fetch).mock.calls[0]![0]).toEqual(new URL('http://host/some/folder/api/bootstrap'))
-  })
+describe('createBootstrap', () => {
+  const answer = () => Response.json(serverResponse)
+  const errorPage = (status: number) => () => new Response('<h1>Sorry</h1>', { status })
+  const refused = () => {
+    throw new TypeError('failed to fetch')
+  }
+  const timedOut = () => {
+    throw new DOMException('signal timed out', 'TimeoutError')
+  }
+  const bootstrapAt = (kind, folder = 'http://host/', isHttpsPage = false) =>
+    createBootstrap({ kind, folder: new URL(folder) }, isHttpsPage)
 
-  it('waits for a server that is still starting instead of creating a second network', async () => {
-    vi.useFakeTimers()
-    serve(
-      () => new Response('', { status: 503 }),
-      () => new Response('', { status: 503 }),
-      () => Response.json(serverResponse)
-    )
-    const pending = fetchBootstrap('http://host/')
-    await vi.runAllTimersAsync()
-    expect(await pending).toEqual(expectedBootstrap)
-    expect(fetch).toHaveBeenCalledTimes(3)
-  })
-
-  it('retries after a request times out', async () => {
-    vi.useFakeTimers()
-    serve(
-      () => {
-        throw new DOMException('signal timed out', 'TimeoutError')
-      },
-      () => Response.json(serverResponse)
-    )
-    const pending = fetchBootstrap('http://host/')
-    await vi.runAllTimersAsync()
-    expect(await pending).toEqual(expectedBootstrap)
+  it('derives the relay’s address from the page’s, and keeps the peer id', async () => {
+    serve(() => Response.json({ ...serverResponse, relays: ['/ip4/127.0.0.1/tcp/8080/ws/p2p/12D3'] }))
+    const { relays } = await bootstrapAt('own', 'https://host:8443/a/b/')()
+    expect(relays).toEqual(['/dns4/host/tcp/8443/tls/ws/http-path/a%2Fb%2Frelay/p2p/12D3'])
+    expect(vi.mocked(fetch).mock.calls[0]![0]).toEqual(new URL('https://host:8443/a/b/api/bootstrap'))
   })
 
   it.each([
-    ['never finishes starting', () => new Response('', { status: 503 })],
-    [
-      'never responds',
-      () => {
-        throw new DOMException('signal timed out', 'TimeoutError')
-      }
-    ]
-  ])('gives up on a server that %s', async (_, respond) => {
+    ...[429, 502, 503, 504, 521, 530].map(status => ['unknown', 'unavailable', status, errorPage(status)] as const),
+    ['unknown', 'unreachable', null, timedOut],
+    ['own', 'unreachable', null, refused],
+    ['own', 'not-a-server', 404, errorPage(404)],
+    ['own', 'not-a-server', 200, errorPage(200)],
+    ['default-room', 'unreachable', null, refused]
+  ] as const)('waits a minute for a server (%s, %s, %s)', async (kind, cause, status, respond) => {
     vi.useFakeTimers()
-    serve(respond)
-    const pending = fetchBootstrap('http://host/')
+    serve(...Array(60).fill(respond), answer)
+    const keepWaiting = vi.fn(() => true)
+    const pending = bootstrapAt(kind)(keepWaiting)
     await vi.runAllTimersAsync()
-    expect(await pending).toEqual(NO_SERVER)
+    expect(await pending).toEqual(expectedBootstrap)
+    expect(keepWaiting).toHaveBeenLastCalledWith({ kind, cause, status, address: 'host' })
   })
 
   it.each([
-    ['a static host', () => new Response('not found', { status: 404 })],
-    ['a host that serves its index page for every URL', () => new Response('<!doctype html>')],
-    [
-      'a failed connection',
-      () => {
-        throw new TypeError('failed to fetch')
-      }
-    ]
+    ['http://host/', 'mixed-content'],
+    ['http://localhost:8080/', 'unreachable']
+  ])('reports the room at %s to an https page as %s', async (folder, cause) => {
+    serve(refused)
+    const keepWaiting = vi.fn(() => false)
+    expect(await bootstrapAt('default-room', folder, true)(keepWaiting)).toEqual(NO_SERVER)
+    expect(keepWaiting).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ cause }))
+  })
+
+  it('returns the last answer while the server is away, so that a restarted node stays in its room', async () => {
+    serve(answer, refused)
+    const bootstrap = bootstrapAt('unknown')
+    expect([await bootstrap(), await bootstrap(() => true)]).toEqual([expectedBootstrap, expectedBootstrap])
+  })
+
+  it.each([
+    ['a static host', errorPage(404)],
+    ['a host that serves its index page for every URL', errorPage(200)],
+    ['a static copy that is offline', refused]
   ])('concludes that there is no server in the case of %s', async (_, respond) => {
     serve(respond)
-    expect(await fetchBootstrap('http://host/')).toEqual(NO_SERVER)
+    expect(await bootstrapAt('unknown')(() => true)).toEqual(NO_SERVER)
   })
 })

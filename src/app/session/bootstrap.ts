@@ -1,10 +1,11 @@
 /**
- * Fetches the network details from the server that served this page. A static host has no bootstrap
- * endpoint, which is not an error.
+ * Fetches the network details from the server that served this page, or from its default room. A
+ * static host has no bootstrap endpoint, which is not an error.
  */
 import type { StartOptions } from '../../bridge/api'
 import { isTemporaryStatus, relaysSeenFrom } from '../../bridge/serverUrl'
 import { parseIceServers } from '../../bridge/iceServers'
+import type { DeclaredServer } from './declaredServer'
 
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'>
 
@@ -15,11 +16,6 @@ export const NO_SERVER: Bootstrap = { networkId: null, genesis: null, relays: []
  * is restoring its chain on a busy machine can take seconds to respond.
  */
 const REQUEST_TIMEOUT_MS = 10_000
-/**
- * How long to keep retrying a server that seems to be starting, because it responds with 503 or
- * times out.
- */
-const SERVER_START_TIMEOUT_MS = 30_000
 /** Delay between retries. A server needs a few seconds to open its store. */
 const RETRY_DELAY_MS = 1000
 /**
@@ -32,40 +28,68 @@ const MAX_RESPONSE_CHARS = 1_000_000
  * misconfigured.
  */
 const MAX_LIST_ENTRIES = 16
+/** Browsers do not count these hosts as mixed content. */
+const LOOPBACK = /^(?:localhost|127\.[\d.]+|\[::1\])$/
+
+/** Why a server that should exist has not answered. */
+export interface ServerProblem {
+  cause: 'unavailable' | 'unreachable' | 'not-a-server' | 'mixed-content'
+  kind: DeclaredServer['kind']
+  /** The server's host and path. */
+  address: string
+  /** The HTTP status, or null if there was no response. */
+  status: number | null
+}
+
+/** Called after each failed request. It returns whether to try again. */
+export type KeepWaiting = (problem: ServerProblem) => boolean
 
 /**
- * Fetches the bootstrap data, waiting for a server that is still starting. Continuing without the
- * server would create a second network alongside the server's own. Never rejects.
- * @returns the server's data, or NO_SERVER if there is no response or it cannot be parsed
+ * Creates the function that fetches the bootstrap data. That function never rejects. While the
+ * server is away, it returns the server's last answer if there is one, so that a node that restarts
+ * stays in its room. Otherwise it retries until `keepWaiting` declines, and then returns NO_SERVER.
+ * @param isHttpsPage whether the browser may block plain http as mixed content
  */
-export async function fetchBootstrap(base: string): Promise<Bootstrap> {
-  const deadline = Date.now() + SERVER_START_TIMEOUT_MS
-  try {
+export function createBootstrap(
+  { kind, folder }: DeclaredServer,
+  isHttpsPage: boolean
+): (keepWaiting?: KeepWaiting) => Promise<Bootstrap> {
+  const address = folder.host + folder.pathname.slice(0, -1)
+  const isMixed = isHttpsPage && folder.protocol === 'http:' && !LOOPBACK.test(folder.hostname)
+  let lastAnswer: Bootstrap | null = null
+  return async keepWaiting => {
     for (;;) {
-      const answer = await requestBootstrap(new URL('api/bootstrap', base))
-      if (answer !== 'not yet') return { ...answer, relays: relaysSeenFrom(new URL('.', base), answer.relays) }
-      if (Date.now() >= deadline) return NO_SERVER
+      const outcome = await requestBootstrap(folder)
+      if ('networkId' in outcome) return (lastAnswer = outcome)
+      if (lastAnswer !== null) return lastAnswer
+      const { status, isTemporary } = outcome
+      // A page that declares no server is on a static host, and may have been opened offline.
+      if (kind === 'unknown' && !isTemporary) return NO_SERVER
+      const unanswered = isMixed ? 'mixed-content' : 'unreachable'
+      const cause = status === null ? unanswered : isTemporary ? 'unavailable' : 'not-a-server'
+      if (keepWaiting?.({ cause, kind, address, status }) !== true) return NO_SERVER
       await new Promise(resolve => setTimeout(resolve, RETRY_DELAY_MS))
     }
-  } catch {
-    return NO_SERVER
   }
 }
 
-/** Makes one request. Rejects if the connection fails or the body is not JSON. */
-async function requestBootstrap(url: URL): Promise<Bootstrap | 'not yet'> {
+async function requestBootstrap(folder: URL): Promise<Bootstrap | { status: number | null; isTemporary: boolean }> {
+  let status: number | null = null
   try {
-    const response = await fetch(url, {
+    const response = await fetch(new URL('api/bootstrap', folder), {
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       headers: { accept: 'application/json' }
     })
-    if (isTemporaryStatus(response.status)) return 'not yet'
-    if (!response.ok) return NO_SERVER
-    const text = await response.text()
-    return text.length > MAX_RESPONSE_CHARS ? NO_SERVER : parseBootstrap(JSON.parse(text))
+    status = response.status
+    const text = response.ok ? await response.text() : ''
+    const answer = text === '' || text.length > MAX_RESPONSE_CHARS ? NO_SERVER : parseBootstrap(JSON.parse(text))
+    if (answer.networkId === null) return { status, isTemporary: isTemporaryStatus(status) }
+    // A proxy may have redirected the request, for example to https.
+    const reached = response.redirected ? new URL('..', response.url) : folder
+    return { ...answer, relays: relaysSeenFrom(reached, answer.relays) }
   } catch (error) {
-    if ((error as Error).name === 'TimeoutError') return 'not yet'
-    throw error
+    const isTemporary = (error as Error).name === 'TimeoutError'
+    return { status: isTemporary ? null : status, isTemporary }
   }
 }
 

@@ -1,7 +1,7 @@
 import type { StartOptions } from '../../bridge/api'
 import type { Backend } from '../../bridge/client'
 import type { FamilyRules } from '../../bridge/views'
-import type { Bootstrap } from './bootstrap'
+import type { Bootstrap, KeepWaiting } from './bootstrap'
 import type { RtcWire } from './rtcWire'
 import type { AgentPrograms } from './node/agentPrograms'
 import type { Settings } from './settings.svelte'
@@ -9,7 +9,8 @@ import type { Settings } from './settings.svelte'
 /** The browser-dependent services that a session needs, injected so that tests can replace them. */
 export interface SessionEnvironment {
   backend: Backend
-  bootstrap(): Promise<Bootstrap>
+  /** Without `keepWaiting`, a failed request is not repeated. */
+  bootstrap(keepWaiting?: KeepWaiting): Promise<Bootstrap>
   rtcWire(): Promise<RtcWire | null>
   page: StartOptions['page']
   settings: Settings

@@ -29,6 +29,16 @@ it.each([
   expect(fetch).toHaveBeenCalledTimes(2)
 })
 
+it('outlasts a long restart, and does not reuse a cached error page', async () => {
+  const fetch = stubFetch(async () => new Response('', { status: 504 }))
+  const done = fetchWithRetry(URL)
+  await vi.advanceTimersByTimeAsync(300_000)
+  fetch.mockImplementation(ok)
+  await vi.advanceTimersByTimeAsync(5000)
+  await done
+  expect(fetch).toHaveBeenLastCalledWith(URL, { cache: 'reload' })
+})
+
 it('asks the user to reload the page after a download has failed four times', async () => {
   const fetch = stubFetch(fail)
   const rejected = expect(fetchWithRetry(URL)).rejects.toThrow('Reload it')

@@ -1,3 +1,5 @@
+import { pauseForRestart } from '../../bridge/serverRestart'
+import { isTemporaryStatus } from '../../bridge/serverUrl'
 import { pageLoadText } from '../i18n/pageLoad'
 
 /** How long the first attempt may take before another one starts. Each retry gets twice as long. */
@@ -7,18 +9,21 @@ const FIRST_TIMEOUT_MS = 15_000
  * to recover.
  */
 const RETRY_DELAY_MS = 1000
-/** After this many attempts the page asks the user to reload. */
+/**
+ * After this many failed attempts the page asks the user to reload. A proxy's answer that the
+ * server is restarting does not count, since a reload would only show the proxy's error page.
+ */
 const MAX_ATTEMPTS = 4
 
-type Outcome = 'cached' | 'missing' | 'retry'
+type Outcome = 'cached' | 'missing' | 'restarting' | 'retry'
 
 const retryAfter = (ms: number): Promise<Outcome> => new Promise(resolve => setTimeout(resolve, ms, 'retry'))
 
-async function download(url: string): Promise<Outcome> {
-  const response = await fetch(url, { cache: 'force-cache' })
-  // A 5xx status is worth retrying, because a proxy sends it while the server restarts. Any other
-  // error status means that a new build has replaced the file.
+async function download(url: string, cache: RequestCache): Promise<Outcome> {
+  const response = await fetch(url, { cache })
+  if (isTemporaryStatus(response.status)) return 'restarting'
   if (response.status >= 500) throw new Error(`HTTP ${response.status}`)
+  // Any other error status means that a new build has replaced the file.
   if (!response.ok) return 'missing'
   await response.arrayBuffer()
   return 'cached'
@@ -26,11 +31,15 @@ async function download(url: string): Promise<Outcome> {
 
 /** Downloads one of the app's files into the HTTP cache, retrying requests that fail or hang. */
 export async function fetchWithRetry(url: string): Promise<void> {
-  for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+  // A retry bypasses the cache, which may now hold the error response.
+  for (let attempt = 1, cache: RequestCache = 'force-cache'; attempt <= MAX_ATTEMPTS; cache = 'reload') {
     const timeout = retryAfter(FIRST_TIMEOUT_MS * 2 ** (attempt - 1))
-    const outcome = await Promise.race([download(url), timeout]).catch(() => retryAfter(attempt * RETRY_DELAY_MS))
+    const delayMs = attempt * RETRY_DELAY_MS
+    const outcome = await Promise.race([download(url, cache), timeout]).catch(() => retryAfter(delayMs))
     if (outcome === 'cached') return
     if (outcome === 'missing') break
+    if (outcome === 'restarting') await pauseForRestart()
+    else attempt++
   }
   throw new Error(pageLoadText.failed)
 }

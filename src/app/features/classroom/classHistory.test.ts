@@ -9,7 +9,7 @@ beforeEach(async () => {
   // The transport remembers whether the page has a server.
   vi.resetModules()
   ;({ ClassHistory } = await import('./classHistory.svelte'))
-  vi.stubGlobal('document', { baseURI: 'http://class.test/' })
+  vi.stubGlobal('document', { baseURI: 'http://class.test/', querySelector: () => null })
   vi.stubGlobal('fetch', async () => Response.json(LIVE))
 })
 afterEach(() => vi.unstubAllGlobals())

@@ -5,12 +5,13 @@ const BOARD = { ask: 'board', since: 3, wall: true }
 const json = (body, status = 200) =>
   new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })
 const htmlPage = status => new Response('<p>Sorry</p>', { status, headers: { 'content-type': 'text/html' } })
-let requestedUrls, respond, askClass
+let declared, requestedUrls, respond, askClass
 
 describe('class transport', () => {
   beforeEach(async () => {
     requestedUrls = []
-    vi.stubGlobal('document', { baseURI: 'https://school.example/q/' })
+    declared = ''
+    vi.stubGlobal('document', { baseURI: 'https://school.example/q/', querySelector: () => ({ content: declared }) })
     vi.stubGlobal('fetch', async url => {
       requestedUrls.push(String(url))
       return respond()
@@ -32,6 +33,16 @@ describe('class transport', () => {
     await expect(askClass(BOARD, 100)).rejects.toThrow()
     respond = () => json({ code: 'no-class' }, 409)
     expect(await askClass(BOARD, 100)).toMatchObject({ status: 409 })
+  })
+
+  it('keeps asking the server that delivered the page, whatever its proxy answers', async () => {
+    declared = './'
+    for (const response of [htmlPage(404), htmlPage(200), json({ message: 'Bad gateway' }, 502)]) {
+      respond = () => response
+      await expect(askClass(BOARD, 100)).rejects.toThrow(`status ${response.status}`)
+    }
+    respond = () => json({ board: null })
+    expect((await askClass(BOARD, 100)).status).toBe(200)
   })
 
   it('switches from HTTP to sending requests to another browser tab when the page comes from a static host', async () => {

@@ -4,6 +4,8 @@
  */
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
 import type { ClassChannelMessage, ClassCall, ClassReply } from '../../../bridge/classroom'
+import { isTemporaryStatus } from '../../../bridge/serverUrl'
+import { declaredServer } from '../../session/declaredServer'
 
 /** The reply used when the host has no class API. */
 const NOT_FOUND: ClassReply = { status: 404, body: null }
@@ -37,8 +39,11 @@ export const serverAbsent = new Promise<void>(resolve => (resolveServerAbsent = 
  * @returns the reply; status 404 means that the host has no class API
  */
 export async function askClass(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  const { kind } = declaredServer()
+  // A default room's class is not available to this page, because it belongs to another origin.
+  if (kind !== 'unknown') hasServer = kind === 'own'
   if (hasServer !== false) {
-    const reply = await requestOverHttp(call, timeoutMs)
+    const reply = await requestOverHttp(call, timeoutMs, kind === 'own')
     if (hasServer === true || reply.status !== 404) {
       hasServer = true
       return reply
@@ -50,7 +55,7 @@ export async function askClass(call: ClassCall, timeoutMs: number): Promise<Clas
   return reply
 }
 
-async function requestOverHttp(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boolean): Promise<ClassReply> {
   const url = new URL('api/class', document.baseURI)
   if (call.ask === 'past') {
     url.pathname += '/past'
@@ -62,9 +67,11 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number): Promise<Clas
   // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
   // JSON.
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
-  if (isJson) return { status: response.status, body: await response.json() }
-  // A reverse proxy sends its own error page when the server behind it is down.
-  if (response.status >= 500) throw new Error(response.statusText)
+  // A server that is starting answers 503, and some proxies report their own errors as JSON.
+  if (isJson && response.status <= 500) return { status: response.status, body: await response.json() }
+  // A reverse proxy sends its own error page when the server behind it is down. Some use 404.
+  if (isServed || response.status >= 500 || isTemporaryStatus(response.status))
+    throw new Error(`the class server responded with status ${response.status}`)
   return NOT_FOUND
 }
 

@@ -5,6 +5,7 @@
   import { buildDiagnosticReport } from '../../session/diagnosticReport'
   import type { StartStep } from '../../session/node/tabNode.svelte'
   import CopyButton from '../../ui/CopyButton.svelte'
+  import ServerWait from './ServerWait.svelte'
 
   /**
    * Starts this tab's node. It shows the join button, then the start-up steps, and then the error
@@ -27,6 +28,7 @@
     session.settings.change({ role: 'light' })
     void session.tab.join()
   }
+  const serverProblem = $derived(session.tab.step === 'server' ? session.tab.serverWait.problem : null)
   const lastEvent = $derived(session.node.events.at(-1)?.text)
 </script>
 
@@ -59,12 +61,13 @@
             >{t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
             {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
             {#if i === stepIndex && waitedMs >= SLOW_MS}<span class="muted small below"
-                >{t.start.slow[step]} {t.start.elapsed(waitedMs)}.</span
+                >{serverProblem ? '' : t.start.slow[step]} {t.start.elapsed(waitedMs)}.</span
               >{/if}
           </span>
         </li>
       {/each}
     </ol>
+    {#if serverProblem}<ServerWait problem={serverProblem} />{/if}
     {#if waitedMs >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
   </section>
 {:else if session.tab.phase === 'failed' && session.tab.key.locked}

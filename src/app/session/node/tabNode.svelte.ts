@@ -18,6 +18,7 @@ import type { ExtraNodes } from './extraNodes.svelte'
 import { NodeKey } from './nodeKey.svelte'
 import { RunningAgent } from './runningAgent.svelte'
 import { SocialWatch } from './socialWatch'
+import { ServerWait } from './serverWait.svelte'
 import { ServerWatch } from './serverWatch.svelte'
 import { extraNodeStartOptions, networkOptions } from './startOptions'
 import { sessionText } from '../../i18n/session'
@@ -93,6 +94,7 @@ export class TabNode implements NodeClient {
     const parted = this.live ? (this.view.status?.parted ?? null) : null
     return parted === 'rules' ? parted : (this.#serverWatch.change ?? parted)
   })
+  readonly serverWait = new ServerWait()
   readonly key = new NodeKey(this)
   readonly agent = new RunningAgent(this)
   readonly social = new SocialWatch(this)
@@ -361,7 +363,9 @@ export class TabNode implements NodeClient {
     this.phase = 'starting'
     this.#enterStep('server')
     try {
-      const bootstrapRequest = this.#environment.bootstrap()
+      const hasRoomLink = this.#environment.settings.room !== null
+      const keepWaiting = this.serverWait.begin(hasRoomLink, () => generation === this.#generation)
+      const bootstrapRequest = this.#environment.bootstrap(keepWaiting)
       // Avoid an unhandled rejection if the next step fails before this promise is awaited.
       bootstrapRequest.catch(() => undefined)
       // Load the worker while the bootstrap request is in flight.

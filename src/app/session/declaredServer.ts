@@ -1,0 +1,20 @@
+/**
+ * Reads which server this copy of the page belongs to. A server marks the page that it serves, and
+ * `quorumble page --room` names a default room. A plain static copy declares nothing.
+ */
+import { OWN_SERVER, SERVER_META_NAME, serverFolder } from '../../bridge/serverUrl'
+
+export interface DeclaredServer {
+  kind: 'own' | 'default-room' | 'unknown'
+  /** The folder in which `api/bootstrap` is expected. */
+  folder: URL
+}
+
+export function declaredServer(): DeclaredServer {
+  const address = document.querySelector<HTMLMetaElement>(`meta[name=${SERVER_META_NAME}]`)?.content ?? ''
+  try {
+    return { kind: 'default-room', folder: serverFolder(address) }
+  } catch {
+    return { kind: address === OWN_SERVER ? 'own' : 'unknown', folder: new URL('.', document.baseURI) }
+  }
+}
