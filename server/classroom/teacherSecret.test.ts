@@ -1,8 +1,8 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { isTeacher, loadOrCreateTeacherSecret } from './teacherSecret'
+import { isTeacher, loadOrCreateTeacherSecret, readTeacherSecret } from './teacherSecret'
 
 describe('loadOrCreateTeacherSecret', () => {
   let folder = ''
@@ -19,6 +19,15 @@ describe('loadOrCreateTeacherSecret', () => {
     expect(await loadOrCreateTeacherSecret(folder)).toBe(secret)
     expect(isTeacher(secret, secret)).toBe(true)
     expect(console.error).not.toHaveBeenCalled()
+  })
+
+  it('lets another command read the secret, but never create or repair it', async () => {
+    await expect(readTeacherSecret(folder)).rejects.toThrow('Start the server first')
+    expect(await readdir(folder)).toEqual([])
+    await writeFile(path(), 'abc')
+    await expect(readTeacherSecret(folder)).rejects.toThrow('is damaged')
+    const secret = await loadOrCreateTeacherSecret(folder)
+    expect(await readTeacherSecret(folder)).toBe(secret)
   })
 
   it.each(['', 'abcdefghijk', '\0'.repeat(22)])('reports and replaces the damaged secret %j', async damaged => {

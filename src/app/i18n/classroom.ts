@@ -141,7 +141,6 @@ export const classText = {
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
   openTab: 'Open another tab',
   sameLetters: 'After you join, check that your page shows the same six letters as the class code here.',
-  onlyHere: 'Only this computer can open this address. For a class, start the server with --host 0.0.0.0.',
   participants: 'Who is here',
   states: {
     noVote: 'not voting',

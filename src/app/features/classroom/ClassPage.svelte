@@ -48,7 +48,7 @@
       ? classHistory.boardAt(at ?? lastFrameAt)
       : rewoundTo === null
         ? (client?.board ?? null)
-        : (classHistory.boardAt(rewoundTo) ?? client!.board)
+        : client!.withCurrentAddress(classHistory.boardAt(rewoundTo) ?? client!.board!)
   )
   const agoMs = $derived(view === 'past' ? lastFrameAt - (at ?? lastFrameAt) : rewoundTo === null ? 0 : now - rewoundTo)
   const remainingMs = $derived(
@@ -63,6 +63,8 @@
   <ProjectorView
     board={shownBoard}
     {remainingMs}
+    advertised={client?.advertised ?? null}
+    isLost={client?.error != null}
     notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
   />
 {:else}

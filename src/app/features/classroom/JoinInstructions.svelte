@@ -1,35 +1,46 @@
 <script lang="ts">
+  import type { ClassAddress } from '../../../bridge/classAddress'
   import type { ClassBoard } from '../../../bridge/classroom'
   import QrCode from '../../ui/QrCode.svelte'
+  import { addressText } from '../../i18n/classAddress'
   import { classText as c } from '../../i18n/classroom'
-  import { isLoopbackAddress } from './boardText'
+  import { addressWarning } from './addressWarning'
+  import { urlOfAddress } from './classAddress'
+  import LocalLink from './LocalLink.svelte'
 
   /**
    * Shows how to join the room: the address to type, a QR code for phones, and the six-letter code
-   * that identifies the room.
+   * that identifies the room. A replay and a room without a server have no address. An address that
+   * may have stopped working is withheld.
    */
-  let { board, size = 'small' }: { board: ClassBoard; size?: 'small' | 'roomy' | 'big' } = $props()
+  interface Props {
+    board: ClassBoard
+    advertised: ClassAddress | null
+    isLost: boolean
+    size?: 'small' | 'roomy' | 'big'
+  }
+  let { board, advertised, isLost, size = 'small' }: Props = $props()
 
-  /**
-   * A loopback address works only on this machine, so in that case show the address that the server
-   * reports.
-   */
-  const isLocal = isLoopbackAddress(location.hostname)
-  /** A room without a server has no address, because only tabs of this browser can join it. */
-  const isBrowserOnly = $derived(board.address === '')
-  const address = $derived(
-    isLocal ? board.address : `${location.host}${location.pathname.replace(/\/(index\.html)?$/, '')}`
-  )
+  /** A longer address, such as an IPv6 address or one with a path, is set in smaller type. */
+  const MAX_LARGE_ADDRESS_LENGTH = 26
 </script>
 
-<section class={size} aria-label={c.howToJoin} translate="no">
-  <div>
-    {#if !isBrowserOnly}<p class="address">{address}</p>{/if}
-    <p class="letters">{board.letters}</p>
-  </div>
-  {#if !isBrowserOnly}<div class="qr">
-      <QrCode text="{isLocal ? 'http:' : location.protocol}//{address}/" label={c.qr} plain />
-    </div>{/if}
+<section class={size} aria-label={c.howToJoin}>
+  {#if advertised && (isLost || advertised.offline)}
+    <p class="withheld" role="status">
+      {#if !isLost}{addressWarning(advertised)}
+      {:else if advertised.localUrl}<LocalLink localUrl={advertised.localUrl} />
+      {:else}{addressText.withheld}{/if}
+    </p>
+  {:else}
+    <div translate="no">
+      {#if advertised}<p class={['address', { long: advertised.address.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr">
+          {advertised.address}
+        </p>{/if}
+      <p class="letters">{board.letters}</p>
+    </div>
+    {#if advertised}<div class="qr"><QrCode text={urlOfAddress(advertised.address)} label={c.qr} plain /></div>{/if}
+  {/if}
 </section>
 
 <style>
@@ -43,6 +54,20 @@
     font-size: 1.5em;
     line-height: 1.15;
     overflow-wrap: anywhere;
+  }
+  .long {
+    max-width: 20em;
+    font-size: 1.25em;
+  }
+  .withheld {
+    max-width: 20em;
+    font-size: 1.3em;
+    line-height: 1.25;
+  }
+  .big .withheld {
+    max-width: 28em;
+    font-size: 2em;
+    text-align: center;
   }
   .letters {
     font-size: 2.9em;
@@ -66,6 +91,9 @@
   .big .address {
     font-size: 2.4em;
   }
+  .big .long {
+    font-size: 2em;
+  }
   .big .letters {
     font-size: 4.6em;
   }
@@ -78,6 +106,9 @@
     .big .letters {
       font-size: 2.2em;
       letter-spacing: 0.04em;
+    }
+    .withheld {
+      max-width: none;
     }
     .address,
     .big .address {

@@ -1,11 +1,13 @@
 <script lang="ts">
+  import type { ClassAddress } from '../../../bridge/classAddress'
   import type { ClassBoard } from '../../../bridge/classroom'
   import { classText as c } from '../../i18n/classroom'
   import { pauseText } from '../../i18n/pausedRoom'
   import LiveChain from './LiveChain.svelte'
   import PartitionView from './PartitionView.svelte'
   import StudentGrid from './StudentGrid.svelte'
-  import { headline, isLoopbackAddress, pauseDetail, voterCountText } from './boardText'
+  import { addressWarning } from './addressWarning'
+  import { headline, pauseDetail, voterCountText } from './boardText'
   import ExperimentResult from './ExperimentResult.svelte'
   import JoinInstructions from './JoinInstructions.svelte'
   import ProjectedQuestion from './ProjectedQuestion.svelte'
@@ -13,13 +15,23 @@
   /**
    * The projector view of a class. The question, the join instructions and the students keep fixed
    * positions. `remainingMs` is the time left in the running experiment, and `notice` explains why
-   * the board is not live.
+   * the board is not live. `isLost` means that the host has stopped responding.
    */
   let {
     board,
     remainingMs = null,
-    notice = null
-  }: { board: ClassBoard; remainingMs?: number | null; notice?: string | null } = $props()
+    notice = null,
+    advertised,
+    isLost
+  }: {
+    board: ClassBoard
+    remainingMs?: number | null
+    notice?: string | null
+    advertised: ClassAddress | null
+    isLost: boolean
+  } = $props()
+  const warning = $derived(addressWarning(advertised))
+  const hasNoAddress = $derived(advertised !== null && (isLost || advertised.offline !== undefined))
   const title = $derived(headline(board))
   const present = $derived(board.pupils.filter(({ state }) => state !== 'gone'))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
@@ -44,13 +56,17 @@
   <header>
     <div>
       <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
-      {#if notice}<p class="notice" role="status">{notice}</p>{:else if title.more}<p>{title.more}</p>{/if}
+      {#if notice}<p class="notice" role="status">
+          {notice}
+        </p>{:else if title.more && !(hasNoAddress && title.more === c.open)}<p>{title.more}</p>{/if}
       {#if !isEmpty}<p class="counts">
           {voterCountText(board)}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
         </p>{/if}
     </div>
     {#if !isEmpty}<JoinInstructions
         {board}
+        {advertised}
+        {isLost}
         size={isIdle && present.length <= MAX_STUDENTS_FOR_LARGE_QR ? 'roomy' : 'small'}
       />{/if}
   </header>
@@ -70,10 +86,8 @@
         <ExperimentResult {board} {outcome} {question} />
       {:else if isEmpty}
         <div class="empty">
-          <JoinInstructions {board} size="big" />
-          <p class={{ notice: isLoopbackAddress(board.address) }}>
-            {isLoopbackAddress(board.address) ? c.onlyHere : c.sameLetters}
-          </p>
+          <JoinInstructions {board} {advertised} {isLost} size="big" />
+          {#if !hasNoAddress}<p class={{ notice: warning !== null }}>{warning ?? c.sameLetters}</p>{/if}
         </div>
       {:else}
         <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />

@@ -7,15 +7,9 @@
   import { simulatedText } from '../../i18n/simulatedStudents'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
-  import {
-    answeredText,
-    connectionLostText,
-    headline,
-    isLoopbackAddress,
-    resultText,
-    voterCountText
-  } from './boardText'
+  import { answeredText, connectionLostText, headline, resultText, voterCountText } from './boardText'
   import { presentStudents } from './presentStudents'
+  import AddressPicker from './AddressPicker.svelte'
   import PausedRoom from './PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
@@ -128,12 +122,11 @@
       <p class="muted">
         {c.here(present.length)}
         {#if present.length > 0}<strong>{voterCountText(board)}</strong>{/if}
-        <span translate="no">{board.address}</span>
       </p>
       {#if board.address === ''}<p class="small muted">
           {c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a>
         </p>{/if}
-      {#if isLoopbackAddress(board.address)}<p class="small caution">{c.onlyHere}</p>{/if}
+      {#if client.advertised}<AddressPicker {client} advertised={client.advertised} />{/if}
     </div>
     <div class="actions">
       <a class="button" href="#/class" target="_blank">{c.projector}</a>
@@ -365,6 +358,10 @@
     align-items: center;
     justify-content: space-between;
     gap: var(--gap-3);
+  }
+  header > :first-child {
+    flex: 1 1 20rem;
+    min-width: 0;
   }
   h1 {
     font-size: var(--step-2);

@@ -90,9 +90,6 @@ export function answeredText({ pupils, question }: ClassBoard): string {
 export const pauseDetail = (missing: readonly string[], namesHidden = false): string =>
   `${namesHidden ? pauseText.missingCount(missing.length) : pauseText.missing(missing)} ${pauseText.resumes}`.trim()
 
-/** Whether the address works only on this machine, so that other devices cannot open it. */
-export const isLoopbackAddress = (address: string): boolean => /^(localhost|127\.|\[::1\])/.test(address)
-
 /** Explains why the class view has stopped updating and how to recover. */
 export const connectionLostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
 

@@ -11,11 +11,13 @@ export type ClassAddressError = 'count' | 'named' | 'unknown'
 
 /** Spaces and punctuation that users type around and between the letters. */
 const SEPARATORS = /[^\p{L}\p{N}]/gu
+/** A host with a dot, a port or a path, or anything after a scheme, without trailing punctuation. */
+const ADDRESS = /^(?:https?:\/\/|[^\s/@]+[.:\]]|[^\s/@]+\/(?=\S+\/))[^\s@]*[^\s@.,;]/i
 
 export function resolveClassAddress(typed: string): URL | ClassAddressError {
   // Chinese and Japanese keyboards produce full-width letters and punctuation.
   const text = typed.normalize('NFKC').trim()
-  const address = /^(?:https?:\/\/)?[^\s/@]+[.:\]][^\s@]*[^\s@.,;]/i.exec(text)?.[0]
+  const address = ADDRESS.exec(text)?.[0]
   const url = address === undefined ? null : parseUrl(/^https?:/i.test(address) ? address : `http://${address}`)
   if (url !== null) return url
   const letters = text
@@ -27,6 +29,10 @@ export function resolveClassAddress(typed: string): URL | ClassAddressError {
   const host = addressOfJoinCode(letters)
   return host === null ? 'unknown' : new URL(`http://${host}/`)
 }
+
+/** Returns the URL of an address as the projector shows it, which leaves out `http://`. */
+export const urlOfAddress = (address: string): string =>
+  new URL(address.startsWith('https://') ? address : `http://${address}`).href
 
 function parseUrl(text: string): URL | null {
   try {

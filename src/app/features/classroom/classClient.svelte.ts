@@ -2,6 +2,7 @@
  * Connects the projector view and the teacher's screen to the class. It polls for the class's
  * shared state (the board) and sends the teacher's commands.
  */
+import type { ClassAddress } from '../../../bridge/classAddress'
 import type { ClassBoard, ClassResults, ClassUpdate, TeacherCommand } from '../../../bridge/classroom'
 import { askClass } from './classTransport'
 
@@ -19,6 +20,8 @@ const REQUEST_TIMEOUT_MS = 10_000
 
 export class ClassClient {
   board = $state.raw<ClassBoard | null>(null)
+  /** The address at which students join, or null if the class has no server. */
+  advertised = $state.raw<ClassAddress | null>(null)
   /**
    * The current connection error:
    * - `server`: no class server responds.
@@ -39,6 +42,12 @@ export class ClassClient {
 
   stop(): void {
     this.#isStopped = true
+  }
+
+  /** Replaces the address and the join code of a board that dates from before they changed. */
+  withCurrentAddress(board: ClassBoard): ClassBoard {
+    const { address, letters } = this.advertised ?? board
+    return address === board.address ? board : { ...board, address, letters }
   }
 
   async #poll(): Promise<void> {
@@ -78,10 +87,12 @@ export class ClassClient {
       )
       if (status === 403) this.#noteRefusal(body as { code: string; message: string })
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
-      const { board, now } = body as ClassUpdate
+      const { advertised = null, board, now } = body as ClassUpdate
       this.error = null
       this.aheadMs = now - Date.now()
-      if (board !== null) this.board = board
+      if (JSON.stringify(advertised) !== JSON.stringify(this.advertised)) this.advertised = advertised
+      const latest = board ?? this.board
+      if (latest !== null) this.board = this.withCurrentAddress(latest)
       onupdate?.(body as ClassUpdate)
       return null
     } catch {

@@ -2,6 +2,7 @@
  * Sends the page's classroom requests to the host of the class. If the page came from a server,
  * requests go to that server over HTTP. Otherwise they go to the browser tab that founded the room.
  */
+import { PAGE_URL_HEADER } from '../../../bridge/classAddress'
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
 import type { ClassChannelMessage, ClassCall, ClassReply } from '../../../bridge/classroom'
 import { isTemporaryStatus } from '../../../bridge/serverUrl'
@@ -62,7 +63,12 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boo
     url.search = `after=${call.after}`
   }
   if (call.ask === 'board') url.search = `${call.wall ? 'wall&' : ''}since=${call.since}`
-  const init = call.ask === 'words' ? { method: 'POST', body: call.text, headers: SAME_ORIGIN_PROOF } : {}
+  const { origin, pathname } = new URL('.', document.baseURI)
+  const headers = { [PAGE_URL_HEADER]: `${origin}${pathname}` }
+  const init =
+    call.ask === 'words'
+      ? { method: 'POST', body: call.text, headers: { ...headers, ...SAME_ORIGIN_PROOF } }
+      : { headers }
   const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) })
   // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
   // JSON.

@@ -1,0 +1,30 @@
+/** Checks that the projector view, its QR code and the teacher's screen offer one working address. */
+import { expect, it, onTestFinished } from 'vitest'
+import { Classroom } from './support/classroom'
+import { scanQrCode } from './support/qrScanner'
+import { startServer } from './support/server'
+
+it('offers the public URL on every screen, and withholds it while the server does not respond', async () => {
+  const server = await startServer()
+  onTestFinished(() => server.stop())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  await room.waitForProjector('the server’s address', `127.0.0.1:${server.port}`)
+  expect(await scanQrCode(room.projector)).toBe(`${server.url}/`)
+  expect(server.output()).not.toContain(new URL(room.address).hash)
+
+  await server.kill('SIGTERM')
+  await room.waitForProjector('the notice', 'The address for joining appears when the server responds.')
+  expect(await room.projector.locator('.address, .letters, .qr').count()).toBe(0)
+
+  const args = ['--public-url', 'https://bücher.example/class']
+  const restarted = await startServer({ port: server.port, dataDir: server.dataDir, args })
+  onTestFinished(() => restarted.stop())
+  await room.waitForProjector('the public URL', 'https://bücher.example/class/')
+  await room.teacher.getByText('Students open https://bücher.example/class/').waitFor()
+  expect(await scanQrCode(room.projector)).toBe('https://xn--bcher-kva.example/class/')
+  expect(restarted.output()).toContain('Quorumble is running at https://xn--bcher-kva.example/class/')
+  const letters = await room.projector.locator('.letters').innerText()
+  expect(letters, 'a code with vowels leads to no address').toMatch(/[AEIOU]/)
+  await room.teacher.getByRole('heading', { name: `Class ${letters}` }).waitFor()
+})

@@ -1,0 +1,9 @@
+<script lang="ts">
+  import { addressText } from '../../i18n/classAddress'
+
+  /** Leads from an address that has stopped responding to the same screen on the server's loopback. */
+  let { localUrl }: { localUrl: string } = $props()
+</script>
+
+{addressText.moved}
+<a href="{localUrl}{location.hash}">{addressText.reopen(new URL(localUrl).host)}</a>
