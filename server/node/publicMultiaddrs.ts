@@ -1,5 +1,5 @@
 /** Spells the addresses of the server's port as multiaddrs. */
-import { isIP } from 'node:net'
+import { relayAddressAt } from '../../src/bridge/serverUrl'
 import { hostAddresses, listensEverywhere, localHost } from '../address/hostAddresses'
 import { listAdapters, NO_ROUTING } from '../address/systemNetwork'
 import type { ServerOptions } from '../cli/options'
@@ -13,7 +13,7 @@ export function publicMultiaddrs(
   adapters = listAdapters()
 ): string[] {
   const own = hostAddresses(host, adapters, NO_ROUTING).map(address => webSocketMultiaddr(address.host, port))
-  const all = publicUrl === undefined ? own : [multiaddrOfUrl(new URL(publicUrl)), ...own]
+  const all = publicUrl === undefined ? own : [relayAddressAt(new URL(publicUrl)), ...own]
   // The last of several addresses is loopback, which would lead another device to itself.
   return [...new Set(listensEverywhere(host) && all.length > 1 ? all.slice(0, -1) : all)]
 }
@@ -21,13 +21,4 @@ export function publicMultiaddrs(
 /** Returns the address at which this machine reaches the server, whichever network it is on. */
 export const localMultiaddr = (host: string, port: number): string => webSocketMultiaddr(localHost(host), port)
 
-function multiaddrOfUrl({ hostname, pathname, port, protocol }: URL): string {
-  const isSecure = protocol === 'https:'
-  const address = webSocketMultiaddr(hostname, Number(port || (isSecure ? 443 : 80)), isSecure)
-  return pathname === '/' ? address : `${address}/http-path/${encodeURIComponent(pathname.slice(1))}`
-}
-
-function webSocketMultiaddr(host: string, port: number, isSecure = false): string {
-  const name = host.replace(/^\[|\]$/g, '')
-  return `/${{ 4: 'ip4', 6: 'ip6' }[isIP(name)] ?? 'dns4'}/${name}/tcp/${port}${isSecure ? '/tls' : ''}/ws`
-}
+const webSocketMultiaddr = (host: string, port: number): string => relayAddressAt(new URL(`http://${host}:${port}/`))
