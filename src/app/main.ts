@@ -14,6 +14,7 @@ import App from './App.svelte'
 import { createBootstrap } from './session/bootstrap'
 import { declaredServer } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
+import { returningName } from './features/classroom/returnUrl'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { useLightThemeInPrint } from './shell/printTheme'
 import { repairHash } from './shell/repairHash'
@@ -91,7 +92,8 @@ function start(): void {
     // If the page was opened through a room link, the node starts only after the user confirms. The
     // link may lead to a different network than last time.
     const isRoomLink = parseRoute(location.hash).screen === 'room'
-    void (settings.wasNode && !isRoomLink ? session.tab.join() : session.simulation.open())
+    // A student who follows a class may already have a tab at this address.
+    void (settings.wasNode && !isRoomLink && returningName() === null ? session.tab.join() : session.simulation.open())
   }
   void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () =>

@@ -1,4 +1,6 @@
 /** Text for the controls with which the teacher decides who has a place in the class. */
+import { isolate } from '../../core/text/direction'
+
 export const rosterText = {
   close: 'Close the class to new students',
   closed:
@@ -6,7 +8,7 @@ export const rosterText = {
   simulated: 'simulated',
   newDevice: 'new device',
   returned: (name: string) =>
-    `${name} came back on another device, browser or address, and took this place by its name. If someone else did that, undo it: each keeps their own answers.`,
+    `${isolate(name)} came back on another device, browser or address, and took this place by its name. If someone else did that, undo it: each keeps their own answers.`,
   separate: 'Not the same student',
   sameAs: 'Same student as…',
   merge: 'Merge',

@@ -70,11 +70,11 @@ export const studentText = {
   keepsTrying: 'This page joins by itself as soon as it can.',
   back: {
     question: 'Were you in this class before?',
-    same: (name: string) => `Yes, I am ${name}`,
+    same: (name: string) => `Yes, I am ${isolate(name)}`,
     sameMore: 'You get your place and your answers back. The teacher sees that you are on a new device.',
     different: 'No, I am a different student',
     present: (name: string) =>
-      `${name} is already here. If that is you, use that page, or close it and wait a few seconds to get your place back. Otherwise a number is added to your name.`,
+      `${isolate(name)} is already here. If that is you, use that page, or close it and wait a few seconds to get your place back. Otherwise a number is added to your name.`,
     refused: 'If you were in this class before, enter the same name to get your place back.',
     action: 'Get my place back',
     notFound: 'No absent student has this name. If your other page is still open, close it and try again.',
