@@ -128,6 +128,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     minerChain: ['strings', 'server/cli/miner.ts', 'dataDirectory'],
     class: ['strings', 'server/classroom/classFile.ts', 'FILE_NAME'],
     teacher: ['strings', 'server/classroom/teacherSecret.ts', 'FILE_NAME'],
+    address: ['strings', 'server/address/advertisedAddress.ts', 'FILE_NAME'],
     plots: ['strings', 'src/node/plots/plotStorage.ts', 'plotFolderName'],
     plot: ['strings', 'src/node/runtime/plots/plotService.ts', 'plotName']
   },
