@@ -205,7 +205,7 @@
     {#await import('./features/agent/GuideBar.svelte') then { default: GuideBar }}<GuideBar />{/await}
   {/if}
   <SectionTabs />
-  {#if wasmProblem !== null && route.screen !== 'learn'}
+  {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
     {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
         problem={wasmProblem}
       />{/await}

@@ -10,6 +10,12 @@ import type { SimulationView } from './simulatedStudents'
 
 export type { ExperimentName } from '../core/classroom/readiness'
 
+/**
+ * How a network blocks the WebSocket to a server that answers plain requests: it refuses the
+ * handshake, drops it silently, or cuts the connection after it has opened.
+ */
+export type WebSocketBlock = 'refused' | 'dropped' | 'cut'
+
 export interface ClassStudent {
   publicKey: Hex
   /** The display name, set by the student or the teacher. It is unique within the class. */
@@ -45,6 +51,8 @@ export interface ClassStudent {
   canReturn?: boolean
   /** The other keys that have held this place, if the student has returned with a new one. */
   otherKeys?: Hex[]
+  /** Set while the student's page reports that its node cannot connect. `state` is then `asleep`. */
+  blocked?: WebSocketBlock
 }
 
 /** A summary of a block for the class views. */
@@ -334,6 +342,8 @@ export interface StudentMessage {
   /** The version number (`serial`) of the shared class state that the page already has. */
   since: number
   report?: StudentReport
+  /** Sent in every message while the student's node cannot connect to the room. */
+  blocked?: WebSocketBlock
   name?: string
   answer?: { question: number; option: number }
   /** Whether the student's node takes part in the teacher's current fault experiment. */

@@ -48,6 +48,7 @@ export const en = {
   copy: 'Copy',
   copied: (what: string) => `Copied: ${what}.`,
   copyFailed: 'The browser blocked copying. Select the text and copy it manually.',
+  checkConnection: 'Check the connection',
   skip: 'Skip to content',
   you: 'you',
   why: 'Why?',

@@ -14,6 +14,7 @@ export const liveText = {
   waits: 'Your block is waiting for votes.',
   waitsFor: (name: string) => `${possessive(name)} block is waiting for votes.`,
   few: (names: string[]) => (names.length === 0 ? 'Only you are here now.' : `You and ${listed(names, 0)} are here.`),
+  notConnected: 'You are not connected to the room.',
   cut: 'You are cut off from the other nodes.',
 
   lead: (name: string, others: number) =>

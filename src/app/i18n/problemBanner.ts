@@ -2,11 +2,11 @@
 import type { SyncingView } from '../../bridge/views'
 import { byteSize, duration } from '../ui/format'
 import type { Remedy } from '../shell/remedies'
-import { plural } from './en'
+import { en, plural } from './en'
 import { pauseText } from './pausedRoom'
 
 /** Formats a clock offset in whole minutes, or in whole hours from 90 minutes upwards. */
-const formatClockOffset = (ms: number): string =>
+export const formatClockOffset = (ms: number): string =>
   ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour')
 
 export const conditionText = {
@@ -41,6 +41,7 @@ export const conditionText = {
     'new-room': pauseText.newRoom,
     invite: 'Invite someone',
     'save-key': 'Save your key',
-    storage: 'See storage'
+    storage: 'See storage',
+    check: en.checkConnection
   } satisfies Record<Remedy, string>
 }

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { conditionText as text } from '../i18n/problemBanner'
   import { pauseText } from '../i18n/pausedRoom'
+  import { linkProblemText, serverLinkText } from '../i18n/serverLink'
   import { whyText } from '../i18n/why'
   import { useApp } from './appContext'
+  import { serverLink } from '../features/connection/serverLink.svelte'
   import { absentAuthority, presentAndMissing } from '../features/room/governance'
   import { conditionOf, type Condition } from './nodeCondition'
   import { missingInPause } from '../features/room/pauseDetection'
@@ -31,6 +33,7 @@
       storage,
       validation: info?.validation ?? null,
       browserOnline,
+      serverLink,
       noPeersMs: lonelyMs,
       sleptMs: clock.sleptMs,
       missingInPause: missingInPause(status, agents, clock.seconds)
@@ -66,7 +69,8 @@
     'new-room': () => (overlay.open = 'newRoom'),
     invite: () => (overlay.open = 'invite'),
     'save-key': '#/node',
-    storage: '#/node'
+    storage: '#/node',
+    check: '#/check'
   }
   const DIALOG_REMEDIES = new Set<Remedy>(['force-restart', 'new-room', 'invite'])
   const waitingText = $derived(
@@ -77,6 +81,13 @@
     return stalledSince === null ? null : whyText.time(stalledSince, clock.seconds)
   })
 
+  const isShown = $derived.by(() => {
+    const { screen } = router.route
+    // The connection check says the same in more detail.
+    if (screen === 'check' && remedies.includes('check')) return false
+    return condition.kind !== 'fine' && (!condition.kind.startsWith('storage') || YOU_SCREENS.has(screen))
+  })
+
   function describeCondition(c: Condition): string {
     switch (c.kind) {
       case 'fine':
@@ -85,6 +96,10 @@
         return text.stateMismatch(c.height)
       case 'offline':
         return text.offline(c.sinceMs)
+      case 'connecting':
+        return serverLinkText.connecting
+      case 'no-server-link':
+        return `${c.isIsolated ? serverLinkText.isolated : serverLinkText.directOnly} ${linkProblemText[c.problem].cause}`
       case 'asleep':
         return text.asleep(c.sleptMs, c.behind)
       case 'syncing':
@@ -118,11 +133,14 @@
 
 <svelte:window ononline={() => (browserOnline = true)} onoffline={() => (browserOnline = false)} />
 
-{#if condition.kind !== 'fine' && (!condition.kind.startsWith('storage') || YOU_SCREENS.has(router.route.screen))}
+{#if isShown}
   <div class="banner">
     <p>
       <span aria-hidden="true">◔</span>
       {describeCondition(condition)}
+      {#if condition.kind === 'no-server-link'}
+        <span class="remedy below">{linkProblemText[condition.problem].remedy} {serverLinkText.retries}</span>
+      {/if}
       {#if ROOM_CONDITIONS.has(condition.kind)}<WhyButton about={{ about: 'room' }} />{/if}
     </p>
     {#if condition.kind === 'fetching' && condition.sync.total > 0}
@@ -172,6 +190,10 @@
   }
   p span {
     color: var(--warn);
+  }
+  p .remedy {
+    color: inherit;
+    font-weight: 400;
   }
   progress {
     flex: 1 1 8rem;

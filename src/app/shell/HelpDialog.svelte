@@ -15,6 +15,7 @@
     <a class="button" href="#/learn" onclick={onclose}>{helpText.concepts}</a>
     <a class="button" href="#/learn/messages" onclick={onclose}>{helpText.messages}</a>
     <a class="button" href="#/agent" onclick={() => (settings.change({ guided: true }), onclose())}>{helpText.guide}</a>
+    <a class="button" href="#/check" onclick={onclose}>{t.checkConnection}</a>
   </nav>
   <h3>{helpText.keys}</h3>
   <table>

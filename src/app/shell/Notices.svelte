@@ -1,5 +1,9 @@
 <script lang="ts">
+  import { onMount } from 'svelte'
   import StudentPanel from '../features/classroom/StudentPanel.svelte'
+  import { serverLink } from '../features/connection/serverLink.svelte'
+  import { watchServerLink } from '../features/connection/watchServerLink'
+  import { useApp } from './appContext'
   import ConditionBanner from './ConditionBanner.svelte'
 
   /**
@@ -7,8 +11,10 @@
    * panel.
    */
   let hidesBanner = $state(false)
+  const { session } = useApp()
+  onMount(() => watchServerLink(session.tab))
 </script>
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->
-{#if !hidesBanner}<ConditionBanner />{/if}
+{#if !hidesBanner || serverLink.isIsolated}<ConditionBanner />{/if}
 <StudentPanel bind:hidesBanner />

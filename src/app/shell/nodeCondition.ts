@@ -3,6 +3,8 @@
  * cause and one next step.
  */
 import type { ChainView, PeerView, Status, StorageView, SyncingView, ValidationView } from '../../bridge/views'
+import type { LinkProblem } from '../features/connection/diagnoseServerLink'
+import type { ServerLink } from '../features/connection/serverLink.svelte'
 
 export type Condition =
   | { kind: 'fine' }
@@ -13,6 +15,9 @@ export type Condition =
   | { kind: 'state-mismatch'; height: number }
   /** The browser reports that it is offline, and no peer is connected. */
   | { kind: 'offline'; sinceMs: number }
+  /** The node has no link to another device, and the cause is not known yet. */
+  | { kind: 'connecting' }
+  | { kind: 'no-server-link'; problem: LinkProblem; isIsolated: boolean }
   /** The tab was suspended (for example, on a locked phone) and has fallen behind. */
   | { kind: 'asleep'; sleptMs: number; behind: number }
   | { kind: 'syncing'; behind: number }
@@ -49,6 +54,7 @@ export interface ConditionInput {
   validation: ValidationView | null
   /** `navigator.onLine`. */
   browserOnline: boolean
+  serverLink: ServerLink
   /** Time since a peer was last connected. */
   noPeersMs: number
   /** The duration of this tab's last suspension, in ms. It is 0 once the node has caught up. */
@@ -62,12 +68,23 @@ export interface ConditionInput {
 /** Above this fraction of the storage quota the node must prune, and the user is warned. */
 const STORAGE_FULL_RATIO = 0.9
 /** Smallest clock skew that is reported. Users would not notice less than a minute. */
-const CLOCK_SKEW_WARNING_MS = 60_000
+export const CLOCK_SKEW_WARNING_MS = 60_000
+/**
+ * The problems that a stopped server also causes. A room survives that, so they are reported only
+ * by a node that has no peers left.
+ */
+const SERVER_MAY_HAVE_STOPPED = new Set<LinkProblem>(['server-down', 'unreachable', 'relay-silent'])
 
 export function conditionOf(input: ConditionInput): Condition {
   const { status, peers, storage, validation } = input
   if (validation?.mismatch) return { kind: 'state-mismatch', height: validation.mismatch.height }
   if (!input.browserOnline && peers.length === 0) return { kind: 'offline', sinceMs: input.noPeersMs }
+  // A node that cannot connect sees every other vote as missing, so this cause comes first.
+  const { problem, isIsolated } = input.serverLink
+  if (problem === 'connecting') {
+    if (peers.length === 0) return { kind: 'connecting' }
+  } else if (problem !== null && (peers.length === 0 || !SERVER_MAY_HAVE_STOPPED.has(problem)))
+    return { kind: 'no-server-link', problem, isIsolated }
   const behind = blocksBehind(status, peers)
   if (input.sleptMs > 0 && behind > 0) return { kind: 'asleep', sleptMs: input.sleptMs, behind }
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }

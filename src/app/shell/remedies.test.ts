@@ -36,6 +36,9 @@ describe('remediesFor', () => {
     expect(offered('called', 4, {}, true)).toEqual(['open-tab'])
     expect(offered('standstill', 0, {}, true)).toEqual([])
   })
+  it('offers the connection check to a node that cannot reach its server', () => {
+    for (const kind of ['connecting', 'no-server-link', 'clock']) expect(offered(kind, 4)).toEqual(['check'])
+  })
   it('suggests inviting others to a full node without peers, but not to a light node without peers', () => {
     expect(offered('alone', ownIndex)).toEqual(['invite'])
     expect(offered('alone', ownIndex, {}, true)).toEqual(['open-tab'])

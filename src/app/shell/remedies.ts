@@ -15,6 +15,7 @@ export type Remedy =
   | 'invite'
   | 'save-key'
   | 'storage'
+  | 'check'
 
 export interface RemedyContext {
   status: Status
@@ -29,6 +30,12 @@ export function remediesFor({ kind }: Condition, { status, agents, ownNetwork }:
   switch (kind) {
     case 'state-mismatch':
       return ['reload']
+    // The authority of a paused room can restart it without the server.
+    case 'no-server-link':
+      return authority?.mine === true && status.paused !== null ? ['check', 'force-restart'] : ['check']
+    case 'connecting':
+    case 'clock':
+      return ['check']
     case 'cut':
       return ['reconnect']
     // Inviting does not help, because a newcomer becomes a validator only through a final block.

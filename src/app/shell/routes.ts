@@ -17,6 +17,8 @@ export type Route =
   | { screen: 'lab'; path: string; query: string }
   | { screen: 'block'; id: string }
   | { screen: 'node' }
+  /** The connection check, which needs no node. */
+  | { screen: 'check' }
   /**
    * `subject` is what this tab's node should prove (see core/proofs/subject.ts). If it is null, the
    * user opens a proof file instead.
@@ -81,6 +83,7 @@ export function parseRoute(hash: string): Route {
     parts.length === 1
   )
     return { screen: parts[0] }
+  if (parts[0] === 'check' && parts.length === 1) return { screen: 'check' }
   if (parts[0] === 'agent' && parts.length === 1) return { screen: 'agent', shared: null }
   if (parts[0] === 'agent' && parts[1] === 'shared' && parts.length === 3)
     return SHARED_AGENT_PATTERN.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')

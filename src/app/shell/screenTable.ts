@@ -8,6 +8,7 @@
 import type { Route } from './routes'
 
 export const SCREEN_LOADERS = {
+  check: () => import('../features/connection/CheckScreen.svelte'),
   chain: () => import('../features/chain/ChainScreen.svelte'),
   block: () => import('../features/chain/BlockScreen.svelte'),
   memes: () => import('../features/memes/MemesScreen.svelte'),
@@ -24,7 +25,7 @@ export const SCREEN_LOADERS = {
 
 interface NavLink {
   /** The screen that the link opens. The same name is the key of the link's label in `t.nav`. */
-  readonly screen: Exclude<Route['screen'], 'block' | 'room' | 'unknown'>
+  readonly screen: Exclude<Route['screen'], 'block' | 'check' | 'room' | 'unknown'>
   readonly href: string
   /** Single-key shortcut. */
   readonly key: string

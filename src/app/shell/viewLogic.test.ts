@@ -23,6 +23,7 @@ describe('conditionOf', () => {
     storage: slices.storage,
     validation: slices.info.validation,
     browserOnline: true,
+    serverLink: { problem: null, isIsolated: false },
     noPeersMs: 0,
     sleptMs: 0,
     missingInPause: null,
@@ -53,6 +54,16 @@ describe('conditionOf', () => {
       weight: 7,
       needed: 5
     }))
+  it('blames the connection, and not a missing vote, when the node cannot reach its server', () => {
+    const stalled = { statusOverrides: { quorum }, missingInPause: ['Ada'], peers: [] }
+    expect(kind({ ...stalled, serverLink: { problem: 'connecting', isIsolated: true } })).toBe('connecting')
+    for (const problem of ['refused', 'dropped', 'cut', 'portal', 'unreachable'] as const)
+      expect(kind({ ...stalled, serverLink: { problem, isIsolated: true } })).toBe('no-server-link')
+  })
+  it('reports a blocked WebSocket, but not a stopped server, while other peers keep the room going', () => {
+    expect(kind({ serverLink: { problem: 'unreachable', isIsolated: false } })).toBe('fine')
+    expect(kind({ serverLink: { problem: 'refused', isIsolated: false } })).toBe('no-server-link')
+  })
   it('reports a paused room rather than a storage problem when both occur', () =>
     expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({
       kind: 'paused',

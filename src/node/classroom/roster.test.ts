@@ -14,6 +14,18 @@ function rosterOf(members: readonly string[], nodes: readonly string[] = []): Ro
 }
 
 describe('Roster', () => {
+  it('does not count a student as present while the page reports a blocked WebSocket', () => {
+    const roster = rosterOf([ANNA])
+    roster.recordBlock(ANNA, 'dropped')
+    expect(roster.presentKeys(0)).toEqual([])
+    expect(roster.list([], 0)[0]).toMatchObject({ state: 'asleep', blocked: 'dropped' })
+    expect(roster.list([], MUCH_LATER)[0], 'the page has closed').not.toHaveProperty('blocked')
+    for (const reported of [undefined, '<b>', { cut: 1 }]) {
+      roster.recordBlock(ANNA, reported)
+      expect(roster.presentKeys(0)).toEqual([ANNA])
+    }
+  })
+
   it.each([
     [
       'María del Carmen Fernández de la Torre',

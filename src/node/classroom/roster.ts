@@ -8,7 +8,7 @@
  * another device has a new key. A place can therefore pass from key to key. One key holds it at a
  * time, and no secret key ever moves.
  */
-import type { ClassStudent } from '../../bridge/classroom'
+import type { ClassStudent, WebSocketBlock } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import { UniqueNames } from '../../core/classroom/uniqueName'
 import { fail, ok } from '../../core/result'
@@ -50,6 +50,8 @@ export interface Member {
   seenAt: number
   /** Whether the key has ever been seen as a registered agent or as a peer of the host's node. */
   hasNode: boolean
+  /** Why the student's node cannot connect, according to the page's last report. */
+  blocked?: WebSocketBlock | undefined
   /** Whether the host runs this student's node. Simulated students are not saved. */
   isSimulated: boolean
   /** Whether the student takes part in the current experiment. */
@@ -81,6 +83,8 @@ export type Refusal = 'class-closed' | 'class-full' | 'place-in-use' | 'place-re
 
 /** The fields of a student's entry on the board that do not depend on the lesson. */
 export type RosterEntry = Omit<ClassStudent, 'votes' | 'answered' | 'part'>
+
+const WEBSOCKET_BLOCKS: readonly WebSocketBlock[] = ['refused', 'dropped', 'cut']
 
 const UNKNOWN_STUDENT = fail('unknown-agent', 'no student in this class has that public key')
 
@@ -148,6 +152,12 @@ export class Roster {
     this.#connectedKeys = new Set(connected)
     for (const [key, member] of this.#members)
       member.hasNode ||= this.keysOf(key).some(each => this.#nodeKeys.has(each))
+  }
+
+  /** Records the block that a student's page reports. Any other value means that there is none. */
+  recordBlock(publicKey: Hex, reported: unknown): void {
+    const member = this.#members.get(publicKey)
+    if (member !== undefined) member.blocked = WEBSOCKET_BLOCKS.find(block => block === reported)
   }
 
   /** Returns why `checkIn` would refuse this student, or null if it would not. */
@@ -287,7 +297,8 @@ export class Roster {
         ...(member.isSimulated && { isSimulated: true }),
         ...(lacksNode(member, now) && { lacksNode: true }),
         ...(this.#canBeClaimed(publicKey, now) && { canReturn: true }),
-        ...(member.keys !== undefined && { otherKeys: member.keys.filter(key => key !== publicKey) })
+        ...(member.keys !== undefined && { otherKeys: member.keys.filter(key => key !== publicKey) }),
+        ...(member.blocked !== undefined && isReporting(member, now) && { blocked: member.blocked })
       }))
   }
 
@@ -367,8 +378,12 @@ const newMember = (now: number): Member => ({
   option: null
 })
 
-const stateOf = ({ seenAt }: Member, now: number): ClassStudent['state'] =>
-  now - seenAt > GONE_AFTER_MS ? 'gone' : now - seenAt > ASLEEP_AFTER_MS ? 'asleep' : 'here'
+const isReporting = ({ seenAt }: Member, now: number): boolean => now - seenAt <= ASLEEP_AFTER_MS
+
+function stateOf(member: Member, now: number): ClassStudent['state'] {
+  if (now - member.seenAt > GONE_AFTER_MS) return 'gone'
+  return isReporting(member, now) && member.blocked === undefined ? 'here' : 'asleep'
+}
 
 const lacksNode = ({ hasNode, joinedAt }: Member, now: number): boolean => !hasNode && now - joinedAt >= NODE_START_MS
 

@@ -10,7 +10,8 @@ const REASONS = {
     mayRegister
       ? 'Your registration is waiting to be included in a block. This takes a block or two.'
       : 'This network is invitation-only, and this key has not been invited yet. The Node screen shows whom to ask.',
-  alone: 'No peers are connected yet. Invite someone, or open a second tab.',
+  alone:
+    'No peers are connected yet. Invite someone, or open a second tab. If others are already in the room, check the connection.',
   syncing: (how: string) => `Catching up: ${how}.`,
   'not-synced': (cause: string) => cause,
   'no-turn':

@@ -161,7 +161,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'stalled':
       return {
         kind: 'no-quorum',
-        text: `Blocks stopped becoming final at #${event.height}: only ${event.present} of ${event.total} votes are online.`,
+        text: `Blocks stopped becoming final at #${event.height}: ${core.peers.all().length === 0 ? 'this node is not connected to any other' : `only ${event.present} of ${event.total} votes are online`}.`,
         height: event.height
       }
     case 'resumed':

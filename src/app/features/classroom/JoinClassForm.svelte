@@ -5,6 +5,7 @@
 
 <script lang="ts">
   import { useApp } from '../../shell/appContext'
+  import { t } from '../../i18n'
   import { studentText as s } from '../../i18n/student'
   import { presentStudents } from './presentStudents'
   import { findClass } from './findClass'
@@ -75,6 +76,7 @@
         <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>
       </label>
     </NameForm>
+    <a class="small" href="#/check">{t.checkConnection}</a>
   </div>
 {/if}
 
@@ -84,6 +86,11 @@
     flex: 1 1 100%;
     gap: var(--gap-1);
     border-color: var(--accent);
+  }
+  a {
+    justify-self: start;
+    align-content: center;
+    min-height: var(--target);
   }
   .watch {
     display: grid;

@@ -5,6 +5,8 @@
   import { classText as c } from '../../i18n/classroom'
   import { rosterText } from '../../i18n/roster'
   import { avatarAt } from '../../ui/avatars/avatars'
+  import { blockedStudentsText } from '../../i18n/serverLink'
+  import BlockedStudents from '../connection/BlockedStudents.svelte'
   import AdmissionControls from './AdmissionControls.svelte'
   import PlaceControls from './PlaceControls.svelte'
   import { eyesOf, stateText } from './boardText'
@@ -34,6 +36,7 @@
   const students = $derived(
     [...board.pupils].sort(
       (a, b) =>
+        Number(b.blocked !== undefined) - Number(a.blocked !== undefined) ||
         Number(a.lacksNode === true) - Number(b.lacksNode === true) ||
         Number(a.isSimulated === true) - Number(b.isSimulated === true) ||
         SORT_ORDER[a.state] - SORT_ORDER[b.state] ||
@@ -56,6 +59,7 @@
 
 <section aria-label={c.students}>
   <h2>{c.students}</h2>
+  <BlockedStudents students={board.pupils} />
   <AdmissionControls {board} {sendCommand} />
   {#if selectionPrompt}<p class="small muted">{selectionPrompt}</p>{/if}
   {#if students.length === 0}<p class="muted">{c.noStudents}</p>{/if}
@@ -75,7 +79,9 @@
             {#if student.isSimulated}<span class="small muted">{rosterText.simulated}</span>{/if}
             {#if student.otherKeys}<span class="small muted">{rosterText.newDevice}</span>{/if}
           </span>
-          <span class="small muted">{student.lacksNode ? rosterText.noNode : stateText(student, board)}</span>
+          {#if student.blocked}<span class="small error">{blockedStudentsText.state}</span>
+          {:else}<span class="small muted">{student.lacksNode ? rosterText.noNode : stateText(student, board)}</span
+            >{/if}
           <button
             class="button plain icon"
             type="button"

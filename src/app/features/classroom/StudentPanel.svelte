@@ -5,6 +5,8 @@
   import { classText as c } from '../../i18n/classroom'
   import { studentText as s } from '../../i18n/student'
   import { pauseText } from '../../i18n/pausedRoom'
+  import { serverLinkText } from '../../i18n/serverLink'
+  import { serverLink } from '../connection/serverLink.svelte'
   import { classModeration } from '../memes/classModeration.svelte'
   import { eraseAgent } from '../../session/node/replaceNode'
   import { avatarAt } from '../../ui/avatars/avatars'
@@ -74,6 +76,8 @@
   })
   const vote = $derived.by(() => {
     const { status, me: agent, agents } = session.node
+    if (serverLink.isIsolated && serverLink.problem !== 'connecting')
+      return { state: 'not', why: serverLinkText.notVoting } as const
     return status && ownVote({ status, me: agent, agents })
   })
   /** Whether the experiment stops this node from voting, which its heading then explains. */

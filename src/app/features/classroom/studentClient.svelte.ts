@@ -15,6 +15,7 @@ import type {
 import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views'
 import type { TabNode } from '../../session/node/tabNode.svelte'
+import { reportedBlock } from '../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'
 import { displayNameOf } from '../../session/displayName'
 
@@ -196,7 +197,9 @@ export class StudentClient {
     // Ask the worker, whose view of the chain stays current even while the page is hidden.
     const result = await this.tab.ask(api => api.classroom({ tell: 'blocks' }))
     const report = result.ok && result.value !== null && 'blocks' in result.value ? result.value : undefined
-    const reply = await request(toClassCall({ token, since: this.#since, report, ...message }))
+    const reply = await request(
+      toClassCall({ token, since: this.#since, report, blocked: reportedBlock(), ...message })
+    )
     if (reply.status === 200) await this.#applyUpdate(reply.body as ClassUpdate)
     else if (reply.status === 400) return reply.body as Rejection
     // The class has restarted or no longer knows this token, so the page must register again.

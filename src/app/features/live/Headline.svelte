@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { liveText } from '../../i18n/live'
   import { useApp } from '../../shell/appContext'
   import NoBreakText from '../../ui/NoBreakText.svelte'
   import type { RingNode } from './ringLayout'
   import { decidedHead } from '../chain/winnerStory'
+  import { serverLink } from '../connection/serverLink.svelte'
   import { blockMemes } from './blockMemes.svelte'
   import { headlineText } from './headlineText'
 
@@ -19,6 +21,6 @@
   const hasMeme = $derived(head !== null && blockMemes.byHeight.get(head.height)?.mine === true)
 </script>
 
-{#if view.status}<NoBreakText
+{#if serverLink.isIsolated && view.peers.length === 0}{liveText.notConnected}{:else if view.status}<NoBreakText
     text={headlineText({ status: view.status, head, nodes, peers: view.peers, hasSent, hasMeme })}
   />{/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
   import type { Transports } from '../../session/settings.svelte'
@@ -37,6 +38,7 @@
     <p>{nodeText.restartNote}</p>
     <button class="button primary" type="button" onclick={restart}>{nodeText.restart}</button>
   {/if}
+  <p><a class="button" href="#/check">{t.checkConnection}</a></p>
   {#if info}
     <h3>{nodeText.relays}</h3>
     <ul>

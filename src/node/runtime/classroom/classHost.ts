@@ -200,6 +200,7 @@ export class ClassHost {
     if (publicKey === null) return UNKNOWN_SESSION
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
     if (state.roster.isRemoved(publicKey)) return reply(this.#updateSince(message.since))
+    state.roster.recordBlock(publicKey, message.blocked)
     const report = readStudentReport(message.report)
     if (report !== null) state.report(publicKey, report)
     if (typeof message.follows === 'boolean') state.setParticipation(publicKey, message.follows)

@@ -1,0 +1,138 @@
+/** Tests what a student and the teacher see when a device cannot connect, or has a wrong clock. */
+import type { BrowserContext, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { audit } from './support/axe'
+import { sharedBrowser } from './support/chromium'
+import { Classroom, PHONE, press, VOTES_MS } from './support/classroom'
+import { startFilterProxy } from './support/filterProxy'
+import { joinTab, status, waitForStatus } from './support/node'
+import { showScreen, showTab } from './support/page'
+import { startServer, type RunningServer } from './support/server'
+import { waitFor } from './support/wait'
+
+const HOUR_MS = 3_600_000
+
+let server: RunningServer
+beforeAll(async () => void (server = await startServer({ intervalMs: 2000 })))
+afterAll(() => server.stop())
+
+const waitForRow = (page: Page, text: string) => page.getByRole('heading', { name: text, exact: true }).waitFor()
+
+/** Opens a browser profile in which `script` runs before every script of the page and its workers. */
+async function openDevice(script: string): Promise<BrowserContext> {
+  const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' })
+  onTestFinished(() => context.close())
+  await context.route(/\.js$/, async route => {
+    const response = await route.fetch()
+    await route.fulfill({
+      response,
+      body: `if (!globalThis.isSet) { globalThis.isSet = true; ${script} }\n${await response.text()}`
+    })
+  })
+  return context
+}
+
+const clockAhead = (ms: number) => `
+  const RealDate = Date
+  globalThis.Date = class extends RealDate {
+    constructor(...parts) { super(...(parts.length === 0 ? [RealDate.now() + ${ms}] : parts)) }
+    static now() { return RealDate.now() + ${ms} }
+  }`
+
+it('names each kind of block in the connection check, before the device has joined', async () => {
+  const proxy = await startFilterProxy(server.port)
+  onTestFinished(() => proxy.stop())
+  const context = await (await sharedBrowser()).newContext({ ...PHONE, reducedMotion: 'reduce' })
+  onTestFinished(() => context.close())
+  const page = await context.newPage()
+  await page.goto(`${proxy.url}/#/check`)
+  await waitForRow(page, 'No problem found.')
+  expect(await page.locator('[data-row] h2').allInnerTexts()).toEqual([
+    'Page: works',
+    'WebSocket: works',
+    'Direct links: no other device to try',
+    'Storage: works',
+    'Clock: correct'
+  ])
+  for (const [mode, row] of [
+    ['refuse', 'WebSocket: blocked'],
+    ['cut', 'WebSocket: cut after opening'],
+    ['strip', 'WebSocket: blocked'],
+    ['portal', 'Page: blocked by a sign-in page']
+  ] as const) {
+    proxy.setMode(mode)
+    await press(page, 'Check again')
+    await page.getByRole('region', { name: 'Summary' }).getByText(`${row}.`).waitFor()
+    await waitForRow(page, row)
+  }
+  expect(await audit(page, 'connection check')).toEqual([])
+})
+
+it('tells the student and the teacher that the WebSocket is blocked, and joins once it is not', async () => {
+  const proxy = await startFilterProxy(server.port, 'redirect')
+  onTestFinished(() => proxy.stop())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  const student = await room.visit(`${proxy.url}/`, PHONE)
+  await student.getByLabel('Your name, shown to the class').fill('Anna')
+  await press(student, /^Join as/)
+  const list = room.teacher.getByRole('region', { name: 'Students' })
+
+  for (const [mode, cause] of [
+    ['redirect', 'a filter or proxy refuses its live connection (WebSocket)'],
+    ['drop', 'a firewall or proxy silently drops its live connection (WebSocket)']
+  ] as const) {
+    proxy.setMode(mode)
+    await student.locator('.banner').getByText(cause).waitFor()
+    expect(await student.locator('main').innerText()).not.toMatch(/votes? (is|are) (missing|online)/)
+    await list.getByText(cause).waitFor()
+    await list.getByRole('listitem').filter({ hasText: 'Anna' }).getByText('WebSocket blocked').waitFor()
+    await student.getByText('no students yet').waitFor()
+  }
+
+  proxy.setMode('pass')
+  await waitForStatus(student, 'Anna to register', ({ seat }) => seat.registeredAt !== null, VOTES_MS)
+  await list.getByText('WebSocket blocked').waitFor({ state: 'detached' })
+  await student.getByText('1 student here').waitFor()
+  expect(await student.getByText('cannot connect').count()).toBe(0)
+})
+
+it('links devices directly whose clocks are three hours ahead and behind', async () => {
+  const ahead = await joinTab(await openDevice(clockAhead(3 * HOUR_MS)), `${server.url}/`, 'unseen')
+  const behind = await joinTab(await openDevice(clockAhead(-3 * HOUR_MS)), `${server.url}/`, 'unseen')
+  for (const [page, offset] of [
+    [ahead, '3 hours ahead'],
+    [behind, '3 hours behind']
+  ] as const) {
+    await waitForStatus(
+      page,
+      'a registered node with a direct link',
+      ({ peers, seat }) => seat.registeredAt !== null && peers.some(({ transport }) => transport === 'webrtc'),
+      VOTES_MS
+    )
+    await showTab(page)
+    await showScreen(page, '#/check')
+    await waitForRow(page, `Clock: ${offset}`)
+    await waitForRow(page, 'Direct links: work')
+  }
+})
+
+it('reports no direct link between devices that cannot reach each other', async () => {
+  // Without the other side's candidates, ICE finds no route, as on a Wi-Fi with client isolation.
+  const isolated = 'if (globalThis.document) RTCPeerConnection.prototype.addIceCandidate = async () => {}'
+  const pages = [
+    await joinTab(await openDevice(isolated), `${server.url}/`, 'unseen'),
+    await joinTab(await openDevice(isolated), `${server.url}/#/check`)
+  ]
+  const seen = new Set<string>()
+  const read = async (): Promise<number> => {
+    for (const page of pages) for (const { transport } of (await status(page)).peers) seen.add(transport)
+    return pages[1]!.evaluate(() => performance.now())
+  }
+  await waitFor('a relayed link', read, () => seen.has('relayed'), VOTES_MS)
+  // The false link appeared when the dialler gave up, which it does after 20 s.
+  const linkedAt = await read()
+  await waitFor('the direct dial to time out', read, now => now > linkedAt + 25_000, VOTES_MS)
+  expect([...seen].sort()).toEqual(['relayed', 'websocket'])
+  await waitForRow(pages[1]!, 'Direct links: none, all relayed')
+})

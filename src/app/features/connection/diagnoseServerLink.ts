@@ -1,0 +1,43 @@
+/** Explains why a node cannot reach its relay, by comparing a WebSocket with a plain request. */
+import type { WebSocketBlock } from '../../../bridge/classroom'
+import { probePage, type PageOutcome } from './probePage'
+import { probeWebSocket, webSocketUrlOf, type WebSocketOutcome } from './probeWebSocket'
+
+/**
+ * `relay-silent` concerns a relay on another host than the page. The page may not send requests
+ * there, so it cannot tell a stopped server from a blocked WebSocket.
+ */
+export type LinkProblem = WebSocketBlock | 'portal' | 'server-down' | 'unreachable' | 'insecure' | 'relay-silent'
+
+export interface LinkDiagnosis {
+  /** Null if the WebSocket works. */
+  problem: LinkProblem | null
+  host: string
+  elapsedMs: number
+}
+
+/** The maximum number of relays probed at once. A node uses no more than this. */
+const MAX_PROBED_RELAYS = 4
+
+/** @param page what answers plain requests at the relay's host, or null if that is not known */
+export function problemOf(socket: WebSocketOutcome, page: PageOutcome | null): LinkProblem | null {
+  if (socket === 'open') return null
+  if (socket === 'insecure' || page === 'server') return socket
+  if (page === null || page === 'static') return socket === 'cut' ? socket : 'relay-silent'
+  return page
+}
+
+/**
+ * Reports on a relay that works, or else on the page's own server, or else on the first relay.
+ * @param base the folder of the server that this page belongs to
+ * @returns null if no relay has a WebSocket address
+ */
+export async function diagnoseServerLink(relays: readonly string[], base: string): Promise<LinkDiagnosis | null> {
+  const urls = relays.slice(0, MAX_PROBED_RELAYS).flatMap(relay => webSocketUrlOf(relay) ?? [])
+  const probes = await Promise.all(urls.map(async url => ({ host: url.host, ...(await probeWebSocket(url)) })))
+  const own = probes.find(({ host }) => host === new URL(base).host)
+  const probe = probes.find(({ outcome }) => outcome === 'open') ?? own ?? probes[0]
+  if (probe === undefined) return null
+  const page = probe === own && probe.outcome !== 'open' ? (await probePage(base, true)).outcome : null
+  return { problem: problemOf(probe.outcome, page), host: probe.host, elapsedMs: probe.elapsedMs }
+}
