@@ -1,16 +1,15 @@
 <script lang="ts">
+  import type { ClassPause } from '../../../bridge/classroom'
   import { pauseText } from '../../i18n/pausedRoom'
   import { pauseDetail } from './boardText'
 
   interface Props {
-    missing: readonly string[]
-    /** The missing validators who are back with a new key. */
-    returned?: readonly string[]
+    pause: ClassPause
     onrestart: () => void
     onnewroom: () => void
   }
   /** Tells the teacher that the room is paused, and offers a forced restart or a new room. */
-  let { missing, returned = [], onrestart, onnewroom }: Props = $props()
+  let { pause, onrestart, onnewroom }: Props = $props()
   const text = pauseText.restart
   let isConfirming = $state(false)
   const focus = (element: HTMLElement) => element.focus()
@@ -24,9 +23,9 @@
 <section class="card" aria-label={pauseText.heading}>
   <div role="status">
     <h2>{pauseText.heading}</h2>
-    <p>{pauseDetail(missing)}</p>
+    <p>{pauseDetail(pause)}</p>
   </div>
-  {#if returned.length > 0}
+  {#if pause.returned}
     <ul>
       {#each pauseText.afterReturn.effects as sentence (sentence)}<li>{sentence}</li>{/each}
     </ul>

@@ -73,7 +73,7 @@
   <main>
     {#if board.paused}<p class="warning" role="status">
         <strong>{pauseText.heading}</strong>
-        {pauseDetail(board.paused.missing, board.namesHidden)}
+        {pauseDetail(board.paused, board.namesHidden)}
       </p>{:else if experiment?.obstacle}<p class="warning" role="status">
         <strong>{c.readiness.running}</strong>
         {c.readiness.obstacles[experiment.obstacle]}

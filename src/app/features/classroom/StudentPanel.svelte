@@ -169,7 +169,7 @@
     {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>
     {:else if running && board.paused}<p class="caution" role="status">
         {pauseText.heading}
-        {pauseDetail(board.paused.missing)}
+        {pauseDetail(board.paused)}
       </p>{/if}
     {#if board.isOver}
       {#await import('./StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary

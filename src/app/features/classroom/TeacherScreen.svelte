@@ -146,7 +146,7 @@
   {/if}
   <main>
     {#if board.paused}<PausedRoom
-        missing={board.paused.missing}
+        pause={board.paused}
         onrestart={() => sendCommand({ kind: 'restart' })}
         onnewroom={() => (isConfirmingNewRoom = true)}
       />{/if}

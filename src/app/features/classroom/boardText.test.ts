@@ -21,8 +21,11 @@ const split = change => ({
 })
 
 it('counts the missing validators instead of naming them when names are hidden', () => {
-  expect(pauseDetail(['Ada', 'Ben'])).toMatch(/^Ada and Ben are missing/)
-  expect(pauseDetail(['Ada', 'Ben'], true)).toMatch(/^2 validators are missing/)
+  expect(pauseDetail({ missing: ['Ada', 'Ben'] })).toMatch(/^Ada and Ben are missing/)
+  expect(pauseDetail({ missing: ['Ada', 'Ben'] }, true)).toMatch(/^2 validators are missing/)
+  const afterReturn = { missing: ['Ada', 'Ben'], returned: ['Ada'] }
+  expect(pauseDetail(afterReturn)).toMatch(/^Ada is back .* Ben is missing\. The teacher can/)
+  expect(pauseDetail(afterReturn, true)).toMatch(/^1 student is back .* 1 validator is missing/)
 })
 
 describe('the result of an experiment', () => {

@@ -2,7 +2,7 @@
  * Derives the text of the class views from the class's shared state (the board). The correct answer
  * to a question always comes from the host's verdict and is never fixed in advance.
  */
-import type { ClassBoard, ClassStudent, Experiment, Finding, Outcome } from '../../../bridge/classroom'
+import type { ClassBoard, ClassPause, ClassStudent, Experiment, Finding, Outcome } from '../../../bridge/classroom'
 import { weightOf } from '../../../core/classroom/readiness'
 import { classText as c } from '../../i18n/classroom'
 import { pauseText } from '../../i18n/pausedRoom'
@@ -87,8 +87,14 @@ export function answeredText({ pupils, question }: ClassBoard): string {
 }
 
 /** Describes which validators are missing from a paused room and what ends the pause. */
-export const pauseDetail = (missing: readonly string[], namesHidden = false): string =>
-  `${namesHidden ? pauseText.missingCount(missing.length) : pauseText.missing(missing)} ${pauseText.resumes}`.trim()
+export function pauseDetail({ missing, returned = [] }: ClassPause, namesHidden = false): string {
+  const { afterReturn } = pauseText
+  const absent = missing.filter(name => !returned.includes(name))
+  const absence = namesHidden ? pauseText.missingCount(absent.length) : pauseText.missing(absent)
+  if (returned.length === 0) return `${absence} ${pauseText.resumes}`.trim()
+  const back = namesHidden ? afterReturn.count(returned.length) : afterReturn.names(returned)
+  return `${back} ${afterReturn.why} ${absence} ${afterReturn.teacherCan}`.replace('  ', ' ')
+}
 
 /** Explains why the class view has stopped updating and how to recover. */
 export const connectionLostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
