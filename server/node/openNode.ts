@@ -25,6 +25,7 @@ import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
 import { ensurePlots, openServerPlots } from '../threads/plotThread'
 import { freshServerIdentity, openServerKey } from './serverKey'
+import { issueIceServers } from '../http/iceServers'
 import { StartError } from '../cli/startError'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
 import { publicMultiaddrs } from './publicMultiaddrs'
@@ -71,6 +72,7 @@ export async function openNode(
     networkId,
     listenPort: 0,
     announce: publicMultiaddrs(options),
+    iceServers: () => issueIceServers(options.iceServers ?? [], Date.now()),
     relays: room?.relays
   })
   const fast = createNodeFastVerifier()

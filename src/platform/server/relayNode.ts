@@ -5,6 +5,7 @@ import type { CircuitRelayService } from '@libp2p/circuit-relay-v2'
 import type { Connection, Libp2p } from '@libp2p/interface'
 import type { Network } from '../../node/ports'
 import { createNode } from '../libp2p/createNode'
+import type { IceServer } from '../libp2p/iceServerExchange'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
 import { transportOf } from '../libp2p/linkManager'
 import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_TABS_PER_RELAY, RESERVATION_TTL_MS } from '../libp2p/limits'
@@ -38,6 +39,8 @@ export interface RelayNodeInit {
   announce: string[]
   /** Multiaddrs of the relays of other servers in the same room. Defaults to none. */
   relays?: readonly string[]
+  /** Returns the STUN and TURN servers that tabs should use. Defaults to none. */
+  iceServers?: () => IceServer[]
 }
 
 export interface RelayNode {
@@ -98,6 +101,7 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
     reservations: { reserve: async relay => relayClient?.reserve(relay) },
     webrtc: false,
     directory: true,
+    iceServers: init.iceServers,
     isLocal: connection => isLocal(connection, sharedPort),
     rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
   })
