@@ -156,9 +156,9 @@ describe('a server started on data from release 9675733', () => {
     }
     // The runtime's own metrics differ between operating systems and Node versions.
     const metricsOf = text => text.match(/^# TYPE (?!process_|nodejs_).+$/gm)
-    expect(metricsOf(await (await fetch(`${url}/metrics`)).text())).toEqual(
-      expect.arrayContaining(metricsOf(sampleText('http/metrics.txt')))
-    )
+    // Releases declared one counter as a gauge. Its name and value, which queries use, are the same.
+    const released = sampleText('http/metrics.txt').replaceAll('_total gauge', '_total counter')
+    expect(metricsOf(await (await fetch(`${url}/metrics`)).text())).toEqual(expect.arrayContaining(metricsOf(released)))
   })
 })
 

@@ -1,5 +1,9 @@
+import { spawnSync } from 'node:child_process'
 import { setImmediate } from 'node:timers/promises'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { findPromtool } from '../../scripts/test/promtool.mjs'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { FakeNode } from '../testing/fakeNode'
 import { createMetrics } from './metrics'
 import type { ServerNode } from '../node/serverNode'
 
@@ -44,4 +48,68 @@ it('reads each part of the node’s state only once per metrics scrape, and read
   await setImmediate()
   expect(await metrics.metrics()).toContain('quorumble_store_blocks 2\n')
   expect(calls).toEqual({ status: 2, slices: 2, mining: 2 })
+})
+
+describe('the Prometheus conventions', () => {
+  /** Scrapes twice, so that a value that accumulates over scrapes shows. */
+  async function scrape(counters: Record<string, number> = { votesCast: 9 }) {
+    const node = Object.assign(new FakeNode(), { counters })
+    const registry = createMetrics(
+      () => node,
+      () => 0
+    )
+    await registry.metrics()
+    const text = await registry.metrics()
+    const families = [...text.matchAll(/^# HELP (\w+) (.*)\n# TYPE \1 (\w+)$/gm)].map(([, name, help, type]) => ({
+      name: name!,
+      help: help!,
+      type: type!,
+      replacement: /^Deprecated: use (?:sum\()?(\w+)/.exec(help!)?.[1]
+    }))
+    return { text, families }
+  }
+
+  it('hold for every name that is not deprecated', async () => {
+    const { text, families } = await scrape()
+    expect(families).toHaveLength(text.match(/^# TYPE /gm)!.length)
+    for (const { name, help, type } of families.filter(({ replacement }) => replacement === undefined)) {
+      expect(name).toMatch(/^[a-z]+(_[a-z0-9]+)+$/)
+      expect(name, 'times are in seconds and sizes in bytes').not.toMatch(/_(ms|milliseconds|minutes|[kmg]i?b)(_|$)/)
+      expect(help, name).not.toBe('')
+      expect(type === 'counter', `only counters end in _total: ${name}`).toBe(name.endsWith('_total'))
+      if (help.includes('since the start')) expect(type, name).not.toBe('gauge')
+    }
+  })
+
+  it('give each deprecated name a replacement, and each counter the value of its alias', async () => {
+    const { text, families } = await scrape()
+    const samples = (name: string) => [...text.matchAll(new RegExp(`^${name}([{ ].*)$`, 'gm'))].map(match => match[1])
+    for (const { name, replacement } of families.filter(family => family.replacement !== undefined)) {
+      expect(families.map(family => family.name)).toContain(replacement)
+      if (replacement === `${name}_total`) expect(samples(replacement)).toEqual(samples(name))
+    }
+    expect(samples('quorumble_events_total')).toEqual(['{event="votesCast"} 9'])
+    expect(Number(samples('quorumble_worst_tick_gap_seconds'))).toBe(
+      Number(samples('quorumble_worst_tick_gap_ms')) / 1000
+    )
+  })
+
+  it('escape label values', async () =>
+    expect((await scrape({ 'a"b\\c\nd': 1 })).text).toContain(String.raw`quorumble_events_total{event="a\"b\\c\nd"} 1`))
+
+  it(
+    'pass `promtool check metrics`, apart from deprecated names',
+    { tags: 'slow', timeout: scaledTimeout(180_000) },
+    async ({ skip }) => {
+      const promtool = findPromtool()
+      if (promtool === undefined) return skip('promtool is not on the PATH. It comes with Prometheus.')
+      const { text, families } = await scrape({ 'a"b\\c\nd': 1 })
+      const { status, stdout, stderr } = spawnSync(promtool, ['check', 'metrics'], { input: text, encoding: 'utf8' })
+      const deprecated = families.filter(({ replacement }) => replacement !== undefined).map(({ name }) => name)
+      const findings = `${stdout}${stderr}`.split('\n').filter(line => line !== '')
+      expect(findings.filter(line => !deprecated.includes(line.split(' ')[0]!))).toEqual([])
+      // promtool exits with 3 if it has parsed the text and has only remarks about names.
+      expect(status).toBe(3)
+    }
+  )
 })

@@ -2,7 +2,7 @@
  * Exposes the node's metrics in the Prometheus text format. Values are read from the node on each
  * scrape.
  */
-import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
+import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerNode } from '../node/serverNode'
 
 /**
@@ -24,6 +24,20 @@ const DELIVERY_HELP = {
 
 /** The parts of a node from which metrics are read. */
 type MetricsSource = Pick<ServerNode, 'status' | 'slices' | 'mining' | 'counters'>
+
+type Read<T> = (node: MetricsSource) => T
+
+interface Definition {
+  /** The name without the `quorumble_` prefix. */
+  name: string
+  help: string
+  label?: string
+  /** Returns the value, or the value for each label value if the metric has a label. */
+  read: Read<number | Record<string, number>>
+}
+
+/** The help text of a name that breaks the conventions and stays for existing dashboards. */
+const deprecatedFor = (replacement: string): string => `Deprecated: use ${replacement}.`
 
 /**
  * Caches the node's views for the current turn of the event loop. A scrape reads about thirty
@@ -54,36 +68,32 @@ function cachePerScrape(node: () => ServerNode | null): () => MetricsSource | nu
 export function createMetrics(running: () => ServerNode | null, relaySockets: () => number): Registry {
   const node = cachePerScrape(running)
   const registry = new Registry()
-  collectDefaultMetrics({ register: registry })
-  const gauge = (name: string, help: string, read: (node: MetricsSource) => number): void => {
-    new Gauge({
+  registerProcessMetrics(registry)
+  const register = (kind: typeof Gauge | typeof Counter, { name, help, label, read }: Definition): void => {
+    new kind({
       name: `quorumble_${name}`,
       help,
+      labelNames: label === undefined ? [] : [label],
       registers: [registry],
-      collect() {
+      // The node holds the current values, so a scrape replaces the previous ones.
+      collect(this: Gauge | Counter) {
+        this.reset()
         const currentNode = node()
-        if (currentNode) this.set(read(currentNode))
+        if (currentNode === null) return
+        const value = read(currentNode)
+        if (typeof value === 'number') return this.inc(value)
+        for (const [key, each] of Object.entries(value).slice(0, MAX_SERIES)) this.inc({ [label!]: key }, each)
       }
     })
   }
-  const labelledGauge = (
-    name: string,
-    help: string,
-    label: string,
-    read: (node: MetricsSource) => Record<string, number>
-  ): void => {
-    new Gauge({
-      name: `quorumble_${name}`,
-      help,
-      labelNames: [label],
-      registers: [registry],
-      collect() {
-        this.reset()
-        const currentNode = node()
-        for (const [key, value] of Object.entries(currentNode ? read(currentNode) : {}).slice(0, MAX_SERIES))
-          this.set({ [label]: key }, value)
-      }
-    })
+  const gauge = (name: string, help: string, read: Read<number>): void => register(Gauge, { name, help, read })
+  const labelledGauge = (name: string, help: string, label: string, read: Read<Record<string, number>>): void =>
+    register(Gauge, { name, help, label, read })
+  /** Registers the counter `<name>_total`, and the gauge `<name>` that earlier releases offered. */
+  const counterWithAlias = (definition: Definition): void => {
+    const total = `${definition.name}_total`
+    register(Counter, { ...definition, name: total })
+    register(Gauge, { ...definition, help: deprecatedFor(`quorumble_${total}`) })
   }
 
   gauge('height', 'Height of the head.', n => n.status().height)
@@ -114,8 +124,16 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
     n => n.slices().storage.troubles.length
   )
   gauge('state_cache_states', 'States in the in-memory state cache.', n => n.slices().storage.cache.states)
-  gauge('state_cache_hits', 'State cache hits since the start.', n => n.slices().storage.cache.hits)
-  gauge('state_cache_misses', 'State cache misses since the start.', n => n.slices().storage.cache.misses)
+  counterWithAlias({
+    name: 'state_cache_hits',
+    help: 'State cache hits since the start.',
+    read: n => n.slices().storage.cache.hits
+  })
+  counterWithAlias({
+    name: 'state_cache_misses',
+    help: 'State cache misses since the start.',
+    read: n => n.slices().storage.cache.misses
+  })
   gauge(
     'state_checked_height',
     'Height of the last state whose root was recomputed as a self-check, or -1 if none.',
@@ -132,39 +150,51 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
     'Weight of the validators that were seen in recent rounds.',
     n => n.status().quorum.present
   )
-  gauge('stored_blocks', 'Blocks in the store.', n => n.slices().storage.blocks)
+  gauge('stored_blocks', deprecatedFor('quorumble_store_blocks'), n => n.slices().storage.blocks)
   gauge(
-    'worst_tick_gap_ms',
-    'Longest gap between two ticks in the last minute, in milliseconds.',
-    n => n.slices().info.worstGapMs
+    'worst_tick_gap_seconds',
+    'Longest gap between two ticks in the last minute.',
+    n => n.slices().info.worstGapMs / 1000
   )
-  labelledGauge(
-    'signatures',
-    'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).',
-    'verdict',
-    n => ({
-      ...n.slices().info.signatures
-    })
-  )
+  gauge('worst_tick_gap_ms', deprecatedFor('quorumble_worst_tick_gap_seconds'), n => n.slices().info.worstGapMs)
+  counterWithAlias({
+    name: 'signatures',
+    help: 'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).',
+    label: 'verdict',
+    read: n => ({ ...n.slices().info.signatures })
+  })
   labelledGauge('peers', 'Peers by transport.', 'transport', n => countBy(n.status().peers.map(peer => peer.transport)))
   labelledGauge('round_votes', 'Notarisation votes seen in the current round, by candidate rank.', 'rank', n =>
     Object.fromEntries((n.slices().round?.candidates ?? []).map(candidate => [candidate.rank, candidate.votes]))
   )
-  labelledGauge('messages_by_verdict', 'Messages from peers since the start, by verdict.', 'verdict', n => {
-    const { accept, ignore, reject } = n.slices().info.verdicts
-    return { accept, ignore, reject }
+  counterWithAlias({
+    name: 'messages_by_verdict',
+    help: 'Messages from peers since the start, by verdict.',
+    label: 'verdict',
+    read: n => {
+      const { accept, ignore, reject } = n.slices().info.verdicts
+      return { accept, ignore, reject }
+    }
   })
-  labelledGauge(
-    'messages_refused_by_reason',
-    'Messages not accepted since the start, by reason.',
-    'reason',
-    n => n.slices().info.verdicts.reasons
-  )
+  counterWithAlias({
+    name: 'messages_refused_by_reason',
+    help: 'Messages not accepted since the start, by reason.',
+    label: 'reason',
+    read: n => n.slices().info.verdicts.reasons
+  })
   for (const count of ['messages', 'sent', 'failed', 'unheard'] as const)
-    labelledGauge(`deliveries_${count}`, DELIVERY_HELP[count], 'topic', n =>
-      Object.fromEntries(Object.entries(n.slices().info.deliveries).map(([topic, of]) => [topic, of[count]]))
-    )
-  labelledGauge('events', 'Node events since the start, by name.', 'event', n => ({ ...n.counters }))
+    counterWithAlias({
+      name: `deliveries_${count}`,
+      help: DELIVERY_HELP[count],
+      label: 'topic',
+      read: n => Object.fromEntries(Object.entries(n.slices().info.deliveries).map(([topic, of]) => [topic, of[count]]))
+    })
+  counterWithAlias({
+    name: 'events',
+    help: 'Node events since the start, by name.',
+    label: 'event',
+    read: n => ({ ...n.counters })
+  })
   gauge(
     'mining_eligible_nodes',
     'Agents that are eligible to propose at the next height.',
@@ -175,12 +205,16 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
     'Rank of this node at the next height: 0 for the winner, k for backup k, -1 if unranked.',
     n => n.mining().my_slot ?? -1
   )
-  gauge('mining_claims_total', 'Turns that this node has claimed since the start.', n => n.mining().claims_total)
-  gauge(
-    'mining_blocks_produced',
-    'Claimed blocks that this node has published since the start.',
-    n => n.mining().blocks_produced
-  )
+  register(Counter, {
+    name: 'mining_claims_total',
+    help: 'Turns that this node has claimed since the start.',
+    read: n => n.mining().claims_total
+  })
+  counterWithAlias({
+    name: 'mining_blocks_produced',
+    help: 'Claimed blocks that this node has published since the start.',
+    read: n => n.mining().blocks_produced
+  })
   slotHistogram(registry, node)
   new Gauge({
     name: 'quorumble_relay_sockets',
@@ -191,6 +225,15 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
     }
   })
   return registry
+}
+
+/** Registers prom-client's default metrics, three of which are gauges with a counter's suffix. */
+function registerProcessMetrics(registry: Registry): void {
+  collectDefaultMetrics({ register: registry })
+  for (const metric of registry.getMetricsAsArray()) {
+    const byType = /^(nodejs_active_\w+)_total$/.exec(metric.name)?.[1]
+    if (byType !== undefined) metric.help = deprecatedFor(`sum(${byType})`)
+  }
 }
 
 /**

@@ -1,0 +1,35 @@
+// @ts-check
+/** Finds or fetches promtool, which checks the server's metrics. */
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { which } from './systemPackages.mjs'
+
+const FOLDER = fileURLToPath(new URL('../../.cache/promtool', import.meta.url))
+const UNPACKED = join(FOLDER, 'usr/bin/promtool')
+/** Debian 13 has a package for promtool alone. In Debian 12 it is part of Prometheus. */
+const PACKAGES = ['promtool', 'prometheus']
+
+/**
+ * Where apt is available, a missing promtool is unpacked from its package into `.cache`. Installing
+ * the package would need root and would start a Prometheus server.
+ * @returns {string | undefined} the program's path
+ */
+export function findPromtool() {
+  const installed = which(['promtool'])
+  if (installed !== undefined) return installed
+  if (!existsSync(UNPACKED) && which(['apt-get']) !== undefined) unpack()
+  return existsSync(UNPACKED) ? UNPACKED : undefined
+}
+
+function unpack() {
+  mkdirSync(FOLDER, { recursive: true })
+  /** @param {string} file @param {string[]} args */
+  const succeeds = (file, ...args) => spawnSync(file, args, { cwd: FOLDER, stdio: 'ignore' }).status === 0
+  if (!PACKAGES.some(name => succeeds('apt-get', 'download', name))) return
+  for (const archive of readdirSync(FOLDER).filter(file => file.endsWith('.deb'))) {
+    succeeds('dpkg-deb', '--extract', archive, '.')
+    rmSync(join(FOLDER, archive))
+  }
+}
