@@ -72,7 +72,7 @@ describe('the installed package', () => {
         })
         expect(await installed.command('--prot', '9000')).toMatchObject({
           code: 1,
-          output: 'Unknown option \'--prot\'. Run "quorumble --help" for the options.\n'
+          output: 'Unknown option \'--prot\'. Did you mean --port? Run "quorumble --help" for the options.\n'
         })
         const sim = await installed.command('sim', '--seeds', '1', '--minutes', '2', '--nodes', '1', '--byzantine', '0')
         expect(sim.output.trim().split('\n').at(-1)).toMatch(/0 violations, 0 stalls/)

@@ -4,22 +4,26 @@
  * server on port 8080. Ctrl-C stops both.
  */
 import { spawn } from 'node:child_process'
+import { onNpmExit } from './npmExit.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root, toolCommand } from './runCommand.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS } from './stopSignals.mjs'
 
 const SERVER_PORT = 8080
 
 await ensureInstalled()
 
-/** @param {string[]} command @param {Record<string, string>} env */
-function start([file = '', ...args], env) {
-  return spawn(file, args, { cwd: root, env: { ...process.env, ...env }, stdio: ['ignore', 'inherit', 'inherit'] })
+/** @param {string[]} command @param {Record<string, string>} env @param {'ipc'[]} channels */
+function start([file = '', ...args], env, channels = []) {
+  return spawn(file, args, {
+    cwd: root,
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'inherit', 'inherit', ...channels]
+  })
 }
 
-const children = [
-  start([process.execPath, '--import', 'tsx', 'server/main.ts'], { PORT: String(SERVER_PORT) }),
-  start([...toolCommand('vite')], { QUORUMBLE_DEV_SERVER: `http://127.0.0.1:${SERVER_PORT}` })
-]
+const server = start([process.execPath, '--import', 'tsx', 'server/main.ts'], { PORT: String(SERVER_PORT) }, ['ipc'])
+const vite = start([...toolCommand('vite')], { QUORUMBLE_DEV_SERVER: `http://127.0.0.1:${SERVER_PORT}` })
 
 let stopping = false
 /**
@@ -30,15 +34,17 @@ function stopAll(code) {
   if (stopping) return
   stopping = true
   process.exitCode = code
-  for (const child of children) child.kill('SIGTERM')
+  askToStop(server)
+  vite.kill('SIGTERM')
 }
 
-for (const child of children) {
+for (const child of [server, vite]) {
   child.once('error', error => {
     console.error(error.message)
     stopAll(1)
   })
   child.once('exit', code => stopAll(code ?? 0))
 }
-process.once('SIGINT', () => stopAll(130))
-process.once('SIGTERM', () => stopAll(143))
+// This process must outlive the server, because Windows kills a child when its parent exits.
+for (const signal of STOP_SIGNALS) process.on(signal, () => stopAll(exitCodeFor(signal)))
+onNpmExit(() => stopAll(exitCodeFor('SIGTERM')))

@@ -61,7 +61,7 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
   const [file = '', ...args] = command
   const started = performance.now()
   // Tools turn colours off when they write to a pipe, so force them on for a terminal.
-  const colours = process.stdout.isTTY ? { FORCE_COLOR: '1' } : {}
+  const colours = process.stdout.isTTY && !process.env.NO_COLOR ? { FORCE_COLOR: '1' } : {}
   return new Promise(resolve => {
     const child = spawn(file, args, {
       cwd: root,

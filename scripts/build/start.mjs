@@ -8,6 +8,7 @@ import { onNpmExit } from './npmExit.mjs'
 import { ensurePageBuilt } from './buildPage.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root } from './runCommand.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS } from './stopSignals.mjs'
 
 await ensureInstalled()
 
@@ -15,16 +16,16 @@ const args = process.argv.slice(2)
 const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url'].some(flag => args.includes(flag))
 if (!onlyPrintsInfo) ensurePageBuilt('npm start')
 
-// The server detects that this process was killed when the IPC channel closes.
+// The server shuts down when the IPC channel closes, so also if this process is killed.
 const server = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts', ...args], {
   cwd: root,
   stdio: ['inherit', 'inherit', 'inherit', 'ipc']
 })
-for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
-  process.on(signal, () => server.kill(signal === 'SIGHUP' ? 'SIGTERM' : signal))
-onNpmExit(() => server.kill('SIGTERM'))
+// This process must outlive the server, because Windows kills a child when its parent exits.
+for (const signal of STOP_SIGNALS) process.on(signal, () => askToStop(server))
+onNpmExit(() => askToStop(server))
 server.once('error', error => {
   console.error(`The server could not be started: ${error.message}`)
   process.exit(1)
 })
-server.once('exit', (code, signal) => process.exit(code ?? (signal === null ? 1 : 128)))
+server.once('exit', (code, signal) => process.exit(signal === null ? (code ?? 1) : exitCodeFor(signal)))

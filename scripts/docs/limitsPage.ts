@@ -95,7 +95,7 @@ const SECTIONS: readonly Section[] = [
       'server/http/frontServer.ts MAX_CONNECTIONS MAX_URL_LENGTH HEADERS_TIMEOUT_MS',
       'server/http/relayGate.ts RELAY_LIMITS.maxSockets RELAY_LIMITS.bytesPerSecond RELAY_LIMITS.burstBytes RELAY_LIMITS.idleTimeoutMs',
       'server/http/httpApi.ts MAX_TICK_AGE_MS',
-      'server/cli/run.ts STOP_TIMEOUT_MS'
+      'server/cli/shutdown.ts STOP_TIMEOUT_MS'
     ]
   },
   {

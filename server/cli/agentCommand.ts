@@ -10,6 +10,7 @@ import type { Environment, FlagTable } from './flags'
 import { StartError } from './startError'
 import { openPeer } from '../node/peer'
 import { readTextFile } from './textFile'
+import { requireUserFolder } from './userFolder'
 
 /** Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. */
 const TOML_FILE = /\.toml(?:\.txt)?$/i
@@ -47,14 +48,14 @@ export interface AgentOptions {
 
 /**
  * Parses the command line and reads the agent's files.
- * @param home the user's Quorumble data folder
+ * @param home the user's Quorumble data folder, or null if there is none
  * @returns null if --help was given
  * @throws StartError if an option or a file is invalid
  */
 export async function readAgentOptions(
   args: readonly string[],
   env: Environment,
-  home: string
+  home: string | null
 ): Promise<AgentOptions | null> {
   const { flags, positionals } = readFlags(AGENT_FLAGS, args, env, {
     helpCommand: 'quorumble agent --help',
@@ -81,7 +82,7 @@ export async function readAgentOptions(
   return {
     join: flags.join || DEFAULT_SERVER,
     name: flags.name ?? config?.name ?? null,
-    dataDirectory: flags.data || join(home, 'agents', folderName),
+    dataDirectory: flags.data || join(requireUserFolder(home), 'agents', folderName),
     program: { toml, script: scriptFile === undefined ? null : await readTextFile(scriptFile) }
   }
 }

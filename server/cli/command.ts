@@ -4,8 +4,11 @@
  * accepts the same options as `npm start`.
  */
 import '../../src/platform/server/polyfills'
+import { surviveClosedStreams } from '../../src/platform/server/closedStreamErrors'
+import { suggestion, withoutPassword } from '../../src/sim/cli/argumentErrors'
 import { StartError } from './startError'
-import { exitOnStartError, onShutdown, run } from './run'
+import { exitOnStartError, run } from './run'
+import { runUntilShutdown } from './shutdown'
 import { DIST } from '../server'
 import { userFolder } from './userFolder'
 
@@ -31,18 +34,16 @@ async function agent(): Promise<void> {
   const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agentCommand')
   const options = await readAgentOptions(commandArgs, process.env, userFolder())
   if (options === null) return console.log(AGENT_HELP)
-  const running = runAgent(options)
-  onShutdown(async () => (await running.catch(() => null))?.stop())
-  await running
+  surviveClosedStreams()
+  await runUntilShutdown(() => runAgent(options))
 }
 
 async function miner(): Promise<void> {
   const { MINE_HELP, readMineOptions } = await import('./mineCommand')
   const options = readMineOptions(commandArgs)
   if (options === null) return console.log(MINE_HELP)
-  const running = (await import('./miner')).mine(options)
-  onShutdown(async () => (await running.catch(() => null))?.stop())
-  await running
+  surviveClosedStreams()
+  await runUntilShutdown(async () => (await import('./miner')).mine(options))
 }
 
 async function simulator(): Promise<void> {
@@ -53,9 +54,13 @@ async function simulator(): Promise<void> {
 
 async function server(): Promise<void> {
   if (command !== '' && !command.startsWith('-'))
-    throw new StartError(`Unknown command "${command}". Run "quorumble --help" for the list of commands.`)
+    throw new StartError(
+      `Unknown command "${withoutPassword(command)}".${suggestion(command, [...COMMANDS.keys(), '--help', '--version'])} Run "quorumble --help" for the list of commands.`
+    )
   if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
   await run(async (store, options) => (await import('../node/openNode')).openNode(store, options), userFolder())
 }
 
-await exitOnStartError({ agent, mine: miner, page, sim: simulator }[command] ?? server)
+const COMMANDS = new Map(Object.entries({ agent, mine: miner, page, sim: simulator }))
+
+await exitOnStartError(COMMANDS.get(command) ?? server)

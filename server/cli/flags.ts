@@ -2,6 +2,7 @@
  * Derives a command's argument parser, environment lookup and help text from one table of flags.
  */
 import { parseArgs } from 'node:util'
+import { argumentErrorMessage } from '../../src/sim/cli/argumentErrors'
 import { StartError } from './startError'
 
 export type Environment = Readonly<Record<string, string | undefined>>
@@ -69,7 +70,8 @@ function parse(table: FlagTable, args: readonly string[], { helpCommand, ...synt
   try {
     return parseArgs({ args: [...args], options, ...syntax })
   } catch (error) {
-    throw new StartError(`${(error as Error).message.split('. ')[0]}. Run "${helpCommand}" for the options.`)
+    const names = Object.entries(table).flatMap(([name, { negated }]) => (negated ? [`no-${name}`, name] : name))
+    throw new StartError(argumentErrorMessage(error as Error, names, helpCommand))
   }
 }
 

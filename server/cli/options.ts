@@ -14,6 +14,7 @@ import type { Environment, FlagTable } from './flags'
 import { readIceServers } from './iceServerOption'
 import { readSecretFile } from './secretFile'
 import { StartError } from './startError'
+import { requireUserFolder } from './userFolder'
 
 export interface ServerOptions {
   host: string
@@ -288,14 +289,14 @@ ${formatFlags(SERVER_FLAGS, [
 
 /**
  * @param args the arguments after the executable and the script
- * @param dataDirectory the default folder for keys and blocks
+ * @param dataDirectory the default folder for keys and blocks, or null if there is none
  * @returns null if --help was given
  * @throws StartError if an option is invalid
  */
 export function readOptions(
   args: readonly string[],
   environment: Environment,
-  dataDirectory: string = DEFAULT_DATA_DIRECTORY
+  dataDirectory: string | null = DEFAULT_DATA_DIRECTORY
 ): ServerOptions | null {
   const env = trimmedEnv(environment)
   rejectFlagsConsumedByNpm(env)
@@ -309,7 +310,7 @@ export function readOptions(
     printsTeacherUrl: flags['teacher-url'],
     allowedHosts: readAllowedHosts(flags['allow-host']),
     iceServers: readIceServers(flags['ice-server'], env),
-    dataDirectory: flags.data || dataDirectory,
+    dataDirectory: flags.data || requireUserFolder(dataDirectory),
     newNetwork: flags['new-network'] ?? false,
     reopen: flags.reopen ?? null,
     autoNewRoom: flags['auto-new-room'] ?? true,

@@ -11,6 +11,8 @@ const QR_BORDER = 2
 
 export interface Terminal {
   isTTY: boolean
+  /** Whether NO_COLOR is set. The QR code then takes the colours of the terminal's theme. */
+  noColour?: boolean
   columns: number
   /** Set by QR=1 to print the code even if the output is not a terminal. */
   forceQr: boolean
@@ -31,7 +33,7 @@ export function qrCode(url: string, terminal: Terminal): string | null {
     const line = Array.from({ length: width }, (_, x) =>
       halfBlock(rows[y]?.[x] ?? false, rows[y + 1]?.[x] ?? false)
     ).join('')
-    lines.push(terminal.isTTY ? `\u001b[30;107m${line}\u001b[0m` : line)
+    lines.push(terminal.isTTY && !terminal.noColour ? `\u001b[30;107m${line}\u001b[0m` : line)
   }
   return lines.join('\n')
 }

@@ -14,6 +14,11 @@ describe('userFolder', () => {
     }
   )
 
+  it('returns null without a home directory, unless the environment names a folder', () => {
+    for (const platform of ['linux', 'darwin', 'win32'] as const) expect(userFolder({}, platform, '')).toBeNull()
+    expect(userFolder({ XDG_DATA_HOME: '/srv/ada' }, 'linux', '')).toBe('/srv/ada/quorumble')
+  })
+
   it('returns the conventional data folder on Windows', () => {
     expect(userFolder({ LOCALAPPDATA: 'D:\\local' }, 'win32', 'C:\\Users\\ada')).toBe('D:\\local\\Quorumble')
     expect(userFolder({}, 'win32', 'C:\\Users\\ada')).toBe('C:\\Users\\ada\\AppData\\Local\\Quorumble')

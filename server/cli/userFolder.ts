@@ -4,18 +4,42 @@
  */
 import { homedir } from 'node:os'
 import { posix, win32 } from 'node:path'
+import { StartError } from './startError'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** @returns an absolute path that follows the conventions of the operating system */
+/**
+ * @returns an absolute path that follows the conventions of the operating system, or null if the
+ *   user has no home directory, as under systemd's `DynamicUser`
+ */
 export function userFolder(
   env: Environment = process.env,
   platform: NodeJS.Platform = process.platform,
-  home: string = homedir()
-): string {
-  if (platform === 'win32') return win32.join(env.LOCALAPPDATA || win32.join(home, 'AppData', 'Local'), 'Quorumble')
-  if (platform === 'darwin') return posix.join(home, 'Library', 'Application Support', 'Quorumble')
+  home: string = homeDirectory()
+): string | null {
+  const path = platform === 'win32' ? win32 : posix
+  const inHome = (...parts: string[]): string | null => (path.isAbsolute(home) ? path.join(home, ...parts) : null)
+  if (platform === 'win32')
+    return env.LOCALAPPDATA ? path.join(env.LOCALAPPDATA, 'Quorumble') : inHome('AppData', 'Local', 'Quorumble')
+  if (platform === 'darwin') return inHome('Library', 'Application Support', 'Quorumble')
   // The XDG specification requires a relative path to be ignored.
-  const data = env.XDG_DATA_HOME?.startsWith('/') ? env.XDG_DATA_HOME : posix.join(home, '.local', 'share')
-  return posix.join(data, 'quorumble')
+  if (env.XDG_DATA_HOME?.startsWith('/')) return path.join(env.XDG_DATA_HOME, 'quorumble')
+  return inHome('.local', 'share', 'quorumble')
+}
+
+/** @throws StartError if there is no default folder */
+export function requireUserFolder(folder: string | null): string {
+  if (folder !== null) return folder
+  throw new StartError(
+    'This user has no home directory, so there is no default data folder. Name one with --data or QUORUMBLE_DATA.'
+  )
+}
+
+/** Returns an empty string if HOME is unset and the user has no entry in the password database. */
+function homeDirectory(): string {
+  try {
+    return homedir()
+  } catch {
+    return ''
+  }
 }

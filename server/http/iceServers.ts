@@ -25,3 +25,7 @@ export function issueIceServers(settings: readonly IceServerSetting[], nowMs: nu
     return { urls: [url], username, credential: createHmac('sha1', login.secret).update(username).digest('base64') }
   })
 }
+
+/** Returns the line that the server prints at start-up. The URLs contain no credentials. */
+export const iceServerNotice = (settings: readonly IceServerSetting[]): string =>
+  `Direct links use ${settings.map(({ url }) => url).join(', ')}`

@@ -8,6 +8,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, it } from 'vitest'
 import { readOptions } from '../../../server/cli/options'
+import { STOP_TIMEOUT_MS } from '../../../server/cli/shutdown'
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 const { bin, engines } = JSON.parse(read('package.json')) as { bin: Record<string, string>; engines: { node: string } }
@@ -106,7 +107,6 @@ describe('quorumble.service', () => {
 
   it('runs the server as an unprivileged user, and sets a stop timeout longer than the server’s own shutdown timeout', () => {
     expect([entry('DynamicUser'), entry('User'), entry('CapabilityBoundingSet')]).toEqual(['yes', '', ''])
-    const stopTimeoutMs = Number(/STOP_TIMEOUT_MS = ([\d_]+)/.exec(read('server/cli/run.ts'))![1]!.replaceAll('_', ''))
-    expect(Number(entry('TimeoutStopSec')) * 1000).toBeGreaterThan(stopTimeoutMs)
+    expect(Number(entry('TimeoutStopSec')) * 1000).toBeGreaterThan(STOP_TIMEOUT_MS)
   })
 })

@@ -6,6 +6,7 @@ import { parse, stringify, TomlError } from 'smol-toml'
 import { checkDisplayName } from '../../core/text/displayName'
 import { checkPersonality, PERSONALITY_TYPES, personalityOf } from '../../core/social/personalities'
 import type { Personality, PersonalityType } from '../../core/social/personalities'
+import { editDistance } from './editDistance'
 import { findKeyLine, setTomlValue } from './tomlLines'
 import { DEFAULT_CONFIG } from './config'
 import { explainSyntaxError } from './syntaxHints'
@@ -142,18 +143,6 @@ function unknownKeyMessage(path: string): string {
   return similar === undefined
     ? `Unknown key “${path}”. Check the spelling or remove it.`
     : `Unknown key “${path}”. Did you mean “${configKeyPath(similar)}”?`
-}
-
-/** Returns the Levenshtein distance. Keys are short, so the quadratic cost does not matter. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i)
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i]
-    for (let j = 1; j <= b.length; j++)
-      next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)))
-    row = next
-  }
-  return row[b.length]!
 }
 
 function readValue({ key, kind }: ConfigKey, value: unknown): ReadResult {

@@ -21,6 +21,7 @@ import type { RoomReport } from '../engine/runRoom'
 import { describeLinkedRun } from '../lab/linkRun'
 import { LogComparison } from '../engine/logComparison'
 import { MODEL_VRF } from '../engine/modelVrf'
+import { argumentErrorMessage } from './argumentErrors'
 import { planCampaign } from './campaign'
 import { FLAGS, UsageError, helpText, readOptions } from './flags'
 import type { FlawedRule } from '../flawedRules/flawedRule'
@@ -46,6 +47,7 @@ const RUNS_FOLDER = '.cache/sim'
  * a run can take a long time.
  */
 const PROGRESS_INTERVAL_HEIGHTS = 200
+const HELP_COMMAND = process.env.npm_lifecycle_event === 'sim' ? 'npm run sim -- --help' : 'quorumble sim --help'
 
 function exitWithError(errorMessage: string): never {
   console.error(errorMessage)
@@ -58,7 +60,8 @@ function checkUsage<T>(work: () => T): T {
     return work()
   } catch (error) {
     const isParseError = error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS')
-    if (error instanceof UsageError || isParseError) exitWithError(error.message)
+    if (isParseError) exitWithError(argumentErrorMessage(error, Object.keys(FLAGS), HELP_COMMAND))
+    if (error instanceof UsageError) exitWithError(error.message)
     throw error
   }
 }
