@@ -1,6 +1,8 @@
 <script module lang="ts">
+  import { forgetReturningName, returningName } from './returnUrl'
+
   /** The name that the student has typed. It is module state, so it survives a failed start. */
-  let name = $state('')
+  let name = $state(returningName() ?? '')
 </script>
 
 <script lang="ts">
@@ -10,6 +12,9 @@
   import { presentStudents } from './presentStudents'
   import { findClass } from './findClass'
   import NameForm from './NameForm.svelte'
+  import ReturnChoice from './ReturnChoice.svelte'
+  import { claimedPlace } from './returningStudent'
+  import type { PlaceChoice } from './returningStudent'
   import { rememberNamedRoom } from './namedRoom'
   import { openClass } from './openClass.svelte'
   import { rememberDiscoveredClass, announceName } from './studentClient.svelte'
@@ -29,6 +34,8 @@
   const hasClass = $derived(board !== null)
   const checked = $derived(checkDisplayName(name))
   const note = $derived(onChainNote(name))
+  let choice = $state<PlaceChoice>(null)
+  const claimed = $derived(claimedPlace(name, board?.pupils ?? [], choice))
   let onlyWatches = $state(session.settings.role === 'light')
 
   async function refresh(): Promise<void> {
@@ -54,10 +61,13 @@
     if (board && !board.isOver) void session.tab.enterClass(board.networkId)
     // Load the code that connects to the class while the node is starting.
     void import('../../shell/Notices.svelte').catch(() => undefined)
-    const displayName = nameToRegister(wanted, board?.pupils.map(student => student.name) ?? [])
+    const taken = board?.pupils.flatMap(student => (student === claimed ? [] : student.name)) ?? []
+    const displayName = nameToRegister(wanted, taken)
+    const replaces = claimed?.publicKey
+    forgetReturningName()
     rememberDisplayName(displayName)
     void session.tab.join(null, displayName)
-    void announceName(session.tab, displayName).catch(() => undefined)
+    void announceName(session.tab, displayName, replaces).catch(() => undefined)
     return ''
   }
 </script>
@@ -67,10 +77,11 @@
     <p class="small muted">{s.in(board.letters, presentStudents(board).length)}</p>
     <NameForm
       bind:name
-      action={s.join(checked.ok ? checked.value : '')}
+      action={s.join(claimed?.name ?? (checked.ok ? checked.value : ''))}
       note={note && s.fullName(note)}
       onsubmit={join}
     >
+      <ReturnChoice {name} students={board.pupils} bind:choice />
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />
         <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>
