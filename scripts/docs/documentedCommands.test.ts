@@ -111,6 +111,7 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
     expectedOutput: /data in second/
   },
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
+  'quorumble page site --room https://class.example': { expectedOutput: /join the room at https:..class.example/ },
   'quorumble page site': { expectedOutput: /The page is in site/ },
   'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
   'npm run sim -- --flawed revote-without-lock': {

@@ -17,17 +17,17 @@ const COMMANDS_HELP = `Quorumble: consensus you can poke.
   quorumble [options]           run the server (options below)
   quorumble agent [files]       run an agent without a browser; see quorumble agent --help
   quorumble mine <settings>     run a miner with plots on disk; see quorumble mine --help
-  quorumble page <folder>       copy the web page into a folder for static hosting
+  quorumble page <folder>       copy the web page for static hosting; see quorumble page --help
   quorumble sim [options]       run the simulator; see quorumble sim --help
 `
 
 const [command = '', ...commandArgs] = process.argv.slice(2)
 
 async function page(): Promise<void> {
-  const [folder, ...more] = commandArgs
-  if (folder === undefined || folder.startsWith('-') || more.length > 0)
-    throw new StartError('Give exactly one folder: quorumble page <folder>.')
-  console.log(await (await import('./copyPage')).copyPage(DIST, folder))
+  const { PAGE_HELP, readPageOptions } = await import('./pageCommand')
+  const options = readPageOptions(commandArgs)
+  if (options === null) return console.log(PAGE_HELP)
+  console.log(await (await import('./copyPage')).copyPage(DIST, options.folder, options.room))
 }
 
 async function agent(): Promise<void> {

@@ -8,7 +8,7 @@ let root = ''
 const page = (): string => join(root, '.hidden', 'dist')
 const site = (): string => join(root, 'site')
 const index = (version: number): string =>
-  `<!doctype html><title>Quorumble</title><script src="./assets/${version}.js"></script>`
+  `<!doctype html><meta name="quorumble-server" content=""><title>Quorumble</title><script src="./assets/${version}.js"></script>`
 
 async function build(version: number): Promise<void> {
   await rm(page(), { recursive: true, force: true })
@@ -41,6 +41,12 @@ describe('copyPage', () => {
     await copyPage(page(), site())
     expect(await readFile(join(site(), 'index.html'), 'utf8')).toBe(index(2))
     expect((await readdir(join(site(), 'assets'))).sort()).toEqual(['1.js', '2.js'])
+  })
+
+  it('names the default room in the copy, and warns if that room has no TLS', async () => {
+    expect(await copyPage(page(), site(), new URL('http://lab.example/q/'))).toContain('no TLS')
+    expect(await copyPage(page(), site(), new URL('https://class.example/q/'))).not.toContain('no TLS')
+    expect(await readFile(join(site(), 'index.html'), 'utf8')).toContain('content="https://class.example/q/"')
   })
 
   it('rejects a folder with unrelated files and leaves it untouched', async () => {

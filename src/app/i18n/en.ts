@@ -180,7 +180,7 @@ export const en = {
     done: 'done',
     elapsed: (ms: number) => `${duration(ms)} so far`,
     slow: {
-      server: 'The server is slow to respond. After 4 seconds this tab will look for other nodes without the server.',
+      server: 'The server is slow to respond. This tab keeps waiting for it.',
       worker: 'Downloading about 300 kB.',
       node: 'This is taking longer than usual.'
     } satisfies Record<StartStep, string>,

@@ -6,6 +6,7 @@ import type { Connection, Libp2p } from '@libp2p/interface'
 import type { Network } from '../../node/ports'
 import { createNode } from '../libp2p/createNode'
 import type { IceServer } from '../libp2p/iceServerExchange'
+import { withHttpPaths } from '../libp2p/httpPath'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
 import { transportOf } from '../libp2p/linkManager'
 import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_TABS_PER_RELAY, RESERVATION_TTL_MS } from '../libp2p/limits'
@@ -73,7 +74,7 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
     networkId: init.networkId,
     listen: [`/ip4/${LOOPBACK}/tcp/${listenPort}/ws`],
     announce: init.announce,
-    transports: [sharedPort.transport, ...(relayClient === null ? [] : [relayClient.transport])],
+    transports: [withHttpPaths(sharedPort.transport), ...(relayClient === null ? [] : [relayClient.transport])],
     gater: {},
     connectionManager: {
       maxConnections: MAX_RELAY_CONNECTIONS,

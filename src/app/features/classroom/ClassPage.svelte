@@ -74,6 +74,7 @@
       {#if view === 'past'}{c.noPast}
       {:else if client?.error === 'teacher'}{c.notTeacher}
       {:else if client?.error === 'refused'}{client.refusal}
+      {:else if client?.error === 'lost'}{c.lost}
       {:else}{client?.error ? c.noServer : c.loading}{/if}
     </p>
     <div class="actions">

@@ -4,6 +4,7 @@
  */
 import type { ClassAddress } from '../../../bridge/classAddress'
 import type { ClassBoard, ClassResults, ClassUpdate, TeacherCommand } from '../../../bridge/classroom'
+import { declaredServer } from '../../session/declaredServer'
 import { askClass } from './classTransport'
 
 /**
@@ -96,7 +97,7 @@ export class ClassClient {
       onupdate?.(body as ClassUpdate)
       return null
     } catch {
-      return this.#fail(this.board === null ? 'server' : 'lost')
+      return this.#fail(this.board === null && declaredServer().kind !== 'own' ? 'server' : 'lost')
     }
   }
 
