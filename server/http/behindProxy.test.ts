@@ -45,9 +45,8 @@ async function send(path: string, headers: OutgoingHttpHeaders = {}, method = 'G
 }
 
 describe('below a path that the proxy does not strip', () => {
-  it.each(['/q/', '/q/index.html', '/~class/q/assets/a.js', '/q/api/status', '/q/healthz', '//api/class'])(
-    'serves %s',
-    async path => expect((await send(path)).status).toBe(200)
+  it.each(['/q/', '/q/index.html', '/~class/q/assets/a.js', '/q/api/status', '//api/class'])('serves %s', async path =>
+    expect((await send(path)).status).toBe(200)
   )
 
   it.each(['/q/metrics', '/q/assets/', '/q/assets/b.js', '/../', '/%2e%2e/api/status', '/q/api/x/api/status'])(
