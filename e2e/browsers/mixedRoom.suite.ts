@@ -95,6 +95,11 @@ describe.each([
     await waitForSignatures(room)
   })
 
+  it('lets each running node export its key, which fails if a second copy of the worker answers', async () => {
+    for (const tab of tabs)
+      expect(await tab.run(() => window.quorumble!.exportKey()), tab.engine).toMatchObject({ ok: true })
+  })
+
   it('lets each tab keep its identity across a reload and vote again', async () => {
     // Reload one tab at a time, so that the other three nodes remain a quorum.
     for (const tab of tabs) {

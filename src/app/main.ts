@@ -16,7 +16,7 @@ import { declaredServer } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
 import { returningName } from './features/classroom/returnUrl'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
-import { useLightThemeInPrint } from './shell/printTheme'
+import { supportPrinting } from './shell/printing'
 import { repairHash } from './shell/repairHash'
 import { parseRoute } from './shell/routes'
 import { openRtcWire } from './session/rtcWire'
@@ -67,7 +67,7 @@ const session = new Session({
 window.quorumble = createConsoleApi(session)
 for (const id of ['unstarted', 'downloading', 'unloaded']) document.getElementById(id)?.remove()
 showServerWaits()
-useLightThemeInPrint()
+supportPrinting()
 // The projector view and the teacher's screen do not run a node.
 const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')
 const isClassPage = isClassRoute()

@@ -1,8 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { copyText } from './clipboard'
 
-const offerManualCopy = vi.hoisted(() => vi.fn())
-vi.mock('./handover', () => ({ offerManualCopy }))
+const offerManualCopy = vi.fn()
+vi.doMock('./handover', () => ({ offerManualCopy }))
+vi.resetModules()
+const { copyText } = await import('./clipboard')
 
 afterEach(() => void vi.unstubAllGlobals())
 

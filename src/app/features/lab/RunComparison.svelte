@@ -55,7 +55,7 @@
         </h2>
         <p class="muted small">{note}</p>
       </div>
-      <div class="line" bind:clientWidth={width}>
+      <div class="line" data-measured bind:clientWidth={width}>
         {#if trace !== null}
           {#each blocksOf(trace) as { height, proposedAt, finalAt, proposer } (height)}
             {@const waited = (finalAt ?? trace.until) - proposedAt > WAIT_THRESHOLD_MS}
@@ -179,7 +179,7 @@
   dl {
     display: flex;
     gap: var(--gap-4);
-    min-width: 17rem;
+    min-width: min(17rem, 100vw - 4rem);
   }
   dt {
     color: var(--muted);

@@ -146,7 +146,7 @@
   }
 </script>
 
-<div class="time" bind:clientWidth={width}>
+<div class="time" data-measured bind:clientWidth={width}>
   <div class="chain" aria-hidden="true">
     {#each shown as { height, proposedAt, finalAt, proposer } (height)}
       <span

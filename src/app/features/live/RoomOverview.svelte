@@ -125,11 +125,18 @@
   .act {
     order: 2;
   }
-  /* Keep the join button within thumb reach, above the navigation bar. */
-  .act:has(:global(.join)) {
-    position: sticky;
-    bottom: 4.25rem;
-    z-index: 2;
+  /* Keep the join button within thumb reach, unless it would cover most of a short window. */
+  @media (min-height: 500px) {
+    .act:has(:global(.join)) {
+      position: sticky;
+      bottom: 4.25rem;
+      z-index: 2;
+    }
+  }
+  @media (max-height: 499px) and (max-width: 959px) {
+    .act:has(:global(.join)) {
+      order: 0;
+    }
   }
   summary {
     min-height: 24px;

@@ -151,7 +151,7 @@
   }
   .ranks li {
     display: grid;
-    grid-template-columns: 9rem auto 1fr;
+    grid-template-columns: minmax(0, 9rem) auto 1fr;
     align-items: center;
     gap: var(--gap-2);
   }
