@@ -1,7 +1,7 @@
 /** Launches real Chromium with the flags that all specs share. */
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { chromium, type Browser } from 'playwright-core'
+import { chromium, type Browser, type BrowserContext } from 'playwright-core'
 import { findChromium, hasUsableSandbox } from '../../scripts/test/chromium.mjs'
 
 /** The timeout for launching the browser, which is enough for a busy two-core machine. */
@@ -90,9 +90,26 @@ export async function launchOptions(extraArgs: readonly string[]) {
   }
 }
 
-/** Launches a browser whose contexts are all incognito, so no data outlives it. */
+/**
+ * Hides service workers from a context's pages. The page's worker downloads the whole build and
+ * takes requests past `page.route`, which would upset specs that count or intercept them.
+ * Playwright's own `serviceWorkers: 'block'` logs a warning and throws in sandboxed frames.
+ */
+export async function withoutServiceWorkers(context: BrowserContext): Promise<BrowserContext> {
+  await context.addInitScript({ content: 'delete Navigator.prototype.serviceWorker' })
+  return context
+}
+
+/**
+ * Launches a browser whose contexts are all incognito, so no data outlives it. A context has service
+ * workers only if it is created with `serviceWorkers: 'allow'`.
+ */
 export async function launchBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
-  return chromium.launch(await launchOptions(extraArgs))
+  const browser = await chromium.launch(await launchOptions(extraArgs))
+  const newContext = browser.newContext.bind(browser)
+  browser.newContext = async options =>
+    options?.serviceWorkers === 'allow' ? newContext(options) : withoutServiceWorkers(await newContext(options))
+  return browser
 }
 
 /**

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
 import type { BrowserContext, Page } from 'playwright-core'
-import { launchOptions, sharedBrowser } from './chromium'
+import { launchOptions, sharedBrowser, withoutServiceWorkers } from './chromium'
 import { SETTLED_SCRIPT } from './database'
 import { consoleOf, recordConsole } from './page'
 import { waitFor } from './wait'
@@ -97,6 +97,7 @@ export class LightTab {
   static async open(meter: WireMeter, height: number): Promise<LightTab> {
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-phone-'))
     const context = await chromium.launchPersistentContext(folder, { ...(await launchOptions([])), ...PHONE })
+    await withoutServiceWorkers(context)
     return LightTab.#in(context, context.pages()[0]!, meter, height, async () => {
       await context.close()
       await rm(folder, { recursive: true, force: true, maxRetries: 5 })

@@ -7,7 +7,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium, type Browser, type BrowserContext } from 'playwright-core'
-import { FLAGS, ordinaryChromium, sandboxFlags } from './chromium'
+import { FLAGS, ordinaryChromium, sandboxFlags, withoutServiceWorkers } from './chromium'
 import { waitFor } from './wait'
 
 /** The timeout for launching the browser, which is enough for a busy two-core machine. */
@@ -50,7 +50,7 @@ export class ProfileBrowser {
       LAUNCH_TIMEOUT_MS
     )
     this.#browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: noEmulation })
-    return this.#browser.contexts()[0]!
+    return withoutServiceWorkers(this.#browser.contexts()[0]!)
   }
 
   /** Kills all of the browser's processes with SIGKILL. */

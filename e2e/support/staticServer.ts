@@ -8,6 +8,8 @@ import { fileURLToPath } from 'node:url'
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 
 const PAGE = 'index.html'
+/** The files that name the assets folder. */
+const NAMES_ASSETS = [PAGE, 'embed.html', 'offline.worker.js']
 /** The file name of a test-supplied script that each worker imports before its own code. */
 const PRELUDE_FILE = 'runs-first.js'
 /** The folder of the build's content-hashed files. */
@@ -37,6 +39,8 @@ export interface StaticServer {
   readonly missed: string[]
   /** Simulates deploying a new build: the page is the same, but its assets have different paths. */
   deployNewBuild(): void
+  /** Simulates another application at this address, which answers every request with this page. */
+  replaceWith(html: string): void
   stop(): Promise<void>
 }
 
@@ -49,7 +53,9 @@ export interface StaticServer {
 export async function startStaticServer(folder = '/', workerPrelude = ''): Promise<StaticServer> {
   const missed: string[] = []
   let assets = ASSETS
+  let otherPage: string | null = null
   const server = createServer((request, response) => {
+    if (otherPage !== null) return void response.writeHead(200, { 'content-type': 'text/html' }).end(otherPage)
     void resolveRequest(request.url ?? '/', folder, assets, workerPrelude).then(found => {
       if (!found) missed.push(request.url ?? '/')
       response.writeHead(found ? 200 : 404, {
@@ -71,13 +77,16 @@ export async function startStaticServer(folder = '/', workerPrelude = ''): Promi
   const deployNewBuild = () => {
     assets = `newer-${assets}`
   }
-  return { url: `http://127.0.0.1:${port}${folder}`, port, missed, deployNewBuild, stop }
+  const replaceWith = (html: string) => {
+    otherPage = html
+  }
+  return { url: `http://127.0.0.1:${port}${folder}`, port, missed, deployNewBuild, replaceWith, stop }
 }
 
 /**
  * Returns the file for a URL, or null if there is none.
  * @param assets the current name of the assets folder. Assets refer to each other without the
- *   folder name, so only the page needs rewriting.
+ *   folder name, so only `NAMES_ASSETS` need rewriting.
  */
 async function resolveRequest(
   url: string,
@@ -106,7 +115,8 @@ async function resolveRequest(
 }
 
 function rewriteFile(name: string, body: Buffer, assets: string, workerPrelude: string): Buffer {
-  if (name === PAGE) return Buffer.from(body.toString().replaceAll(`./${ASSETS}`, `./${assets}`))
+  if (NAMES_ASSETS.includes(name))
+    return Buffer.from(body.toString().replaceAll(ASSETS, assets).replace('"id":"', `$&${assets}`))
   return workerPrelude !== '' && name.includes('.worker-')
     ? Buffer.concat([Buffer.from(`import './${PRELUDE_FILE}';`), body])
     : body

@@ -5,7 +5,16 @@ import { join } from 'node:path'
 import { isStale } from './freshness.mjs'
 import { root, toolCommand } from './runCommand.mjs'
 
-const SOURCES = ['src', 'workers', 'public', 'index.html', 'vite.config.ts', 'package.json', 'package-lock.json']
+const SOURCES = [
+  'src',
+  'workers',
+  'public',
+  'index.html',
+  'embed.html',
+  'vite.config.ts',
+  'package.json',
+  'package-lock.json'
+]
 
 /**
  * Exits the process if the build fails.

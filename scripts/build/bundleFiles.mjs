@@ -73,7 +73,7 @@ export function readBundle(dist) {
   /** @type {unknown} */
   const listing = JSON.parse(readFileSync(join(dist, '.vite', 'manifest.json'), 'utf8'))
   const manifest = /** @type {Manifest} */ (listing)
-  const entry = Object.values(manifest).find(chunk => chunk.isEntry && chunk.file.endsWith('.js'))
+  const entry = manifest['index.html']
   if (!entry) throw new Error(`${dist} has no page entry: run "npm run build".`)
   const firstScreen = importClosure(dist, [entry.file], { wasm: false })
   const lazyChunks = [...reachable(manifest, entry)].filter(

@@ -26,6 +26,7 @@ beforeAll(async () => {
   await mkdir(join(dist, '.vite'))
   await writeFile(join(root, 'secret.txt'), 'secret')
   await writeFile(join(dist, 'index.html'), '<!doctype html><title>Quorumble</title>')
+  await writeFile(join(dist, 'embed.html'), '<!doctype html><title>Quorumble lab</title>')
   await writeFile(join(dist, 'assets', 'index-B2xYz_9a.js'), SCRIPT)
   await writeFile(join(dist, 'assets', 'core-Qwertz12.wasm'), Buffer.alloc(2000))
   await writeFile(join(dist, '.vite', 'manifest.json'), '{}')
@@ -89,6 +90,19 @@ describe('FrontServer: static files', () => {
     expect(policy).not.toContain('unsafe-inline')
     expect(headers['cross-origin-opener-policy']).toBeUndefined()
     expect(headers['cross-origin-embedder-policy']).toBeUndefined()
+  })
+
+  it('lets other sites frame only the embedded view, and sends frames there', async () => {
+    const policyOf = async (path: string) => (await rawRequest(path)).headers['content-security-policy']
+    expect(await policyOf('/')).toContain("frame-ancestors 'self'")
+    expect(await policyOf('/index.html')).toContain("frame-ancestors 'self'")
+    expect(await policyOf('/embed.html')).toContain("default-src 'self'")
+    expect(await policyOf('/embed.html')).not.toContain('frame-ancestors')
+    const framed = await fetch(`http://127.0.0.1:${port}/room/?theme=dark`, {
+      headers: { 'sec-fetch-dest': 'iframe' },
+      redirect: 'manual'
+    })
+    expect([framed.status, framed.headers.get('location')]).toEqual([302, './embed.html?theme=dark'])
   })
 
   it.each([

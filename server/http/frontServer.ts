@@ -8,6 +8,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { answerPreflight } from './cors'
 import { POST_PATHS } from './endpoints'
+import { frameRedirect } from './framing'
 import { ONLY_WEBSOCKET_UPGRADES, replayWithoutUpgrade, wantsWebSocket } from './ignoredUpgrade'
 import { ownPath, withClosingSlash } from './mountPath'
 import { StartError } from '../cli/startError'
@@ -193,8 +194,10 @@ export class FrontServer {
         { connection: 'close' }
       )
     if (await this.init.handler(request, response, path)) return
+    const embedded = frameRedirect(request, path)
+    if (embedded !== null) return send(request, response, 302, { location: embedded, 'cache-control': 'no-store' }, '')
     const file = this.init.files.get(path)
-    if (file) return sendFile(request, response, file)
+    if (file) return sendFile(request, response, path, file)
     const folder = request.headers.accept?.includes('text/html') ? withClosingSlash(path) : null
     if (folder !== null) return send(request, response, 302, { location: folder + url.slice(requestedPath.length) }, '')
     sendNotFoundPage(request, response, path, this.init.files.size > 0)

@@ -1,6 +1,7 @@
 /** Helpers that send HTTP responses and add the security headers to each of them. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import { pipeline } from 'node:stream/promises'
+import { EMBED_PATH } from './framing'
 import type { StaticFile } from './staticFiles'
 
 /**
@@ -14,13 +15,11 @@ const IMMUTABLE_MAX_AGE_S = 31_536_000
  * can be on any host, and WebAssembly is needed for the hash function.
  *
  * COOP and COEP are not set, because the page needs no shared memory and they would break embedding
- * and links from other sites. `frame-ancestors` is omitted for the same reason: teachers embed
- * lessons in their course pages.
+ * and links from other sites.
  */
-const CONTENT_SECURITY_POLICY = [
+const COMMON_POLICY = [
   "default-src 'self'",
   "script-src 'self' 'wasm-unsafe-eval'",
-  "worker-src 'self'",
   "img-src 'self' blob: data:",
   "connect-src 'self' ws: wss:",
   "object-src 'none'",
@@ -30,7 +29,13 @@ const CONTENT_SECURITY_POLICY = [
   // workers.
   'trusted-types svelte-trusted-html quorumble-worker',
   "require-trusted-types-for 'script'"
-].join('; ')
+]
+const CONTENT_SECURITY_POLICY = [...COMMON_POLICY, "worker-src 'self'", "frame-ancestors 'self'"].join('; ')
+/**
+ * Any page may frame the embedded view. In a sandboxed frame it starts its worker through a `data:`
+ * URL (src/bridge/trustedWorker.ts).
+ */
+const EMBED_POLICY = [...COMMON_POLICY, "worker-src 'self' data:"].join('; ')
 
 const SECURITY_HEADERS: OutgoingHttpHeaders = {
   'content-security-policy': CONTENT_SECURITY_POLICY,
@@ -97,13 +102,21 @@ export function sendError(
  * Sends a static file with its ETag, compressed if the client accepts gzip. Responds with 304 if
  * the client's copy is current.
  */
-export async function sendFile(request: IncomingMessage, response: ServerResponse, file: StaticFile): Promise<void> {
+export async function sendFile(
+  request: IncomingMessage,
+  response: ServerResponse,
+  path: string,
+  file: StaticFile
+): Promise<void> {
   const gzipped = acceptsGzip(request) ? await file.gzipped() : null
   const etag = `"${file.etag}${gzipped ? '-gz' : ''}"`
   const headers: OutgoingHttpHeaders = {
     etag,
     vary: 'accept-encoding',
-    'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache'
+    'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache',
+    // A sandboxed frame has no origin, so all of its requests for assets are cross-origin.
+    ...(file.immutable ? { 'access-control-allow-origin': '*' } : {}),
+    ...(path === EMBED_PATH ? { 'content-security-policy': EMBED_POLICY } : {})
   }
   if (file.scriptHashes)
     headers['content-security-policy'] = CONTENT_SECURITY_POLICY.replace(/script-src[^;]*/, sources =>

@@ -11,6 +11,7 @@ import './shell/print.css'
 import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
+import { isSavingData, registerOfflineWorker } from './offline/registration'
 import { createBootstrap } from './session/bootstrap'
 import { declaredServer } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
@@ -33,8 +34,7 @@ declare global {
 
 /** Whether the device is a phone or the user has asked to save data. */
 function isSmallDevice(): boolean {
-  const { connection } = navigator as { connection?: { saveData?: boolean } }
-  return connection?.saveData === true || matchMedia('(pointer: coarse) and (max-width: 719px)').matches
+  return isSavingData() || matchMedia('(pointer: coarse) and (max-width: 719px)').matches
 }
 
 async function findRunningClass(): Promise<string | null> {
@@ -73,7 +73,11 @@ const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')
 const isClassPage = isClassRoute()
 const target = document.body
 onhashchange = () => isClassRoute() !== isClassPage && location.reload()
-if (isClassPage)
+// A static host cannot refuse frames with a header, so the page leaves them itself. The embedded
+// view shows the lab and the lessons, and offers a new tab for everything else.
+const isFramed = window.top !== window.self
+if (isFramed) location.replace(`embed.html${location.search}${location.hash}`)
+else if (isClassPage)
   void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) =>
     mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } })
   )
@@ -86,8 +90,9 @@ else mount(App, { target, props: { session } })
 const FIRST_PAINT_TIMEOUT_MS = 3000
 let hasStarted = false
 function start(): void {
-  if (hasStarted) return
+  if (hasStarted || isFramed) return
   hasStarted = true
+  registerOfflineWorker()
   if (!isClassPage) {
     // If the page was opened through a room link, the node starts only after the user confirms. The
     // link may lead to a different network than last time.

@@ -15,7 +15,23 @@ interface TrustedTypes {
 }
 
 const trustedTypes = (globalThis as { trustedTypes?: TrustedTypes }).trustedTypes
-const policy = trustedTypes?.createPolicy(WORKER_POLICY, { createScriptURL: checkWorkerUrl })
+const policy = trustedTypes?.createPolicy(WORKER_POLICY, { createScriptURL: loadableUrl })
+
+/** Whether this is a sandboxed frame without an origin, or a worker of such a frame. */
+export const hasOpaqueOrigin = (): boolean => globalThis.origin === 'null'
+
+/**
+ * A worker's script must have its creator's origin. A frame without an origin therefore starts a
+ * one-line module that imports the real script.
+ */
+function loadableUrl(address: string): string {
+  checkWorkerUrl(address)
+  return hasOpaqueOrigin() ? `data:text/javascript,${encodeURIComponent(`import ${JSON.stringify(address)}`)}` : address
+}
+
+/** Returns the value to pass to `new Worker` or `serviceWorker.register` for one of the workers. */
+export const trustedWorkerUrl = (url: URL): URL | string =>
+  policy ? policy.createScriptURL(url.href) : hasOpaqueOrigin() ? loadableUrl(url.href) : url
 
 /** @throws TypeError if the URL is not one of this build's workers */
 export function checkWorkerUrl(address: string): string {
@@ -31,5 +47,5 @@ export function checkWorkerUrl(address: string): string {
  * Vite looks for exactly that text to find the workers to bundle.
  */
 export const TrustedWorker = function (url: URL, options: WorkerOptions): Worker {
-  return new Worker(policy ? policy.createScriptURL(url.href) : url, options)
+  return new Worker(trustedWorkerUrl(url), options)
 } as unknown as typeof Worker

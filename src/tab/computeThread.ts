@@ -1,5 +1,5 @@
 /** Starts the worker that serves as a tab's compute thread. */
-import { TrustedWorker as Worker } from '../bridge/trustedWorker'
+import { hasOpaqueOrigin, TrustedWorker as Worker } from '../bridge/trustedWorker'
 import { createComputeThread } from '../core/crypto/computeThread'
 import type { ComputeThread } from '../core/crypto/computeThread'
 
@@ -8,7 +8,7 @@ import type { ComputeThread } from '../core/crypto/computeThread'
  * @returns null if the device has only one core or nested workers are not supported
  */
 export function createTabComputeThread(waitForStart: boolean): ComputeThread | null {
-  if (typeof globalThis.Worker === 'undefined' || navigator.hardwareConcurrency < 2) return null
+  if (typeof globalThis.Worker === 'undefined' || navigator.hardwareConcurrency < 2 || hasOpaqueOrigin()) return null
   return createComputeThread(events => {
     const worker = new Worker(new URL('../../workers/compute.worker.ts', import.meta.url), {
       type: 'module',

@@ -4,7 +4,9 @@
   import type { LabScript } from '../../../bridge/lab'
   import { MIN_LAB_NODES, MAX_LAB_NODES } from '../../../bridge/lab'
   import { parseLabLink, formatLabLink } from '../../../bridge/labLink'
+  import { mainPageUrl, useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
+  import { embedText } from '../../i18n/embed'
   import { labText } from '../../i18n/lab'
   import { levelText } from '../../i18n/levels'
   import { familyName, familyText, modeName, rulesName } from '../../ui/familyText'
@@ -12,6 +14,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import FamilyChoice from '../../ui/FamilyChoice.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import EmbedButton from './embedding/EmbedButton.svelte'
   import FaultList from './FaultList.svelte'
   import PlaybackControls from './PlaybackControls.svelte'
   import { faultsForNodeCount, endFault } from './faults'
@@ -151,12 +154,19 @@
   )
   const families = $derived(lab.trace?.room.families ?? [])
 
-  const link = () => {
+  /** The address of the run as it is now, or null if it does not fit into a link. */
+  const runHash = $derived.by(() => {
+    if (lab.trace === null) return null
     const query = formatLabLink({ script: lab.script, at: lab.at, ...(lab.cast === null ? {} : { cast: lab.cast }) })
-    return query === null
-      ? null
-      : `${location.origin}${location.pathname}#/lab${goal === null ? '' : `/level/${goal.number}`}?${query}`
-  }
+    return query === null ? null : `#/lab${goal === null ? '' : `/level/${goal.number}`}?${query}`
+  })
+  const frame = useFrame()
+  const linkTo = (hash: string) => (frame ? mainPageUrl(hash) : `${location.origin}${location.pathname}${hash}`)
+  $effect(() => {
+    if (frame === undefined) return
+    frame.runHash = runHash
+    return () => (frame.runHash = null)
+  })
 
   $effect(() => startPlaybackLoop(lab))
 
@@ -359,8 +369,9 @@
     {:else}<button class="button" type="button" onclick={partitionInHalf}>{labText.split}</button>{/if}
     {#if lab.canUndo}<button class="button" type="button" onclick={() => lab.undo()}>{labText.undo}</button>{/if}
     {#if lab.canRedo}<button class="button" type="button" onclick={() => lab.redo()}>{labText.redo}</button>{/if}
-    {#if link() !== null}
-      <CopyButton text={() => link()!} what={labText.theLink} label={labText.copyLink} />
+    {#if runHash !== null}
+      <CopyButton text={linkTo(runHash)} what={labText.theLink} label={labText.copyLink} />
+      <EmbedButton hash={runHash} title={embedText.labTitle} />
       {#if lab.cast !== null}<p class="muted small">{labText.namesInLink}</p>{/if}
     {:else}<p class="muted small">
         {lab.script.own === undefined ? labText.tooLong : labText.own.tooLong}

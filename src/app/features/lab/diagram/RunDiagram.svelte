@@ -234,18 +234,21 @@
 </div>
 
 <style>
-  /* `--below` is the height of any extra content that the parent places under the diagram. */
+  /*
+   * `--below` is the height of any extra content that the parent places under the diagram. The
+   * embedded view sets the `--stage-` properties.
+   */
   .stage {
     position: relative;
-    height: clamp(20rem, 100dvh - 27rem - var(--below, 0rem), 38rem);
+    height: clamp(var(--stage-min, 20rem), 100dvh - var(--stage-around, 27rem) - var(--below, 0rem), 38rem);
     overflow: hidden;
     cursor: grab;
-    touch-action: none;
+    touch-action: var(--stage-touch, none);
     user-select: none;
   }
   @media (max-width: 719px) {
     .stage {
-      height: clamp(20rem, 100dvh - 25.25rem - var(--below, 0rem), 38rem);
+      height: clamp(var(--stage-min, 20rem), 100dvh - var(--stage-around, 25.25rem) - var(--below, 0rem), 38rem);
     }
   }
   canvas,

@@ -4,6 +4,7 @@
   import { messageOf } from '../../../../bridge/errorMessage'
   import { labText } from '../../../i18n/lab'
   import type { Session } from '../../../session/session.svelte'
+  import { useApp } from '../../../shell/appContext'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import Table from '../../../ui/Table.svelte'
   import { differenceOf } from '../runDifference'
@@ -24,6 +25,7 @@
    * If `seed` is null, it uses a seed that is known to show the flaw.
    */
   let { session, id, seed }: { session: Session; id: string | null; seed: number | null } = $props()
+  const { router } = useApp()
   const { written: text } = labText
 
   type Side = 'written' | 'sound'
@@ -79,7 +81,7 @@
     tried = 0
     try {
       const found = await search.run(count => (tried = count))
-      if (found !== null && search.isRunning) location.hash = `#/lab/rule/${rule}/${found}`
+      if (found !== null && search.isRunning) router.go(`#/lab/rule/${rule}/${found}`)
     } catch (error) {
       failure = messageOf(error)
     }

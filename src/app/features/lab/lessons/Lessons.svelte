@@ -1,7 +1,9 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
+  import { embedText } from '../../../i18n/embed'
   import { lessonText } from '../../../i18n/lessons'
   import type { Session } from '../../../session/session.svelte'
+  import EmbedButton from '../embedding/EmbedButton.svelte'
   import { Progress } from '../progress.svelte'
   import { FIRST_SEED, LESSONS } from './lessons'
   import Question from './Question.svelte'
@@ -51,6 +53,7 @@
     <div class="actions">
       <a class="button" href="#/lab/lessons">{lessonText.all}</a>
       <button class="button" type="button" onclick={() => print()}>{lessonText.print}</button>
+      <EmbedButton hash="#/lab/lesson/{number}" title={embedText.lessonTitle(content.title)} />
     </div>
   </header>
   <p class="scene">{content.scene}</p>

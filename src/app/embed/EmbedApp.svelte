@@ -1,0 +1,137 @@
+<script lang="ts">
+  import { tick } from 'svelte'
+  import { LOAD_FAILURE_EVENT } from '../../bridge/client'
+  import { webAssemblyProblem } from '../../bridge/webAssembly'
+  import { t } from '../i18n'
+  import { frameText as text } from '../i18n/embed'
+  import type { Session } from '../session/session.svelte'
+  import { Announcer } from '../shell/announcer.svelte'
+  import { provideApp } from '../shell/appContext'
+  import { PageClock } from '../shell/pageClock.svelte'
+  import { mainPageUrl, provideFrame, type Frame } from './frameContext'
+  import { FrameRouter } from './frameRouter.svelte'
+
+  /** The shell of the embedded view: the lab or a lesson, and a link to it on the main page. */
+  let { session }: { session: Session } = $props()
+
+  const router = new FrameRouter()
+  const announcer = new Announcer()
+  const frame: Frame = $state({ runHash: null })
+  provideFrame(frame)
+  // The session lives as long as the page, so the initial value of this prop never changes.
+  // svelte-ignore state_referenced_locally
+  provideApp({
+    session,
+    router,
+    announcer,
+    clock: new PageClock(),
+    overlay: { open: null, question: null, loadFailures: 0 }
+  })
+
+  const wasmProblem = webAssemblyProblem()
+  const labScreen = import('../features/lab/LabScreen.svelte')
+  /** The replay of a real room is part of the lab, but it needs a node. */
+  const isLab = $derived(router.route.screen === 'lab' && router.route.path !== 'room')
+  const newTabUrl = $derived(mainPageUrl(frame.runHash ?? router.hash))
+  let hasLoadFailure = $state(false)
+  let main: HTMLElement
+
+  /** Called only for a user's action inside the frame, so the host page never loses the focus. */
+  async function showNewScreen() {
+    await tick()
+    scrollTo(0, 0)
+    main.querySelector('h1')?.focus({ preventScroll: true })
+  }
+
+  function followLink(event: MouseEvent) {
+    const href = (event.target as Element).closest('a')?.getAttribute('href')
+    if (!href?.startsWith('#') || event.ctrlKey || event.metaKey || event.shiftKey) return
+    event.preventDefault()
+    router.go(href)
+    void showNewScreen()
+  }
+
+  function goBack() {
+    router.back()
+    void showNewScreen()
+  }
+
+  $effect(() => {
+    const onLoadFailure = () => (hasLoadFailure = true)
+    addEventListener(LOAD_FAILURE_EVENT, onLoadFailure)
+    return () => removeEventListener(LOAD_FAILURE_EVENT, onLoadFailure)
+  })
+</script>
+
+<svelte:window onhashchange={() => router.followUrl()} onclick={followLink} />
+
+<header class="small">
+  {#if router.canGoBack}<button class="link" type="button" onclick={goBack}>‹ {text.back}</button>{/if}
+  <b translate="no">{t.title}</b>
+  {#if isLab}<a href={newTabUrl} target="_blank" rel="noopener">{text.newTab}</a>{/if}
+</header>
+<main class="stack wide" bind:this={main}>
+  {#if hasLoadFailure}
+    <div class="caution flow apart">
+      <p role="alert">{text.loadFailed}</p>
+      <button class="button" type="button" onclick={() => location.reload()}>{text.reload}</button>
+    </div>
+  {/if}
+  {#if !isLab}
+    <h1 tabindex="-1">{text.ownTab.heading}</h1>
+    <p>{text.ownTab.text}</p>
+    <div class="actions">
+      <a class="button primary" href={newTabUrl} target="_blank" rel="noopener">{text.newTab}</a>
+      <a class="button" href="#/lab">{text.ownTab.lab}</a>
+      <a class="button" href="#/lab/lessons">{text.ownTab.lessons}</a>
+    </div>
+  {:else if wasmProblem !== null}
+    {#await import('../shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
+        problem={wasmProblem}
+      />{/await}
+  {:else}
+    {#await labScreen}
+      <p class="muted">{t.loadingScreen}</p>
+    {:then { default: LabScreen }}
+      <!-- `isLab` guarantees that this is a lab route, which the type checker cannot see. -->
+      <LabScreen route={router.route as never} />
+    {:catch}
+      <h1 tabindex="-1">{t.screenFailed}</h1>
+    {/await}
+  {/if}
+</main>
+<div class={['toast', announcer.text !== '' && 'shown']} role="status">{announcer.text}</div>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-4);
+    padding: var(--gap-1) var(--gap-4);
+    border-bottom: 1px solid var(--line);
+    background: var(--card);
+    line-height: 24px;
+  }
+  header b {
+    margin-inline-end: auto;
+  }
+  main {
+    max-width: var(--page);
+    margin-inline: auto;
+    padding: var(--gap-3) var(--gap-4);
+  }
+  .toast {
+    position: fixed;
+    inset: auto var(--gap-4) var(--gap-4);
+    z-index: 6;
+    width: fit-content;
+    margin-inline: auto;
+    border-radius: 1.5rem;
+    background: var(--text);
+    color: var(--ground);
+    pointer-events: none;
+  }
+  .toast.shown {
+    padding: var(--gap-2) var(--gap-4);
+  }
+</style>

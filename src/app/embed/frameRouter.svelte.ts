@@ -1,0 +1,47 @@
+/**
+ * Navigation inside the embedded view. A frame shares the browser's history with its host page, so
+ * changing the URL would make the Back button step through the frame instead of the slides. This
+ * router keeps the route and a history of its own in memory.
+ */
+import { Router } from '../shell/router.svelte'
+import { parseRoute } from '../shell/routes'
+
+/** How many screens the view's Back button remembers. The oldest is dropped first. */
+const MAX_EARLIER_SCREENS = 50
+const DEFAULT_HASH = '#/lab'
+
+export class FrameRouter extends Router {
+  hash = $state('')
+  #earlier = $state.raw<readonly string[]>([])
+
+  constructor() {
+    super()
+    this.followUrl()
+  }
+
+  get canGoBack(): boolean {
+    return this.#earlier.length > 0
+  }
+
+  /** Starts again from the frame's URL, which only the host page changes. */
+  followUrl(): void {
+    this.#earlier = []
+    this.#show(location.hash || DEFAULT_HASH)
+  }
+
+  override go(hash: string): void {
+    if (hash === this.hash) return
+    this.#earlier = [...this.#earlier, this.hash].slice(-MAX_EARLIER_SCREENS)
+    this.#show(hash)
+  }
+
+  back(): void {
+    this.#show(this.#earlier.at(-1) ?? this.hash)
+    this.#earlier = this.#earlier.slice(0, -1)
+  }
+
+  #show(hash: string): void {
+    this.hash = hash
+    this.route = parseRoute(hash)
+  }
+}

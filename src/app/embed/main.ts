@@ -1,0 +1,41 @@
+/**
+ * The entry point of embed.html, which shows the lab and the lessons in a frame of another page. It
+ * starts no node and stores no settings.
+ */
+import '../shell/font.css'
+import '../shell/tokens.css'
+import '../shell/base.css'
+import '../shell/blockFrame.css'
+import './embed.css'
+import { mount } from 'svelte'
+import { workerBackend } from '../../bridge/client'
+import { registerOfflineWorker } from '../offline/registration'
+import { NO_SERVER } from '../session/bootstrap'
+import { Session } from '../session/session.svelte'
+import { Settings } from '../session/settings.svelte'
+import { seedFromQuery } from '../session/simulation/simState.svelte'
+import EmbedApp from './EmbedApp.svelte'
+
+const refuseNode = (): never => {
+  throw new Error('The embedded view does not run a node.')
+}
+
+const session = new Session({
+  backend: { ...workerBackend, openNode: refuseNode },
+  bootstrap: async () => NO_SERVER,
+  rtcWire: async () => null,
+  page: { secureContext: isSecureContext, origin: location.origin, hasWebRtc: false, debug: null },
+  requestPersistence: null,
+  settings: new Settings(null, ''),
+  programs: refuseNode,
+  isSmallDevice: false,
+  findClass: async () => null,
+  seed: seedFromQuery(''),
+  rules: null
+})
+
+const theme = new URLSearchParams(location.search).get('theme')
+if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme
+document.getElementById('unstarted')?.remove()
+mount(EmbedApp, { target: document.body, props: { session } })
+registerOfflineWorker()

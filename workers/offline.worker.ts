@@ -1,0 +1,52 @@
+/** The service worker that keeps the lab and the lessons available offline. */
+import { OfflineCopy, type Build } from '../src/platform/offline/offlineCopy'
+
+/** The build's description, which is prepended by scripts/build/offlineWorker.mjs. */
+declare const __BUILD__: Build
+
+interface ExtendableEvent {
+  waitUntil(work: Promise<unknown>): void
+}
+interface FetchEvent extends ExtendableEvent {
+  request: Request
+  respondWith(response: Promise<Response>): void
+}
+/** The parts of a service worker's global scope used here. TypeScript's DOM library lacks them. */
+interface ServiceWorkerScope {
+  registration: ServiceWorkerRegistration
+  navigator: { connection?: { saveData?: boolean } }
+  clients: { claim(): Promise<void> }
+  skipWaiting(): Promise<void>
+  addEventListener(type: 'install' | 'activate' | 'message', listener: (event: ExtendableEvent) => void): void
+  addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void
+}
+
+const worker = self as unknown as ServiceWorkerScope
+const copy = new OfflineCopy(__BUILD__, {
+  scope: worker.registration.scope,
+  scriptUrl: location.href,
+  caches,
+  fetch: (request, init) => fetch(request, init),
+  unregister: () => worker.registration.unregister()
+})
+
+async function install(): Promise<void> {
+  // The browser looks for a new build by itself, even if the page no longer registers the worker.
+  if (worker.navigator.connection?.saveData === true) throw new Error('The user has asked to save data.')
+  await copy.install()
+  // Open tabs need not close first, because they get their files from the network while it works.
+  await worker.skipWaiting()
+}
+
+worker.addEventListener('install', event => event.waitUntil(install()))
+worker.addEventListener('activate', event =>
+  event.waitUntil(copy.deleteOtherBuilds().then(() => worker.clients.claim()))
+)
+// Each page sends one message, which restores files that were deleted since the installation. If
+// that fails, the next page tries again.
+worker.addEventListener('message', event => event.waitUntil(copy.store().catch(() => undefined)))
+worker.addEventListener('fetch', event => {
+  const response = copy.respond(event.request)
+  if (response !== null) event.respondWith(response)
+  if (event.request.mode === 'navigate') event.waitUntil(copy.removeIfReplaced())
+})
