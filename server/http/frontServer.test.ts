@@ -180,6 +180,14 @@ describe('FrontServer: limits and errors', () => {
     expect((await rawRequest('/', { headers: { 'x-long': 'a'.repeat(20_000) } })).status).toBe(431)
   })
 
+  it.each([
+    ['/%23/lab/lesson/1', '../../../#/lab/lesson/1'],
+    ['/course/%23/lab?r=vision&s=7', '../#/lab?r=vision&s=7'],
+    ['/%23', './#']
+  ])('redirects %s, whose # was percent-encoded, to the page', async (path, location) => {
+    expect(await rawRequest(path)).toMatchObject({ status: 302, headers: { location } })
+  })
+
   it('returns 500 when a handler throws, and keeps serving', async () => {
     const { status, body } = await rawRequest('/throws')
     expect(status).toBe(500)

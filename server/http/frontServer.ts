@@ -198,10 +198,21 @@ export class FrontServer {
     if (embedded !== null) return send(request, response, 302, { location: embedded, 'cache-control': 'no-store' }, '')
     const file = this.init.files.get(path)
     if (file) return sendFile(request, response, path, file)
+    const meant = withDecodedHash(url)
+    if (meant !== null) return send(request, response, 302, { location: meant }, '')
     const folder = request.headers.accept?.includes('text/html') ? withClosingSlash(path) : null
     if (folder !== null) return send(request, response, 302, { location: folder + url.slice(requestedPath.length) }, '')
     sendNotFoundPage(request, response, path, this.init.files.size > 0)
   }
+}
+
+/**
+ * Some mail and chat apps encode a link's `#` as `%23`, which makes the screen part of the path.
+ * @returns the intended address, relative because the server may be below a path, or null
+ */
+function withDecodedHash(url: string): string | null {
+  const [, route, query = ''] = /^[^?]*?\/%23([^?]*)(\?.*)?$/.exec(url) ?? []
+  return route === undefined ? null : `${'../'.repeat(route.split('/').length - 1) || './'}#${route}${query}`
 }
 
 const hasBody = (request: IncomingMessage): boolean =>

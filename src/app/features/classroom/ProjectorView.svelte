@@ -181,7 +181,7 @@
     .projector {
       height: auto;
       padding: 1em;
-      font-size: 13px;
+      font-size: var(--step-small);
     }
     header {
       grid-template-columns: minmax(0, 1fr);

@@ -125,15 +125,21 @@
   .act {
     order: 2;
   }
-  /* Keep the join button within thumb reach, unless it would cover most of a short window. */
-  @media (min-height: 500px) {
+  /* Keep the join button within thumb reach, unless it would cover most of a small window. */
+  @media (min-width: 360px) and (min-height: 500px) {
     .act:has(:global(.join)) {
       position: sticky;
       bottom: 4.25rem;
       z-index: 2;
     }
   }
-  @media (max-height: 499px) and (max-width: 959px) {
+  /* A default font above 16 px widens the names around the ring, which then need a margin. */
+  @media (max-width: 359px) {
+    .clock {
+      padding-inline: max(0px, 3 * (1rem - 16px));
+    }
+  }
+  @media (max-width: 359px), (max-width: 959px) and (max-height: 499px) {
     .act:has(:global(.join)) {
       order: 0;
     }
