@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process'
 import { onNpmExit } from './npmExit.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root, toolCommand } from './runCommand.mjs'
-import { askToStop, exitCodeFor, STOP_SIGNALS } from './stopSignals.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
 
 const SERVER_PORT = 8080
 
@@ -45,6 +45,7 @@ for (const child of [server, vite]) {
   })
   child.once('exit', code => stopAll(code ?? 0))
 }
+surviveClosedTerminal()
 // This process must outlive the server, because Windows kills a child when its parent exits.
 for (const signal of STOP_SIGNALS) process.on(signal, () => stopAll(exitCodeFor(signal)))
 onNpmExit(() => stopAll(exitCodeFor('SIGTERM')))

@@ -8,7 +8,7 @@ import { onNpmExit } from './npmExit.mjs'
 import { ensurePageBuilt } from './buildPage.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root } from './runCommand.mjs'
-import { askToStop, exitCodeFor, STOP_SIGNALS } from './stopSignals.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
 
 await ensureInstalled()
 
@@ -21,6 +21,7 @@ const server = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts', ...
   cwd: root,
   stdio: ['inherit', 'inherit', 'inherit', 'ipc']
 })
+surviveClosedTerminal()
 // This process must outlive the server, because Windows kills a child when its parent exits.
 for (const signal of STOP_SIGNALS) process.on(signal, () => askToStop(server))
 onNpmExit(() => askToStop(server))

@@ -1,7 +1,7 @@
 /** Turns every way of asking a process to stop into one orderly shutdown and an exit code. */
 import type { EventEmitter } from 'node:events'
 import { onNpmExit } from '../../scripts/build/npmExit.mjs'
-import { exitCodeFor, STOP_SIGNALS } from '../../scripts/build/stopSignals.mjs'
+import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../scripts/build/stopSignals.mjs'
 import { StartError } from './startError'
 
 /**
@@ -38,6 +38,7 @@ export async function runUntilShutdown<Service extends { stop(): Promise<void> }
 
 /** Calls `stop` when this process is asked to stop, or npm has been terminated, and then exits. */
 export function onShutdown(stop: () => Promise<void>): void {
+  surviveClosedTerminal()
   onNpmExit(handleShutdown(process, stop))
   // The IPC listener alone must not keep an otherwise idle process alive.
   process.channel?.unref()
