@@ -11,8 +11,8 @@ import { openPage } from '../../support/page'
 import type { TabVisibility } from '../../support/page'
 
 /** The name under which every browser finds the host at `PUBLIC_ADDRESS`. */
-export const PUBLIC_NAME = 'class.example.org'
-export const PUBLIC_ADDRESS = '203.0.113.10'
+export const PUBLIC_NAME = 'class.example'
+const PUBLIC_ADDRESS = '203.0.113.10'
 /** The timeout for one HTTP request, in seconds. */
 const REQUEST_TIMEOUT_S = 20
 

@@ -1,37 +1,47 @@
 /** Starts the Quorumble server, nginx and coturn on test hosts. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { programFile } from '../../../scripts/build/testPrograms.mjs'
 import type { NodeStatus } from '../../support/node'
 import { waitFor } from '../../support/wait'
-import { PUBLIC_ADDRESS, PUBLIC_NAME } from './host'
+import { PUBLIC_NAME } from './host'
 import type { Host, Program } from './host'
 
 const START_MS = 60_000
 
 export interface Server extends Program {
-  dataDir: string
+  /** Returns the teacher's address, as an operator gets it when the output is redirected. */
+  teacherUrl(): Promise<string>
   api<T>(path: string): Promise<T>
   status(): Promise<NodeStatus>
 }
 
-/** Starts the server with its default port and rules. A host has one data folder. */
-export async function startServerOn(host: Host, ...flags: string[]): Promise<Server> {
-  const dataDir = join(host.folder, 'data')
-  const program = host.start(process.execPath, await programFile('server'), '--data', dataDir, ...flags)
+/**
+ * Starts the server with its default port and rules. A host has one data folder.
+ * @param variables environment variables, each as NAME=value
+ */
+export async function startServerOn(host: Host, flags: string[] = [], variables: string[] = []): Promise<Server> {
+  const command = [process.execPath, await programFile('server'), '--data', join(host.folder, 'data'), ...flags]
+  const program = host.start('env', ...variables, ...command)
   const hasStarted = (output: string) => output.includes('Press Ctrl-C to stop')
   await waitFor('the server to start', async () => program.output(), hasStarted, START_MS)
   const api = async <T>(path: string) => JSON.parse(await host.get(`http://127.0.0.1:8080/api/${path}`)) as T
-  return { ...program, dataDir, api, status: () => api<NodeStatus>('status') }
+  const teacherUrl = async () => (await host.run(...command, '--teacher-url')).trim().split('\n')[0]!
+  return { ...program, teacherUrl, api, status: () => api<NodeStatus>('status') }
 }
 
-/** Creates a self-signed certificate for `PUBLIC_NAME`. */
-export function createCertificate(host: Host): { certificate: string; key: string } {
-  const files = { certificate: join(host.folder, 'certificate.pem'), key: join(host.folder, 'key.pem') }
-  const request = `req -x509 -newkey rsa:2048 -noenc -subj /CN=${PUBLIC_NAME}`.split(' ')
-  execFileSync('openssl', [...request, '-keyout', files.key, '-out', files.certificate], { stdio: 'ignore' })
-  return files
+/**
+ * Returns deploy/nginx.conf with the edits that its comments ask for, and a self-signed
+ * certificate.
+ */
+export function documentedSite(host: Host, path = '/'): string {
+  const base = join(host.folder, PUBLIC_NAME)
+  const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=${PUBLIC_NAME}`.split(' ')
+  execFileSync('openssl', [...request, '-keyout', `${base}.key`, '-out', `${base}.pem`], { stdio: 'ignore' })
+  return readFileSync('deploy/nginx.conf', 'utf8')
+    .replaceAll('/etc/ssl/', `${host.folder}/`)
+    .replace('location / {', `location ${path} {`)
 }
 
 /** @param site the content of nginx's `http` block */
@@ -48,9 +58,14 @@ export async function startNginx(host: Host, site: string): Promise<void> {
   await waitFor('nginx to start', state, ({ isListening }) => isListening, START_MS)
 }
 
-/** Starts coturn on the public host, as a STUN and TURN server with one account. */
-export function startTurnServer(host: Host, account: string): void {
-  const network = [`--listening-ip=${PUBLIC_ADDRESS}`, '--no-tls', '--no-dtls', '--no-cli']
-  const files = ['-n', '--log-file=stdout', `--pidfile=${host.folder}/turn.pid`, `--db=${host.folder}/turn.db`]
-  host.start('turnserver', ...files, ...network, '--lt-cred-mech', `--realm=${PUBLIC_NAME}`, `--user=${account}`)
+/**
+ * Starts coturn on the public host, with the configuration from the server's manual.
+ * @returns the shared secret
+ */
+export function startTurnServer(host: Host): string {
+  const [settings = ''] = /^realm=[^`]+/m.exec(readFileSync('docs/SERVER.md', 'utf8')) ?? []
+  const file = join(host.folder, 'turnserver.conf')
+  writeFileSync(file, settings)
+  host.start('turnserver', '-c', file, '--log-file=stdout', `--pidfile=${file}.pid`, `--db=${file}.db`)
+  return /^static-auth-secret=(.+)/m.exec(settings)![1]!
 }

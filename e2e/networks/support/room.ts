@@ -5,6 +5,7 @@ import { PHONE } from '../../support/classroom'
 import { hashAt, status } from '../../support/node'
 import type { NodeStatus } from '../../support/node'
 import { hideTab, showTab } from '../../support/page'
+import { scanQrCode } from '../../support/qrScanner'
 import { reporter } from '../../support/report'
 import { waitFor } from '../../support/wait'
 import { allHosts } from './host'
@@ -55,7 +56,7 @@ export async function joinClass(host: Host, url: string, name: string): Promise<
 export async function startClass(names: string[], { isolated = false } = {}) {
   const wifi = new Lan()
   const laptop = wifi.add(7)
-  const server = await startServerOn(laptop, '--host', '0.0.0.0')
+  const server = await startServerOn(laptop, ['--host', '0.0.0.0'])
   await openClass(server)
   const phones = names.map((_, index) => wifi.add(20 + index))
   if (isolated) for (const phone of phones) wifi.isolate(phone)
@@ -139,4 +140,11 @@ export async function waitForText({ page }: Student, text: RegExp): Promise<stri
   const shown = await waitFor(`the text ${text}`, read, body => text.test(body), SETTLE_MS)
   await hideTab(page)
   return shown
+}
+
+/** Returns the address, the QR code's content and the class code that a projector view shows. */
+export async function readProjector(projector: Page) {
+  const address = await projector.locator('.address').innerText()
+  await projector.locator('.qr').waitFor()
+  return { address, qr: await scanQrCode(projector), code: await projector.locator('.letters').innerText() }
 }

@@ -1,0 +1,118 @@
+/** The address that a laptop advertises, with several adapters and on changing networks. */
+import { afterEach, expect, it } from 'vitest'
+import { hideTab, showTab } from '../support/page'
+import { waitFor } from '../support/wait'
+import { Host, removeAllHosts } from './support/host'
+import { Lan } from './support/lan'
+import { startServerOn } from './support/programs'
+import {
+  expectHealthyRoom,
+  joinClass,
+  LAPTOP_URL,
+  readProjector,
+  reported,
+  SETTLE_MS,
+  startClass,
+  waitForDirectLinks
+} from './support/room'
+
+afterEach(removeAllHosts)
+
+const PROJECTOR_URL = 'http://127.0.0.1:8080/#/class'
+/** The class code that leads to each address. */
+const CODES = { '192.168.50.7:8080': 'TKNNXP', '192.168.60.7:8080': 'WQLDYG', '10.8.0.2:8080': 'RVGTLR' }
+
+/** Checks that the terminal, the projector view, its QR code and its class code all name `address`. */
+async function expectAdvertised(server, projector, address) {
+  await projector.locator('.address').getByText(address).waitFor()
+  const shown = await readProjector(projector)
+  expect(shown).toEqual({
+    address,
+    qr: `http://${address}/`,
+    code: CODES[address]
+  })
+  const printed = async () => [...server.output().matchAll(/(?:running at|Students now open) (\S+)/g)].at(-1)[1]
+  await waitFor('the terminal to name the address', printed, url => url === shown.qr, SETTLE_MS)
+  return shown
+}
+
+function addAdapter(host, name, address) {
+  host.ip(
+    `link add ${name} up type veth peer name ${name}p`,
+    `link set ${name}p up`,
+    `address add ${address} dev ${name}`
+  )
+}
+
+it('prefers the Wi-Fi to a container bridge and a VPN, and lets the teacher choose another adapter', () =>
+  reported('address-adapters', async () => {
+    const laptop = new Host()
+    // The system lists adapters in the order of their creation.
+    addAdapter(laptop, 'docker0', '172.17.0.1/16')
+    addAdapter(laptop, 'tun0', '10.8.0.2/24')
+    const wifi = new Lan()
+    wifi.add(7, laptop)
+    // The VPN takes all traffic to the internet.
+    laptop.ip('route add 0.0.0.0/1 dev tun0', 'route add 128.0.0.0/1 dev tun0')
+    const server = await startServerOn(laptop, ['--host', '0.0.0.0'])
+    const projector = await laptop.open(PROJECTOR_URL)
+    const { qr } = await expectAdvertised(server, projector, '192.168.50.7:8080')
+    expect(await wifi.add(20).get(qr)).toContain('Quorumble')
+
+    const teacher = await laptop.open(await server.teacherUrl())
+    await teacher.getByLabel('Students open').selectOption('10.8.0.2:8080')
+    await expectAdvertised(server, projector, '10.8.0.2:8080')
+    laptop.ip('link delete tun0')
+    await expectAdvertised(server, projector, '192.168.50.7:8080')
+  }))
+
+it('runs a class on a network that has only IPv6', () =>
+  reported('address-ipv6', async () => {
+    const wifi = new Lan()
+    const [laptop, ...phones] = [7, 20, 21, 22].map(number => {
+      const host = wifi.add(number)
+      host.ip('address flush dev wlan0 scope global', `address add fd00:50::${number}/64 dev wlan0 nodad`)
+      host.ip('route add default via fd00:50::1')
+      return host
+    })
+    const server = await startServerOn(laptop, ['--host', '::'])
+    const projector = await laptop.open(PROJECTOR_URL)
+    const { qr } = await readProjector(projector)
+    expect(qr).toBe('http://[fd00:50::7]:8080/')
+    expect(server.output()).toContain(`running at ${qr}`)
+    await projector.close()
+    const students = await Promise.all(phones.map((phone, index) => joinClass(phone, qr, `Student ${index + 1}`)))
+    await expectHealthyRoom(server, students)
+    await waitForDirectLinks(students)
+  }))
+
+it('follows the laptop to another network, where the students get their places back', () =>
+  reported('address-move', async () => {
+    const names = ['Anna', 'Ben', 'Cleo']
+    const { wifi, laptop, server, students } = await startClass(names)
+    const projector = await laptop.open(PROJECTOR_URL)
+    const staleProjector = await laptop.open(`${LAPTOP_URL}#/class`)
+    await staleProjector.locator('.address').waitFor()
+
+    wifi.renumber('192.168.60')
+    await staleProjector.getByText('this page’s address no longer works').waitFor()
+    expect(await staleProjector.locator('.address, .letters, .qr').count()).toBe(0)
+    await staleProjector.close()
+    const { code, qr } = await expectAdvertised(server, projector, '192.168.60.7:8080')
+
+    // Anna types the new code into her open page. The others scan the QR code.
+    const [anna, ...others] = students
+    await showTab(anna.page)
+    await anna.page.getByLabel('New class code or address').fill(code)
+    await anna.page.getByRole('button', { name: 'Follow the class' }).tap()
+    await anna.page.waitForURL(`${qr}**`)
+    await showTab(anna.page)
+    await anna.page.getByRole('radio', { name: 'Yes, I am Anna', checked: true }).waitFor()
+    await anna.page.getByRole('button', { name: /^Join as/ }).tap()
+    await hideTab(anna.page)
+    const returned = await Promise.all(others.map(({ host, name }) => joinClass(host, qr, name)))
+
+    await expectHealthyRoom(server, [anna, ...returned])
+    const { board } = await server.api('class?wall')
+    expect(board.pupils.map(({ name }) => name).sort()).toEqual(names)
+  }))
