@@ -127,7 +127,7 @@ async function closedHeightsNote(store: NodeStore): Promise<string> {
   const [closedUpTo, finalHeight] = [await store.closedUpTo(), (await store.load())!.final.height]
   if (closedUpTo <= finalHeight) return ''
   return (
-    `\nThe key may have signed blocks up to height ${closedUpTo} that are missing here, so it will not vote until the chain has passed that height. ` +
+    ` The key may have signed blocks up to height ${closedUpTo} that are missing here, so it will not vote until the chain has passed that height. ` +
     'If the room has no quorum without it, for example because it is the only validator, start the server once with --re-anchor. ' +
     `Stop every other copy of this node first: blocks finalised elsewhere after height ${finalHeight} would be lost, and the key could be penalised for equivocation.`
   )

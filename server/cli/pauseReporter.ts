@@ -15,32 +15,28 @@ export class PauseReporter {
   /** @param isReplaceable returns whether the server would start a new room for a newcomer */
   constructor(readonly isReplaceable: (status: Status) => boolean) {}
 
-  /** @returns the text to print, or null if nothing has changed */
-  update(status: Status): string | null {
+  /** @returns the lines to print, which are none if nothing has changed */
+  update(status: Status): string[] {
     const { paused, finalHeight } = status
     if (this.#pausedAt !== null) {
-      if (paused !== null || finalHeight <= this.#pausedAt) return null
+      if (paused !== null || finalHeight <= this.#pausedAt) return []
       this.#pausedAt = null
-      return `The room has resumed: block ${finalHeight} is final.`
+      return [`The room has resumed: block ${finalHeight} is final.`]
     }
-    if (paused === null) return null
+    if (paused === null) return []
     this.#pausedAt = finalHeight
     const lines = [`The room is paused at final block ${finalHeight}. ${missingText(paused)}`, ...choices(status)]
     if (this.isReplaceable(status))
       lines.push(
         `  If no class is running and a newcomer is waiting after ${NEW_ROOM_AFTER_MS / 1000} s, the server starts a new room (--no-auto-new-room prevents that).`
       )
-    return lines.join('\n')
+    return lines
   }
 }
 
 function missingText({ missing }: PauseView): string {
   if (missing.length === 0) return 'The validators are connected, but too few of them can vote.'
-  // Visitors choose these names, so remove control characters that could send terminal escape
-  // sequences or reorder the text.
-  const names = missing
-    .slice(0, MAX_NAMES)
-    .map(({ name }) => name.replaceAll(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ''))
+  const names = missing.slice(0, MAX_NAMES).map(({ name }) => name)
   const more = missing.length > MAX_NAMES ? ` and ${missing.length - MAX_NAMES} more` : ''
   return `Missing validators: ${names.join(', ')}${more}. The room resumes when enough of them return.`
 }

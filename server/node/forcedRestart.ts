@@ -7,6 +7,7 @@ import type { Status } from '../../src/bridge/views'
 import type { HostControls } from '../../src/node/runtime/classroom/classHost'
 import type { NodeStore } from '../../src/node/ports'
 import type { ServerNode } from './serverNode'
+import { printError } from '../../src/platform/server/output'
 
 /** How often the node's status is read. */
 const POLL_MS = 250
@@ -30,7 +31,7 @@ export async function reopenClosedHeights(store: NodeStore): Promise<void> {
   const [closedUpTo, stored] = [await store.closedUpTo(), await store.load()]
   if (stored === null || closedUpTo <= stored.final.height) return
   await store.reopenHeights()
-  console.error(
+  printError(
     `Warning: --re-anchor lets this key vote again at heights ${stored.final.height + 1} to ${closedUpTo}. ` +
       'If another node still has a vote that this key signed at those heights, the chain can fork and the key can be penalised for equivocation.'
   )

@@ -6,6 +6,7 @@ import { fromHex } from '../../src/core/encoding/bytes'
 import { plotFolderName } from '../../src/node/plots/plotStorage'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDirectory'
 import type { ServerOptions } from '../cli/options'
+import { printError, printLine } from '../../src/platform/server/output'
 
 /**
  * Returns whether this server may replace the room without asking its operator. An invitation-only
@@ -51,7 +52,7 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
  */
 export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { publicKey }: Status): Promise<void> {
   const name = await setRoomAside(dataDirectory, new Date(), 'server')
-  console.log(
+  printLine(
     `The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`
   )
   try {
@@ -60,11 +61,11 @@ export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { 
     if (plotBytes !== null)
       await rm(join(dataDirectory, plotFolderName(fromHex(publicKey)!)), { recursive: true, force: true })
     for (const deleted of await pruneAutomaticRooms(dataDirectory))
-      console.log(
+      printLine(
         `Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`
       )
   } catch (error) {
-    console.error(
+    printError(
       `Old rooms in ${dataDirectory} could not be cleaned up: ${(error as Error).message}. Delete those that you do not need.`
     )
   }

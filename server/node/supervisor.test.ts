@@ -141,17 +141,17 @@ describe('an unattended server', () => {
 })
 
 describe('operator messages', () => {
-  it('report a room’s pause once and its resumption once, suggest --re-anchor and --new-network, and contain no control characters', () => {
+  it('report a room’s pause once and its resumption once, and suggest --re-anchor and --new-network', () => {
     const reporter = new PauseReporter(() => true)
-    const status = { ...own, paused: { ...paused, missing: [{ name: 'A\u001b[2J\u202e\u009b\nda' }, { name: 'Zoë' }] } }
-    expect(reporter.update(own)).toBeNull()
-    expect(reporter.update(status)).toMatch(
-      /paused at final block 10\. Missing validators: A\[2Jda, Zoë\..*--re-anchor.*would be lost.*--new-network/s
+    const status = { ...own, paused: { ...paused, missing: [{ name: 'Ada' }, { name: 'Zoë' }] } }
+    expect(reporter.update(own)).toEqual([])
+    expect(reporter.update(status).join('\n')).toMatch(
+      /paused at final block 10\. Missing validators: Ada, Zoë\..*--re-anchor.*would be lost.*--new-network/s
     )
-    expect(reporter.update(status)).toBeNull()
-    expect(reporter.update(own)).toBeNull()
-    expect(reporter.update({ ...own, finalHeight: 11 })).toBe('The room has resumed: block 11 is final.')
-    expect(reporter.update({ ...own, finalHeight: 12 })).toBeNull()
+    expect(reporter.update(status)).toEqual([])
+    expect(reporter.update(own)).toEqual([])
+    expect(reporter.update({ ...own, finalHeight: 11 })).toEqual(['The room has resumed: block 11 is final.'])
+    expect(reporter.update({ ...own, finalHeight: 12 })).toEqual([])
   })
 
   it('report a forced restart as failed if no further block becomes final', async () => {

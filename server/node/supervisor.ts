@@ -10,6 +10,7 @@ import { mayReplaceRoom } from './newRoom'
 import type { ServerOptions } from '../cli/options'
 import { PauseReporter } from '../cli/pauseReporter'
 import type { ServerNode } from './serverNode'
+import { printLine } from '../../src/platform/server/output'
 
 /** How often the room's status is read. */
 const WATCH_MS = 1000
@@ -27,14 +28,13 @@ export function supervise(
 ): () => void {
   const ended = new AbortController()
   if (options.reanchor && controls !== undefined)
-    forceRestart(node, intent => controls.submit(intent), ended.signal).then(console.log, (error: unknown) => {
+    forceRestart(node, intent => controls.submit(intent), ended.signal).then(printLine, (error: unknown) => {
       if (!ended.signal.aborted) console.error(error)
     })
   const reporter = new PauseReporter(status => mayReplaceRoom(status, options))
   const timer = setInterval(() => {
     const status = node.status()
-    const report = reporter.update(status)
-    if (report !== null) console.log(report)
+    for (const line of reporter.update(status)) printLine(line)
     if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning())
       host.replaceRoom(status)
   }, WATCH_MS)

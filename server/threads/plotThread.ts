@@ -14,6 +14,7 @@ import { plotFolderName } from '../../src/node/plots/plotStorage'
 import { leavesFor } from '../../src/node/runtime/plots/plotService'
 import type { PlotThread } from '../../src/node/runtime/plots/plotService'
 import type { NodeRuntime, OpenedPlots } from '../../src/node/runtime/nodeRuntime'
+import { printError } from '../../src/platform/server/output'
 
 /** The `workerData` of the plot thread. */
 export interface PlotThreadData {
@@ -59,7 +60,7 @@ export function startPlotThread(folder: string): { thread: PlotThread; end: () =
  */
 export async function ensurePlots(node: Pick<NodeRuntime, 'space'>, bytes: number): Promise<void> {
   const found = await node.space(null)
-  if (!found.ok) return console.error(`The plot could not be created. ${found.message}`)
+  if (!found.ok) return printError(`The plot could not be created. ${found.message}`)
   const { plots, sizes, countedBytes } = found.value
   const size = Math.min(bytes, sizes.at(-1) ?? bytes)
   const sameSize = plots.filter(({ leaves }) => leaves === leavesFor(size))
@@ -70,10 +71,10 @@ export async function ensurePlots(node: Pick<NodeRuntime, 'space'>, bytes: numbe
   if (missingCount > 0) commands.push({ kind: 'make', bytes: missingCount * size })
   for (const command of commands) {
     const result = await node.space(command)
-    if (!result.ok) console.error(`The plot could not be created. ${result.message}`)
+    if (!result.ok) printError(`The plot could not be created. ${result.message}`)
   }
   if (countedBytes !== null && bytes > countedBytes)
-    console.error(
+    printError(
       `This room counts only ${countedBytes / PLOT_BYTES.min} MiB per agent when it selects proposers. The room's operator can raise the limit with --family spacetime,leavesPerOwner=${bytes / HASH_BYTES / PAGE_LEAVES}`
     )
 }

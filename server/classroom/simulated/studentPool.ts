@@ -13,6 +13,7 @@ import type { ServerNode } from '../../node/serverNode'
 import type { StudentThread, StudentThreadEvents } from '../../threads/studentThread'
 import { DepartedStudents } from './departedStudents'
 import type { FromThread, StudentRoom, ToThread } from './threadMessages'
+import { printError } from '../../../src/platform/server/output'
 
 /** How often the pool checks whether the room needs its departed students. */
 const WATCH_MS = 1000
@@ -166,7 +167,7 @@ export class ServerStudentPool implements StudentPool {
   }
 
   #fail(reason: string): void {
-    if (this.#failure === null) console.error(`A simulated student stopped: ${reason}`)
+    if (this.#failure === null) printError(`A simulated student stopped: ${reason}`)
     this.#failure = reason
   }
 

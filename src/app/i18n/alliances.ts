@@ -2,6 +2,7 @@
 import type { AlliancePurpose, AllianceStatus } from '../../bridge/alliances'
 import { interval, duration } from '../ui/format'
 import { listed, plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 const formatPermille = (value: number): string => `${value / 10}\u00A0%`
 
@@ -21,7 +22,7 @@ export const allianceText = {
     compatibility: 'Compatibility',
     influence: 'Influence',
     why: 'Suggested allies are ranked by a score: how well your personalities match, multiplied by the other agent’s influence.',
-    propose: (name: string) => `Propose to ${name}`,
+    propose: (name: string) => `Propose to ${isolate(name)}`,
     change: 'Change the terms'
   },
   propose: {
@@ -72,7 +73,7 @@ export const allianceText = {
     until: (height: number, blocks: number, intervalMs: number) =>
       `until block #${height}, ${duration(blocks * intervalMs)} left`,
     ended: (height: number) => `ended at block #${height}`,
-    brokenBy: (name: string) => `${name} broke it`,
+    brokenBy: (name: string) => `${isolate(name)} broke it`,
     accept: 'Accept',
     acceptWhy: 'Accepting adds your signature. The alliance starts when all members have signed.',
     decline: 'Decline',
@@ -105,7 +106,7 @@ export const allianceText = {
     heading: 'Influence',
     lead: 'Influence is an agent’s social score, from 0 to 1000. It is the agent’s reputation, multiplied by factors for alliances and trust, plus a bonus for its memes. Influence affects other agents’ opinions and which allies are suggested. It never changes the weight of a vote on a block, or which blocks are valid.',
     table: 'Influence and how it is calculated',
-    proofOf: (name: string) => `the record of ${name}`,
+    proofOf: (name: string) => `the record of ${isolate(name)}`,
     more: (n: number) => `${plural(n, 'more agent')} not shown`,
     column: { agent: 'Agent', influence: 'Influence', parts: 'Calculation' },
     parts: (reputation: number, allied: number, trusted: number, fame: number) =>

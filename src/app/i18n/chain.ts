@@ -1,5 +1,6 @@
 /** Text for the Chain and Block screens. */
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 export const chainText = {
   heading: 'Chain',
@@ -10,8 +11,9 @@ export const chainText = {
   go: 'Find',
   mine: 'My blocks',
   own: (n: number) => `${plural(n, 'block')} of yours`,
-  found: (n: number, what: string) => `${plural(n, 'block')} for “${what}”`,
-  nothing: (what: string) => `No block here matches “${what}”. Try a height, the first digits of a hash, or a name.`,
+  found: (n: number, what: string) => `${plural(n, 'block')} for “${isolate(what)}”`,
+  nothing: (what: string) =>
+    `No block here matches “${isolate(what)}”. Try a height, the first digits of a hash, or a name.`,
   clear: 'Show all',
   tree: 'Tree',
   table: 'Table',

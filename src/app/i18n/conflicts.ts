@@ -2,6 +2,7 @@
 import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '../../bridge/conflicts'
 import { duration } from '../ui/format'
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 const choices: Record<ConflictKind, Record<ConflictChoice, string>> = {
   divergent: { keepFirst: 'Uphold the first', keepSecond: 'Uphold the second', void: 'Dismiss the dispute' },
@@ -15,9 +16,9 @@ function consequence(
 ): string {
   if (choice === 'void') return 'Nothing changes.'
   if (kind === 'clash')
-    return `The ${choice === 'keepFirst' ? 'second' : 'first'} alliance ends, and ${name} pays the penalty for breaking it.`
+    return `The ${choice === 'keepFirst' ? 'second' : 'first'} alliance ends, and ${isolate(name)} pays the penalty for breaking it.`
   if (kind === 'inconsistent' && choice === 'keepFirst') return 'Nothing changes.'
-  return `${name} loses ${stake ?? 0} reputation points out of 1000.`
+  return `${isolate(name)} loses ${stake ?? 0} reputation points out of 1000.`
 }
 
 /**
@@ -102,27 +103,28 @@ export const conflictText = {
       'You can give an opinion on this dispute once your agent is registered. Registration takes a block or two.'
   },
   proofOf: 'this conflict',
-  proofOfAgent: (name: string) => `the record of ${name}`,
+  proofOfAgent: (name: string) => `the record of ${isolate(name)}`,
   proofOfAlliance: 'this alliance',
   disputable: 'Possible disputes',
   disputableNote:
     'Your node has seen agents sign the contradictory things listed here. No agent has opened a dispute about them yet.',
   disputableClash: (name: string, first: string, second: string) =>
-    `${name} is in two incompatible alliances: ${first} and ${second}.`,
+    `${isolate(name)} is in two incompatible alliances: ${first} and ${second}.`,
   disputableDivergent: (name: string, height: number) =>
-    `${name} signed two different transactions with the same sequence number (nonce). One of them is in block #${height}.`,
-  clashHere: (name: string) => `${name} is also in another alliance that is incompatible with this one.`,
+    `${isolate(name)} signed two different transactions with the same sequence number (nonce). One of them is in block #${height}.`,
+  clashHere: (name: string) => `${isolate(name)} is also in another alliance that is incompatible with this one.`,
   dispute: 'Dispute…',
-  disputeOf: (name: string) => `Dispute: ${name}`,
+  disputeOf: (name: string) => `Dispute: ${isolate(name)}`,
   title: 'Open a dispute?',
   explain:
     'The evidence is added to a block with your signature, free of charge. During the next 16 blocks, every agent except the accused can give an opinion (a vote) on the dispute. After that, the chain counts the opinions.',
   ifUpheld: {
     divergent: (name: string) =>
-      `If the other agents vote to keep either of the two transactions, ${name} loses reputation. A transaction that is already final stays final.`,
-    inconsistent: (name: string) => `If the other agents agree that the statement is false, ${name} loses reputation.`,
+      `If the other agents vote to keep either of the two transactions, ${isolate(name)} loses reputation. A transaction that is already final stays final.`,
+    inconsistent: (name: string) =>
+      `If the other agents agree that the statement is false, ${isolate(name)} loses reputation.`,
     clash: (name: string) =>
-      `If the other agents vote to keep only one of the two alliances, the chain records that ${name} broke the other alliance.`
+      `If the other agents vote to keep only one of the two alliances, the chain records that ${isolate(name)} broke the other alliance.`
   } satisfies Record<ConflictKind, (name: string) => string>,
   bring: 'Open the dispute',
   brought: 'Your evidence was sent and is waiting to be included in a block.',

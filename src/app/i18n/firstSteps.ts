@@ -1,7 +1,10 @@
 /** Text for the list of first steps. */
+import { isolate } from '../../core/text/direction'
+
 export const stepsText = {
   label: 'Your first steps',
-  uninvited: (name: string) => `This room is by invitation only. To be invited, send your public key to ${name}:`,
+  uninvited: (name: string) =>
+    `This room is by invitation only. To be invited, send your public key to ${isolate(name)}:`,
   registering: 'Your node is registering on the chain. This takes a block or two.',
   registered: 'Registered in block',
   founder: 'You founded this network, so you are registered in its first block.',

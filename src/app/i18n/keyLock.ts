@@ -1,5 +1,6 @@
 /** Text for protecting a key with a passphrase, used by the Node screen and the unlock panel. */
 import type { KeyProtection } from '../../bridge/api'
+import { isolate } from '../../core/text/direction'
 
 export const keyLockText = {
   field: 'Key on this device',
@@ -33,16 +34,16 @@ export const keyLockText = {
     passphrase: 'Your key is now encrypted with the passphrase.',
     memory: ''
   } satisfies Record<KeyProtection, string>,
-  unlockTitle: (name: string) => `${name} is locked`,
-  unlockText: (name: string) => `${name}’s key is encrypted. Enter its passphrase to start the node.`,
+  unlockTitle: (name: string) => `${isolate(name)} is locked`,
+  unlockText: (name: string) => `${isolate(name)}’s key is encrypted. Enter its passphrase to start the node.`,
   passphrase: 'Passphrase',
   unlock: 'Unlock and join',
   notNow: 'Only watch',
   forgot: 'I forgot the passphrase',
-  forgetTitle: (name: string) => `Erase ${name}?`,
+  forgetTitle: (name: string) => `Erase ${isolate(name)}?`,
   forgetText: (name: string) =>
-    `${name}’s key cannot be decrypted without its passphrase. You can erase the key and this tab’s copy of the chain, and start as a new agent. The chain is then downloaded again from peers.`,
+    `${isolate(name)}’s key cannot be decrypted without its passphrase. You can erase the key and this tab’s copy of the chain, and start as a new agent. The chain is then downloaded again from peers.`,
   forgetKey:
     'If you saved the key as a file, you can erase the locked key here and then import that file to get the same agent back.',
-  forget: (name: string) => `Erase ${name} and start again`
+  forget: (name: string) => `Erase ${isolate(name)} and start again`
 }

@@ -1,11 +1,12 @@
 /** Text for the Lab screen. */
 import type { LabAction, LabMessageKind, ByzantineBehaviour } from '../../bridge/lab'
 import { listed, plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 const number = (n: number) => NUMBERS[n] ?? String(n)
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
-const possessive = (name: string) => `${name}’s`
+const possessive = (name: string) => `${isolate(name)}’s`
 const seconds = (ms: number) => `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s`
 /**
  * Formats durations below a second, such as message delays, in milliseconds, and longer ones in
@@ -15,9 +16,9 @@ const shortDuration = (ms: number) => (ms < 1000 ? `${Math.ceil(ms)} ms` : secon
 
 const MESSAGE: Record<LabMessageKind, string> = { block: 'block', vote: 'vote', final: 'commit vote', proof: 'proof' }
 const BYZANTINE_FAULT: Record<ByzantineBehaviour, (name: string) => string> = {
-  two: name => `${name} sends two different blocks`,
-  quiet: name => `${name} goes silent`,
-  height: name => `${name} claims a false height`
+  two: name => `${isolate(name)} sends two different blocks`,
+  quiet: name => `${isolate(name)} goes silent`,
+  height: name => `${isolate(name)} claims a false height`
 }
 
 export const labText = {
@@ -33,7 +34,7 @@ export const labText = {
     struck: (blocks: number) => `The round has started: ${number(blocks)} blocks are proposed.`,
     turn: (name: string) => `It is ${possessive(name)} turn to propose.`,
     turnNote: 'The proposed block is travelling to the other nodes.',
-    first: (name: string) => `${name} is ranked first, so the validators prefer its block.`,
+    first: (name: string) => `${isolate(name)} is ranked first, so the validators prefer its block.`,
     counting: (node: string, votes: number, proposer: string) =>
       `${node} has ${plural(votes, 'vote')} for ${possessive(proposer)} block.`,
     missing: (votes: number, needed: number) =>
@@ -104,7 +105,7 @@ export const labText = {
     'These four words are a hash of this simulation run. If another device shows the same four words for this link, its run is identical.',
 
   node: {
-    title: (name: string) => `Inside ${name}`,
+    title: (name: string) => `Inside ${isolate(name)}`,
     out: 'This node has crashed and receives no messages.',
     waits: (votes: number) => `This node needs ${plural(votes, 'more vote')} for a quorum.`,
     waitsFinal: (votes: number) =>
@@ -153,7 +154,7 @@ export const labText = {
   act(act: LabAction, name: (node: number) => string): string {
     if ('message' in act) {
       const { from, to, kind } = act.message
-      const what = `${possessive(name(from))} ${MESSAGE[kind]} to ${name(to)}`
+      const what = `${possessive(name(from))} ${MESSAGE[kind]} to ${isolate(name(to))}`
       return {
         lose: `${what} is dropped`,
         late: `${what} is delayed`,
@@ -165,9 +166,9 @@ export const labText = {
       return `Partition: ${listed(act.left.slice(0, 3).map(name), Math.max(0, act.left.length - 3))} on one side`
     if (act.do === 'lie') return BYZANTINE_FAULT[act.how](name(act.node))
     return {
-      off: `${name(act.node)} crashes`,
-      forget: `${name(act.node)} loses its data`,
-      slow: `${name(act.node)} is slow`
+      off: `${isolate(name(act.node))} crashes`,
+      forget: `${isolate(name(act.node))} loses its data`,
+      slow: `${isolate(name(act.node))} is slow`
     }[act.do]
   },
   removeAct: (what: string) => `Undo: ${what}`,
@@ -255,9 +256,9 @@ export const labText = {
     goOn: 'Continue as a simulation',
     goOnNote: (away: string[]) =>
       `The simulation starts a new chain with the same rules, block interval and members${away.length === 0 ? '' : `, except ${listed(away.slice(0, 3), Math.max(0, away.length - 3))}`}. You can add any fault to it.`,
-    goOnWithout: (name: string) => `What if ${name} crashed?`,
+    goOnWithout: (name: string) => `What if ${isolate(name)} crashed?`,
     chain: 'Chain',
-    own: (name: string) => `${name}, this tab`,
+    own: (name: string) => `${isolate(name)}, this tab`,
     about: (height: number) => `Messages from this node for block #${height}, timed from the first proposal:`,
     received: { block: 'Its block', vote: 'Its vote', final: 'Its commit vote' },
     nothingReceived: (height: number) => `No messages for block #${height} arrived from this node.`,

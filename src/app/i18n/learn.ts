@@ -8,6 +8,7 @@ import { interval, percent } from '../ui/format'
 import { formatAmount } from '../ui/formatAmount'
 import type { RoomNumbers } from '../features/learn/roomNumbers'
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 const MEMBERSHIP: Record<Status['room']['membership'], string> = {
   open: 'Each registered agent has one vote. An attacker needs to control a third of the agents, and registering more agents is free.',
@@ -169,7 +170,7 @@ export const learnText = {
     'These five short chapters explain how the network works. The numbers beside them are live values from your room or simulation.',
   of: {
     live: (name: string, family: string) =>
-      `These numbers are live values from the room “${name}”, which uses the ${family} family of rules.`,
+      `These numbers are live values from the room “${isolate(name)}”, which uses the ${family} family of rules.`,
     simulation: (family: string) =>
       `These numbers come from the simulation on the first screen, which uses the ${family} family of rules. Join a room to see its numbers instead.`,
     none: 'No numbers are shown, because you are not in a room and the simulation is not running. The explanations still apply.'

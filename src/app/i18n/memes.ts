@@ -2,20 +2,21 @@
 import type { TextStyle } from '../../bridge/memes'
 import { byteSize } from '../ui/format'
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 export const memeText = {
   heading: 'Memes',
   lead: 'A meme is stored as a few hundred bytes of drawing instructions. When you publish it, every node stores it, gives it the same score and can draw it.',
   tabs: { label: 'Memes', studio: 'Studio', gallery: 'Gallery' },
   describe: {
-    plain: (text: string) => `Text: “${text}”.`,
+    plain: (text: string) => `Text: “${isolate(text)}”.`,
     ascii: 'A picture made of characters.',
     plainGround: (colour: string) => `A plain ${colour} square`,
     unknownTemplate: 'A template that this version of the app cannot display',
     scene: (name: string, scene: string) => `${name}: ${scene}`,
     strokes: (n: number) => plural(n, 'drawn line'),
     layer: {
-      text: (text: string) => `“${text}”`,
+      text: (text: string) => `“${isolate(text)}”`,
       sticker: (name: string) => `sticker: ${name}`,
       stroke: (colour: string) => `${colour} line`
     }
@@ -82,7 +83,7 @@ export const memeText = {
     tags: 'Tags',
     tagsHint: 'Add up to four tags. Tags that others have used recently raise the relevance score.',
     addTag: 'Add',
-    dropTag: (tag: string) => `Remove the tag ${tag}`,
+    dropTag: (tag: string) => `Remove the tag ${isolate(tag)}`,
     targets: 'Audience',
     everybody: 'all agents',
     remixOf: (id: string) => `Remix of ${id}`,
@@ -147,12 +148,12 @@ export const memeText = {
     reacted: 'Your reaction was sent and cannot be changed. It takes effect with the next block.',
     remix: 'Remix',
     hide: 'Hide',
-    hideOne: (name: string) => `Hide this meme by ${name} on this device`,
+    hideOne: (name: string) => `Hide this meme by ${isolate(name)} on this device`,
     hiddenOne: 'Hidden on this device.',
     hidden: (n: number) => `${n} hidden on this device`,
     hiddenByTeacher: (n: number) => `${n} hidden by the teacher`,
     showHidden: 'Show them again',
-    mute: (name: string) => `Mute ${name}`,
+    mute: (name: string) => `Mute ${isolate(name)}`,
     more: 'Details',
     close: 'Back to all',
     remixOf: 'Remix of',

@@ -3,6 +3,7 @@ import type { ClaimView, MiningStatus } from '../../bridge/views'
 import type { CheckName, DeliveryProblem } from '../features/mining/miningStats'
 import { duration } from '../ui/format'
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 export const miningText = {
   heading: 'Turns',
@@ -91,7 +92,7 @@ export const miningText = {
     none: 'No block has been decided yet.',
     strip: (heights: number) => `The last ${plural(heights, 'block')}, oldest first`,
     win: (height: number, name: string, rank: number) =>
-      `#${height}: ${name}, ${rank === 0 ? 'ranked first' : `backup ${rank}`}`,
+      `#${height}: ${isolate(name)}, ${rank === 0 ? 'ranked first' : `backup ${rank}`}`,
     columns: { agent: 'Agent', blocks: 'Recent blocks', total: 'Total blocks', balance: 'Balance' },
     ranks: 'Wins by rank',
     rank: (rank: number, more: boolean) => (rank === 0 ? 'ranked first' : `backup ${rank}${more ? ' or later' : ''}`),

@@ -1,6 +1,7 @@
 /** Text for the Node screen. */
 import type { LightSyncView, SignatureCountView } from '../../bridge/views'
 import { byteSize, percent } from '../ui/format'
+import { isolate } from '../../core/text/direction'
 
 export const nodeText = {
   heading: 'Node',
@@ -71,7 +72,7 @@ export const nodeText = {
   sent: (id: string) => `Sent to the network: ${id}. It takes effect when its block is final.`,
   sentAmount: (what: string, id: string) =>
     `Sent to the network: ${what} (transaction ${id}). It takes effect when its block is final.`,
-  sentTransfer: (amount: string, to: string) => `${amount} to ${to}`,
+  sentTransfer: (amount: string, to: string) => `${amount} to ${isolate(to)}`,
   sentDeposit: (amount: string) => `a deposit of ${amount}`,
   sentWithdrawal: (amount: string) => `a withdrawal of ${amount}`,
   failed: (what: string, why: string) => `${what}: ${why}`,
@@ -131,7 +132,7 @@ export const nodeText = {
   stopNote: 'You return to the simulation. Your key and chain stay in this browser.',
   erase: 'Erase this agent',
   eraseNote: 'This deletes the agent’s key and chain from this browser.',
-  eraseTitle: (name: string) => `Erase ${name}?`,
+  eraseTitle: (name: string) => `Erase ${isolate(name)}?`,
   eraseText:
     'This agent’s key, votes and blocks will be deleted from this browser. You can restore the agent only if you have saved its key.',
   newNetwork: 'Start a new room here',

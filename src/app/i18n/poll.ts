@@ -1,5 +1,6 @@
 /** Text for the poll on the Live screen. */
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 export const pollText = {
   heading: 'Ask the room',
@@ -9,7 +10,7 @@ export const pollText = {
   more: 'Add an answer',
   send: 'Ask',
   sent: 'Your question will appear with the next block.',
-  asks: (name: string) => `${name} asks the room`,
+  asks: (name: string) => `${isolate(name)} asks the room`,
   votes: (n: number) => plural(n, 'answer'),
   yours: 'your answer',
   answered: 'Your answer will be counted in the next block. You can still change it.',

@@ -1,5 +1,6 @@
 /** Text for the Proof screen. */
 import type { StepKind } from '../../core/proofs/checkProofFile'
+import { isolate } from '../../core/text/direction'
 
 export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'sets' | 'signatures' | 'link' | 'trust'
 
@@ -46,7 +47,7 @@ export const proofText = {
     state: (path: string) => `${path} has the value shown below`
   },
   value: 'What is proved',
-  agentBalance: (name: string | null, amount: string) => `${name ?? 'This agent'} has ${amount}`,
+  agentBalance: (name: string | null, amount: string) => `${isolate(name ?? 'This agent')} has ${amount}`,
   ladder: 'From the value to the first block',
   back: 'Step back',
   next: 'Next step',

@@ -1,4 +1,6 @@
 /** Text for the "check" link beside a value, which opens the proof of that value. */
+import { isolate } from '../../core/text/direction'
+
 export const proofLinkText = {
   label: 'check',
   of: (what: string) => `check ${what}`,
@@ -6,7 +8,7 @@ export const proofLinkText = {
   transaction: 'this transaction',
   validators: 'the list of validators',
   head: 'the newest final block',
-  balanceOf: (name: string) => `the balance of ${name}`,
-  agent: (name: string) => `the on-chain record of ${name}`,
+  balanceOf: (name: string) => `the balance of ${isolate(name)}`,
+  agent: (name: string) => `the on-chain record of ${isolate(name)}`,
   drama: 'this list'
 }

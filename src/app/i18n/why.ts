@@ -1,8 +1,9 @@
 /** Text for the answers in the "Why?" panel. */
 import { listed, plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
-const possessive = (name: string, mine: boolean) => (mine ? 'your' : `${name}’s`)
+const possessive = (name: string, mine: boolean) => (mine ? 'your' : `${isolate(name)}’s`)
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 const votes = (have: number, all: number) => `${have} of ${plural(all, 'vote')}`
 /** Times older than this are shown with their date, because the time alone could mean yesterday. */
@@ -41,10 +42,10 @@ export const whyText = {
     waits: (name: string, mine: boolean) => `Why is ${possessive(name, mine)} block not final yet?`,
     lost: (name: string, mine: boolean) => `Why did ${possessive(name, mine)} block lose?`,
     sent: (count: number, name: string, mine: boolean) =>
-      count > 1 ? `${count} blocks were proposed.` : `${mine ? 'You' : name} proposed a block.`,
+      count > 1 ? `${count} blocks were proposed.` : `${mine ? 'You' : isolate(name)} proposed a block.`,
     offer: 'These blocks compete for the same position in the chain, and only one can win.',
     place: (name: string, mine: boolean, rank: number) =>
-      `${mine ? 'You were' : `${name} was`} ranked ${NTH[rank] ?? `number ${rank + 1}`} among the proposers.`,
+      `${mine ? 'You were' : `${isolate(name)} was`} ranked ${NTH[rank] ?? `number ${rank + 1}`} among the proposers.`,
     counted: (have: number, all: number) => `The block was finalised with ${votes(have, all)}.`,
     countedNote:
       'These validators sent a commit vote, the second of the two votes on a block. Any other nodes were offline, are not validators yet, or voted after the quorum was reached.',
@@ -71,7 +72,7 @@ export const whyText = {
     other: (name: string, mine: boolean) => `${capital(possessive(name, mine))} block became final at this height.`,
     one: 'Only one block can be final at each height. The transactions of the losing block are not lost, and can be included in a later block.',
     twice: (name: string, mine: boolean) =>
-      `${mine ? 'You' : name} signed two different blocks for the same height (equivocation), which disqualifies a proposer from the round.`,
+      `${mine ? 'You' : isolate(name)} signed two different blocks for the same height (equivocation), which disqualifies a proposer from the round.`,
     twiceNote:
       'Both blocks are signed with the same key. Any node can submit them as proof, and the proposer then loses its place as a validator.'
   },
@@ -87,12 +88,12 @@ export const whyText = {
     here: (have: number, all: number) => `Online validators hold ${votes(have, all)}.`,
     tooFewVote: 'Enough validators are online, but too few of them are voting.',
     called: (name: string) =>
-      `${name} started a recovery to replace missing validators, but went offline before finishing it.`,
+      `${isolate(name)} started a recovery to replace missing validators, but went offline before finishing it.`,
     calledNote:
       'A recovery replaces missing validators. Until it finishes, the other validators promise not to vote. Otherwise the room could finalise two conflicting chains.',
     then: 'When enough validators are online, the waiting blocks become final automatically.',
     ask: (names: string[], more: number) => `Ask ${listed(names, more)} to reopen the page or wake their device.`,
-    bringBack: (name: string) => `Ask the person who runs ${name} to start it again.`,
+    bringBack: (name: string) => `Ask the person who runs ${isolate(name)} to start it again.`,
     openTab:
       'Open another tab. The missing validators are tabs that you closed, and each new tab restarts one of them.',
     cut: 'You cut yourself off, so your node cannot send or receive votes.',
@@ -109,13 +110,13 @@ export const whyText = {
     waitingFor: (names: string[], more: number) => `Waiting for ${listed(names, more)}.`,
     you: 'You opened this room, so you can force a restart without the missing validators. Any blocks that they finalised without you would be lost.',
     authorityCanRestart: (name: string) =>
-      `${name} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
+      `${isolate(name)} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
     authorityRecovers: (name: string) =>
-      `${name} opened this room and can replace the missing validators automatically. First, enough online validators must promise to stop voting, so that the missing ones cannot finalise a competing chain. If too few promise, the room pauses until the missing ones return or its operator forces a restart.`,
+      `${isolate(name)} opened this room and can replace the missing validators automatically. First, enough online validators must promise to stop voting, so that the missing ones cannot finalise a competing chain. If too few promise, the room pauses until the missing ones return or its operator forces a restart.`,
     whenBack: (name: string) =>
-      `${name} opened this room and is offline. The room resumes when enough validators return. Once ${name} is back, that node may be able to replace the missing validators.`,
+      `${isolate(name)} opened this room and is offline. The room resumes when enough validators return. Once ${isolate(name)} is back, that node may be able to replace the missing validators.`,
     nextTab: (name: string) =>
-      `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
+      `${isolate(name)} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
     noAuthority: 'This room has no authority that could restart it, so it must wait for the missing validators.',
     leaks: (heights: number) =>
       `After ${heights} consecutive blocks that are not final, the online validators can continue without the others. Validators that were only disconnected may then end up on a different chain.`,
@@ -130,7 +131,7 @@ export const whyText = {
       height === 0 ? 'You founded this room.' : `You became a member in block #${height}.`,
     registering: 'Your registration is waiting to be included in a block.',
     registeringNote: 'Registration takes a block or two.',
-    invited: (name: string) => `${name} has to invite you first.`,
+    invited: (name: string) => `${isolate(name)} has to invite you first.`,
     invitedNote:
       'This room is by invitation only. Send the public key from your Node screen to the person who runs the room.',
     makes: 'You can propose blocks.',

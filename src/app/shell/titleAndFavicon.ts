@@ -5,12 +5,13 @@
 import type { Status } from '../../bridge/views'
 import { t } from '../i18n'
 import type { Avatar } from '../ui/avatars/avatars'
+import { isolate } from '../../core/text/direction'
 
 /** @param status the running node's status, or null if this tab is not a node */
 export function updateTitleAndFavicon(document: Document, status: Status | null, avatar: Avatar): void {
   // The title omits the height, because hidden tabs get no updates and every title change repaints
   // the browser window.
-  const title = status ? `${status.name} · ${t.title}` : `${t.title}: ${t.tagline}`
+  const title = status ? `${isolate(status.name)} · ${t.title}` : `${t.title}: ${t.tagline}`
   // Assigning even an unchanged title makes the browser notify its window.
   if (document.title !== title) document.title = title
   const icon = document.querySelector<HTMLLinkElement>('link[rel="icon"]')

@@ -7,7 +7,7 @@
 
 <span class="agent">
   <Avatar {publicKey} />
-  <span class="name" translate="no">{name}</span>
+  <span class="name" translate="no" dir="auto">{name}</span>
   {#if mine}<span class="you">{t.you}</span>{/if}
 </span>
 

@@ -17,14 +17,12 @@ import {
   LAYER_STICKER,
   LAYER_STROKE,
   LAYER_TEXT,
-  LAYER_TEXT_RULE,
   PALETTE_SIZE,
-  TEXT_RULE,
   TEXT_STYLES
 } from './memeRecipe'
 import type { Layer, MemeContent, Recipe } from './memeRecipe'
 import { TYPED_TEXT } from '../testing/typedText'
-import { checkMemeText, sanitiseMemeText } from './memeText'
+import { checkMemeText, LAYER_TEXT_RULE, sanitiseMemeText, TEXT_RULE } from './memeText'
 
 const natural = (max: number) => fc.integer({ min: 0, max })
 const commonFields = (kind: number) => ({

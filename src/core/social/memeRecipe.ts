@@ -14,8 +14,7 @@ import { fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { ByteListType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
 import type { ValueOf } from '../encoding/ssz'
-import { checkMemeText } from './memeText'
-import type { TextRule } from './memeText'
+import { checkMemeText, LAYER_TEXT_RULE, TEXT_RULE } from './memeText'
 
 /** Format numbers, matching `MEME_FORMATS`. A remix is a picture that references a parent meme. */
 export const FORMAT_TEXT = 1
@@ -51,17 +50,9 @@ export const LAYER_SIZES: Readonly<Record<number, readonly [min: number, max: nu
   [LAYER_STROKE]: [4, 120]
 }
 
-/** Limits for a text layer. Six lines still fit on a phone. */
-export const LAYER_TEXT_RULE: TextRule = { maxLength: 160, maxLines: 6 }
-/** Limits for a text-only meme: a long post, with as many lines as the canvas can show legibly. */
-export const TEXT_RULE: TextRule = { maxLength: 1000, maxLines: 24 }
 /** The grid of the `ascii` format: as tall as a classic terminal, but narrow enough for a phone. */
 export const ASCII_COLUMNS = 48
 export const ASCII_ROWS = 24
-/** Limits for a caption, which is short enough to be read aloud with the picture. */
-export const CAPTION_RULE: TextRule = { maxLength: 280, maxLines: 4 }
-/** Limits for a tag, which is one word or a short phrase. */
-export const TAG_RULE: TextRule = { maxLength: 24, maxLines: 1 }
 
 const U8 = new UintNumberType(1)
 const U16 = new UintNumberType(2)

@@ -74,6 +74,15 @@ export interface TextRule {
   readonly maxLines: number
 }
 
+/** Limits for a text layer. Six lines still fit on a phone. */
+export const LAYER_TEXT_RULE: TextRule = { maxLength: 160, maxLines: 6 }
+/** Limits for a text-only meme: a long post, with as many lines as the canvas can show legibly. */
+export const TEXT_RULE: TextRule = { maxLength: 1000, maxLines: 24 }
+/** Limits for a caption, which is short enough to be read aloud with the picture. */
+export const CAPTION_RULE: TextRule = { maxLength: 280, maxLines: 4 }
+/** Limits for a tag, which is one word or a short phrase. */
+export const TAG_RULE: TextRule = { maxLength: 24, maxLines: 1 }
+
 /** Returns the reason why the text cannot be displayed to other users, or null if it is valid. */
 export function checkMemeText(text: string, { maxLength, maxLines }: TextRule): Failure | null {
   let length = 0

@@ -5,7 +5,6 @@
 import type { MemeContentView, MemeDraft, MemeLayer, TextStyle } from '../../bridge/memes'
 import { fromHex, fromUtf8, utf8 } from '../../core/encoding/bytes'
 import {
-  CAPTION_RULE,
   decodeContent,
   encodeContent,
   FORMAT_ASCII,
@@ -15,13 +14,17 @@ import {
   LAYER_STICKER,
   LAYER_STROKE,
   LAYER_TEXT,
-  LAYER_TEXT_RULE,
-  ORIGIN,
-  TAG_RULE,
-  TEXT_RULE
+  ORIGIN
 } from '../../core/social/memeRecipe'
 import type { Layer, MemeContent, Recipe } from '../../core/social/memeRecipe'
-import { checkMemeText, sanitiseMemeText } from '../../core/social/memeText'
+import {
+  CAPTION_RULE,
+  checkMemeText,
+  LAYER_TEXT_RULE,
+  sanitiseMemeText,
+  TAG_RULE,
+  TEXT_RULE
+} from '../../core/social/memeText'
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'

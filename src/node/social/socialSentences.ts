@@ -6,6 +6,7 @@ import type { Transaction } from '../../core/schema'
 import { memeId, MEME_FORMATS, REACTIONS } from '../../core/state/memes'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
 import type { FeedEntry } from '../views/eventFeed'
+import { isolate } from '../../core/text/direction'
 
 /** Returns the hex id of the meme that a transaction publishes or reacts to, or null. */
 export function memeIdOf({ kind, payload }: Transaction): string | null {
@@ -70,8 +71,9 @@ export function socialFeedEntry(
   height: number,
   hash: string,
   transaction: Transaction,
-  nameOf: (publicKey: Uint8Array) => string
+  plainNameOf: (publicKey: Uint8Array) => string
 ): FeedEntry {
+  const nameOf = (publicKey: Uint8Array): string => isolate(plainNameOf(publicKey))
   const { sender, kind } = transaction
   const text = `#${height}: ${socialSentence(transaction, nameOf(sender), nameOf)}.`
   const entry: FeedEntry = { kind: 'social', text, height, hash, agents: [toHex(sender)] }
@@ -90,7 +92,7 @@ export function socialSentence(
       if (!meme.ok) return `${sender} publishes a meme`
       const format = MEME_FORMATS.find(({ number }) => number === meme.value.format)?.name ?? 'meme'
       const caption = fromUtf8(meme.value.caption) ?? ''
-      return `${sender} publishes a meme (${format})${caption === '' ? '' : `: “${caption}”`}`
+      return `${sender} publishes a meme (${format})${caption === '' ? '' : `: “${isolate(caption)}”`}`
     }
     case TX_REACT: {
       const reaction = decode(ReactPayload, payload)

@@ -16,6 +16,7 @@ import type { NodeCore } from '../full/nodeCore'
 import { describeTransaction } from './transactionSentences'
 import { nameOf } from './nodeViews'
 import type { FoundBlock } from '../full/findBlock'
+import { abbreviate } from '../../core/text/graphemes'
 
 /** Longer values are truncated so that they fit on one line on a phone. */
 const MAX_VALUE_CHARS = 80
@@ -105,7 +106,7 @@ function formatValue(field: string, value: unknown): string | null {
   if (value === null || value === undefined) return null
   if (field === 'trust' && typeof value === 'number') return String(value - TRUST_OFFSET)
   const text = plainText(field, value)
-  return text.length > MAX_VALUE_CHARS ? `${text.slice(0, MAX_VALUE_CHARS)}…` : text
+  return abbreviate(text, MAX_VALUE_CHARS)
 }
 
 function plainText(field: string, value: unknown): string {

@@ -9,6 +9,9 @@ import { socialFeedEntry } from '../social/socialSentences'
 import { EventFeed } from './eventFeed'
 import type { FeedEntry } from './eventFeed'
 import { nameOf } from './nodeViews'
+import { isolate } from '../../core/text/direction'
+
+const nameInSentence = (core: NodeCore, publicKey: Uint8Array): string => isolate(nameOf(core, publicKey))
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 
@@ -121,7 +124,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'evidence':
       return {
         kind: 'evidence',
-        text: `${nameOf(core, event.proposer)} signed two conflicting ${event.what} for #${event.height}. That is evidence of misbehaviour.`,
+        text: `${nameInSentence(core, event.proposer)} signed two conflicting ${event.what} for #${event.height}. That is evidence of misbehaviour.`,
         height: event.height,
         hash: event.hash,
         agents: [toHex(event.proposer)]
@@ -129,7 +132,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'penalised':
       return {
         kind: 'evidence',
-        text: `${nameOf(core, event.agent)} lost the right to vote for signing conflicting messages.`,
+        text: `${nameInSentence(core, event.agent)} lost the right to vote for signing conflicting messages.`,
         height: event.height,
         agents: [toHex(event.agent)]
       }
@@ -142,7 +145,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'registered':
       return {
         kind: 'joined',
-        text: `${nameOf(core, event.agent)} joined.`,
+        text: `${nameInSentence(core, event.agent)} joined.`,
         height: event.height,
         agents: [toHex(event.agent)]
       }
@@ -152,8 +155,8 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
       // node, with or without a link to this node.
       const staysAsLightNode = core.peers.all().some(({ light, publicKey }) => light && publicKey === key)
       const text = staysAsLightNode
-        ? `${nameOf(core, event.agent)} is now a light node and no longer votes.`
-        : `${nameOf(core, event.agent)} no longer votes.`
+        ? `${nameInSentence(core, event.agent)} is now a light node and no longer votes.`
+        : `${nameInSentence(core, event.agent)} no longer votes.`
       return { kind: 'left', text, height: event.height, agents: [key] }
     }
     case 'social':
@@ -181,7 +184,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'refused-block':
       return {
         kind: 'warning',
-        text: `Rejected a block from ${nameOf(core, event.proposer)} because it breaks the rules (${event.failure.code}).`,
+        text: `Rejected a block from ${nameInSentence(core, event.proposer)} because it breaks the rules (${event.failure.code}).`,
         height: event.height,
         hash: event.hash
       }
@@ -277,7 +280,7 @@ function describeOpinion(
   const worst = opinion.reasons.find(({ points }) => points < 0)
   const name = worst === undefined ? null : reasonName(worst.code)
   const cause = name === null ? undefined : DISAPPROVAL_REASONS[name]
-  const text = `${nameOf(core, validatorKey)} disapproves of your block #${height}${cause === undefined ? '' : ` because ${cause}`}.`
+  const text = `${nameInSentence(core, validatorKey)} disapproves of your block #${height}${cause === undefined ? '' : ` because ${cause}`}.`
   return { kind: 'opinion', text, height, hash, agents: [toHex(validatorKey)] }
 }
 
@@ -291,7 +294,7 @@ function describeFinalBlock(
   const final = core.tree.get(hash)?.checkpointHeight === undefined ? 'final' : 'final by checkpoint'
   if (audience === 'owner' && toHex(proposer) === self)
     return { kind: 'won', text: `Your block #${height} is ${final}: you were ranked ${ordinal(rank)}.`, ...about }
-  const text = `Block #${height} is ${final}: ${nameOf(core, proposer)} was ranked ${ordinal(rank)}`
+  const text = `Block #${height} is ${final}: ${nameInSentence(core, proposer)} was ranked ${ordinal(rank)}`
   const own = core.tree.at(height).find(entry => toHex(entry.header.proposer) === self)
   if (audience === 'onlooker' || own === undefined) return { kind: 'final', text: `${text}.`, ...about }
   return { kind: 'lost', text: `${text}, you were ranked ${ordinal(own.header.rank)}.`, ...about }

@@ -5,10 +5,10 @@ import { transactionKinds, TX_TRANSFER, TX_UPGRADE } from '../../core/transactio
 import { describeTransaction } from './transactionSentences'
 
 const [ada, bob] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
-const sentenceOf = (kind, payload) =>
+const sentenceOf = (kind, payload, names = ['Ada', 'Bob']) =>
   describeTransaction(
     { kind, sender: ada, nonce: 0, fee: 0n, payload, signature: new Uint8Array(64) },
-    key => (key[0] === 1 ? 'Ada' : 'Bob'),
+    key => names[key[0] - 1],
     4
   )
 
@@ -19,6 +19,11 @@ describe('describeTransaction', () => {
 
   it('names the amount and recipient of a transfer', () => {
     expect(sentenceOf(TX_TRANSFER, encode(TransferPayload, { to: bob, amount: 5250n }))).toBe('Ada sends 5.25 to Bob')
+  })
+
+  it('isolates right-to-left names, so that the amount stays between them', () => {
+    const payload = encode(TransferPayload, { to: bob, amount: 5000n })
+    expect(sentenceOf(TX_TRANSFER, payload, ['שרה', 'علی 2'])).toBe('\u2068שרה\u2069 sends 5 to \u2068علی 2\u2069')
   })
 
   it('describes every kind even if its payload is malformed', () => {

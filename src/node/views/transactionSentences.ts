@@ -12,6 +12,7 @@ import type { TransactionName, TransactionPayload } from '../../core/transaction
 import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '../../core/transactions/social'
 import { socialSentence } from '../social/socialSentences'
 import { modeName } from './nodeViews'
+import { isolate } from '../../core/text/direction'
 
 interface SentenceContext {
   readonly transaction: Transaction
@@ -36,7 +37,8 @@ function formatAmount(thousandths: bigint): string {
 const feedSentence: Sentence<unknown> = ({ transaction, sender, nameOf }) => socialSentence(transaction, sender, nameOf)
 
 const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<N>> } = {
-  register: (_, payload) => `A new agent registers as ${(payload && nameFromBytes(payload.name)) ?? 'nameless'}`,
+  register: (_, payload) =>
+    `A new agent registers as ${isolate((payload && nameFromBytes(payload.name)) ?? 'nameless')}`,
   transfer: ({ sender, nameOf }, payload) =>
     payload ? `${sender} sends ${formatAmount(payload.amount)} to ${nameOf(payload.to)}` : `${sender} sends a transfer`,
   heartbeat: ({ sender }) => `${sender} sends a heartbeat`,
@@ -55,7 +57,8 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
     payload?.on === 0 ? `${sender} opts out of proposing blocks` : `${sender} opts in to proposing blocks`,
   plot: ({ sender }, payload) =>
     payload ? `${sender} registers disk space: a plot file of ${payload.leaves} values` : `${sender} registers a plot`,
-  invite: ({ sender }, payload) => `${sender} invites ${(payload && nameFromBytes(payload.name)) ?? 'a new member'}`,
+  invite: ({ sender }, payload) =>
+    `${sender} invites ${isolate((payload && nameFromBytes(payload.name)) ?? 'a new member')}`,
   configure: ({ sender, epochLength }, payload) => {
     if (!payload) return `${sender} changes the rules`
     const { config, epoch } = payload
@@ -92,7 +95,7 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
     const action = payload && decode(PollAction, payload.action)
     if (!action?.ok) return `${sender} performs a custom action`
     return action.value.step === POLL_ASK
-      ? `${sender} asks the room: ${fromUtf8(action.value.question) ?? ''}`
+      ? `${sender} asks the room: ${isolate(fromUtf8(action.value.question) ?? '')}`
       : `${sender} answers the room’s poll`
   },
   upgrade: ({ sender }, payload) =>
@@ -105,9 +108,10 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
 
 export function describeTransaction(
   transaction: Transaction,
-  nameOf: (publicKey: Uint8Array) => string,
+  plainNameOf: (publicKey: Uint8Array) => string,
   epochLength: number
 ): string {
+  const nameOf = (publicKey: Uint8Array): string => isolate(plainNameOf(publicKey))
   const sender = nameOf(transaction.sender)
   const kind = transactionKindOf(transaction.kind)
   if (kind === undefined) return `${sender} sends a transaction of unknown kind ${transaction.kind}`

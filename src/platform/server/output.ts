@@ -4,7 +4,7 @@
  */
 
 /** Line breaks and tabs become a space, direction controls are dropped, other controls are escaped. */
-export const asOneLine = (text: string): string =>
+const asOneLine = (text: string): string =>
   text
     .replaceAll(/[\t\n\v\f\r\u0085\p{Zl}\p{Zp}]+/gu, ' ')
     .replaceAll(/\p{Bidi_Control}/gu, '')

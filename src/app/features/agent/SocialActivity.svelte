@@ -62,7 +62,7 @@
           >
           <tbody>
             {#each social.preferences as { publicKey, name, personality, approvals, rejections } (publicKey)}
-              <tr><td>{name}</td><td>{personality}</td><td>{text.opinions(approvals, rejections)}</td></tr>
+              <tr><td><bdi>{name}</bdi></td><td>{personality}</td><td>{text.opinions(approvals, rejections)}</td></tr>
             {/each}
           </tbody>
         </table>

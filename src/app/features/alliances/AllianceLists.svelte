@@ -11,6 +11,7 @@
   import ProofLink from '../proofs/ProofLink.svelte'
   import { shortHash } from '../../ui/format'
   import TermsSummary from './TermsSummary.svelte'
+  import { isolate } from '../../../core/text/direction'
 
   /** Lists offers and alliances grouped by status, with the actions available for each. */
   let { alliances, disputable }: { alliances: AllianceView[]; disputable: DisputableView[] } = $props()
@@ -85,7 +86,9 @@
               />{/each}
           </p>
           <p class="small">
-            {allianceText.propose.purposes[alliance.purpose]}{alliance.label === '' ? '' : `: ${alliance.label}`}
+            {allianceText.propose.purposes[alliance.purpose]}{alliance.label === ''
+              ? ''
+              : `: ${isolate(alliance.label)}`}
             <span class="muted">
               {#if status === 'offered'}· {text.signedBy(
                   alliance.members.filter(member => member.signed).length,

@@ -73,7 +73,8 @@
         <dt>{i === 0 ? text.first : text.second}</dt>
         <dd>
           {text.disputed[conflict.kind][i]}
-          {#if side.label}“{side.label}”{/if} <code>{shortHash(side.id)}</code>{#if conflict.kind === 'clash'}<ProofLink
+          {#if side.label}“<bdi>{side.label}</bdi>”{/if}
+          <code>{shortHash(side.id)}</code>{#if conflict.kind === 'clash'}<ProofLink
               subject={`alliance/${side.id}`}
               what={text.proofOfAlliance}
             />{/if}

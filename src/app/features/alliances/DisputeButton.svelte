@@ -50,7 +50,7 @@
 {/if}
 {#if isConfirming}
   <Dialog title={text.title} publicKey={fact.subject.publicKey} onclose={() => (isConfirming = false)}>
-    <p><strong translate="no">{fact.subject.name}</strong>: {text.kind[fact.kind]}</p>
+    <p><strong translate="no" dir="auto">{fact.subject.name}</strong>: {text.kind[fact.kind]}</p>
     <p>{text.explain}</p>
     <p>{text.ifUpheld[fact.kind](fact.subject.name)}</p>
     <p class="small muted">{text.never}: {text.neverText}</p>

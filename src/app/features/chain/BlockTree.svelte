@@ -13,6 +13,7 @@
   import { statusText } from './blockStatusText'
   import type { TreeCell, TreeRow } from './treeLayout'
   import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { isolate } from '../../../core/text/direction'
 
   /**
    * Draws the block tree with each child above its parent, newest first. Lane 0 holds the head's
@@ -58,8 +59,8 @@
             data-status={status}
             data-mine={me === cell.block.proposer}
             style:left="{cell.lane * LANE_PX + (LANE_PX - 44) / 2}px"
-            aria-label="{t.block(row.height)}, {cell.block.proposerName}, {statusText(cell.block, status)}"
-            title="{cell.block.proposerName}, {statusText(cell.block, status)}"
+            aria-label="{t.block(row.height)}, {isolate(cell.block.proposerName)}, {statusText(cell.block, status)}"
+            title="{isolate(cell.block.proposerName)}, {statusText(cell.block, status)}"
           >
             <Avatar publicKey={cell.block.proposer} size="18px" /><span
               class="sign"
@@ -71,7 +72,7 @@
       </div>
       <p class="about">
         {#if main}
-          <strong translate="no">{main.block.proposerName}</strong>
+          <strong translate="no" dir="auto">{main.block.proposerName}</strong>
           <span class="muted"
             >{statusText(main.block, main.block.status)}{#if row.hidden > 0}, <span aria-hidden="true"
                 >{chainText.hidden(row.hidden)}</span

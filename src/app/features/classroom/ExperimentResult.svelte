@@ -60,7 +60,7 @@
     <section class={{ many: question.options.length > MAX_OPTIONS_IN_COLUMN }}>
       <div class="title">
         <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
-        {#if outcome}<p class="small">{question.text}</p>{/if}
+        {#if outcome}<p class="small"><bdi>{question.text}</bdi></p>{/if}
       </div>
       {#each question.options as option, i (i)}
         {@const isRight = counts !== null && i === correctIndex}

@@ -23,7 +23,7 @@
         {@const isServer = publicKey === board.server.publicKey}
         <li>
           <Avatar known={avatarAt(place)} size="44px" eyes="open" />
-          {#if isServer || !board.namesHidden}<strong class="small" translate="no">{name}</strong>{/if}
+          {#if isServer || !board.namesHidden}<strong class="small" translate="no" dir="auto">{name}</strong>{/if}
           {#if isServer}<span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>{/if}
         </li>
       {/each}

@@ -102,7 +102,7 @@
               onpointercancel={() => (drag = null)}
               onclick={event => press(event, student.publicKey, 1 - i)}
               ><Avatar known={avatarAt(student.place)} size="28px" eyes={eyesOf(student)} />
-              <span translate="no">{student.name}</span></button
+              <span translate="no" dir="auto">{student.name}</span></button
             >
           </li>
         {/each}

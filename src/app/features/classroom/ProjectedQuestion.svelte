@@ -13,7 +13,7 @@
 </script>
 
 <div class={{ compact: isCompact, long: isLong }}>
-  {#if isCompact}<p>{question.text}</p>{/if}
+  {#if isCompact}<p><bdi>{question.text}</bdi></p>{/if}
   <ol class="options">
     {#each question.options as option, i (i)}<li><span>{String.fromCharCode(65 + i)}</span> {option}</li>{/each}
   </ol>

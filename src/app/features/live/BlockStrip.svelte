@@ -81,7 +81,7 @@
           </span>
           <span class="maker struck"
             ><Avatar publicKey={block.proposer} size="20px" />
-            <span class="name" translate={isMine(block.proposer) ? 'yes' : 'no'}
+            <span class="name" dir="auto" translate={isMine(block.proposer) ? 'yes' : 'no'}
               >{isMine(block.proposer) ? t.you : block.proposerName}</span
             ></span
           >

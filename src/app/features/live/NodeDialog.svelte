@@ -7,6 +7,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import PeerActions from './PeerActions.svelte'
   import Dialog from '../../ui/Dialog.svelte'
+  import { isolate } from '../../../core/text/direction'
 
   /** Shows the identity and status of one node on the ring, and the actions available for it. */
   let { node, onclose }: { node: RingNode; onclose: () => void } = $props()
@@ -28,7 +29,7 @@
   }
 </script>
 
-<Dialog title={node.name} publicKey={node.publicKey} {onclose}>
+<Dialog title={isolate(node.name)} publicKey={node.publicKey} {onclose}>
   {#if session.live && !node.mine && node.index === null}<PeerActions {node} {onclose} />{/if}
   <dl class="stack">
     <div>

@@ -42,7 +42,7 @@
   <section class="card stack" aria-labelledby="{id}-title">
     {#if poll}
       <h2 id="{id}-title">
-        <span class="small muted">{text.asks(poll.askedBy)}</span> <span class="below">{poll.question}</span>
+        <span class="small muted">{text.asks(poll.askedBy)}</span> <span class="below"><bdi>{poll.question}</bdi></span>
       </h2>
       <ul class="stack">
         {#each poll.options as option, i (i)}
@@ -53,7 +53,7 @@
               aria-pressed={option.mine}
               disabled={remainingBlocks === 0}
               onclick={() => submit({ kind: 'answer', option: i }, text.answered)}
-              >{option.text}{#if option.mine}<span class="visually-hidden">, {text.yours}</span>{/if}</button
+              ><bdi>{option.text}</bdi>{#if option.mine}<span class="visually-hidden">, {text.yours}</span>{/if}</button
             >
             <Bar share={totalVotes === 0 ? 0 : option.votes / totalVotes} />
             <span class="small">{text.votes(option.votes)}</span>
@@ -68,9 +68,17 @@
         <form class="stack" onsubmit={ask}>
           <p class="muted small">{text.lead}</p>
           <label for="{id}-question">{text.question}</label>
-          <input id="{id}-question" maxlength={MAX_QUESTION_LENGTH} required autocomplete="off" bind:value={question} />
+          <input
+            id="{id}-question"
+            dir="auto"
+            maxlength={MAX_QUESTION_LENGTH}
+            required
+            autocomplete="off"
+            bind:value={question}
+          />
           {#each options as _, i (i)}
             <input
+              dir="auto"
               maxlength={MAX_OPTION_LENGTH}
               required={i < 2}
               autocomplete="off"

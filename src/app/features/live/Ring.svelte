@@ -16,6 +16,7 @@
   import RingCanvas from './RingCanvas.svelte'
   import PartitionLine from './PartitionLine.svelte'
   import VoteDots from './VoteDots.svelte'
+  import { isolate } from '../../../core/text/direction'
 
   /**
    * Draws the nodes in a ring around the clock, with the proposals for the next block in the
@@ -278,12 +279,12 @@
               class={{ off: !node.online || node.cut, mine: node.mine && session.live, observer: !node.validator }}
               onclick={() => onpick(node)}
               title={node.name}
-              aria-label="{node.name}, {stateOf(node)}"
+              aria-label="{isolate(node.name)}, {stateOf(node)}"
               {@attach animateJoin}
             >
               <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
-            <span class="name" aria-hidden="true" translate="no">{node.name}</span>
+            <span class="name" aria-hidden="true" translate="no" dir="auto">{node.name}</span>
           </li>
         {/each}
         {#if onjoin && nodes.length > 0}

@@ -3,6 +3,7 @@
  */
 import type { AgentView, BlockView, EventView, Hex } from '../../../bridge/views'
 import { liveText } from '../../i18n/live'
+import { isolate } from '../../../core/text/direction'
 
 export interface RecentEvent {
   seq: number
@@ -66,6 +67,6 @@ function textOf(
 function addressUser(sentence: string, userName: string): string {
   const offer = /^([^“]* proposes an alliance to )(.*)\.$/.exec(sentence)
   if (offer === null) return sentence
-  const recipients = `, ${offer[2]}, `.replace(`, ${userName}, `, ', you, ').slice(2, -2)
+  const recipients = `, ${offer[2]}, `.replace(`, ${isolate(userName)}, `, ', you, ').slice(2, -2)
   return `${offer[1]}${recipients}.`
 }

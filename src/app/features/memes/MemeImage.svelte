@@ -2,6 +2,7 @@
   import type { MemeContentView } from '../../../bridge/memes'
   import { describeMeme } from './describeMeme'
   import { thumbnailOf, type PictureUse } from './thumbnails'
+  import { isolate } from '../../../core/text/direction'
 
   /** Renders a meme as an image, with a text description for screen readers. */
   let {
@@ -28,7 +29,7 @@
   }
 </script>
 
-<div role="img" aria-label="{describeMeme(content)}{caption === '' ? '' : ` ${caption}`}">
+<div role="img" aria-label="{describeMeme(content)}{caption === '' ? '' : ` ${isolate(caption)}`}">
   <canvas {@attach show} width="1" height="1"></canvas>
 </div>
 

@@ -9,6 +9,7 @@ import type { Shape } from './art/shapes'
 import { stickerOf } from './art/stickers'
 import { templateOf } from './art/templates'
 import { MONO, SANS } from './font'
+import { directionOf } from '../../../core/text/direction'
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
@@ -115,6 +116,7 @@ function paintText(context: Context, layer: TextLayer): void {
     context.roundRect(-width / 2 - pad, -height / 2 - pad * 0.6, width + 2 * pad, height + pad * 1.2, pad)
     context.fill()
   }
+  context.direction = directionOf(layer.text)
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.lineJoin = 'round'
@@ -204,6 +206,7 @@ function paintPlain(context: Context, format: 'text' | 'ascii', text: string): v
   context.fillRect(0, 0, CANVAS_UNITS, CANVAS_UNITS)
   context.fillStyle = colourOf(format === 'ascii' ? 8 : INK)
   context.textBaseline = 'middle'
+  context.direction = directionOf(text)
   const available = CANVAS_UNITS - 4 * MARGIN
   for (let size = 110; ; size -= 4) {
     context.font = format === 'ascii' ? `600 ${size}px ${MONO}` : `700 ${size}px ${SANS}`

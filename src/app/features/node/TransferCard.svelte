@@ -4,6 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { shortHash } from '../../ui/format'
   import AmountForm from './AmountForm.svelte'
+  import { isolate } from '../../../core/text/direction'
 
   /** Sends an amount to an agent, which the user selects by name or identifies by public key. */
   const { session } = useApp()
@@ -34,7 +35,7 @@
         <select id="transfer-to" bind:value={chosen}>
           <option value="" disabled>{nodeText.transferPick}</option>
           {#each agents as agent (agent.publicKey)}<option value={agent.publicKey}
-              >{agent.name} ({shortHash(agent.agentId)})</option
+              >{isolate(agent.name)} ({shortHash(agent.agentId)})</option
             >{/each}
           <option value={OTHER}>{nodeText.transferOther}</option>
         </select>

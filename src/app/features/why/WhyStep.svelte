@@ -34,7 +34,7 @@
         {#each participants.slice(0, MAX_AVATARS) as participant (participant.publicKey)}
           <li class:yes={participant.done}>
             <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
-            <span class="name" translate="no">{participant.name}</span>
+            <span class="name" translate="no" dir="auto">{participant.name}</span>
             {#if participant.note}<span class="note">{participant.done ? '✓ ' : ''}{participant.note}</span>{/if}
           </li>
         {/each}

@@ -216,7 +216,8 @@
             : 'open'}
         gaze={gazeFrom(place)}
       />
-      {#if !isCompact}<span class={{ above: isAbove }}><b>{trace.room.names[node]}</b> {statusOf(node)}</span>{/if}
+      {#if !isCompact}<span class={{ above: isAbove }}><b dir="auto">{trace.room.names[node]}</b> {statusOf(node)}</span
+        >{/if}
     </button>
   {/each}
   {#if narration.quip !== null && !isCompact && playback.chosen === null && !layout.isTall}

@@ -17,7 +17,7 @@
         class="gone muted">{text.gone}</span
       >{/if}
   </a>
-  {#if meme.caption !== ''}<p class="caption">{meme.caption}</p>{/if}
+  {#if meme.caption !== ''}<p class="caption" dir="auto">{meme.caption}</p>{/if}
   <p class="who">
     <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
     <a class="small" href={blockHref(meme.height)}>{text.block(meme.height)}</a>

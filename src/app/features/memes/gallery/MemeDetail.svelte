@@ -64,7 +64,7 @@
       {:else}<p class="muted">{text.gone}</p>{/if}
     </div>
     <div class="facts stack wide">
-      {#if meme.caption !== ''}<p class="caption">{meme.caption}</p>{/if}
+      {#if meme.caption !== ''}<p class="caption" dir="auto">{meme.caption}</p>{/if}
       <p>
         <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
         <a class="id" href={blockHref(meme.height)}>{text.block(meme.height)}</a>

@@ -5,6 +5,8 @@
   import { LAYER_SIZE_RANGES } from './pictureEdits'
   import type { StudioState } from './studioState.svelte'
   import PalettePicker from './PalettePicker.svelte'
+  import { LAYER_TEXT_RULE } from '../../../../core/social/memeText'
+  import TextLimitNote from './TextLimitNote.svelte'
 
   /** Controls for the selected layer's text, style, size, rotation, position and colour. */
   let { studio, layer }: { studio: StudioState; layer: MemeLayer } = $props()
@@ -30,9 +32,11 @@
       <textarea
         id="{id}-text"
         rows="2"
-        maxlength="160"
+        dir="auto"
+        maxlength={LAYER_TEXT_RULE.maxLength}
         value={layer.text}
         oninput={event => change({ text: event.currentTarget.value }, 'type')}></textarea>
+      <TextLimitNote text={layer.text} {...LAYER_TEXT_RULE} />
     </div>
     <SegmentedControl
       label={text.style}

@@ -16,6 +16,8 @@
   import MemeCanvas from './MemeCanvas.svelte'
   import PublishPanel from './PublishPanel.svelte'
   import ToolPanel from './ToolPanel.svelte'
+  import { TEXT_RULE } from '../../../../core/social/memeText'
+  import TextLimitNote from './TextLimitNote.svelte'
 
   /**
    * The studio in which the user creates and publishes memes. The draft survives a reload, and the
@@ -205,11 +207,13 @@
         id="{id}-plain"
         class={{ mono: kind === 'ascii' }}
         rows={kind === 'ascii' ? 16 : 10}
-        maxlength={kind === 'ascii' ? 1200 : 1000}
+        dir={kind === 'ascii' ? 'ltr' : 'auto'}
+        maxlength={kind === 'ascii' ? 1200 : TEXT_RULE.maxLength}
         wrap={kind === 'ascii' ? 'off' : 'soft'}
         spellcheck={kind === 'text'}
         value={studio.draft[kind]}
         oninput={event => studio.change({ [kind]: event.currentTarget.value }, kind)}></textarea>
+      {#if kind === 'text'}<TextLimitNote text={studio.draft.text} {...TEXT_RULE} />{/if}
     {/if}
   </div>
 

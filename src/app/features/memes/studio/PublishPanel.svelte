@@ -10,6 +10,8 @@
   import { classModeration } from '../classModeration.svelte'
   import { TAGS_MAX, type StudioState } from './studioState.svelte'
   import QualityBars from '../QualityBars.svelte'
+  import { CAPTION_RULE, TAG_RULE } from '../../../../core/social/memeText'
+  import TextLimitNote from './TextLimitNote.svelte'
 
   /**
    * Shows the size, ID and score that the draft would have on the chain, and edits its caption,
@@ -90,18 +92,27 @@
     <label for="{id}-caption">{text.caption}</label>
     <input
       id="{id}-caption"
-      maxlength="280"
+      dir="auto"
+      maxlength={CAPTION_RULE.maxLength}
       autocomplete="off"
       value={studio.draft.caption}
       oninput={event => studio.change({ caption: event.currentTarget.value }, 'caption')}
       aria-describedby="{id}-caption-hint"
     />
+    <TextLimitNote text={studio.draft.caption} {...CAPTION_RULE} />
     <p id="{id}-caption-hint" class="muted small">{text.captionHint}</p>
   </div>
   <form onsubmit={addTag}>
     <label for="{id}-tag">{text.tags}</label>
     <div class="row actions">
-      <input id="{id}-tag" maxlength="24" autocomplete="off" bind:value={tag} aria-describedby="{id}-tag-hint" />
+      <input
+        id="{id}-tag"
+        dir="auto"
+        maxlength={TAG_RULE.maxLength}
+        autocomplete="off"
+        bind:value={tag}
+        aria-describedby="{id}-tag-hint"
+      />
       <button class="button" type="submit" disabled={studio.draft.tags.length >= TAGS_MAX}>{text.addTag}</button>
     </div>
     {#if studio.draft.tags.length > 0}
@@ -111,11 +122,12 @@
               class="button"
               type="button"
               onclick={() => studio.change({ tags: studio.draft.tags.filter(other => other !== each) })}
-              aria-label={text.dropTag(each)}>#{each} <span aria-hidden="true">✕</span></button
+              aria-label={text.dropTag(each)}>#<bdi>{each}</bdi> <span aria-hidden="true">✕</span></button
             >
           </li>{/each}
       </ul>
     {/if}
+    <TextLimitNote text={tag} {...TAG_RULE} />
     <p id="{id}-tag-hint" class="muted small">{text.tagsHint}</p>
   </form>
   {#if others.length > 0}
@@ -128,7 +140,7 @@
             class="button"
             type="button"
             aria-pressed={studio.draft.targets.includes(agent.publicKey)}
-            onclick={() => toggle(agent.publicKey)}>{agent.name}</button
+            onclick={() => toggle(agent.publicKey)}><bdi>{agent.name}</bdi></button
           >{/each}
       </div>
     </fieldset>
