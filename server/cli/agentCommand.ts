@@ -5,12 +5,15 @@
 import { basename, join } from 'node:path'
 import { parseConfig } from '../../src/agent/config/toml'
 import type { AgentProgram } from '../../src/agent/config/config'
+import { MAX_NAME_BYTES } from '../../src/core/limits'
+import { checkDisplayName } from '../../src/core/text/displayName'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { Environment, FlagTable } from './flags'
 import { StartError } from './startError'
 import { openPeer } from '../node/peer'
 import { readTextFile } from './textFile'
 import { requireUserFolder } from './userFolder'
+import { printError, printLine } from '../../src/platform/server/output'
 
 /** Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. */
 const TOML_FILE = /\.toml(?:\.txt)?$/i
@@ -76,7 +79,7 @@ export async function readAgentOptions(
   for (const { severity, line, message } of problems) {
     const report = `${tomlFile}${line === null ? '' : `, line ${line}`}: ${message}`
     if (severity === 'error') throw new StartError(report)
-    console.error(report)
+    printError(report)
   }
   const folderName = basename(tomlFile ?? scriptFile ?? 'agent').replace(/\.\w+(?:\.txt)?$/, '')
   return {
@@ -91,9 +94,14 @@ export async function readAgentOptions(
 export async function runAgent({ dataDirectory, ...options }: AgentOptions): Promise<{ stop(): Promise<void> }> {
   const { node, stop } = await openPeer({ ...options, dataDirectory })
   const { name, networkId } = node.status()
-  console.log(`${name} is in room ${networkId.slice(0, 16)}, data in ${dataDirectory}. Press Ctrl-C to stop.`)
+  printLine(`${name} is in room ${networkId.slice(0, 16)}, data in ${dataDirectory}. Press Ctrl-C to stop.`)
+  const wanted = checkDisplayName(options.name ?? '')
+  if (wanted.ok && wanted.onChain === name && wanted.value !== name)
+    printLine(
+      `The chain stores "${wanted.value}" as "${name}", because it accepts ${MAX_NAME_BYTES} bytes and no joiners.`
+    )
   node.subscribe(({ events }) => {
-    for (const { text } of events) console.log(text)
+    for (const { text } of events) printLine(text)
   })
   return { stop }
 }

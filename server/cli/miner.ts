@@ -19,6 +19,7 @@ import { ensurePlots } from '../threads/plotThread'
 import { findSharedRoom } from '../node/roomDiscovery'
 import { newKey } from '../library/signTransaction'
 import { readOptionalTextFile, readTextFile } from './textFile'
+import { printError, printLine } from '../../src/platform/server/output'
 
 /** How often the miner polls its plots and settings file, and how often it logs statistics. */
 const POLL_INTERVAL_MS = 2_000
@@ -49,7 +50,7 @@ export async function retryWithBackoff<T>(
       if (!(error instanceof StartError) || failures >= maxConnectionRetries) throw error
       const wait = Math.min(MAX_RETRY_DELAY_MS, connectionRetryIntervalSeconds * 1000 * 2 ** failures)
       const ms = Math.round(wait * (1 - randomInt(JITTER_PERCENT) / 100))
-      console.error(
+      printError(
         `${error.message} Trying again in ${Math.round(ms / 1000)} s (${failures + 1} of ${maxConnectionRetries}).`
       )
       await pause(ms)
@@ -118,16 +119,16 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
   const { node } = peer
   const metadata = resolvePath(settings.plotMetadataPath)
   for (const warning of await missingPlotWarnings(metadata, await readSpaceView(peer), plotBytes !== null))
-    console.error(warning)
+    printError(warning)
   await applySettings(peer, settings)
   await node.space({ kind: 'scan', how: scan })
   if (plotBytes !== null) await ensurePlots(node, plotBytes)
   const { name, networkId } = node.status()
-  console.log(
+  printLine(
     `${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${resolvePath(settings.plotDirectory)}. Press Ctrl-C to stop.`
   )
   node.subscribe(({ events }) => {
-    for (const { text } of events) console.log(text)
+    for (const { text } of events) printLine(text)
   })
   let lastWritten = ''
   const metadataTimer = setInterval(() => {
@@ -148,14 +149,14 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
       )
       if (text !== lastWritten)
         await writeFile(metadata, (lastWritten = text)).catch((error: unknown) =>
-          console.error(`${metadata} cannot be written (${codeOf(error)}).`)
+          printError(`${metadata} cannot be written (${codeOf(error)}).`)
         )
     })
   }, POLL_INTERVAL_MS)
   const statsTimer = setInterval(() => {
     void readSpaceView(peer).then(view => {
       const line = formatStats(settings, view, node.mining().blocks_produced)
-      if (line !== null) console.log(line)
+      if (line !== null) printLine(line)
     })
   }, STATS_INTERVAL_MS)
   watchFile(file, { interval: POLL_INTERVAL_MS, persistent: false }, () => {
@@ -163,9 +164,9 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
       async changed => {
         settings = { ...settings, ...changed }
         await applySettings(peer, settings)
-        console.log('Settings reloaded. Changes to paths, the address and the network take effect after a restart.')
+        printLine('Settings reloaded. Changes to paths, the address and the network take effect after a restart.')
       },
-      (error: unknown) => console.error(`The settings were not reloaded. ${(error as Error).message}`)
+      (error: unknown) => printError(`The settings were not reloaded. ${(error as Error).message}`)
     )
   })
   let stopping: Promise<void> | null = null
@@ -207,7 +208,7 @@ async function applySettings(
     { kind: 'patience', answerMs: 1000 * proofGenerationTimeoutSeconds }
   ] as const) {
     const done = await node.space(command)
-    if (!done.ok) console.error(done.message)
+    if (!done.ok) printError(done.message)
   }
 }
 

@@ -13,6 +13,7 @@ import { printTeacherUrl } from './teacherUrl'
 import { addressChange, banner } from './terminal'
 import type { Terminal } from './terminal'
 import { version } from '../version'
+import { printError, printLine } from '../../src/platform/server/output'
 
 /**
  * Starts the server, which runs until the process receives a signal, or runs a one-off command such
@@ -30,8 +31,8 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     if (options.replay !== null || options.transfer !== null)
       onShutdown(() => Promise.reject(new StartError('The command was stopped before it had finished.')))
     if (options.replay !== null)
-      return console.log(await (await import('./replay')).replayRecording(options, options.replay))
-    if (options.transfer !== null) return console.log(await (await import('./exportImport')).exportOrImport(options))
+      return printLine(await (await import('./replay')).replayRecording(options, options.replay))
+    if (options.transfer !== null) return printLine(await (await import('./exportImport')).exportOrImport(options))
     const server = await runUntilShutdown(() => startServer(options, openNode))
     const terminal = (): Terminal => ({
       isTTY: process.stdout.isTTY,
@@ -51,7 +52,7 @@ export async function exitOnStartError(work: () => Promise<void>): Promise<void>
     await work()
   } catch (error) {
     if (!(error instanceof StartError)) throw error
-    console.error(error.message)
+    printError(error.message)
     process.exit(1)
   }
 }

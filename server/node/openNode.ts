@@ -35,6 +35,7 @@ import type { OpenedNode } from '../server'
 import { ignoredOptionsWarning } from '../cli/ignoredOptions'
 import { version } from '../version'
 import { recordToFile } from './recordingFile'
+import { printError } from '../../src/platform/server/output'
 
 /** Length of the random salt that makes each genesis unique. */
 const SALT_BYTES = 32
@@ -52,7 +53,7 @@ export async function openNode(
   const onInput = options.record === null ? undefined : recordToFile(options.record)
   await openServerKey(store, options)
   const identity = await store.identity(freshServerIdentity)
-  const chain = await loadChain(store, text => console.error(text))
+  const chain = await loadChain(store, text => printError(text))
   const room = options.join === null ? null : await findRoom(options.join)
   const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
   const genesis = decodeGenesis(genesisBytes)
@@ -97,8 +98,8 @@ export async function openNode(
   const node = await NodeRuntime.open(runtime, chain)
   const ignoredWarning =
     chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
-  if (ignoredWarning !== null) console.error(ignoredWarning)
-  for (const warning of recoveryWarnings(node.status().room, options)) console.error(warning)
+  if (ignoredWarning !== null) printError(ignoredWarning)
+  for (const warning of recoveryWarnings(node.status().room, options)) printError(warning)
   scheduleGovernance(node, options)
   if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes)
   const controls = {

@@ -2,6 +2,7 @@
 import type { ClassTally, ExperimentName, Finding, InconclusiveReason } from '../../bridge/classroom'
 import type { Obstacle } from '../../core/classroom/readiness'
 import { plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 const seconds = (ms: number): string => plural(Math.max(1, Math.round(ms / 1000)), 'second')
 const ofVotes = (n: number, all: number): string => `${n} of ${plural(all, 'vote')}`
@@ -135,7 +136,7 @@ export const classText = {
   voting: (n: number, of: number) => `${n} of ${plural(of, 'student')} ${n === 1 || of === 1 ? 'votes' : 'vote'}`,
   simulatedCount: (n: number) => `${n} ${n === 1 ? 'is' : 'are'} simulated`,
   serverAlone: 'The server decides alone',
-  serverName: (name: string) => `${name} (server)`,
+  serverName: (name: string) => `${isolate(name)} (server)`,
   open: 'Open this address and type your name.',
   anotherTab: 'Open another tab in this browser and press “Take part”.',
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
@@ -263,13 +264,13 @@ export const classText = {
   students: 'Students',
   noStudents: 'No students yet. Open the projector view to show them how to join.',
   choose: 'Select the students that this experiment affects, or select none for a random choice',
-  move: (name: string, half: string) => `Move ${name} to the ${half.toLowerCase()}`,
+  move: (name: string, half: string) => `Move ${isolate(name)} to the ${half.toLowerCase()}`,
   sidesHow: 'Drag or tap a name to move that student to the other half.',
   deal: 'Shuffle',
   randomHalves: 'If either half is empty, students are assigned to the halves at random.',
-  more: (name: string) => `More about ${name}`,
+  more: (name: string) => `More about ${isolate(name)}`,
   rename: 'Rename',
-  newName: (name: string) => `New name for ${name}`,
+  newName: (name: string) => `New name for ${isolate(name)}`,
   remove: 'Remove',
   bringBack: 'Bring back',
   removed: 'removed',
@@ -282,7 +283,8 @@ export const classText = {
   lockStudio: 'No new memes',
   memes: 'Memes',
   noMemes: 'No memes have been published yet.',
-  by: (name: string, caption: string) => (caption === '' ? `by ${name}` : `“${caption}” by ${name}`),
+  by: (name: string, caption: string) =>
+    caption === '' ? `by ${isolate(name)}` : `“${isolate(caption)}” by ${isolate(name)}`,
   hide: 'Hide for all',
   show: 'Show again',
   hideNames: 'Hide names on the projector',

@@ -6,16 +6,15 @@ import type { Transport } from '../../bridge/views'
 import type { StartStep } from '../session/node/tabNode.svelte'
 import { duration } from '../ui/format'
 import { ANY_FAMILY, FAMILIES } from './families'
+import { isolate } from '../../core/text/direction'
 
 export const plural = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 /** Joins names into a list: `Moth`, `Moth and Fern`, or `Moth, Fern and 3 more`. */
-export const listed = (names: string[], more: number) =>
-  more > 0
-    ? `${names.join(', ')} and ${more} more`
-    : names.length < 2
-      ? names.join('')
-      : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+export function listed(names: string[], more: number): string {
+  const items = [...names.map(name => isolate(name)), ...(more > 0 ? [`${more} more`] : [])]
+  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
+}
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine']
 
 export const en = {
@@ -132,14 +131,14 @@ export const en = {
     pause: 'Pause',
     play: 'Play',
     knock: 'Knock a node offline',
-    knocked: (name: string) => `${name} is offline.`,
-    bringBack: (name: string) => `Bring ${name} back`,
+    knocked: (name: string) => `${isolate(name)} is offline.`,
+    bringBack: (name: string) => `Bring ${isolate(name)} back`,
     split: 'Split 3/2',
     cutOne: 'Cut off',
     healOne: 'Reconnect',
     cutDone: 'You are cut off from the other nodes.',
     healDone: 'Reconnected. The nodes are now synchronising their chains.',
-    openNode: (name: string) => `${name}: details`,
+    openNode: (name: string) => `${isolate(name)}: details`,
     simSeed: 'Seed',
     copySeed: 'Copy a link to this exact simulation'
   },
@@ -147,11 +146,11 @@ export const en = {
 
   story: {
     checkpoint: (name: string) =>
-      `${name}’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
-    soleVoter: (name: string) => `${name}’s block received the vote of the room’s only validator.`,
-    unknown: (name: string) => `${name}’s block received more than two thirds of the votes.`,
+      `${isolate(name)}’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
+    soleVoter: (name: string) => `${isolate(name)}’s block received the vote of the room’s only validator.`,
+    unknown: (name: string) => `${isolate(name)}’s block received more than two thirds of the votes.`,
     tentative: (name: string | null) =>
-      `${name === null ? 'Your' : `${name}’s`} block needs more votes to become final.`,
+      `${name === null ? 'Your' : `${isolate(name)}’s`} block needs more votes to become final.`,
     andYou: (story: string, rank: number) =>
       `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
   },

@@ -1,8 +1,9 @@
 /** Text for the Live screen while this tab is a node. */
 import { duration } from '../ui/format'
 import { listed, plural } from './en'
+import { isolate } from '../../core/text/direction'
 
-const possessive = (name: string) => `${name}’s`
+const possessive = (name: string) => `${isolate(name)}’s`
 
 export const liveText = {
   won: 'Your block won.',
@@ -18,7 +19,7 @@ export const liveText = {
   cut: 'You are cut off from the other nodes.',
 
   lead: (name: string, others: number) =>
-    `You are ${name}. ${others === 0 ? 'No other node is connected.' : `Your messages reach ${plural(others, 'other node')}.`}`,
+    `You are ${isolate(name)}. ${others === 0 ? 'No other node is connected.' : `Your messages reach ${plural(others, 'other node')}.`}`,
   lately: 'Recent events',
   wonBefore: (height: number) => `Your block #${height} won.`,
   /**
@@ -31,7 +32,7 @@ export const liveText = {
   meme: ['Make a meme', 'For your next block'],
   memeForRoom: ['Make a meme', 'For the whole room'],
   memeForNext: ['Make a meme', 'For the next visitor'],
-  answer: (name: string) => [`Answer ${name}`, 'Alliance offered'],
+  answer: (name: string) => [`Answer ${isolate(name)}`, 'Alliance offered'],
   ally: ['Find an ally', 'See who is compatible'],
   invite: ['Invite someone', 'Show a QR code'],
   cutMe: ['Cut me off', 'Can the others continue?'],
@@ -41,9 +42,9 @@ export const liveText = {
   practiceComes: 'A practice node is joining the room.',
   /** Actions in the dialog for another node. */
   ask: 'Propose an alliance',
-  asked: (name: string) => `Your offer was sent to ${name}.`,
+  asked: (name: string) => `Your offer was sent to ${isolate(name)}.`,
   allied: 'You are allies.',
-  give: (name: string) => `Send units to ${name}`,
+  give: (name: string) => `Send units to ${isolate(name)}`,
   owned: (amount: string) => `You have ${amount}.`,
   practiceFailed: (why: string) => `The practice node could not start: ${why}`
 } as const

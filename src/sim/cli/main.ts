@@ -34,6 +34,7 @@ import { formatSocietyReport, runSociety, findSocietyProblems } from '../workloa
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimObserver } from '../engine/simulation'
 import { Violation } from '../checkers/violation'
+import { printError, printLine } from '../../platform/server/output'
 
 /**
  * Time limit for shrinking one run, since every attempt is a complete simulation. At the limit, the
@@ -50,7 +51,7 @@ const PROGRESS_INTERVAL_HEIGHTS = 200
 const HELP_COMMAND = process.env.npm_lifecycle_event === 'sim' ? 'npm run sim -- --help' : 'quorumble sim --help'
 
 function exitWithError(errorMessage: string): never {
-  console.error(errorMessage)
+  printError(errorMessage)
   process.exit(2)
 }
 
@@ -102,15 +103,15 @@ function attempt({ scenario, plan }: Run, observer: SimObserver = {}): Attempt {
 
 function printResult({ scenario, plan }: Run, { simulation, failures }: Attempt): void {
   const { finalHeight, messages, logHash } = simulation.result()
-  for (const { message } of failures) console.log(`seed ${scenario.seed}: ${message}`)
+  for (const { message } of failures) printLine(`seed ${scenario.seed}: ${message}`)
   if (!options.verbose) return
   const { deliveries, distinctMessages, signaturesVerified } = simulation.work
-  console.log(
+  printLine(
     `seed ${scenario.seed}: final ${finalHeight}, ${messages} messages (${deliveries} delivered, ${distinctMessages} distinct, ${signaturesVerified} signatures verified), log ${logHash}`
   )
   if (failures.length === 0) return
-  for (const fault of plan) console.log(`  ${describeFault(fault)}`)
-  for (const line of simulation.describe()) console.log(`  ${line}`)
+  for (const fault of plan) printLine(`  ${describeFault(fault)}`)
+  for (const line of simulation.describe()) printLine(`  ${line}`)
 }
 
 // --------------------------------------------------------------------------------------- run files
@@ -133,7 +134,7 @@ function exportLog(run: Run, path: string): Attempt {
   })
   flush()
   closeSync(file)
-  console.log(`event log: ${path}`)
+  printLine(`event log: ${path}`)
   return result
 }
 
@@ -153,9 +154,9 @@ function replay(path: string): number {
   const result = attempt(log.run, { log: line => read(() => log.compare(line)) })
   printResult(log.run, result)
   const { lines, isAccepted } = read(() => log.finish())
-  for (const line of lines) console.log(line)
+  for (const line of lines.flatMap(message => message.split('\n'))) printLine(line)
   const [failed] = result.failures
-  console.log(failed === undefined ? `${path}: every invariant holds` : `${path}: ${failed.message}`)
+  printLine(failed === undefined ? `${path}: every invariant holds` : `${path}: ${failed.message}`)
   return failed === undefined && isAccepted ? 0 : 1
 }
 
@@ -169,11 +170,11 @@ function shrinkTo(run: Run, path: string): void {
   mkdirSync(dirname(path), { recursive: true })
   writeFileSync(path, `${encodeRun(withoutFaultRates(shrunk))}\n`)
   const { scenario, plan, failed, runs } = shrunk
-  console.log(
+  printLine(
     `  after ${runs} runs: ${scenario.nodes} nodes, ${(scenario.virtualMs / 1000).toFixed(1)} s, ${plan.length} events, ${failed.message}`
   )
-  for (const fault of plan) console.log(`    ${describeFault(fault)}`)
-  console.log(`  replay: npm run sim -- --replay ${path} --verbose`)
+  for (const fault of plan) printLine(`    ${describeFault(fault)}`)
+  printLine(`  replay: npm run sim -- --replay ${path} --verbose`)
 }
 
 /**
@@ -194,25 +195,25 @@ function compareRules(entry: FlawedRule): number {
   const seed = options['seed-start'] ?? stored ?? entry.storedSeed
   const written = entry.run(false, seed, stage)
   const sound = entry.run(true, seed, stage)
-  console.log(`flawed:     ${entry.flawedRule}`)
-  console.log(`sound:      ${entry.soundRule}`)
-  console.log(`seed ${seed} on ${stored === undefined ? 'the lab’s minimal family' : family}`)
+  printLine(`flawed:     ${entry.flawedRule}`)
+  printLine(`sound:      ${entry.soundRule}`)
+  printLine(`seed ${seed} on ${stored === undefined ? 'the lab’s minimal family' : family}`)
   for (const metric of compareOutcomes(entry, written, sound)) {
-    console.log(`  ${metric.label}`)
-    console.log(
+    printLine(`  ${metric.label}`)
+    printLine(
       `    expected ${metric.expected === '' ? '—' : metric.expected}, measured ${metric.written}, with the sound rule ${metric.sound}`
     )
   }
-  console.log(
+  printLine(
     `the flawed rule ${written.failed ? 'fails' : 'passes'}, and the sound rule ${sound.failed ? 'fails' : 'passes'}`
   )
-  if (written.violation !== null) console.log(`first violation: ${written.violation}`)
+  if (written.violation !== null) printLine(`first violation: ${written.violation}`)
   return written.failed && !sound.failed ? 0 : 1
 }
 
 function runModelChecker(deviations: number): number {
   const report = explore(twoHeights(deviations))
-  for (const line of formatExploreReport(report, elapsedMs() / 1000)) console.log(line)
+  for (const line of formatExploreReport(report, elapsedMs() / 1000)) printLine(line)
   return report.violation === null ? 0 : 1
 }
 
@@ -226,7 +227,7 @@ function runSocietyCommand(): number {
   const report = runSociety(society, platform, height => {
     if (options.json || height < reportedHeight + PROGRESS_INTERVAL_HEIGHTS) return
     reportedHeight = height - (height % PROGRESS_INTERVAL_HEIGHTS)
-    console.log(`  ${height} heights, ${Math.round(elapsedMs() / 1000)} s`)
+    printLine(`  ${height} heights, ${Math.round(elapsedMs() / 1000)} s`)
   })
   const problems = findSocietyProblems(report, options.heights)
   console.log(
@@ -234,7 +235,7 @@ function runSocietyCommand(): number {
       ? JSON.stringify({ ...society, ...report })
       : formatSocietyReport(report, elapsedMs() / 1000).join('\n')
   )
-  for (const fault of problems) console.log(fault)
+  for (const fault of problems) printLine(fault)
   return problems.length === 0 ? 0 : 1
 }
 
@@ -246,7 +247,7 @@ if (options.lab !== undefined) {
   // Use the real VRF, as the web page does, so that the history is the same.
   const lines = await describeLinkedRun(options.lab, { ...platform, vrf: ECVRF }, openSandbox)
   if (typeof lines === 'string') exitWithError(lines)
-  for (const line of lines) console.log(line)
+  for (const line of lines) printLine(line)
   process.exit(0)
 }
 
@@ -306,7 +307,7 @@ for (const job of campaign.jobs) {
   if (result.failures.length === 0) continue
   if (result.failures.every(({ invariant }) => invariant.startsWith('L'))) stalls++
   else violations++
-  console.log(`  replay: ${campaign.replayCommand(job)}`)
+  printLine(`  replay: ${campaign.replayCommand(job)}`)
   const { mutant } = run.scenario
   if (options.shrink)
     shrinkTo(
@@ -316,13 +317,13 @@ for (const job of campaign.jobs) {
 }
 
 if (options.json) process.exit(0)
-if (reportsRoomStats) for (const line of formatRoomSummary(rooms)) console.log(line)
+if (reportsRoomStats) for (const line of formatRoomSummary(rooms)) printLine(line)
 const seconds = elapsedMs() / 1000
 const virtualHours = virtualMsRun / 3_600_000
 if (outOfBound > 0)
-  console.log(`${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set`)
-console.log(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
-console.log(
+  printLine(`${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set`)
+printLine(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
+printLine(
   `${campaign.label}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`
 )
 process.exitCode = violations + stalls > 0 ? 1 : 0

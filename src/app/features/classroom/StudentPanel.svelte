@@ -224,7 +224,7 @@
         <span class="small muted">{c.left(remainingMs)}</span>
       </p>
     {:else if isQuestionOpen && question}
-      <h2>{question.text}</h2>
+      <h2><bdi>{question.text}</bdi></h2>
       <ul class="options">
         {#each question.options as option, i (i)}
           <li>

@@ -18,6 +18,7 @@
   import StudentList from './StudentList.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
   import RewindSlider from './RewindSlider.svelte'
+  import { isolate } from '../../../core/text/direction'
 
   /**
    * The teacher's screen. The lesson card has a single button for the next step, which also ends
@@ -174,9 +175,11 @@
             <h2>{resultText(board.outcome).heading}</h2>
             <p class="muted">{resultText(board.outcome).more}</p>
           {:else if board.question}
-            <h2>{board.question.text}</h2>
+            <h2><bdi>{board.question.text}</bdi></h2>
             <p class="muted">
-              {answeredText(board)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered.join(', ')}
+              {answeredText(board)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered
+                  .map(name => isolate(name))
+                  .join(', ')}
                 {c.states.thinking}{/if}
             </p>
           {:else}
@@ -270,8 +273,10 @@
     <details class="card">
       <summary><strong>{c.own}</strong></summary>
       <form class="stack" onsubmit={askCustomQuestion}>
-        <label>{c.question} <input maxlength="200" required autocomplete="off" bind:value={question} /></label>
-        <label>{c.answers} <textarea rows="3" required bind:value={answers}></textarea></label>
+        <label
+          >{c.question} <input dir="auto" maxlength="200" required autocomplete="off" bind:value={question} /></label
+        >
+        <label>{c.answers} <textarea dir="auto" rows="3" required bind:value={answers}></textarea></label>
         <p><button class="button primary" type="submit">{c.sendOwn}</button></p>
       </form>
     </details>

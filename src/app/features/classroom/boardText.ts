@@ -7,6 +7,7 @@ import { weightOf } from '../../../core/classroom/readiness'
 import { classText as c } from '../../i18n/classroom'
 import { pauseText } from '../../i18n/pausedRoom'
 import { presentStudents } from './presentStudents'
+import { isolate } from '../../../core/text/direction'
 
 interface Headline {
   heading: string
@@ -46,7 +47,7 @@ function experimentText({ convicted, hadCheckpoint, lostTurns, name }: Experimen
     return name === 'split' || name === 'pause' || name === 'lie'
       ? { heading: now, more: nowMore }
       : { heading: live.optedOut, more: '' }
-  const who = targets.length === 1 && !board.namesHidden ? targets[0]!.name : live.students(targets.length)
+  const who = targets.length === 1 && !board.namesHidden ? isolate(targets[0]!.name) : live.students(targets.length)
   if (name === 'lie') return { heading: live.liar(who), more: isCaught ? live.caught : live.uncaught }
   if (name === 'slow')
     return { heading: live.slow(who, targets.length), more: (lostTurns ?? 0) > 0 ? live.lostTurn : nowMore }
