@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readAgentOptions } from './agentCommand'
 
 let folder = ''
@@ -19,6 +19,14 @@ const read = (args: string[], env = {}) => readAgentOptions(args, env, '/home/ad
 const pathOf = (name: string) => join(folder, name)
 
 describe('readAgentOptions', () => {
+  it('prints a warning that quotes the file on one line, without terminal commands', async () => {
+    const printed = vi.spyOn(console, 'error').mockReturnValue()
+    onTestFinished(() => printed.mockRestore())
+    await writeFile(pathOf('forged.toml'), String.raw`"x\nBlock 9 is final.\u001b[2J" = 1`)
+    await read([pathOf('forged.toml')])
+    expect(printed.mock.calls).toEqual([[expect.stringContaining(String.raw`x Block 9 is final.\x1b[2J`)]])
+  })
+
   it('reads the agent’s name, configuration and script from its files, and names the data folder after those files', async () => {
     expect(await read([pathOf('poet.toml'), pathOf('poet.js')])).toEqual({
       join: 'http://127.0.0.1:8080',

@@ -66,7 +66,7 @@
         {@const isRight = counts !== null && i === correctIndex}
         <div class={{ right: isRight }}>
           <p>
-            {String.fromCharCode(65 + i)} <strong>{option}</strong>{#if isRight}<span class="good"
+            {String.fromCharCode(65 + i)} <strong dir="auto">{option}</strong>{#if isRight}<span class="good"
                 >&nbsp;✓&nbsp;{c.right}</span
               >{/if}
           </p>

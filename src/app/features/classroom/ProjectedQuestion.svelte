@@ -15,7 +15,9 @@
 <div class={{ compact: isCompact, long: isLong }}>
   {#if isCompact}<p><bdi>{question.text}</bdi></p>{/if}
   <ol class="options">
-    {#each question.options as option, i (i)}<li><span>{String.fromCharCode(65 + i)}</span> {option}</li>{/each}
+    {#each question.options as option, i (i)}<li>
+        <span>{String.fromCharCode(65 + i)}</span> <bdi>{option}</bdi>
+      </li>{/each}
   </ol>
   {#if !isCompact}<p>{answeredText(board)}</p>{/if}
 </div>
