@@ -1,5 +1,6 @@
 /** The worker that generates and scans the proof-of-space plots of a tab's agent. */
 import { expose } from 'comlink'
+import { LISTENING } from '../src/bridge/retryingWorker'
 import { PlotService } from '../src/node/runtime/plots/plotService'
 import { yieldToEventLoop } from '../src/platform/yieldToEventLoop'
 import { openPlotFolder } from '../src/platform/browser/plotFolder'
@@ -17,3 +18,4 @@ expose(
     gpuScanner: createGpuScanner
   })
 )
+self.postMessage(LISTENING)

@@ -1,5 +1,6 @@
 /** Starts the worker that manages a tab's proof-of-space plots. */
 import { wrap } from 'comlink'
+import { RetryingWorker } from '../../bridge/retryingWorker'
 import { TrustedWorker as Worker } from '../../bridge/trustedWorker'
 import { PLOT_BYTES } from '../../core/limits'
 import type { PlotThread } from '../../node/runtime/plots/plotService'
@@ -11,10 +12,13 @@ export { removePlots } from '../../platform/browser/plotFolder'
 /** @param onlyIfStored if true, returns null unless this agent already has plots in this browser */
 export async function openPlots(owner: Uint8Array, onlyIfStored: boolean): Promise<OpenedPlots | null> {
   if (onlyIfStored && !(await hasPlots(owner))) return null
-  const worker = new Worker(new URL('../../../workers/plot.worker.ts', import.meta.url), {
-    type: 'module',
-    name: 'quorumble plots'
-  })
+  const worker = new RetryingWorker(
+    () =>
+      new Worker(new URL('../../../workers/plot.worker.ts', import.meta.url), {
+        type: 'module',
+        name: 'quorumble plots'
+      })
+  )
   return {
     cores: navigator.hardwareConcurrency,
     maxPlotBytes: PLOT_BYTES.max,
