@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { Classroom, FINAL_MS, press, VOTES_MS } from './support/classroom'
+import { openMovingNetwork } from './support/movingNetwork'
 import { serverStatus, waitForStatus } from './support/node'
-import { openOldNetwork } from './support/oldNetwork'
 import { hideTab, openPage, showTab } from './support/page'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -12,19 +12,19 @@ import { waitFor } from './support/wait'
 const NAMES = ['Anna', 'Ben', 'Cleo']
 const NAME_FIELD = 'Your name, shown to the class'
 
-/** Fills a class at the server's old address. Every student votes and has answered a question. */
-async function classAtOldAddress() {
+/** Fills a class in which every student votes and has answered, closes it and moves the server. */
+async function movedClass() {
   const server = await startServer()
   onTestFinished(() => server.stop())
-  const network = await openOldNetwork(server.port)
+  const network = await openMovingNetwork(server.port)
   onTestFinished(() => network.close())
   const room = await Classroom.open(server)
   onTestFinished(() => room.close())
   const oldPages: Page[] = []
   for (const name of NAMES) {
+    const context = (await room.visit('about:blank', network.options)).context()
     // Direct links would survive on loopback, although they do not survive a change of network.
-    const context = (await room.visit('about:blank')).context()
-    const page = await openPage(context, `${network.url}/?transports=relay`, 'unseen')
+    const page = await openPage(context, `${server.url}/?transports=relay`, 'unseen')
     await join(page, name)
     oldPages.push(page)
   }
@@ -39,9 +39,9 @@ async function classAtOldAddress() {
   await room.waitForStates('✓ answered', NAMES.length)
   await teach({ kind: 'clear' })
   await room.teacher.getByLabel('Close the class to new students').check()
-  network.vanish()
+  const newUrl = network.move()
   await room.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
-  return { room, oldPages }
+  return { room, oldPages, newUrl }
 }
 
 /** @param asWhom the absent student whose place the form must offer */
@@ -54,8 +54,8 @@ async function join(page: Page, typed: string | null, asWhom?: string): Promise<
   await hideTab(page)
 }
 
-async function scanAndReturn({ server }: Classroom, oldPage: Page, name: string): Promise<Page> {
-  const page = await openPage(oldPage.context(), `${server.url}/`, 'unseen')
+async function scanAndReturn(url: string, oldPage: Page, name: string): Promise<Page> {
+  const page = await openPage(oldPage.context(), url, 'unseen')
   await join(page, name.toLowerCase(), name)
   return page
 }
@@ -74,10 +74,10 @@ async function expectSameClass({ server, teacher }: Classroom, pages: Page[]): P
 }
 
 it('gives students who scan the new code their places back, and the teacher continues in one step', async () => {
-  const { room, oldPages } = await classAtOldAddress()
+  const { room, oldPages, newUrl } = await movedClass()
   const { teacher } = room
   const pages: Page[] = []
-  for (const [i, name] of NAMES.entries()) pages.push(await scanAndReturn(room, oldPages[i]!, name))
+  for (const [i, name] of NAMES.entries()) pages.push(await scanAndReturn(newUrl, oldPages[i]!, name))
   await teacher.getByText(/(?=.*Anna)(?=.*Ben)(?=.*Cleo).* are back/).waitFor()
   await room.asStudent(pages[0]!, () => pages[0]!.getByText('once the teacher continues it').waitFor())
   await press(teacher, 'Continue with those present')
@@ -89,18 +89,18 @@ it('gives students who scan the new code their places back, and the teacher cont
 })
 
 it('needs no forced restart if a third of the votes follow from their old pages', async () => {
-  const { room, oldPages } = await classAtOldAddress()
+  const { room, oldPages, newUrl } = await movedClass()
   const [anna, ...others] = oldPages as [Page, ...Page[]]
   const { finalHeight } = await serverStatus(room.server.url)
   await showTab(anna)
-  await anna.getByLabel('New class code or address').fill(await room.projector.locator('.letters').innerText())
+  await anna.getByLabel('New class code or address').fill(new URL(newUrl).host)
   await press(anna, 'Follow the class')
-  await anna.waitForURL(`${room.server.url}/**`)
+  await anna.waitForURL(`${newUrl}/**`)
   await join(anna, null, 'Anna')
   const read = () => serverStatus(room.server.url)
   await waitFor('the room to recover by itself', read, now => now.finalHeight > finalHeight + 2, FINAL_MS)
 
   const pages = [anna]
-  for (const [i, page] of others.entries()) pages.push(await scanAndReturn(room, page, NAMES[i + 1]!))
+  for (const [i, page] of others.entries()) pages.push(await scanAndReturn(newUrl, page, NAMES[i + 1]!))
   await expectSameClass(room, pages)
 })

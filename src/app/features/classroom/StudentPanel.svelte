@@ -20,7 +20,7 @@
   import NewAddressForm from './NewAddressForm.svelte'
   import RefusedStudent from './RefusedStudent.svelte'
   import ReturnChoice from './ReturnChoice.svelte'
-  import { claimedPlace } from './returningStudent'
+  import { claimedPlace, namesakes } from './returningStudent'
   import type { PlaceChoice } from './returningStudent'
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
@@ -93,7 +93,11 @@
   const needsName = $derived(me !== null && (editing || namedRoomId !== board?.networkId))
 
   /** The others on the list, among whom a page that joined automatically may find its student. */
-  const others = $derived(editing || me?.otherKeys ? [] : (board?.pupils.filter(student => student !== me) ?? []))
+  const others = $derived(
+    board === null || me === null || editing || me.otherKeys || namesakes(name, [me]).length > 0
+      ? []
+      : board.pupils.filter(student => student !== me)
+  )
 
   async function saveName(chosenName: string): Promise<string> {
     const { networkId } = board!
@@ -159,7 +163,7 @@
         <strong translate="no" dir="auto">{me.name}</strong></span
       >
     </header>
-    {#if vote && !board.isOver && !isSilenced && !mayHaveMoved && !awaitsRestart}<VoteStatus
+    {#if vote && !board.isOver && !isSilenced && !awaitsRestart}<VoteStatus
         {vote}
         {mayLock}
         isBrief={running !== null || isQuestionOpen}
