@@ -26,7 +26,7 @@ const SECTIONS: readonly Section[] = [
       'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
       'src/core/text/displayName.ts MAX_DISPLAY_NAME_LENGTH',
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
-      'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED',
+      'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
       'src/node/classroom/questionHistory.ts MAX_QUESTIONS',
       'src/node/runtime/classroom/simulatedClass.ts MAX_SIMULATED_STUDENTS',
       'server/cli/options.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
