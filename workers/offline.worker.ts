@@ -42,8 +42,8 @@ worker.addEventListener('install', event => event.waitUntil(install()))
 worker.addEventListener('activate', event =>
   event.waitUntil(copy.deleteOtherBuilds().then(() => worker.clients.claim()))
 )
-// Each page sends one message, which restores files that were deleted since the installation. If
-// that fails, the next page tries again.
+// Each page sends one message, which brings the stored copy up to date and restores deleted files.
+// If that fails, the next page tries again.
 worker.addEventListener('message', event => event.waitUntil(copy.store().catch(() => undefined)))
 worker.addEventListener('fetch', event => {
   const response = copy.respond(event.request)

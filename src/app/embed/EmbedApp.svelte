@@ -65,7 +65,7 @@
 
 <svelte:window onhashchange={() => router.followUrl()} onclick={followLink} />
 
-<header class="small">
+<header class="head small">
   {#if router.canGoBack}<button class="link" type="button" onclick={goBack}>‹ {text.back}</button>{/if}
   <b translate="no">{t.title}</b>
   {#if isLab}<a href={newTabUrl} target="_blank" rel="noopener">{text.newTab}</a>{/if}

@@ -6,6 +6,8 @@ import '../shell/font.css'
 import '../shell/tokens.css'
 import '../shell/base.css'
 import '../shell/blockFrame.css'
+import '../shell/forcedColours.css'
+import '../shell/print.css'
 import './embed.css'
 import { mount } from 'svelte'
 import { workerBackend } from '../../bridge/client'
@@ -14,6 +16,8 @@ import { NO_SERVER } from '../session/bootstrap'
 import { Session } from '../session/session.svelte'
 import { Settings } from '../session/settings.svelte'
 import { seedFromQuery } from '../session/simulation/simState.svelte'
+import { supportPrinting } from '../shell/printing'
+import { showServerWaits } from '../shell/serverWaitNotice'
 import EmbedApp from './EmbedApp.svelte'
 
 const refuseNode = (): never => {
@@ -37,5 +41,7 @@ const session = new Session({
 const theme = new URLSearchParams(location.search).get('theme')
 if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme
 document.getElementById('unstarted')?.remove()
+showServerWaits()
+supportPrinting()
 mount(EmbedApp, { target: document.body, props: { session } })
 registerOfflineWorker()

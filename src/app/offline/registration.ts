@@ -10,8 +10,11 @@ export const isSavingData = (): boolean =>
 async function register(): Promise<void> {
   try {
     const url = trustedWorkerUrl(new URL('offline.worker.js', location.href))
-    const { active } = await navigator.serviceWorker.register(url, { updateViaCache: 'none' })
-    active?.postMessage('store')
+    const registration = await navigator.serviceWorker.register(url, { updateViaCache: 'none' })
+    if (registration.active === null) return
+    registration.active.postMessage('store')
+    // Browsers look for a new build after a navigation too, but at a time of their own choosing.
+    await registration.update()
   } catch {
     // Plain http, blocked storage and sandboxed frames have no service workers. The page then needs
     // the network, like any other.

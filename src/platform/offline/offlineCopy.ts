@@ -60,8 +60,9 @@ export class OfflineCopy {
   }
 
   /**
-   * Downloads the files that the cache lacks. The documents go last, so a page is only ever served
-   * from a complete copy. Rejects if a response is not the expected file.
+   * Downloads the assets that the cache lacks, and then the documents, so that a page is only ever
+   * served from a complete copy. Documents are always refreshed, because they name the site's room,
+   * which can change within a build. Rejects if a response is not the expected file.
    */
   async store(): Promise<void> {
     const { caches, fetch, scope } = this.#environment
@@ -80,7 +81,6 @@ export class OfflineCopy {
     }
     await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, storeAssets))
     for (const [name, entry] of Object.entries(this.#build.documents)) {
-      if (stored.has(scope + name)) continue
       const response = await fetch(scope + name, { cache: 'no-cache' })
       const html = await response.text()
       if (!response.ok || !html.includes(entry)) throw new Error(`${scope}${name} is not the page of this build.`)

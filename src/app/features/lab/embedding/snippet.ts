@@ -2,7 +2,7 @@
 import type { Theme } from '../../../session/settings.svelte'
 
 export const FRAME_SIZES = {
-  page: { width: '100%', height: '640' },
+  page: { width: '100%', height: '700' },
   slide: { width: '960', height: '540' },
   largeSlide: { width: '1280', height: '720' }
 }
