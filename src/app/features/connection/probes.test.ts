@@ -1,0 +1,91 @@
+/** Runs the page's network probes against real servers on loopback. */
+import { createServer, type RequestListener } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import type { Duplex } from 'node:stream'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { relayAddressAt } from '../../../bridge/serverUrl'
+import { problemOf } from './diagnoseServerLink'
+import { probePage } from './probePage'
+import { probeWebSocket, webSocketUrlOf } from './probeWebSocket'
+
+async function serve(listener: RequestListener, onUpgrade: (socket: Duplex) => void = () => undefined) {
+  const upgraded: Duplex[] = []
+  const server = createServer(listener).on('upgrade', (_request, socket) => {
+    upgraded.push(socket.on('error', () => undefined))
+    onUpgrade(socket)
+  })
+  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+  const stop = (): void => {
+    server.close().closeAllConnections()
+    for (const socket of upgraded) socket.destroy()
+  }
+  onTestFinished(stop)
+  return { base: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, stop }
+}
+
+const answer =
+  (status: number, headers: Record<string, string> = {}, body = ''): RequestListener =>
+  (_request, response) =>
+    void response.writeHead(status, headers).end(body)
+const JSON_TYPE = { 'content-type': 'application/json' }
+
+describe('probePage', () => {
+  it.each([
+    ['server', true, answer(200, JSON_TYPE, '{}')],
+    ['server-down', true, answer(502)],
+    ['portal', true, answer(302, { location: '/sign-in' })],
+    ['portal', true, answer(511)],
+    ['portal', false, answer(200, {}, '<h1>Sign in</h1>')],
+    ['static', false, answer(200, {}, '<div id="unstarted"></div>')]
+  ])('recognises the outcome %s (case %#)', async (outcome, hasServer, listener) => {
+    expect((await probePage((await serve(listener)).base, hasServer)).outcome).toBe(outcome)
+  })
+
+  it('reports a host that has stopped as unreachable', async () => {
+    const { base, stop } = await serve(answer(200))
+    stop()
+    expect(await probePage(base, true)).toMatchObject({ outcome: 'unreachable', clockAheadMs: null })
+  })
+
+  it('compares the clock with the host’s, allowing for the time spent in a cache', async () => {
+    const date = new Date(Date.now() - 5 * 3_600_000).toUTCString()
+    const { base } = await serve(answer(200, { ...JSON_TYPE, date, age: '7200' }, '{}'))
+    expect(Math.round((await probePage(base, true)).clockAheadMs! / 3_600_000)).toBe(3)
+  })
+})
+
+// Node 20 has no WebSocket client.
+describe.skipIf(typeof WebSocket === 'undefined')('probeWebSocket', () => {
+  const socketUrl = (base: string): URL => new URL(base.replace('http', 'ws'))
+
+  it('tells a refused handshake from one that gets no answer', async () => {
+    const refusing = await serve(answer(200), socket => socket.end('HTTP/1.1 403 Forbidden\r\n\r\n'))
+    expect((await probeWebSocket(socketUrl(refusing.base))).outcome).toBe('refused')
+    expect((await probeWebSocket(socketUrl((await serve(answer(200))).base), 100)).outcome).toBe('dropped')
+  })
+})
+
+describe('webSocketUrlOf', () => {
+  it.each([
+    ['http://192.168.0.7:8080/', 'ws://192.168.0.7:8080/'],
+    ['http://[fd00::7]/', 'ws://[fd00::7]/'],
+    ['https://school.example/year%209/room/', 'wss://school.example/year%209/room/relay']
+  ])('finds the relay of the page at %s', (page, url) => {
+    expect(webSocketUrlOf(`${relayAddressAt(new URL(page))}/p2p/12D3KooW`)?.href).toBe(url)
+  })
+
+  it('returns null for an address that is no WebSocket', () => {
+    for (const address of ['', '/ip4/10.0.0.1/tcp/80', '/ip4/10.0.0.1/tcp/99999/ws', '/dns4/a/tcp/1/ws/http-path/%'])
+      expect(webSocketUrlOf(address)).toBeNull()
+  })
+})
+
+describe('problemOf', () => {
+  it('blames a filter only if the same server answers plain requests', () => {
+    expect(problemOf('refused', 'server')).toBe('refused')
+    expect(problemOf('refused', 'unreachable')).toBe('unreachable')
+    expect(problemOf('dropped', 'portal')).toBe('portal')
+    expect(problemOf('refused', null)).toBe('relay-silent')
+    expect(problemOf('open', null)).toBeNull()
+  })
+})
