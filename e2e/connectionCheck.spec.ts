@@ -1,35 +1,32 @@
 /** Tests what a student and the teacher see when a device cannot connect, or has a wrong clock. */
-import type { BrowserContext, Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import type { Page } from 'playwright-core'
+import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { Classroom, PHONE, press, VOTES_MS } from './support/classroom'
 import { startFilterProxy } from './support/filterProxy'
 import { joinTab, status, waitForStatus } from './support/node'
-import { showScreen, showTab } from './support/page'
+import { showTab } from './support/page'
 import { startServer, type RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 const HOUR_MS = 3_600_000
 
 let server: RunningServer
-beforeAll(async () => void (server = await startServer({ intervalMs: 2000 })))
-afterAll(() => server.stop())
+beforeEach(async () => {
+  server = await startServer({ intervalMs: 2000 })
+  return () => server.stop()
+})
 
 const waitForRow = (page: Page, text: string) => page.getByRole('heading', { name: text, exact: true }).waitFor()
 
-/** Opens a browser profile in which `script` runs before every script of the page and its workers. */
-async function openDevice(script: string): Promise<BrowserContext> {
+/** Joins from a device of its own, on which `prelude` runs first in the page and its workers. */
+async function joinWith(prelude: string): Promise<Page> {
+  const proxy = await startFilterProxy(server.port, prelude)
+  onTestFinished(() => proxy.stop())
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' })
   onTestFinished(() => context.close())
-  await context.route(/\.js$/, async route => {
-    const response = await route.fetch()
-    await route.fulfill({
-      response,
-      body: `if (!globalThis.isSet) { globalThis.isSet = true; ${script} }\n${await response.text()}`
-    })
-  })
-  return context
+  return joinTab(context, `${proxy.url}/#/check`, 'unseen')
 }
 
 const clockAhead = (ms: number) => `
@@ -69,7 +66,8 @@ it('names each kind of block in the connection check, before the device has join
 })
 
 it('tells the student and the teacher that the WebSocket is blocked, and joins once it is not', async () => {
-  const proxy = await startFilterProxy(server.port, 'redirect')
+  const proxy = await startFilterProxy(server.port)
+  proxy.setMode('redirect')
   onTestFinished(() => proxy.stop())
   const room = await Classroom.open(server)
   onTestFinished(() => room.close())
@@ -98,8 +96,8 @@ it('tells the student and the teacher that the WebSocket is blocked, and joins o
 })
 
 it('links devices directly whose clocks are three hours ahead and behind', async () => {
-  const ahead = await joinTab(await openDevice(clockAhead(3 * HOUR_MS)), `${server.url}/`, 'unseen')
-  const behind = await joinTab(await openDevice(clockAhead(-3 * HOUR_MS)), `${server.url}/`, 'unseen')
+  const ahead = await joinWith(clockAhead(3 * HOUR_MS))
+  const behind = await joinWith(clockAhead(-3 * HOUR_MS))
   for (const [page, offset] of [
     [ahead, '3 hours ahead'],
     [behind, '3 hours behind']
@@ -111,7 +109,6 @@ it('links devices directly whose clocks are three hours ahead and behind', async
       VOTES_MS
     )
     await showTab(page)
-    await showScreen(page, '#/check')
     await waitForRow(page, `Clock: ${offset}`)
     await waitForRow(page, 'Direct links: work')
   }
@@ -120,10 +117,7 @@ it('links devices directly whose clocks are three hours ahead and behind', async
 it('reports no direct link between devices that cannot reach each other', async () => {
   // Without the other side's candidates, ICE finds no route, as on a Wi-Fi with client isolation.
   const isolated = 'if (globalThis.document) RTCPeerConnection.prototype.addIceCandidate = async () => {}'
-  const pages = [
-    await joinTab(await openDevice(isolated), `${server.url}/`, 'unseen'),
-    await joinTab(await openDevice(isolated), `${server.url}/#/check`)
-  ]
+  const pages = [await joinWith(isolated), await joinWith(isolated)]
   const seen = new Set<string>()
   const read = async (): Promise<number> => {
     for (const page of pages) for (const { transport } of (await status(page)).peers) seen.add(transport)
@@ -134,5 +128,6 @@ it('reports no direct link between devices that cannot reach each other', async 
   const linkedAt = await read()
   await waitFor('the direct dial to time out', read, now => now > linkedAt + 25_000, VOTES_MS)
   expect([...seen].sort()).toEqual(['relayed', 'websocket'])
+  await showTab(pages[1]!)
   await waitForRow(pages[1]!, 'Direct links: none, all relayed')
 })

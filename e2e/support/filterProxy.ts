@@ -24,8 +24,9 @@ export interface FilterProxy {
 const SIGN_IN_PATH = '/sign-in'
 const REDIRECT = `HTTP/1.1 302 Found\r\nLocation: ${SIGN_IN_PATH}\r\nContent-Length: 0\r\n\r\n`
 
-export async function startFilterProxy(serverPort: number, initialMode: FilterMode = 'pass'): Promise<FilterProxy> {
-  let mode = initialMode
+/** @param prelude code that runs once in the page and in each worker, before their own scripts */
+export async function startFilterProxy(serverPort: number, prelude = ''): Promise<FilterProxy> {
+  let mode: FilterMode = 'pass'
   const upgraded = new Set<Duplex>()
   const tunnels = new Set<Duplex>()
 
@@ -33,9 +34,14 @@ export async function startFilterProxy(serverPort: number, initialMode: FilterMo
     if (request.url === SIGN_IN_PATH) return void response.end('Sign in to use this network.')
     if (mode === 'portal') return void response.writeHead(302, { location: SIGN_IN_PATH }).end()
     const { url: path, method, headers } = request
-    const onward = forward({ host: '127.0.0.1', port: serverPort, path, method, headers }, answer =>
-      answer.pipe(response.writeHead(answer.statusCode!, answer.headers))
-    )
+    const needsPrelude = prelude !== '' && path!.endsWith('.js')
+    if (needsPrelude) delete headers['accept-encoding']
+    const onward = forward({ host: '127.0.0.1', port: serverPort, path, method, headers }, answer => {
+      if (needsPrelude) delete answer.headers['content-length']
+      response.writeHead(answer.statusCode!, answer.headers)
+      if (needsPrelude) response.write(`if (!globalThis.hasPrelude) { globalThis.hasPrelude = true; ${prelude} }\n`)
+      answer.pipe(response)
+    })
     request.pipe(onward.on('error', () => response.destroy()))
   })
 

@@ -56,8 +56,7 @@ export const checkText = {
     }),
     noPeer: {
       result: 'no other device to try',
-      cause:
-        'WebRTC works in this browser. Whether the network allows it shows once you and another device have joined.'
+      cause: 'WebRTC works in this browser. To test the network too, join the room while another device is in it.'
     },
     trying: { result: 'still connecting', cause: 'WebRTC works in this browser, and your node is trying to link.' },
     relayed: (devices: number) => ({

@@ -79,6 +79,7 @@ export const serverLinkText = {
 
 export const blockedStudentsText = {
   state: 'WebSocket blocked',
+  shortState: 'no connection',
   count: (n: number) => `${plural(n, 'student')} cannot connect.`,
   meanwhile: 'A hotspot avoids the network’s filter. Students join automatically once the connection works.'
 }

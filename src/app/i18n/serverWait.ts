@@ -9,7 +9,7 @@ export const serverWaitText = {
       `The server at ${address} is restarting or stopped (HTTP ${status}). ${KEEPS_TRYING}`,
     unreachable: address => `The server at ${address} cannot be reached. ${KEEPS_TRYING}`,
     'not-a-server': (address, status) =>
-      `${address} answers (HTTP ${status}), but not as a Quorumble server. ${KEEPS_TRYING}`,
+      `${address} answers (HTTP ${status}), but not as a Quorumble server. The network may want you to sign in first. ${KEEPS_TRYING}`,
     'mixed-content': address =>
       `This page uses https, so your browser blocks its room at http://${address}. Open that address directly, or ask the site’s owner to serve the room over https.`
   } satisfies Record<ServerProblem['cause'], (address: string, status: number | null) => string>,

@@ -7,6 +7,8 @@
     $props()
   const isClosed = $derived(board.isClosed === true)
   const withoutNode = $derived(board.pupils.filter(({ lacksNode }) => lacksNode).length)
+  /** Blocked students have a notice of their own, and the teacher should not be urged to remove them. */
+  const areAllBlocked = $derived(board.pupils.every(({ blocked, lacksNode }) => !lacksNode || blocked !== undefined))
 
   async function setClosed(checkbox: HTMLInputElement) {
     if (!(await sendCommand({ kind: 'close', back: !checkbox.checked }))) checkbox.checked = isClosed
@@ -18,7 +20,7 @@
   {rosterText.close}</label
 >
 {#if isClosed}<p class="small muted">{rosterText.closed}</p>{/if}
-{#if withoutNode > 0}
+{#if withoutNode > 0 && (isClosed || !areAllBlocked)}
   <div class="without-node">
     <p class="small" role="status">{rosterText.withoutNode(withoutNode)} {isClosed ? '' : rosterText.closeFirst}</p>
     <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'prune' })}

@@ -6,6 +6,7 @@ import type { ClassBoard, ClassPause, ClassStudent, Experiment, Finding, Outcome
 import { weightOf } from '../../../core/classroom/readiness'
 import { classText as c } from '../../i18n/classroom'
 import { pauseText } from '../../i18n/pausedRoom'
+import { blockedStudentsText } from '../../i18n/serverLink'
 import { presentStudents } from './presentStudents'
 import { isolate } from '../../../core/text/direction'
 
@@ -106,6 +107,7 @@ export function stateText(student: ClassStudent, { question, experiment, outcome
   if (student.part === 'out' || student.part === 'slow' || student.part === 'liar') return states[student.part]
   const showsVote = experiment !== null && tally !== undefined
   if (showsVote && student.voted === true) return `✓ ${states.voted}`
+  if (student.blocked !== undefined) return blockedStudentsText.shortState
   if (student.state !== 'here') return states[student.state]
   if (showsVote) return student.voted === false ? states.missing : states.noVote
   if (!student.isSimulated && question !== null && question.counts === null && experiment === null && outcome === null)

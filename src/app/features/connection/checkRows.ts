@@ -77,7 +77,9 @@ export function summaryOf(rows: Record<RowName, Row>): { verdict: Verdict; headi
   const having = (wanted: Verdict): RowName[] => ROW_NAMES.filter(name => rows[name].verdict === wanted)
   const problems = [...having('failure'), ...having('warning')]
   const verdict = problems[0] === undefined ? 'ok' : rows[problems[0]].verdict
-  const details = [...problems, ...having('untested')].map(name => text.line(text.rows[name], rows[name].result))
+  const details = (problems.length > 0 ? problems : having('untested')).map(name =>
+    text.line(text.rows[name], rows[name].result)
+  )
   return {
     verdict,
     heading: verdict === 'failure' || verdict === 'warning' ? text.summary[verdict] : text.summary.ok,

@@ -39,7 +39,7 @@ export function webSocketUrlOf(relay: string): URL | null {
 }
 
 /** Never rejects, and leaves no socket open. */
-export function probeWebSocket(url: URL, timeoutMs = ANSWER_TIMEOUT_MS): Promise<WebSocketProbe> {
+export function probeWebSocket(url: URL): Promise<WebSocketProbe> {
   const startedAt = performance.now()
   const elapsed = (): number => Math.round(performance.now() - startedAt)
   let socket: WebSocket
@@ -50,7 +50,7 @@ export function probeWebSocket(url: URL, timeoutMs = ANSWER_TIMEOUT_MS): Promise
   }
   return new Promise(resolve => {
     let hasOpened = false
-    let timer = setTimeout(() => finish('dropped', elapsed()), timeoutMs)
+    let timer = setTimeout(() => finish('dropped', elapsed()), ANSWER_TIMEOUT_MS)
     function finish(outcome: WebSocketOutcome, elapsedMs: number): void {
       clearTimeout(timer)
       socket.onmessage = socket.onerror = socket.onclose = null

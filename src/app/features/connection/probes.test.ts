@@ -1,24 +1,16 @@
-/** Runs the page's network probes against real servers on loopback. */
+/** Tests the page's network probes. e2e/connectionCheck.spec.ts covers the WebSocket probe. */
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { Duplex } from 'node:stream'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { relayAddressAt } from '../../../bridge/serverUrl'
 import { problemOf } from './diagnoseServerLink'
 import { probePage } from './probePage'
-import { probeWebSocket, webSocketUrlOf } from './probeWebSocket'
+import { webSocketUrlOf } from './probeWebSocket'
 
-async function serve(listener: RequestListener, onUpgrade: (socket: Duplex) => void = () => undefined) {
-  const upgraded: Duplex[] = []
-  const server = createServer(listener).on('upgrade', (_request, socket) => {
-    upgraded.push(socket.on('error', () => undefined))
-    onUpgrade(socket)
-  })
+async function serve(listener: RequestListener) {
+  const server = createServer(listener)
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  const stop = (): void => {
-    server.close().closeAllConnections()
-    for (const socket of upgraded) socket.destroy()
-  }
+  const stop = (): void => server.close().closeAllConnections()
   onTestFinished(stop)
   return { base: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, stop }
 }
@@ -51,17 +43,6 @@ describe('probePage', () => {
     const date = new Date(Date.now() - 5 * 3_600_000).toUTCString()
     const { base } = await serve(answer(200, { ...JSON_TYPE, date, age: '7200' }, '{}'))
     expect(Math.round((await probePage(base, true)).clockAheadMs! / 3_600_000)).toBe(3)
-  })
-})
-
-// Node 20 has no WebSocket client.
-describe.skipIf(typeof WebSocket === 'undefined')('probeWebSocket', () => {
-  const socketUrl = (base: string): URL => new URL(base.replace('http', 'ws'))
-
-  it('tells a refused handshake from one that gets no answer', async () => {
-    const refusing = await serve(answer(200), socket => socket.end('HTTP/1.1 403 Forbidden\r\n\r\n'))
-    expect((await probeWebSocket(socketUrl(refusing.base))).outcome).toBe('refused')
-    expect((await probeWebSocket(socketUrl((await serve(answer(200))).base), 100)).outcome).toBe('dropped')
   })
 })
 

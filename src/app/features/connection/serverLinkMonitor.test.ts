@@ -44,12 +44,12 @@ describe('ServerLinkMonitor', () => {
   })
 
   it('discards a diagnosis that finishes after the node has connected', async () => {
-    const diagnosis = Promise.withResolvers<LinkProblem>()
-    const run = monitored(() => diagnosis.promise)
+    let finish!: (problem: LinkProblem) => void
+    const run = monitored(() => new Promise(resolve => (finish = resolve)))
     await run([], 2 * GRACE_MS)
     await run(['websocket'], STABLE_LINK_MS)
     await run([], STEP_MS)
-    diagnosis.resolve('dropped')
+    finish('dropped')
     expect((await run([], STEP_MS)).problem).toBe('connecting')
   })
 

@@ -5,6 +5,7 @@
   import { familyText } from '../../ui/familyText'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
+  import { serverLink } from '../connection/serverLink.svelte'
   import EventFeed from './EventFeed.svelte'
   import JoinPanel from '../room/JoinPanel.svelte'
   import RoomOverview from './RoomOverview.svelte'
@@ -62,7 +63,7 @@
   </p>{/if}
 {#if session.live}
   <Poll />
-  <FirstSteps {view} />
+  {#if !serverLink.isIsolated || serverLink.problem === 'connecting'}<FirstSteps {view} />{/if}
 {:else}
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { t as shellText } from '../../i18n'
   import { serverWaitText as t } from '../../i18n/serverWait'
   import type { ServerProblem } from '../../session/bootstrap'
   import { useApp } from '../../shell/appContext'
@@ -10,6 +11,7 @@
 
 <p role="status">{t.cause[problem.cause](problem.address, problem.status)}</p>
 <div class="actions">
+  <a class="button" href="#/check">{shellText.checkConnection}</a>
   <button class="button" type="button" onclick={() => session.tab.stop()}>{t.cancel}</button>
   {#if problem.kind !== 'own' && session.settings.room === null}
     <button class="button" type="button" onclick={() => session.tab.serverWait.skip()}>{t.withoutServer}</button>
