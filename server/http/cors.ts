@@ -23,7 +23,7 @@ export function answerPreflight(request: IncomingMessage, response: ServerRespon
     allow: methods,
     'access-control-allow-methods': methods,
     'access-control-allow-headers': request.headers['access-control-request-headers'] ?? 'content-type',
-    'access-control-max-age': PREFLIGHT_MAX_AGE_S,
+    'access-control-max-age': String(PREFLIGHT_MAX_AGE_S),
     vary: 'access-control-request-headers'
   })
   response.end()

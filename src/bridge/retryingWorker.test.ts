@@ -64,6 +64,7 @@ it('does not replace a worker that failed or was terminated', () => {
 
 it('loads a worker again for as long as the server restarts, and reports a file that stays missing', async () => {
   let status = 502
+  vi.stubGlobal('dispatchEvent', vi.fn())
   vi.stubGlobal('location', { href: 'http://host/' })
   vi.stubGlobal('fetch', async () => ({ status }))
   const onError = vi.fn()

@@ -13,7 +13,7 @@ const MAX_LOAD_FAILURES = 3
 const RELOAD_DELAY_MS = 500
 
 export function pauseForRestart(): Promise<void> {
-  globalThis.dispatchEvent?.(new Event(SERVER_WAIT_EVENT))
+  dispatchEvent(new Event(SERVER_WAIT_EVENT))
   return new Promise(resolve => setTimeout(resolve, RESTART_POLL_MS))
 }
 

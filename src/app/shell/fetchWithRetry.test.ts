@@ -11,7 +11,10 @@ function stubFetch(first, later = first) {
   return fetch
 }
 
-beforeEach(() => void vi.useFakeTimers())
+beforeEach(() => {
+  vi.useFakeTimers()
+  vi.stubGlobal('dispatchEvent', vi.fn())
+})
 afterEach(() => {
   vi.useRealTimers()
   vi.unstubAllGlobals()
@@ -30,10 +33,11 @@ it.each([
 })
 
 it('outlasts a long restart, and does not reuse a cached error page', async () => {
-  const fetch = stubFetch(async () => new Response('', { status: 504 }))
+  let status = 504
+  const fetch = stubFetch(async () => new Response('', { status }))
   const done = fetchWithRetry(URL)
   await vi.advanceTimersByTimeAsync(300_000)
-  fetch.mockImplementation(ok)
+  status = 200
   await vi.advanceTimersByTimeAsync(5000)
   await done
   expect(fetch).toHaveBeenLastCalledWith(URL, { cache: 'reload' })

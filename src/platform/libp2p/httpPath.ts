@@ -35,5 +35,5 @@ const droppingPath = (upgrader: Upgrader): Upgrader =>
     upgradeOutbound: ((connection, options) => {
       connection.remoteAddr = withoutHttpPath(connection.remoteAddr)
       return upgrader.upgradeOutbound(connection, options)
-    }) as Upgrader['upgradeOutbound']
+    }) satisfies Upgrader['upgradeOutbound']
   })
