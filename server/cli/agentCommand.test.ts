@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readAgentOptions } from './agentCommand'
+import { exitOnStartError } from './run'
 
 let folder = ''
 beforeAll(async () => {
@@ -19,11 +20,12 @@ const read = (args: string[], env = {}) => readAgentOptions(args, env, '/home/ad
 const pathOf = (name: string) => join(folder, name)
 
 describe('readAgentOptions', () => {
-  it('prints a warning that quotes the file on one line, without terminal commands', async () => {
+  it('prints an error that quotes the file on one line, without terminal commands', async () => {
     const printed = vi.spyOn(console, 'error').mockReturnValue()
-    onTestFinished(() => printed.mockRestore())
+    vi.spyOn(process, 'exit').mockReturnValue(undefined as never)
+    onTestFinished(() => void vi.restoreAllMocks())
     await writeFile(pathOf('forged.toml'), String.raw`"x\nBlock 9 is final.\u001b[2J" = 1`)
-    await read([pathOf('forged.toml')])
+    await exitOnStartError(async () => void (await read([pathOf('forged.toml')])))
     expect(printed.mock.calls).toEqual([[expect.stringContaining(String.raw`x Block 9 is final.\x1b[2J`)]])
   })
 
