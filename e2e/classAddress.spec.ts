@@ -1,8 +1,18 @@
 /** Checks that the projector view, its QR code and the teacher's screen offer one working address. */
+import { get } from 'node:http'
 import { expect, it, onTestFinished } from 'vitest'
 import { Classroom } from './support/classroom'
 import { scanQrCode } from './support/qrScanner'
 import { startServer } from './support/server'
+
+/** Returns the status with which the class API on loopback answers a request for this host name. */
+const statusUnder = (host: string, serverUrl: string): Promise<number | undefined> =>
+  new Promise((resolve, reject) => {
+    get(`${serverUrl}/api/class`, { headers: { host } }, reply => resolve(reply.resume().statusCode)).on(
+      'error',
+      reject
+    )
+  })
 
 it('offers the public URL on every screen, and withholds it while the server does not respond', async () => {
   const server = await startServer()
@@ -24,6 +34,8 @@ it('offers the public URL on every screen, and withholds it while the server doe
   await room.teacher.getByText('Students open https://bücher.example/class/').waitFor()
   expect(await scanQrCode(room.projector)).toBe('https://xn--bcher-kva.example/class/')
   expect(restarted.output()).toContain('Quorumble is running at https://xn--bcher-kva.example/class/')
+  expect(await statusUnder('xn--bcher-kva.example', server.url)).toBe(200)
+  expect(await statusUnder('other.example', server.url)).toBe(403)
   const letters = await room.projector.locator('.letters').innerText()
   expect(letters, 'a code with vowels leads to no address').toMatch(/[AEIOU]/)
   await room.teacher.getByRole('heading', { name: `Class ${letters}` }).waitFor()

@@ -24,7 +24,7 @@
     {#if localUrl}<LocalLink {localUrl} />{:else}{t.withheld}{/if}
   </p>
 {:else}
-  {#if choices.some(choice => choice.address !== address)}
+  {#if choices.some(choice => choice.address !== address || advertised.offline)}
     <p class="picker">
       <label class="muted" for="class-address">{t.label}</label>
       <select id="class-address" value={chosen} onchange={event => choose(event.currentTarget)}>
@@ -46,6 +46,9 @@
     align-items: center;
     gap: var(--gap-1) var(--gap-2);
     margin-block: var(--gap-1);
+  }
+  .caution {
+    margin-top: var(--gap-2);
   }
   select {
     flex: 1 1 14rem;

@@ -7,3 +7,9 @@
 
 {addressText.moved}
 <a href="{localUrl}{location.hash}">{addressText.reopen(new URL(localUrl).host)}</a>
+
+<style>
+  a {
+    display: inline-block;
+  }
+</style>
