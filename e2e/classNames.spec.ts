@@ -39,7 +39,7 @@ it('shows long and right-to-left names in full, and registers what the chain acc
   const registered = async () => (await fetch(`${server.url}/api/agents`)).text()
   const onChain = ['"علیرضا"', '"María 👩💻 del Carmen Fern"']
   await waitFor('both names on the chain', registered, text => onChain.every(name => text.includes(name)), VOTES_MS)
-  await room.waitForStates('votes', 2)
+  await room.waitForStates('voting', 2)
   const direction = (name: string) =>
     room.teacher.getByText(name, { exact: true }).evaluate(element => getComputedStyle(element).direction)
   expect([await direction(PERSIAN), await direction(LONG)]).toEqual(['rtl', 'ltr'])

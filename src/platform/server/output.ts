@@ -2,6 +2,7 @@
  * Prints lines that contain text from users, peers, scripts or files. Such text must not start a
  * line of its own, send commands to the terminal or reorder the line.
  */
+/* oxlint-disable no-console -- This file is the commands’ output. */
 
 /** Line breaks and tabs become a space, direction controls are dropped, other controls are escaped. */
 const asOneLine = (text: string): string =>
