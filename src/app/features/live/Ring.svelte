@@ -79,7 +79,7 @@
 
   const seen = new ElementVisibility()
   /** In a wide window the ring is beside the chain, which then enters from the left. */
-  const wide = matchMedia('(min-width: 960px)')
+  const wide = matchMedia('(min-width: 60em)')
   const reduced = matchMedia('(prefers-reduced-motion: reduce)')
   let isBesideChain = $state(wide.matches)
   let size = $state(0)
@@ -226,7 +226,7 @@
 </script>
 
 <section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
-  <div class="ring" bind:clientWidth={size} {@attach seen.watch}>
+  <div class="ring" data-measured bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
       <Dial {radius} {size} {share} />
       {#if firstHalfCount !== null}

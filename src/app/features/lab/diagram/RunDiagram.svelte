@@ -161,6 +161,7 @@
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
   class="stage"
+  data-measured
   bind:clientWidth={width}
   bind:clientHeight={height}
   onpointerdown={startDrag}

@@ -255,7 +255,7 @@
     background: var(--accent-soft);
   }
   /* On a phone, keep the picture visible while the user types its text. */
-  @media (max-width: 719px) {
+  @media (max-width: 719px) and (min-height: 400px) {
     .stage {
       display: contents;
     }
