@@ -1,0 +1,112 @@
+/** Tests the lab and the lessons inside a frame of another site. */
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import type { BrowserContext, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium'
+import { consoleOf, openPage } from './support/page'
+import { startServer, type RunningServer } from './support/server'
+import { startStaticServer, type StaticServer } from './support/staticServer'
+import { waitFor } from './support/wait'
+
+const DENY_STORAGE = `for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches'])
+  Object.defineProperty(window, name, { get() { throw new DOMException('Access is denied.', 'SecurityError') } })`
+
+const REFUSAL_MS = 30_000
+
+let server: RunningServer
+let staticHost: StaticServer
+let context: BrowserContext
+let courseHtml = ''
+const course = createServer((_, response) =>
+  response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(courseHtml)
+)
+
+beforeAll(async () => {
+  server = await startServer()
+  staticHost = await startStaticServer('/~class/')
+  await new Promise<void>(resolve => course.listen(0, '127.0.0.1', resolve))
+})
+afterEach(() => context.close())
+afterAll(async () => {
+  course.close()
+  await Promise.all([server?.stop(), staticHost?.stop()])
+})
+
+async function newContext(): Promise<void> {
+  context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
+}
+
+function openCourse(html: string, host = 'localhost'): Promise<Page> {
+  courseHtml = html
+  return openPage(context, `http://${host}:${(course.address() as AddressInfo).port}/`)
+}
+
+const frameOf = (url: string, attributes = '') =>
+  `<iframe width="960" height="540" src="${url}" ${attributes}></iframe>`
+const uncaught = (page: Page) => consoleOf(page).filter(line => line.startsWith('uncaught'))
+
+describe('the embedded view', () => {
+  it('runs a lesson from its snippet without storage, and leaves the host page’s focus, scroll and history alone', async () => {
+    await newContext()
+    await context.addInitScript({ content: DENY_STORAGE })
+    const author = await openPage(context, `${server.url}/#/lab/lesson/1`)
+    await author.getByRole('button', { name: 'Embed' }).click()
+    await author.getByText('This address works only on this computer').waitFor()
+    await author.getByRole('dialog').getByText('Dark', { exact: true }).click()
+    const snippet = await author.getByLabel('HTML snippet').inputValue()
+    await author.close()
+
+    const page = await openCourse(`<input autofocus><div style="height:900px"></div>${snippet}`)
+    const workers: string[] = []
+    page.on('worker', worker => workers.push(worker.url()))
+    const frame = page.frameLocator('iframe[title^="Quorumble lesson"]')
+    const run = frame.getByRole('button', { name: 'Run the simulation' })
+    await run.waitFor()
+    const historyLength = await page.evaluate(() => history.length)
+    expect(await page.evaluate(() => [document.activeElement?.tagName, scrollY])).toEqual(['INPUT', 0])
+    expect(await frame.locator('html').getAttribute('data-theme')).toBe('dark')
+    expect(await frame.getByRole('navigation').count()).toBe(0)
+
+    await frame.getByRole('radio').first().check()
+    await run.click()
+    await frame.locator('a[href^="#/lab?"]').first().click()
+    await frame.getByRole('button', { name: 'Play', exact: true }).waitFor()
+    expect(await frame.getByRole('link', { name: 'Open in a new tab' }).getAttribute('href')).toContain(
+      `${server.url}/#/lab?`
+    )
+    await frame.getByRole('button', { name: '‹ Back' }).click()
+    await run.waitFor()
+    expect(await page.evaluate(() => history.length)).toBe(historyLength)
+    expect(workers.filter(url => url.includes('node.worker'))).toEqual([])
+    expect(uncaught(page)).toEqual([])
+  })
+
+  it('runs the lab in a sandboxed frame without an origin, with the controls in view', async () => {
+    await newContext()
+    const page = await openCourse(frameOf(`${server.url}/embed.html#/lab`, 'sandbox="allow-scripts"'))
+    const play = page.frameLocator('iframe').getByRole('button', { name: 'Play', exact: true })
+    await play.waitFor()
+    expect(await play.evaluate(button => innerHeight - button.getBoundingClientRect().bottom)).toBeGreaterThan(0)
+    expect(uncaught(page)).toEqual([])
+  })
+
+  it('never shows the teacher’s screen in a frame', async () => {
+    await newContext()
+    const teacher = '#/class/teacher=secret'
+    for (const url of [`${server.url}/${teacher}`, staticHost.url + teacher]) {
+      const frame = (await openCourse(frameOf(url))).frameLocator('iframe')
+      await frame.getByRole('heading', { name: 'This screen needs its own tab' }).waitFor()
+      expect(await frame.getByRole('link', { name: 'Open in a new tab' }).getAttribute('href')).toBe(url)
+    }
+    // On plain http the server cannot recognise a frame, so the browser enforces its header.
+    const page = await openCourse('', INSECURE_HOST)
+    await page.setContent(frameOf(`${server.url.replace('127.0.0.1', INSECURE_HOST)}/${teacher}`))
+    await waitFor(
+      'the refusal',
+      async () => consoleOf(page).join(),
+      log => log.includes('frame-ancestors'),
+      REFUSAL_MS
+    )
+  })
+})
