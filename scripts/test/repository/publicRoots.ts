@@ -35,10 +35,11 @@ export const OPAQUE_FIELDS = ['mutant']
 export const ROOTS: Record<string, Record<string, Root>> = {
   library: { exports: ['exports', 'server/library/library.ts'] },
   commands: {
-    subcommands: ['objects', 'server/cli/command.ts', 'exitOnStartError'],
+    subcommands: ['objects', 'server/cli/command.ts', 'COMMANDS'],
     server: ['keys', 'server/cli/options.ts', 'SERVER_FLAGS'],
     agent: ['keys', 'server/cli/agentCommand.ts', 'AGENT_FLAGS'],
     mine: ['keys', 'server/cli/mineCommand.ts', 'MINE_FLAGS'],
+    page: ['keys', 'server/cli/pageCommand.ts', 'PAGE_FLAGS'],
     sim: ['flags', 'src/sim/cli/main.ts']
   },
   api: {
