@@ -16,7 +16,6 @@ interface ServiceWorkerScope {
   registration: ServiceWorkerRegistration
   navigator: { connection?: { saveData?: boolean } }
   clients: { claim(): Promise<void> }
-  skipWaiting(): Promise<void>
   addEventListener(type: 'install' | 'activate' | 'message', listener: (event: ExtendableEvent) => void): void
   addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void
 }
@@ -30,12 +29,14 @@ const copy = new OfflineCopy(__BUILD__, {
   unregister: () => worker.registration.unregister()
 })
 
+/**
+ * A new build's worker takes over once the old one's tabs have closed. Those tabs keep their offline
+ * files until then, and a reload gets the new build from the network regardless.
+ */
 async function install(): Promise<void> {
   // The browser looks for a new build by itself, even if the page no longer registers the worker.
   if (worker.navigator.connection?.saveData === true) throw new Error('The user has asked to save data.')
   await copy.install()
-  // Open tabs need not close first, because they get their files from the network while it works.
-  await worker.skipWaiting()
 }
 
 worker.addEventListener('install', event => event.waitUntil(install()))
