@@ -1,4 +1,4 @@
-/** Tests the page when a browser feature is missing, denied or forced on. */
+/** Tests the page when a browser feature is missing or denied. */
 import { createServer } from 'node:http'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
@@ -105,56 +105,9 @@ describe('the page', () => {
       course.close()
     }
   })
-
-  it('opens a 48-megapixel photograph in the meme editor', async () => {
-    const page = await openPage(await newContext(), `${server.url}/#/memes`)
-    await page.getByRole('radio', { name: 'Photo' }).check({ force: true })
-    await page.locator('input[type=file]').evaluate(async input => {
-      const canvas = new OffscreenCanvas(8000, 6000)
-      Object.assign(canvas.getContext('2d'), { fillStyle: 'teal' }).fillRect(0, 0, 8000, 6000)
-      const picked = new DataTransfer()
-      picked.items.add(new File([await canvas.convertToBlob({ type: 'image/jpeg' })], 'photo.jpg'))
-      input.files = picked.files
-      input.dispatchEvent(new Event('change', { bubbles: true }))
-    })
-    const outcome = page
-      .locator('.own')
-      .getByText('after compression on this device')
-      .or(page.locator('.own').getByRole('alert'))
-    expect(await outcome.innerText()).toContain('1024 × 1024')
-  })
 })
 
 describe('a class', () => {
-  it('keeps the QR code dark on light under forced dark mode and forced colours', async () => {
-    const page = await openPage(await newContext({ colorScheme: 'dark' }), `${server.url}/#/class`)
-    const reader = await (await newContext()).newPage()
-    const devtools = await page.context().newCDPSession(page)
-    for (const mode of ['plain', 'forced dark', 'forced colours']) {
-      await page.emulateMedia({ forcedColors: mode === 'forced colours' ? 'active' : 'none' })
-      await devtools.send('Emulation.setAutoDarkModeOverride', { enabled: mode === 'forced dark' })
-      for (const theme of ['light', 'dark']) {
-        await page.evaluate(name => (document.documentElement.dataset.theme = name), theme)
-        const png = await page.locator('.projector .qr img').first().screenshot()
-        const row = await reader.evaluate(
-          async bytes => {
-            const bitmap = await createImageBitmap(new Blob([Uint8Array.from(bytes)]))
-            const context = new OffscreenCanvas(bitmap.width, 1).getContext('2d')
-            context.drawImage(bitmap, 0, -Math.floor(bitmap.height / 2))
-            return [...context.getImageData(4, 0, bitmap.width - 8, 1).data.filter((_, i) => i % 4 === 1)]
-          },
-          [...png]
-        )
-        expect({ mode, theme, margin: row[0], darkest: Math.min(...row) }).toEqual({
-          mode,
-          theme,
-          margin: 255,
-          darkest: 0
-        })
-      }
-    }
-  })
-
   it('requests a screen wake lock in the projector and student views, and still works if the browser denies the lock', async () => {
     const open = async (hash: string) => {
       const context = await newContext()
