@@ -25,7 +25,9 @@ describe('readAgentOptions', () => {
     vi.spyOn(process, 'exit').mockReturnValue(undefined as never)
     onTestFinished(() => void vi.restoreAllMocks())
     await writeFile(pathOf('forged.toml'), String.raw`"x\nBlock 9 is final.\u001b[2J" = 1`)
-    await exitOnStartError(async () => void (await read([pathOf('forged.toml')])))
+    await exitOnStartError(async () => {
+      await read([pathOf('forged.toml')])
+    })
     expect(printed.mock.calls).toEqual([[expect.stringContaining(String.raw`x Block 9 is final.\x1b[2J`)]])
   })
 
