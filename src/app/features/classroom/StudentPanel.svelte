@@ -56,6 +56,7 @@
   const mayHaveMoved = $derived(
     client.lostSince !== null && board?.address !== '' && clock.seconds - client.lostSince >= OFFER_NEW_ADDRESS_MS
   )
+  const isStranded = $derived(mayHaveMoved && session.node.peers.length === 0)
   /** Whether the room is paused and waits for the key that this student had before. */
   const awaitsRestart = $derived(me !== null && board?.paused?.returned?.includes(me.name) === true)
   $effect(() => {
@@ -163,7 +164,7 @@
         <strong translate="no" dir="auto">{me.name}</strong></span
       >
     </header>
-    {#if vote && !board.isOver && !isSilenced && !awaitsRestart}<VoteStatus
+    {#if vote && !board.isOver && !isSilenced && !awaitsRestart && !isStranded}<VoteStatus
         {vote}
         {mayLock}
         isBrief={running !== null || isQuestionOpen}
