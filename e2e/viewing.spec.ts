@@ -133,6 +133,20 @@ describe('the lab', () => {
   const LIGHT_COLOURS = /fffbfeff|ff1f1816/
   const hasLightColours = (colours: string[]) => colours.some(colour => LIGHT_COLOURS.test(colour))
 
+  it('prints from the dark theme in light colours, without navigation, and then returns to the dark theme', async () => {
+    const page = await open(LAB)
+    await page.locator('.stage .node').first().waitFor()
+    await page.evaluate(`addEventListener('beforeprint', () => (window.printed = (${diagramColours})()))`)
+    await page.evaluate(() => (document.documentElement.dataset.theme = 'dark'))
+    expect(hasLightColours(await page.evaluate(diagramColours))).toBe(false)
+    await page.pdf()
+    expect(await page.evaluate('window.printed')).toSatisfy(hasLightColours)
+    expect(await page.locator('html').getAttribute('data-theme')).toBe('dark')
+    await page.emulateMedia({ media: 'print' })
+    expect(await page.evaluate(() => getComputedStyle(document.body).color)).toBe('rgb(22, 24, 31)')
+    expect(await page.getByRole('navigation').count()).toBe(0)
+  })
+
   it('keeps its diagram, time cursor and selected tab visible under forced colours', async () => {
     const page = await open(LAB, { forcedColors: 'active', colorScheme: 'light' })
     await page.locator('.stage .node').first().waitFor()
@@ -146,6 +160,30 @@ describe('the lab', () => {
     expect(await styleOf('main i[style*=left]', 'background-color')).toBe('rgb(59, 63, 182)')
     expect(await styleOf('nav [aria-current]', 'outline-style')).toBe('solid')
   })
+})
+
+it('needs no horizontal scrolling at 400 % zoom, with a large default font or on a phone held sideways', async () => {
+  const page = await open('')
+  const devtools = await page.context().newCDPSession(page)
+  for (const [hash, ready] of [
+    ['#/', '.ring li'],
+    [LAB, '.stage .node'],
+    ['#/lab/lesson/1', 'main fieldset']
+  ]) {
+    await showScreen(page, hash)
+    await page.locator(ready).first().waitFor()
+    for (const [width, height, standard] of [
+      [320, 256, 16],
+      [844, 390, 16],
+      [1280, 800, 32],
+      [390, 844, 24]
+    ]) {
+      await page.setViewportSize({ width, height })
+      await devtools.send('Page.setFontSizes', { fontSizes: { standard } })
+      const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth)
+      await waitFor(`${hash} to fit ${width} px with a ${standard} px font`, pageWidth, now => now <= width, SOON_MS)
+    }
+  }
 })
 
 it('says what to do when it is opened from a file or without JavaScript', async () => {

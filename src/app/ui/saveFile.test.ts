@@ -10,6 +10,7 @@ it('keeps a download’s object URL valid for a user who takes a minute to confi
   vi.useFakeTimers()
   const link = { href: '', download: '', click: vi.fn() }
   vi.stubGlobal('document', { createElement: () => link })
+  vi.stubGlobal('navigator', { userAgent: 'Firefox' })
   const revoked = vi.spyOn(URL, 'revokeObjectURL')
   saveFile('agent.toml', 'name = "Ada"', 'application/toml')
   expect(link).toMatchObject({ href: expect.stringMatching(/^blob:/), download: 'agent.toml' })

@@ -18,7 +18,7 @@ export function saveFile(fileName: string, content: string | Uint8Array | Blob, 
   link.href = url
   link.download = fileName
   link.click()
-  if (IN_APP_BROWSER.test(globalThis.navigator?.userAgent ?? ''))
+  if (IN_APP_BROWSER.test(navigator.userAgent))
     void import('./handover').then(({ offerManualSave }) => offerManualSave(fileName, content, url))
   setTimeout(() => URL.revokeObjectURL(url), OBJECT_URL_LIFETIME_MS)
 }
