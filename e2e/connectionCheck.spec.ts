@@ -116,7 +116,13 @@ it('links devices directly whose clocks are three hours ahead and behind', async
 
 it('reports no direct link between devices that cannot reach each other', async () => {
   // Without the other side's candidates, ICE finds no route, as on a Wi-Fi with client isolation.
-  const isolated = 'if (globalThis.document) RTCPeerConnection.prototype.addIceCandidate = async () => {}'
+  // A peer's candidates are plain objects. Those of the check's test within the page still pass.
+  const isolated = `if (globalThis.document) {
+    const { addIceCandidate } = RTCPeerConnection.prototype
+    RTCPeerConnection.prototype.addIceCandidate = async function (candidate) {
+      if (candidate instanceof RTCIceCandidate) await addIceCandidate.call(this, candidate)
+    }
+  }`
   const pages = [await joinWith(isolated), await joinWith(isolated)]
   const seen = new Set<string>()
   const read = async (): Promise<number> => {
