@@ -1,7 +1,11 @@
 /** Tests the page below a path of a reverse proxy, during a restart, and with a default room. */
+import { execFile } from 'node:child_process'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { promisify } from 'node:util'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { declareServer } from '../src/bridge/serverUrl'
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { programFile } from '../scripts/build/testPrograms.mjs'
 import { launchBrowser } from './support/chromium'
 import { join, serverStatus, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
@@ -104,7 +108,16 @@ it('starts by itself if the server went down just after delivering the HTML', ()
 
 it('leads the visitors of a static site to its default room, also after that room was away', () =>
   report('default room', async () => {
-    const html = declareServer(await (await fetch(host.url)).text(), `${origin}/kept/`)
+    const folder = await mkdtemp(`${tmpdir()}/quorumble-page-`)
+    onTestFinished(() => rm(folder, { recursive: true }))
+    await promisify(execFile)(process.execPath, [
+      await programFile('server'),
+      'page',
+      folder,
+      '--room',
+      `${origin}/kept/`
+    ])
+    const html = await readFile(`${folder}/index.html`, 'utf8')
     proxy.isDown = true
     const page = await visit(host.url, async blank => {
       await blank.context().grantPermissions(['local-network-access'])

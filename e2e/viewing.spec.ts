@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { LOCATION, QUADRANTS, syntheticPhoto } from '../src/app/testing/syntheticPhoto'
+import { LOCATION, QUADRANTS, syntheticPhoto } from '../scripts/test/fixtures/syntheticPhoto'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { openPage, showScreen } from './support/page'
 import { scanQrCode } from './support/qrScanner'
@@ -136,7 +136,7 @@ describe('the lab', () => {
   it('prints from the dark theme in light colours, without navigation, and then returns to the dark theme', async () => {
     const page = await open(LAB)
     await page.locator('.stage .node').first().waitFor()
-    await page.evaluate(`addEventListener('beforeprint', () => (window.printed = (${diagramColours})()))`)
+    await page.evaluate(`addEventListener('beforeprint', () => (window.printed = (${String(diagramColours)})()))`)
     await page.evaluate(() => (document.documentElement.dataset.theme = 'dark'))
     expect(hasLightColours(await page.evaluate(diagramColours))).toBe(false)
     await page.pdf()

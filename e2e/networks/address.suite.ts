@@ -13,7 +13,7 @@ import {
   reported,
   SETTLE_MS,
   startClass,
-  waitForDirectLinks
+  expectPaymentWorks
 } from './support/room'
 
 afterEach(removeAllHosts)
@@ -82,8 +82,9 @@ it('runs a class on a network that has only IPv6', () =>
     expect(server.output()).toContain(`running at ${qr}`)
     await projector.close()
     const students = await Promise.all(phones.map((phone, index) => joinClass(phone, qr, `Student ${index + 1}`)))
+    // Chromium gathers no ICE candidates on such a host, so all links are relayed.
     await expectHealthyRoom(server, students)
-    await waitForDirectLinks(students)
+    await expectPaymentWorks(students[0], students[1])
   }))
 
 it('follows the laptop to another network, where the students get their places back', () =>

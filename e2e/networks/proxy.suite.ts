@@ -2,6 +2,7 @@
 import { resolve } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { join, waitForStatus } from '../support/node'
+import { waitFor } from '../support/wait'
 import { PUBLIC_NAME, removeAllHosts } from './support/host'
 import { Lan } from './support/lan'
 import { documentedSite, startNginx, startServerOn } from './support/programs'
@@ -63,18 +64,20 @@ it('shows the public address on the projector view, and lets the teacher act thr
     const projector = await host.open(`${ROOM_URL}#/class`)
     expect(await readProjector(projector)).toMatchObject({ qr: ROOM_URL })
     const teacher = await host.open(ROOM_URL + new URL(await server.teacherUrl()).hash)
-    await teacher.getByRole('button', { name: 'Pause all' }).click()
-    await projector
-      .getByText(/paused/i)
-      .first()
-      .waitFor()
+    await teacher.getByLabel('Close the class to new students').check()
+    await waitFor(
+      'the class to close',
+      () => server.api('class?wall'),
+      ({ board }) => board.isClosed,
+      SETTLE_MS
+    )
     await Promise.all([projector.close(), teacher.close()])
   }))
 
 it('waits through 502 responses while the server restarts, instead of opening another network', () =>
   reported('proxy-restart', async () => {
     const { networkId } = await server.status()
-    const visitor = await students[1].host.open('about:blank')
+    const visitor = await students[1].host.open('about:blank', 'seen', { serviceWorkers: 'block' })
     // The page loads, and the server stops just before the page asks it for the room.
     await visitor.route(
       '**/api/bootstrap*',

@@ -13,7 +13,7 @@ import { COMMAND_MS, LAPTOP, PHONE, type Device, type Driver } from './driver'
  */
 const POINTERS = { laptop: 6, phone: 1 }
 
-export async function launchFirefox(proxyPort: number, device: Device = 'laptop'): Promise<Driver> {
+export async function launchFirefox(proxyPort: number, device: Device = 'laptop', isPrivate = false): Promise<Driver> {
   const pointer = POINTERS[device]
   const browser = await launch({
     browser: 'firefox',
@@ -34,6 +34,7 @@ export async function launchFirefox(proxyPort: number, device: Device = 'laptop'
       'network.manage-offline-status': false,
       // Disable mDNS multicast, as in Chromium.
       'media.peerconnection.ice.obfuscate_host_addresses': false,
+      'browser.privatebrowsing.autostart': isPrivate,
       'ui.primaryPointerCapabilities': pointer,
       'ui.allPointerCapabilities': pointer
     }

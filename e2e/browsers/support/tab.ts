@@ -64,6 +64,10 @@ export class Tab {
     return new Tab('Firefox', await launchFirefox(proxyPort, 'phone'))
   }
 
+  static async launchFirefoxPrivate(proxyPort: number): Promise<Tab> {
+    return new Tab('Firefox', await launchFirefox(proxyPort, 'laptop', true))
+  }
+
   /**
    * Calls `task` in the page. It cannot use outer variables; arguments and result travel as JSON.
    */

@@ -63,8 +63,8 @@ export class Host {
   start(...command: string[]): Program {
     const child = spawn('ip', ['netns', 'exec', this.namespace, ...command], { detached: true })
     let output = ''
-    child.stdout.on('data', chunk => (output += chunk))
-    child.stderr.on('data', chunk => (output += chunk))
+    child.stdout.on('data', (chunk: Buffer) => (output += String(chunk)))
+    child.stderr.on('data', (chunk: Buffer) => (output += String(chunk)))
     const program: Program = {
       output: () => output,
       signal: name => {

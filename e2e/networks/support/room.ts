@@ -133,15 +133,6 @@ export async function expectPaymentWorks(from: Student, to: Student): Promise<vo
   await waitUntilFinal()
 }
 
-/** Brings a student's tab to the front until it shows the text, and returns all that it shows. */
-export async function waitForText({ page }: Student, text: RegExp): Promise<string> {
-  await showTab(page)
-  const read = () => page.locator('body').innerText()
-  const shown = await waitFor(`the text ${text}`, read, body => text.test(body), SETTLE_MS)
-  await hideTab(page)
-  return shown
-}
-
 /** Returns the address, the QR code's content and the class code that a projector view shows. */
 export async function readProjector(projector: Page) {
   const address = await projector.locator('.address').innerText()
