@@ -1,7 +1,7 @@
 /** A class behind nginx, below a path. */
 import { resolve } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { join, waitForStatus } from '../support/node'
+import { waitForStatus } from '../support/node'
 import { waitFor } from '../support/wait'
 import { PUBLIC_NAME, removeAllHosts } from './support/host'
 import { Lan } from './support/lan'
@@ -71,28 +71,26 @@ it('shows the public address on the projector view, and lets the teacher act thr
       ({ board }) => board.isClosed,
       SETTLE_MS
     )
+    await teacher.getByLabel('Close the class to new students').uncheck()
+    await waitFor(
+      'the class to open',
+      () => server.api('class?wall'),
+      ({ board }) => !board.isClosed,
+      SETTLE_MS
+    )
     await Promise.all([projector.close(), teacher.close()])
   }))
 
 it('waits through 502 responses while the server restarts, instead of opening another network', () =>
   reported('proxy-restart', async () => {
     const { networkId } = await server.status()
-    const visitor = await students[1].host.open('about:blank', 'seen', { serviceWorkers: 'block' })
-    // The page loads, and the server stops just before the page asks it for the room.
-    await visitor.route(
-      '**/api/bootstrap*',
-      async route => {
-        server.signal('SIGTERM')
-        await server.exited
-        await route.continue()
-      },
-      { times: 1 }
-    )
-    const badGateway = () => visitor.waitForResponse(response => response.status() === 502)
-    await Promise.all([badGateway(), visitor.goto(ROOM_URL)])
-    await badGateway()
+    const visitor = await students[1].host.open(ROOM_URL)
+    await visitor.getByLabel('Your name, shown to the class').fill('Dev')
+    server.signal('SIGTERM')
+    await server.exited
+    await visitor.getByRole('button', { name: /^Join as/ }).click()
+    await visitor.getByText('is restarting or stopped (HTTP 502)').waitFor()
     server = await startServerOn(box)
-    await join(visitor)
     const node = await waitForStatus(visitor, 'a final block', ({ finalHeight }) => finalHeight > 0, SETTLE_MS)
     expect(node.networkId).toBe(networkId)
     await visitor.close()
