@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { promisify } from 'node:util'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { programFile } from '../scripts/build/testPrograms.mjs'
 import { launchBrowser } from './support/chromium'
 import { join, serverStatus, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
@@ -111,7 +110,9 @@ it('leads the visitors of a static site to its default room, also after that roo
     const folder = await mkdtemp(`${tmpdir()}/quorumble-page-`)
     onTestFinished(() => rm(folder, { recursive: true }))
     await promisify(execFile)(process.execPath, [
-      await programFile('server'),
+      '--import',
+      'tsx',
+      'server/cli/command.ts',
       'page',
       folder,
       '--room',

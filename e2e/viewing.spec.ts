@@ -1,7 +1,7 @@
 /** Tests the ways in which people open, display and print the page. */
 import { readFileSync } from 'node:fs'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { LOCATION, QUADRANTS, syntheticPhoto } from '../scripts/test/fixtures/syntheticPhoto'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { openPage, showScreen } from './support/page'
@@ -163,7 +163,10 @@ describe('the lab', () => {
 })
 
 it('needs no horizontal scrolling at 400 % zoom, with a large default font or on a phone held sideways', async () => {
-  const page = await open('')
+  // The shared server has an open class, whose join form would replace the Live screen.
+  const room = await startServer()
+  onTestFinished(() => room.stop())
+  const page = await open(room.url)
   const devtools = await page.context().newCDPSession(page)
   for (const [hash, ready] of [
     ['#/', '.ring li'],

@@ -1,24 +1,9 @@
 /** The service worker that keeps the lab and the lessons available offline. */
 import { OfflineCopy, type Build } from '../src/platform/offline/offlineCopy'
+import type { ServiceWorkerScope } from '../src/platform/offline/serviceWorkerScope'
 
 /** The build's description, which is prepended by scripts/build/offlineWorker.mjs. */
 declare const __BUILD__: Build
-
-interface ExtendableEvent {
-  waitUntil(work: Promise<unknown>): void
-}
-interface FetchEvent extends ExtendableEvent {
-  request: Request
-  respondWith(response: Promise<Response>): void
-}
-/** The parts of a service worker's global scope used here. TypeScript's DOM library lacks them. */
-interface ServiceWorkerScope {
-  registration: ServiceWorkerRegistration
-  navigator: { connection?: { saveData?: boolean } }
-  clients: { claim(): Promise<void> }
-  addEventListener(type: 'install' | 'activate' | 'message', listener: (event: ExtendableEvent) => void): void
-  addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void
-}
 
 const worker = self as unknown as ServiceWorkerScope
 const copy = new OfflineCopy(__BUILD__, {

@@ -274,13 +274,14 @@ function reachableFrom(modules: Modules, starts: readonly string[], includeDynam
   return [...reached].sort()
 }
 
-it('the page bundles no core, node, agent or simulator code, except the lazily loaded agent configuration schema and its helpers', async () => {
+it('the page bundles no core, node, agent or simulator code, except text helpers and the lazily loaded agent configuration schema', async () => {
   const modules = await loadModules('src/app')
   const protocolFiles = (includeDynamic: boolean): string[] =>
     reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
       /^src\/(core|node|agent|sim)\//.test(source)
     )
-  expect(protocolFiles(false)).toEqual([])
+  // The first screen shows names. This file only isolates their direction, and imports nothing.
+  expect(protocolFiles(false)).toEqual(['src/core/text/direction.ts'])
   expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
 })
 

@@ -23,6 +23,7 @@ const MAX_ANSWER_BYTES = 128 * 1024
 /** Maximum number of entries taken from all relays together. Chromium accepts no more. */
 const MAX_ENTRIES = 32
 
+/** The type of the protocol's only frame, which holds the list. */
 const LIST_FRAME = 0
 
 /** The relay's side. */

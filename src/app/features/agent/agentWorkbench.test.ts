@@ -43,8 +43,8 @@ describe('editing an agent draft', () => {
     workbench.revertEdit(keyOf('block_interval'))
     expect(workbench.draft.toml).toBe(original)
     workbench.beginEdit()
-    for (const length of [1, 32]) expect(workbench.set(keyOf('name'), 'x'.repeat(length))).toBeNull()
-    expect(workbench.set(keyOf('name'), 'x'.repeat(33))).not.toBeNull()
+    for (const length of [1, 64]) expect(workbench.set(keyOf('name'), 'x'.repeat(length))).toBeNull()
+    expect(workbench.set(keyOf('name'), 'x'.repeat(65))).not.toBeNull()
     expect(workbench.draft.toml).toBe(original)
   })
 

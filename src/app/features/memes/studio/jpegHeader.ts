@@ -4,6 +4,7 @@
 const MAX_SEGMENTS = 4096
 const EXIF_ORIENTATION_TAG = 0x0112
 
+/** The codes that start the segments of a JPEG file. */
 export const MARKER = {
   baseline: 0xc0,
   progressive: 0xc2,

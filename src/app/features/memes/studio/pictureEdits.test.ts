@@ -8,12 +8,11 @@ import {
   LAYER_STICKER,
   LAYER_STROKE,
   LAYER_TEXT,
-  LAYER_TEXT_RULE,
   ORIGIN,
   PALETTE_SIZE,
   STROKE_STEP
 } from '../../../../core/social/memeRecipe'
-import { checkMemeText } from '../../../../core/social/memeText'
+import { checkMemeText, LAYER_TEXT_RULE } from '../../../../core/social/memeText'
 import { PALETTE } from '../art/shapes'
 import { STICKERS } from '../art/stickers'
 import { TEMPLATES, templateOf } from '../art/templates'

@@ -8,6 +8,7 @@
 import { MARKER, isFrameMarker, jpegSegments, viewOf, type Segment } from './jpegHeader'
 import { ScanReader, huffmanLookup } from './jpegScanReader'
 
+/** JPEG encodes square blocks with this many pixels on each side. */
 const BLOCK_SIDE = 8
 /** The decoder yields after this many rows of blocks, so that the page stays responsive. */
 const ROWS_PER_TASK = 16
