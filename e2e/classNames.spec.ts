@@ -23,7 +23,7 @@ it('tells a renamed student that the teacher has set the name, and closes the na
     await field.waitFor({ state: 'detached' })
     await student.getByText('the teacher has set your name').first().waitFor()
   })
-  expect(await room.projector.locator('.projector .name').allInnerTexts()).toEqual(['Ben'])
+  expect(await room.projector.locator('.projector .box > .name').allInnerTexts()).toEqual(['Ben'])
 })
 
 it('shows long and right-to-left names in full, and registers what the chain accepts', async () => {
@@ -39,7 +39,6 @@ it('shows long and right-to-left names in full, and registers what the chain acc
   const registered = async () => (await fetch(`${server.url}/api/agents`)).text()
   const onChain = ['"علیرضا"', '"María 👩💻 del Carmen Fern"']
   await waitFor('both names on the chain', registered, text => onChain.every(name => text.includes(name)), VOTES_MS)
-  await room.waitForStates('voting', 2)
   const direction = (name: string) =>
     room.teacher.getByText(name, { exact: true }).evaluate(element => getComputedStyle(element).direction)
   expect([await direction(PERSIAN), await direction(LONG)]).toEqual(['rtl', 'ltr'])

@@ -235,6 +235,11 @@ function sameTarget(reported: string, to: string): boolean {
  * codes.
  */
 const ALLOWED_IN_PAGE = [
+  'src/agent/config/editDistance.ts',
+  'src/core/social/memeText.ts',
+  'src/core/text/direction.ts',
+  'src/core/text/displayName.ts',
+  'src/core/text/graphemes.ts',
   ...['config', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
   'src/agent/script/view.ts',
   ...[
