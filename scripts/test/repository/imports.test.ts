@@ -231,16 +231,13 @@ function sameTarget(reported: string, to: string): boolean {
 
 /**
  * The protocol files that the page may bundle. The agent form is generated from the configuration
- * schema, so the page needs that schema and its dependencies. It also parses pasted text and class
- * codes.
+ * schema, so the page needs that schema and its dependencies. It also validates names, captions,
+ * pasted text and class codes.
  */
 const ALLOWED_IN_PAGE = [
-  'src/agent/config/editDistance.ts',
-  'src/core/social/memeText.ts',
-  'src/core/text/direction.ts',
-  'src/core/text/displayName.ts',
-  'src/core/text/graphemes.ts',
-  ...['config', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
+  ...['config', 'editDistance', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(
+    name => `src/agent/config/${name}.ts`
+  ),
   'src/agent/script/view.ts',
   ...[
     'encoding/bytes',
@@ -251,7 +248,11 @@ const ALLOWED_IN_PAGE = [
     'classroom/uniqueName',
     'names',
     'result',
-    'social/personalities'
+    'social/memeText',
+    'social/personalities',
+    'text/direction',
+    'text/displayName',
+    'text/graphemes'
   ].map(name => `src/core/${name}.ts`)
 ]
 
