@@ -5,12 +5,15 @@
 import type { Result, TransactionIntent } from '../../src/bridge/api'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../../src/bridge/views'
+import { nodeHandle } from './nodeHandle'
+import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 
 export type {
   BlockDetail,
   Newcomer,
   Result,
+  RunningNode,
   SpaceView,
   SpaceCommand,
   SpaceCommand as SpaceWish,
@@ -40,38 +43,6 @@ export interface NodeOptions {
   agent?: { toml?: string; script?: string }
 }
 
-/** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
-export interface RunningNode {
-  /** Returns the same data as a server's `GET /api/status`. */
-  status(): Status
-  /**
-   * Resolves as soon as the status meets the condition. Rejects if the node stops first or has
-   * already stopped.
-   */
-  until(condition: (status: Status) => boolean): Promise<Status>
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
-  /**
-   * Signs and broadcasts a transaction. Success means that it is in the mempool, not that it is
-   * final. Amounts are in thousandths.
-   */
-  submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
-  /**
-   * Returns the node's proof-of-space plots, which are stored in the `data` folder, after running
-   * the optional command. `{ kind: 'make', bytes }` creates a plot.
-   */
-  space(command?: SpaceCommand): Promise<Result<SpaceView>>
-  /**
-   * Calls `listener` with the full state first, and then with changes at most ten times per second.
-   * @returns a function that unsubscribes
-   */
-  subscribe(listener: (update: Update) => void): () => void
-  /**
-   * Stops the node and closes its network and store. If the other validators need to know that this
-   * node is leaving in order to continue, it tells them first.
-   */
-  stop(): Promise<void>
-}
-
 /**
  * Starts a node and joins the room. Rejects with a message that gives the cause and the remedy if
  * the server is unreachable or the data folder is unusable.
@@ -79,39 +50,7 @@ export interface RunningNode {
 export async function startNode({ join, name, data, agent }: NodeOptions): Promise<RunningNode> {
   const { openPeer } = await import('../node/peer')
   const program = agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null }
-  const { node, stop } = await openPeer({ join, name: name ?? null, dataDirectory: data ?? null, program })
-  const stopped = new AbortController()
-  const subscribe = (listener: (update: Update) => void): (() => void) => {
-    const id = node.subscribe(listener)
-    return () => node.unsubscribe(id)
-  }
-  return {
-    status: () => node.status(),
-    until: condition =>
-      new Promise((resolve, reject) => {
-        const onStop = (): void => reject(new Error('The node has stopped.'))
-        if (stopped.signal.aborted) return onStop()
-        // Add the stop listener before subscribing, because the first status update may already
-        // meet the condition.
-        stopped.signal.addEventListener('abort', onStop, { once: true })
-        const unsubscribe = subscribe(() => {
-          const status = node.status()
-          if (!condition(status)) return
-          stopped.signal.removeEventListener('abort', onStop)
-          // Defer the call, because the first update may arrive before `subscribe` has returned.
-          queueMicrotask(() => unsubscribe())
-          resolve(status)
-        })
-      }),
-    block: heightOrHash => node.block(heightOrHash),
-    submit: intent => node.submit(intent),
-    space: command => node.space(command ?? null),
-    subscribe,
-    stop: async () => {
-      stopped.abort()
-      await stop()
-    }
-  }
+  return nodeHandle(await openPeer({ join, name: name ?? null, dataDirectory: data ?? null, program }))
 }
 
 /**

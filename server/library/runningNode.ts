@@ -1,0 +1,36 @@
+/** The public interface of a node that runs in this process. */
+import type { Result, TransactionIntent } from '../../src/bridge/api'
+import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
+import type { BlockDetail, Status, Update } from '../../src/bridge/views'
+
+/** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
+export interface RunningNode {
+  /** Returns the same data as a server's `GET /api/status`. */
+  status(): Status
+  /**
+   * Resolves as soon as the status meets the condition. Rejects if the node stops first or has
+   * already stopped.
+   */
+  until(condition: (status: Status) => boolean): Promise<Status>
+  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  /**
+   * Signs and broadcasts a transaction. Success means that it is in the mempool, not that it is
+   * final. Amounts are in thousandths.
+   */
+  submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
+  /**
+   * Returns the node's proof-of-space plots, which are stored in the `data` folder, after running
+   * the optional command. `{ kind: 'make', bytes }` creates a plot.
+   */
+  space(command?: SpaceCommand): Promise<Result<SpaceView>>
+  /**
+   * Calls `listener` with the full state first, and then with changes at most ten times per second.
+   * @returns a function that unsubscribes
+   */
+  subscribe(listener: (update: Update) => void): () => void
+  /**
+   * Stops the node and closes its network and store. If the other validators need to know that this
+   * node is leaving in order to continue, it tells them first.
+   */
+  stop(): Promise<void>
+}
