@@ -85,7 +85,8 @@ it('gives students who scan the new code their places back, and the teacher cont
 
   await teacher.getByRole('button', { name: 'More about Anna' }).click()
   await press(teacher, 'Not the same student')
-  await room.asStudent(pages[0]!, () => pages[0]!.getByText('Anna 2', { exact: true }).first().waitFor())
+  // The new key goes back to the name that its student typed.
+  await room.asStudent(pages[0]!, () => pages[0]!.getByText('anna 2', { exact: true }).first().waitFor())
 })
 
 it('needs no forced restart if a third of the votes follow from their old pages', async () => {
