@@ -23,7 +23,7 @@ it('tells a renamed student that the teacher has set the name, and closes the na
     await field.waitFor({ state: 'detached' })
     await student.getByText('the teacher has set your name').first().waitFor()
   })
-  expect(await room.projector.locator('.projector .box > .name').allInnerTexts()).toEqual(['Ben'])
+  expect(await room.projector.locator('.projector .label .name').allInnerTexts()).toEqual(['Ben'])
 })
 
 it('shows long and right-to-left names in full, and registers what the chain accepts', async () => {
