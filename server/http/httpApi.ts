@@ -117,8 +117,9 @@ export function createHttpApi(init: HttpApiInit): Handler {
     const block = /^\/api\/blocks\/([^/]*)$/.exec(path)
     const proof = /^\/api\/proof\/([\w/]+)$/.exec(path)
     const witness = /^\/api\/witness\/([^/]*)$/.exec(path)
+    const lookup = /^\/api\/transactions\/([^/]*)$/.exec(path)
     const node = init.node()
-    if (!isClass && !route && !block && !proof && !witness) {
+    if (!isClass && !route && !block && !proof && !witness && !lookup) {
       sendError(
         request,
         response,
@@ -143,13 +144,13 @@ export function createHttpApi(init: HttpApiInit): Handler {
       if (refusal) sendError(request, response, 403, refusal, { connection: 'close' })
       else await init.classroom!.answer(request, response, path, node)
     } else {
-      await (route ?? (proof ? proofFile : witness ? blockWitness : blockDetail))({
+      await (route ?? (lookup ? transactionStatus : proof ? proofFile : witness ? blockWitness : blockDetail))({
         request,
         response,
         node,
         limiter,
         init,
-        parameter: (block ?? proof ?? witness)?.[1] ?? ''
+        parameter: (block ?? proof ?? witness ?? lookup)?.[1] ?? ''
       })
     }
     return true
@@ -265,6 +266,12 @@ function bootstrap(
     ...(iceServers.length > 0 && { iceServers })
   }
   sendJson(request, response, 200, answer, CORS_HEADERS)
+}
+
+const transactionStatus: Route = async ({ request, response, node, parameter }) => {
+  const found = await node.transaction(parameter)
+  if (found.ok) return sendJson(request, response, 200, found.value, CORS_HEADERS)
+  sendError(request, response, found.code === 'bad-transaction-id' ? 400 : 404, found, CORS_HEADERS)
 }
 
 const blockDetail: Route = async ({ request, response, node, parameter }) => {

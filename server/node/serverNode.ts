@@ -4,6 +4,7 @@
  */
 import type { Result } from '../../src/bridge/api'
 import type { BlockCheck } from '../../src/bridge/audit'
+import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView } from '../../src/bridge/space'
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
 import type { FinalityView } from '../../src/node/views/finalityView'
@@ -30,6 +31,15 @@ export interface ServerNode {
   /** Returns the status of the node's proof-of-space plots. */
   space(command: null): Promise<Result<SpaceView>>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  /** Reports whether a transaction is pending, final or dropped. */
+  transaction(id: string): Promise<Result<TransactionStatus>>
+  /** Returns an agent's account at the newest final block, by public key or agent id. */
+  account(keyOrId: string): Promise<Result<AgentAccount>>
+  /**
+   * Resolves with true once a block above the height is final, or with false if the node stops or
+   * the signal aborts first.
+   */
+  finalAbove(height: number, signal?: AbortSignal): Promise<boolean>
   /**
    * Returns the text of a proof file for the subject.
    * @param queryPeers whether to ask peers for data that this node no longer has

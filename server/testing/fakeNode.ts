@@ -1,6 +1,7 @@
 /** A fake node with fixed data, for testing the server without running consensus. */
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { BlockDetail, Candidate, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
+import { FinalWaiters } from '../../src/node/runtime/lookups/finalWaiters'
 import type { ServerNode } from '../node/serverNode'
 
 const hex = (digit: string): string => digit.repeat(64)
@@ -245,6 +246,13 @@ export class FakeNode implements ServerNode {
       ? { ok: true, value: fakeBlock }
       : { ok: false, code: 'unknown-block', message: 'No such block here.' }
   }
+  transaction: ServerNode['transaction'] = async id =>
+    id === hex('e')
+      ? { ok: true, value: { id, status: 'pending', tentative: null } }
+      : { ok: false, code: 'unknown-transaction', message: 'No such transaction here.' }
+  account: ServerNode['account'] = async () => ({ ok: false, code: 'unknown-agent', message: 'No such agent here.' })
+  finalWaiters = new FinalWaiters(fakeStatus.finalHeight)
+  finalAbove: ServerNode['finalAbove'] = (height, signal) => this.finalWaiters.wait(height, signal)
   prove: ServerNode['prove'] = async subject =>
     subject === 'head'
       ? { ok: true, value: '{"format":"quorumble-proof"}\n' }
@@ -267,5 +275,6 @@ export class FakeNode implements ServerNode {
       : { ok: false, code: 'insufficient-balance', message: 'The balance is too small.' }
   stop = async (): Promise<void> => {
     this.stopped++
+    this.finalWaiters.end()
   }
 }

@@ -12,6 +12,11 @@ import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, Tran
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../../bridge/views'
 import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
 import type { SpaceView, SpaceCommand } from '../../bridge/space'
+import type { AgentAccount, TransactionStatus } from '../../bridge/lookups'
+import { agentAccount } from './lookups/agentAccount'
+import { FinalWaiters } from './lookups/finalWaiters'
+import type { Abortable } from './lookups/finalWaiters'
+import { TransactionTracker } from './lookups/transactionTracker'
 import { BlockQueries } from './blocks/blockQueries'
 import type { StoredChain } from '../storage/storedChain'
 import { openCore } from '../storage/openCore'
@@ -107,6 +112,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #auditor: StateAuditor
   /** Detects when this node's chain or rules have diverged from the room's. */
   readonly #whereabouts: DivergenceMonitor
+  readonly #transactions: TransactionTracker
+  readonly #finalWaiters: FinalWaiters
   #social: SocialQueries | null = null
   #proofs: ProofQueries | null = null
   #minerOpening: Promise<Miner | null> | null = null
@@ -159,6 +166,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#isRelay = options.isRelay === true
     this.#openPlots = options.openPlots
     this.#narrator = narrator
+    this.#transactions = new TransactionTracker(core, options.store)
+    this.#finalWaiters = new FinalWaiters(core.tree.final.height)
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
     this.#whereabouts = new DivergenceMonitor(core, options.store, ask, parted =>
       this.notify('warning', DIVERGENCE_WARNINGS[parted])
@@ -185,6 +194,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   protected override input(input: Parameters<LiveNode<OwnInput, OwnEffect>['input']>[0]): Effect[] {
     const effects = super.input(input)
+    this.#transactions.follow(input, effects)
+    this.#finalWaiters.advance(this.#core.tree.final.height)
     this.agent.follow()
     this.#activeMiner?.tick()
     return effects
@@ -310,6 +321,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   protected onHalt(): void {
     this.agent.stop()
+    this.#finalWaiters.end()
     this.#stopPlotThread?.()
   }
 
@@ -440,6 +452,24 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
     return this.runUserCall(async () => this.#blockQueries().block(heightOrHash))
+  }
+
+  /** Reports whether a transaction is pending, final or dropped, as far as this node knows. */
+  transaction(id: string): Promise<ApiResult<TransactionStatus>> {
+    return this.runUserCall(() => this.#transactions.find(id))
+  }
+
+  /** Returns an agent's account at the newest final block, by public key or agent id. */
+  account(keyOrId: string): Promise<ApiResult<AgentAccount>> {
+    return this.runUserCall(async () => agentAccount(this.#core, keyOrId))
+  }
+
+  /**
+   * Resolves with true as soon as a block above the height is final, or with false if the node
+   * stops or the signal aborts first.
+   */
+  finalAbove(height: number, signal?: Abortable): Promise<boolean> {
+    return this.#finalWaiters.wait(height, signal)
   }
 
   audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {

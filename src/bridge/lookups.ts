@@ -1,0 +1,65 @@
+/** The results of looking up one transaction or one agent on a full node. */
+import type { AgentView, Hex } from './views'
+
+/** A transaction that is in this node's mempool or in a block that is not final yet. */
+export interface PendingTransaction {
+  id: Hex
+  status: 'pending'
+  /**
+   * The block on this node's current branch that contains the transaction, if any. That block is
+   * not final and may still be abandoned.
+   */
+  tentative: { height: number; blockHash: Hex } | null
+}
+
+/** A transaction in a final block. Blocks contain only transactions that succeed. */
+export interface FinalTransaction {
+  id: Hex
+  status: 'final'
+  height: number
+  blockHash: Hex
+  /** The position in the block's `transactionList`, from 0. */
+  index: number
+}
+
+/**
+ * Why a transaction left the mempool.
+ * - `replaced`: a transaction with the same sender and nonce pays more per byte.
+ * - `nonce-used`: a different transaction with the same sender and nonce is final.
+ * - `evicted`: the mempool was full.
+ * - `expired`: it is a heartbeat that names a block that is too old or was abandoned.
+ * - `insufficient-balance`: the sender can no longer pay the amount and the fee.
+ * - `invalid`: it now breaks another rule, which `message` names.
+ */
+export type DropReason = 'replaced' | 'nonce-used' | 'evicted' | 'expired' | 'insufficient-balance' | 'invalid'
+
+/** A transaction that this node accepted and later removed from its mempool. */
+export interface DroppedTransaction {
+  id: Hex
+  status: 'dropped'
+  reason: DropReason
+  message: string
+  /** The id of the transaction that took this one's nonce, if this node knows it. */
+  replacedBy: Hex | null
+  /**
+   * True once a different transaction with this nonce is final. Until then, another node may still
+   * hold this transaction and include it in a block.
+   */
+  permanent: boolean
+}
+
+export type TransactionStatus = PendingTransaction | FinalTransaction | DroppedTransaction
+
+/** An agent's account in the state after the newest final block. */
+export interface AgentAccount extends Omit<AgentView, 'mine' | 'online'> {
+  /** The number of the agent's transactions that are final. */
+  nonce: number
+  /**
+   * The nonce for a new transaction. It also counts the agent's transactions that are pending on
+   * this node.
+   */
+  nextNonce: number
+  /** The height of the final block at which the account was read. */
+  height: number
+  blockHash: Hex
+}

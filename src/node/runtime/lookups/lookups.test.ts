@@ -1,0 +1,218 @@
+/** Tests look-ups of transactions and agents on real nodes, with a virtual clock and network. */
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import type { Result } from '../../../bridge/api'
+import { createGenesis } from '../../../core/chain/genesis'
+import { MIN_MEMPOOL_TRANSACTIONS } from '../../../core/chain/mempool'
+import { createSigner } from '../../../core/crypto/ed25519'
+import { signTransaction } from '../../../core/crypto/signing'
+import { VerificationCache } from '../../../core/crypto/verificationCache'
+import { createAsyncVerifier } from '../../../core/crypto/verifier'
+import { toHex } from '../../../core/encoding/bytes'
+import { encode } from '../../../core/encoding/codec'
+import { RETAINED_FINAL_BLOCKS } from '../../../core/limits'
+import { Genesis, RegisterPayload, Transaction, TransferPayload } from '../../../core/schema'
+import { TEST_TIME } from '../../../core/testing/network'
+import { TX_REGISTER, TX_TRANSFER } from '../../../core/transactions/dispatcher'
+import { createNodeFastVerifier, nodeFastSign } from '../../../platform/crypto/nodeFast'
+import { MemoryDatabase, MemoryStore } from '../../../platform/memoryStore'
+import { Hub, TestClock } from '../../testing/inMemoryPorts'
+import { NodeRuntime } from '../nodeRuntime'
+import { nameToBytes } from '../../../core/names'
+import { FinalIndex, idOf } from './finalIndex'
+import type { BlockEntry, BlockTree } from '../../../core/chain/blockTree'
+
+const fast = createNodeFastVerifier()
+const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
+const signerOf = (index: number) => createSigner(secretOf(index), nodeFastSign)
+const [FOUNDER, ALICE, BOB] = [0, 1, 2]
+const keyOf = (index: number): string => toHex(signerOf(index).publicKey)
+const genesis = createGenesis({
+  name: 'look-ups',
+  time: TEST_TIME,
+  salt: new Uint8Array(32),
+  founders: [{ publicKey: signerOf(FOUNDER).publicKey, name: 'Founder' }]
+})
+
+function valueOf<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(`${result.code}: ${result.message}`)
+  return result.value
+}
+
+/** One validator, and two registered agents whose transactions are signed outside it. */
+class Room {
+  readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
+  readonly database = new MemoryDatabase()
+  node!: NodeRuntime
+
+  async open(): Promise<void> {
+    this.node = await NodeRuntime.open({
+      store: new MemoryStore(this.database),
+      network: new Hub(this.clock).member('founder'),
+      identity: { secretKey: secretOf(FOUNDER), name: 'Founder' },
+      genesis: encode(Genesis, genesis),
+      role: 'archive',
+      clock: this.clock,
+      verifier: createAsyncVerifier({
+        cache: new VerificationCache(),
+        fast: { verify: async check => fast.verify(check) }
+      }),
+      fastSign: nodeFastSign,
+      version: 'test'
+    })
+  }
+
+  async finalise(blocks: number): Promise<void> {
+    const target = this.node.status().finalHeight + blocks
+    while (this.node.status().finalHeight < target) await this.clock.runFor(1000)
+  }
+
+  async handIn(from: number, kind: number, payload: Uint8Array, nonce: number, fee: bigint): Promise<string> {
+    const signer = signerOf(from)
+    const networkId = Uint8Array.from(Buffer.from(this.node.networkId, 'hex'))
+    const signed = signTransaction(networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer)
+    return valueOf(await this.node.handIn(encode(Transaction, signed))).id
+  }
+
+  transfer(from: number, nonce: number, amount: bigint, fee = 0n): Promise<string> {
+    return this.handIn(
+      from,
+      TX_TRANSFER,
+      encode(TransferPayload, { to: signerOf(FOUNDER).publicKey, amount }),
+      nonce,
+      fee
+    )
+  }
+
+  lookUp = async (id: string) => valueOf(await this.node.transaction(id))
+  account = async (key: string) => valueOf(await this.node.account(key))
+}
+
+let room: Room
+async function openRoom(): Promise<void> {
+  room = new Room()
+  await room.open()
+  for (const agent of [ALICE, BOB]) {
+    const payload = { name: nameToBytes(`Agent ${agent}`), personality: 0, traitsHash: new Uint8Array(32) }
+    await room.handIn(agent, TX_REGISTER, encode(RegisterPayload, payload), 0, 0n)
+  }
+  await room.finalise(2)
+}
+
+describe('look-ups on a node', () => {
+  beforeEach(openRoom)
+  afterEach(() => room.node.stop())
+
+  it('reports a transaction as pending, and then as final with its position', async () => {
+    const id = await room.transfer(ALICE, 1, 5n)
+    expect(await room.lookUp(id.toUpperCase())).toEqual({ id, status: 'pending', tentative: null })
+    await room.finalise(2)
+    const found = await room.lookUp(id)
+    if (found.status !== 'final') throw new Error(`the transaction is ${found.status}`)
+    const block = valueOf(await room.node.block(found.height))
+    expect(block).toMatchObject({ hash: found.blockHash, status: 'final' })
+    expect(block.transactionList[found.index]!.id).toBe(id)
+  })
+
+  it('reports a replacement, which is permanent only once the other transaction is final', async () => {
+    const id = await room.transfer(ALICE, 1, 5n)
+    const replacedBy = await room.transfer(ALICE, 1, 5n, 100n)
+    expect(await room.lookUp(id)).toMatchObject({ status: 'dropped', reason: 'replaced', replacedBy, permanent: false })
+    await room.finalise(2)
+    expect(await room.lookUp(id)).toMatchObject({ status: 'dropped', reason: 'replaced', permanent: true })
+  })
+
+  it('reports a transaction whose funds an earlier one has spent', async () => {
+    const most = BigInt((await room.account(keyOf(ALICE))).balance) - 10n
+    await room.transfer(ALICE, 1, most)
+    const id = await room.transfer(ALICE, 2, most)
+    await room.finalise(3)
+    expect(await room.lookUp(id)).toMatchObject({ status: 'dropped', reason: 'insufficient-balance', permanent: false })
+  })
+
+  it('reports an eviction, and reports the transaction as pending again once it is resubmitted', async () => {
+    valueOf(await room.node.agent.run({ toml: 'max_transactions = 6', script: null }))
+    await room.finalise(2)
+    const ids: string[] = []
+    for (let nonce = 1; room.node.status().mempool < MIN_MEMPOOL_TRANSACTIONS; nonce++)
+      ids.push(await room.transfer(ALICE, nonce, 1n))
+    await room.transfer(BOB, 1, 1n, 100n)
+    const dropped = (await Promise.all(ids.map(room.lookUp))).filter(({ status }) => status === 'dropped')
+    expect(dropped).toMatchObject([{ reason: 'evicted', permanent: false }])
+    await room.finalise(2)
+    const id = await room.transfer(ALICE, ids.indexOf(dropped[0]!.id) + 1, 1n)
+    expect(await room.lookUp(id)).toMatchObject({ id: dropped[0]!.id, status: 'pending' })
+  })
+
+  it('finds a final transaction in the store after a restart', { tags: 'slow' }, async () => {
+    const id = await room.transfer(ALICE, 1, 5n)
+    await room.finalise(RETAINED_FINAL_BLOCKS + 4)
+    const before = await room.lookUp(id)
+    await room.node.stop()
+    await room.open()
+    expect(before.status).toBe('final')
+    expect(await room.lookUp(id)).toEqual(before)
+  })
+
+  it('names the blocks that it searched for an unknown id, and refuses a malformed one', async () => {
+    expect(await room.node.transaction('0'.repeat(64))).toMatchObject({
+      code: 'unknown-transaction',
+      message: expect.stringContaining(`final blocks 1 to ${room.node.status().finalHeight}`)
+    })
+    expect(await room.node.transaction('abc')).toMatchObject({ code: 'bad-transaction-id' })
+  })
+
+  it('reads an account at the final block, by key or id, and counts pending nonces separately', async () => {
+    const before = await room.account(keyOf(ALICE))
+    await room.transfer(ALICE, 1, 5n)
+    expect(await room.account(before.agentId)).toEqual({ ...before, nonce: 1, nextNonce: 2 })
+    await room.finalise(2)
+    const { balance } = room.node.slices().agents.find(({ publicKey }) => publicKey === keyOf(ALICE))!
+    expect(await room.account(keyOf(ALICE))).toMatchObject({ balance, nonce: 2, nextNonce: 2 })
+    expect(await room.node.account(keyOf(9))).toMatchObject({ code: 'unknown-agent' })
+    expect(await room.node.account('Alice')).toMatchObject({ code: 'bad-agent-key' })
+  })
+
+  it('ends a wait for finality when a block is final, the signal aborts or the node stops', async () => {
+    const { finalHeight } = room.node.status()
+    const abort = new AbortController()
+    const waits = [0, 50].map(ahead => room.node.finalAbove(finalHeight + ahead))
+    const aborted = room.node.finalAbove(finalHeight, abort.signal)
+    abort.abort()
+    await room.finalise(1)
+    await room.node.stop()
+    expect(await Promise.all([...waits, aborted])).toEqual([true, false, false])
+  })
+})
+
+describe('the index of final transactions', () => {
+  const signer = signerOf(ALICE)
+  const blocks = [1, 2, 3, 4].map(height => {
+    const unsigned = { kind: TX_TRANSFER, sender: signer.publicKey, fee: 0n, payload: new Uint8Array() }
+    const transactions = [0, 1].map(i =>
+      signTransaction(new Uint8Array(32), { ...unsigned, nonce: 2 * height + i }, signer)
+    )
+    return { height, hash: String(height), parent: String(height - 1), transactions } as BlockEntry
+  })
+  const indexAt = (height: number, limits: FinalIndex['limits']): FinalIndex => {
+    const tree = { final: { height, hash: String(height) }, get: (hash: string) => blocks[Number(hash) - 1] }
+    return new FinalIndex(tree as BlockTree, { block: async () => null }, limits)
+  }
+
+  it.each([
+    { blocks: 2, transactions: 100 },
+    { blocks: 100, transactions: 5 }
+  ])('keeps the newest blocks within %o, whichever way it grows', async limits => {
+    const [forwards, backwards] = [indexAt(0, limits), indexAt(4, limits)]
+    for (const block of blocks) forwards.append(block)
+    for (const index of [forwards, backwards]) {
+      while (await index.extend());
+      expect(index.oldestHeight).toBe(3)
+      expect(blocks.map(block => index.get(idOf(block.transactions![1]!))?.height)).toEqual([
+        undefined,
+        undefined,
+        3,
+        4
+      ])
+    }
+  })
+})

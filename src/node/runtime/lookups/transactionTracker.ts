@@ -1,0 +1,148 @@
+/**
+ * Answers look-ups by transaction id. It observes the mempool and the final chain after each input
+ * to the core, and changes neither.
+ */
+import type { Result } from '../../../bridge/api'
+import type { PendingTransaction, TransactionStatus } from '../../../bridge/lookups'
+import type { BlockEntry } from '../../../core/chain/blockTree'
+import type { Transaction } from '../../../core/schema'
+import type { Effect, Input } from '../../full/messages'
+import type { NodeCore } from '../../full/nodeCore'
+import type { NodeStore } from '../../ports'
+import { dropReason, isNonceUsed, tipOf } from './dropReason'
+import type { Drop } from './dropReason'
+import { FinalIndex, idOf } from './finalIndex'
+
+/** The number of dropped transactions whose reason the node remembers. */
+export const MAX_REMEMBERED_DROPS = 5000
+
+const BAD_ID = {
+  ok: false,
+  code: 'bad-transaction-id',
+  message: 'A transaction id is 64 hex digits, as returned when the transaction was submitted.'
+} as const
+
+export class TransactionTracker {
+  /** A copy of the mempool, against which removals are detected. */
+  readonly #pending = new Map<string, Transaction>()
+  /** The dropped transactions, oldest first. */
+  readonly #dropped = new Map<string, Drop & Pick<Transaction, 'sender' | 'nonce'>>()
+  /** Null until the first look-up, so that a node that nobody queries spends no memory on it. */
+  #index: FinalIndex | null = null
+  #final: BlockEntry
+
+  constructor(
+    readonly core: NodeCore,
+    readonly store: Pick<NodeStore, 'block'>
+  ) {
+    this.#final = core.tree.final
+  }
+
+  /**
+   * Call this after every input. A new transaction costs one map entry. The whole mempool is
+   * compared only after a final block or a removal.
+   */
+  follow(input: Input, effects: readonly Effect[]): void {
+    if (input.type === 'gossip' && input.message.kind === 'transaction') this.#note(input.message.value)
+    for (const effect of effects)
+      if (effect.type === 'publish' && effect.message.kind === 'transaction') this.#note(effect.message.value)
+    if (this.#final !== this.core.tree.final || this.#pending.size !== this.core.mempool.size) this.#reconcile()
+  }
+
+  async find(text: string): Promise<Result<TransactionStatus>> {
+    if (!/^[0-9a-f]{64}$/i.test(text)) return BAD_ID
+    const id = text.toLowerCase()
+    if (this.#pending.has(id) !== this.core.mempool.has(id)) this.#reconcile()
+    let index = this.#openIndex()
+    let found = this.#status(id)
+    if (found === null) {
+      while (index.get(id) === null && (await index.extend())) index = this.#openIndex()
+      // The node has kept running while older blocks were read.
+      found = this.#status(id)
+    }
+    return found === null ? this.#unknown() : { ok: true, value: found }
+  }
+
+  #openIndex(): FinalIndex {
+    return (this.#index ??= new FinalIndex(this.core.tree, this.store))
+  }
+
+  #status(id: string): TransactionStatus | null {
+    const final = this.#openIndex().get(id)
+    if (final !== null) return final
+    const tentative = this.#tentativeBlock(id)
+    if (tentative !== null || this.core.mempool.has(id)) return { id, status: 'pending', tentative }
+    const dropped = this.#dropped.get(id)
+    if (dropped === undefined) return null
+    const { reason, message, replacedBy } = dropped
+    return { id, status: 'dropped', reason, message, replacedBy, permanent: isNonceUsed(this.core, dropped) }
+  }
+
+  #tentativeBlock(id: string): PendingTransaction['tentative'] {
+    const { tree } = this.core
+    const block = tree
+      .path(tree.final, tipOf(this.core))
+      .find(entry => entry.transactions?.some(one => idOf(one) === id))
+    return block === undefined ? null : { height: block.height, blockHash: block.hash }
+  }
+
+  #unknown(): Result<never> {
+    const [from, to] = [this.#openIndex().oldestHeight, this.core.tree.final.height]
+    const searched = from > to ? '' : ` or in final blocks ${from} to ${to}`
+    const older = from > 1 ? ', or it may be in an older block' : ''
+    return {
+      ok: false,
+      code: 'unknown-transaction',
+      message: `This node has no such transaction in its mempool${searched}. It may not have arrived yet, it may have been rejected or dropped${older}.`
+    }
+  }
+
+  #note(transaction: Transaction): void {
+    const id = idOf(transaction)
+    if (!this.core.mempool.has(id)) return
+    this.#pending.set(id, transaction)
+    this.#dropped.delete(id)
+  }
+
+  #reconcile(): void {
+    const { mempool } = this.core
+    const finals = this.#takeFinals()
+    for (const [id, transaction] of this.#pending) {
+      if (mempool.has(id)) continue
+      this.#pending.delete(id)
+      const { sender, nonce } = transaction
+      // The copy keeps the message that contained the key from staying in memory.
+      this.#dropped.set(id, { ...dropReason(this.core, transaction, finals), sender: Uint8Array.from(sender), nonce })
+    }
+    for (const oldest of this.#dropped.keys()) {
+      if (this.#dropped.size <= MAX_REMEMBERED_DROPS) break
+      this.#dropped.delete(oldest)
+    }
+    if (this.#pending.size !== mempool.size) for (const transaction of mempool.inArrivalOrder()) this.#note(transaction)
+  }
+
+  /** Records the blocks that have become final since the last call, and returns them. */
+  #takeFinals(): BlockEntry[] {
+    const { tree, mempool } = this.core
+    const previous = this.#final
+    this.#final = tree.final
+    const finals: BlockEntry[] = []
+    for (let at = tree.get(tree.final.hash); at !== undefined && at.height > previous.height; at = tree.get(at.parent))
+      finals.unshift(at)
+    if (finals.length < tree.final.height - previous.height) {
+      // The node has skipped blocks, as state sync does. Any transaction that is no longer in the
+      // mempool may be final in one of them, so none may be reported as dropped.
+      this.#index = null
+      this.#dropped.clear()
+      for (const id of this.#pending.keys()) if (!mempool.has(id)) this.#pending.delete(id)
+    }
+    for (const block of finals) {
+      this.#index?.append(block)
+      for (const id of (block.transactions ?? []).map(idOf)) {
+        this.#pending.delete(id)
+        this.#dropped.delete(id)
+      }
+    }
+    return finals
+  }
+}
