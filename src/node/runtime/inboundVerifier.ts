@@ -11,7 +11,7 @@ import type { NodeInfoView } from '../../bridge/views'
 import type { Clock } from '../clock'
 import type { GossipName, ReplyName, RequestName, Verified } from '../full/messages'
 import { isKeyOf } from '../peerIds'
-import { Ingress, isRejection } from '../network/ingress'
+import { Ingress, isRejection, readGossip } from '../network/ingress'
 import type { IngressContext, OpenedMessage, Rejection } from '../network/ingress'
 import type { PeerId, Topic, Verdict } from '../ports'
 
@@ -20,7 +20,7 @@ export class InboundVerifier {
   readonly #ingress: Ingress
 
   constructor(
-    context: IngressContext,
+    readonly context: IngressContext,
     readonly verifier: AsyncVerifier,
     readonly clock: Clock
   ) {
@@ -29,6 +29,11 @@ export class InboundVerifier {
 
   gossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
     return this.#admit(this.#ingress.openGossip(from, topic, bytes, messageId(bytes), this.clock.now()))
+  }
+
+  /** Verifies a message from this process, to which no rate limit or duplicate filter applies. */
+  local(topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
+    return this.#admit(readGossip(this.context.networkId, topic, bytes).opened)
   }
 
   request(from: PeerId, bytes: Uint8Array): Promise<Verified<MessageOf<RequestName>> | Rejection> {

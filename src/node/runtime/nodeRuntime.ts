@@ -342,6 +342,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return finalityView(this.#core, above)
   }
 
+  /** The chain and the mempool, for code in this process that only reads them. */
+  get chain(): Pick<NodeCore, 'tree' | 'rules' | 'mempool'> {
+    return this.#core
+  }
+
   finalCertificate(): ReturnType<typeof finalCertificate> {
     return finalCertificate(this.#core)
   }
@@ -519,12 +524,14 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /**
    * Adds a transaction that was signed elsewhere to the mempool and gossips it.
    * @param bytes an encoded `Transaction`
+   * @param isLocal whether the sender is in this process, and may therefore send at any rate and
+   *   retry a transaction that the node has refused or dropped
    */
-  handIn(bytes: Uint8Array): Promise<ApiResult<{ id: string }>> {
+  handIn(bytes: Uint8Array, isLocal = false): Promise<ApiResult<{ id: string }>> {
     return this.runUserCall(async () =>
       submitSignedTransaction(
         bytes,
-        this.inbound,
+        isLocal ? { gossip: (_from, topic, message) => this.inbound.local(topic, message) } : this.inbound,
         input => this.input(input),
         message => this.publish('tx', message)
       )

@@ -24,7 +24,7 @@ const EXTERNAL_SENDER_ID = 'visitors'
  */
 export async function submitSignedTransaction(
   bytes: Uint8Array,
-  inbound: InboundVerifier,
+  inbound: Pick<InboundVerifier, 'gossip'>,
   input: (message: Extract<Input, { type: 'gossip' }>) => readonly Effect[],
   publish: (message: Uint8Array) => void
 ): Promise<ApiResult<{ id: string }>> {

@@ -150,7 +150,10 @@ export class NetworkFaultInjector {
  * Returns a signed copy of the announced block with a different state root, or null if this node is
  * not its proposer.
  */
-async function conflictingProposal(node: StudentNode, bytes: Uint8Array): Promise<Uint8Array | null> {
+export async function conflictingProposal(
+  node: Pick<StudentNode, 'runtime' | 'signer'>,
+  bytes: Uint8Array
+): Promise<Uint8Array | null> {
   const { publicKey } = node.runtime.status()
   const message = decodeMessage(bytes, ['announce'])
   if (!message.ok || toHex(message.value.value.header.proposer) !== publicKey) return null
