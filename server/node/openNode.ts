@@ -29,6 +29,7 @@ import { issueIceServers } from '../http/iceServers'
 import { StartError } from '../cli/startError'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
 import { publicMultiaddrs } from './publicMultiaddrs'
+import { UNATTENDED_SERVER } from './unattended'
 import { findRoom } from './roomDiscovery'
 import type { ServerOptions } from '../cli/options'
 import type { OpenedNode } from '../server'
@@ -84,6 +85,7 @@ export async function openNode(
     genesis: genesisBytes,
     role: options.role,
     isRelay: true,
+    ...UNATTENDED_SERVER,
     anchorAfterMs: options.anchorAfterMs,
     recovery: options.recovery,
     renewsRules: options.carriesOn,

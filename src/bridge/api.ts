@@ -95,6 +95,8 @@ export interface StartOptions {
   place?: string | null
   /** Runs as a new agent in memory and leaves this browser's storage untouched. */
   temporary?: boolean
+  /** Set for an extra node, which has no user and therefore answers alliance offers itself. */
+  isUnattended?: boolean
   /**
    * The transports to use. All are enabled by default; tests and the Node screen can toggle them.
    */

@@ -177,6 +177,7 @@ export async function openNode(
             ...shared,
             role: options.role,
             renewsRules: true,
+            isUnattended: options.isUnattended === true,
             onInput: (...args) => arrivals.log?.record(...args),
             openScripts: async () => openScripts(),
             openPlots: async onlyIfStored => openPlots(publicKeyOf(identity.secretKey), onlyIfStored)

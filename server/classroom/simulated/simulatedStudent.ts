@@ -77,6 +77,7 @@ export class SimulatedStudent {
         identity,
         genesis: room.genesis,
         role: 'full',
+        isUnattended: true,
         clock,
         verifier: { verifyAll: async checks => checks.map(check => verifier.verify(check)) },
         fastSign: nodeFastSign,

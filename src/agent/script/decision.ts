@@ -29,7 +29,7 @@ const MAX_ANSWERS = 4
 export const MAX_SCRIPT_MEME_LENGTH = 280
 /** The allowed fields. Any other field makes the decision invalid. */
 const DECISION_FIELDS = ['produce', 'maxTransactions', 'order', 'weights', 'transfers', 'social', 'memory', 'note']
-const SOCIAL_FIELDS = ['meme', 'words', 'answers']
+const SOCIAL_FIELDS = ['meme', 'words', 'answers', 'offer']
 const MEME_FIELDS = ['text', 'tags', 'references', 'targets']
 
 /** A text meme. Ids and public keys are hex-encoded. */
@@ -47,6 +47,8 @@ export interface SocialDecision {
   readonly meme: ScriptMeme | null
   readonly words: readonly { readonly to: string; readonly what: 'support' | 'oppose' }[]
   readonly answers: readonly { readonly alliance: string; readonly accept: boolean }[]
+  /** The public key of an agent to ask for an alliance. The node chooses the terms. */
+  readonly offer?: string
 }
 
 export interface Decision {
@@ -170,7 +172,7 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
   if (typeof raw !== 'object' || Array.isArray(raw) || findUnknownField(fields, SOCIAL_FIELDS) !== undefined)
-    return invalidField('social', '{ meme, words, answers }')
+    return invalidField('social', '{ meme, words, answers, offer }')
   const meme = readMeme(fields.meme)
   if (!meme.ok) return meme
   const gestures = readList<SocialDecision['words'][number]>(fields.words, MAX_GESTURES, ({ to, what }) =>
@@ -189,7 +191,9 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
       'social.answers',
       `an array of at most ${MAX_ANSWERS} entries of the form { alliance: id, accept: true or false }`
     )
-  return ok({ meme: meme.value, words: gestures, answers })
+  const { offer = null } = fields
+  if (offer !== null && !isId(offer)) return invalidField('social.offer', 'a public key or null')
+  return ok({ meme: meme.value, words: gestures, answers, ...(offer !== null && { offer }) })
 }
 
 /**

@@ -9,6 +9,7 @@
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
 import { compatibility, PROPOSE_ABOVE, suggestAllies } from '../allies'
+import type { Candidate, Suggestion } from '../allies'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
 import { reactionTo } from '../memeReaction'
 import { memeEffectiveness, socialEffectiveness, weakestArea, EFFECTIVENESS_WINDOW_BLOCKS } from './effectiveness'
@@ -32,7 +33,7 @@ const PROPOSAL_INTERVAL_BLOCKS = 6
  * The number of blocks that the agent waits before it proposes an alliance to the same candidate
  * again.
  */
-const PROPOSAL_RETRY_BLOCKS = 64
+export const PROPOSAL_RETRY_BLOCKS = 64
 /**
  * The minimum interval between strategy adjustments, long enough to see the effect of the previous
  * one.
@@ -66,6 +67,24 @@ const MAX_MEME_HISTORY = 100
  */
 const MAX_ANSWERED_IDS = 512
 
+/** Decides whom the agent asks for an alliance. */
+export interface AllySearch {
+  /**
+   * @param preferred the agents that suit the configuration
+   * @param taken the public keys of its allies and of the agents that it has asked recently
+   * @returns null if the agent should make no offer at this height
+   */
+  choose(moment: SocialMoment, preferred: readonly Candidate[], taken: ReadonlySet<string>): Suggestion | null
+}
+
+/** Asks the best candidate and waits for its answer, which suits a room in which all are programs. */
+const ONE_OFFER_AT_A_TIME: AllySearch = {
+  choose: ({ alliances, personality, blockIntervalMs }, preferred) =>
+    alliances.some(({ state }) => state === 'offered-by-me')
+      ? null
+      : (suggestAllies(personality, preferred, blockIntervalMs)[0] ?? null)
+}
+
 export class SocialCycle {
   #height = 0
   #memeAt = -MEME_INTERVAL_BLOCKS
@@ -98,6 +117,8 @@ export class SocialCycle {
   #effectiveness: Effectiveness = { meme: 0, social: 0, relationship: 0 }
   #preferences: readonly Preference[] = []
   #logEntries: SocialLogEntry[] = []
+
+  constructor(readonly allySearch: AllySearch = ONE_OFFER_AT_A_TIME) {}
 
   /**
    * Advances the cycle. Call it once per height.
@@ -180,17 +201,10 @@ export class SocialCycle {
     return intents
   }
 
-  /**
-   * Proposes an alliance to the best candidate that has enough compatibility and influence. Only
-   * one offer is open at a time.
-   */
+  /** Proposes an alliance, preferably to an agent with enough compatibility and influence. */
   #propose({ social, meme: { targetPersonalities } }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (!social.allianceFormation || social.relationshipStrategy === 'hermit') return []
-    if (
-      moment.height - this.#proposedAt < PROPOSAL_INTERVAL_BLOCKS ||
-      moment.alliances.some(({ state }) => state === 'offered-by-me')
-    )
-      return []
+    if (moment.height - this.#proposedAt < PROPOSAL_INTERVAL_BLOCKS) return []
     for (const [key, height] of this.#lastOfferHeight)
       if (height + PROPOSAL_RETRY_BLOCKS <= moment.height) this.#lastOfferHeight.delete(key)
     const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#lastOfferHeight.keys()])
@@ -209,8 +223,8 @@ export class SocialCycle {
         influence,
         taken: taken.has(publicKey)
       }))
-    const best = suggestAllies(moment.personality, candidates, moment.blockIntervalMs)[0]
-    if (best === undefined) return []
+    const best = this.allySearch.choose(moment, candidates, taken)
+    if (best === null) return []
     this.#proposedAt = moment.height
     this.#lastOfferHeight.set(best.candidate.publicKey, moment.height)
     this.#proposals.push(moment.height)

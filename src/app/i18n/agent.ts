@@ -153,7 +153,7 @@ export const agentText = {
     ['answer.transfers', '[{ to, amount }]: transfers to send, within the spend limit'],
     [
       'answer.social',
-      '{ meme: { text, tags, references, targets } or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }] }; if present, even empty, it replaces the configured social actions at this height'
+      '{ meme: { text, tags, references, targets } or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }], offer: the key of an agent to ask for an alliance }; if present, even empty, it replaces the configured social actions at this height'
     ],
     ['answer.memory, answer.note', 'data to pass to the next call, and a note that is shown to you']
   ] as [string, string][],

@@ -43,7 +43,13 @@ function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'rea
     : reasonOf('light')
 }
 
-export function lightStatus(core: LightCore, environment: Omit<NodeEnvironment, 'storeSound'>, now: number): Status {
+/** @param rulesVersion the newest rules version that the node has a proof of */
+export function lightStatus(
+  core: LightCore,
+  environment: Omit<NodeEnvironment, 'storeSound'>,
+  now: number,
+  rulesVersion = core.genesis.schemaVersion
+): Status {
   const { genesis, head, config } = core
   const set = core.head.sets[0]!
   const family = FAMILIES.find(({ id }) => id === config.family)
@@ -53,7 +59,7 @@ export function lightStatus(core: LightCore, environment: Omit<NodeEnvironment, 
     family: family?.name ?? '',
     mode: modeName(config),
     room: {
-      ...roomOf(genesis, genesis.schemaVersion, core.publicKey, publicKey => lightNameOf(core, publicKey)),
+      ...roomOf(genesis, rulesVersion, core.publicKey, publicKey => lightNameOf(core, publicKey)),
       scheduled: null,
       blockIntervalMs: config.blockIntervalMs,
       producersAsk: false,

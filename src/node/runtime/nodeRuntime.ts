@@ -84,6 +84,8 @@ export interface OpenedPlots {
 export interface RuntimeOptions extends LiveOptions, CoreOptions {
   /** Set for a server, whose tabs get most gossip from it and so ask it first for block bodies. */
   isRelay?: boolean
+  /** Set for a node without a user, which then answers alliance offers by `judgeOffer`. */
+  isUnattended?: boolean
   /** Opens a sandbox for user scripts. If omitted, this node runs no scripts. */
   openScripts?: () => Promise<ScriptRunner>
   /**
@@ -179,15 +181,18 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         this.notify('error', text)
       }
     )
-    this.agent = new OwnAgent({
-      core,
-      now: () => this.timers.now(),
-      peers: () => this.links.size,
-      input: input => void this.input(input),
-      submit: intent => this.submit(intent),
-      log: text => this.writeLog('info', 'agent', text),
-      openScripts: options.openScripts ?? null
-    })
+    this.agent = new OwnAgent(
+      {
+        core,
+        now: () => this.timers.now(),
+        links: () => this.links.transports(),
+        input: input => void this.input(input),
+        submit: intent => this.submit(intent),
+        log: text => this.writeLog('info', 'agent', text),
+        openScripts: options.openScripts ?? null
+      },
+      options.isUnattended
+    )
   }
 
   // --------------------------------------------------------------------------- inputs and effects

@@ -3,6 +3,7 @@
  * latest state and returns transaction intents, which are submitted like the user's own.
  */
 import { SocialCycle } from '../../agent/social/cycle'
+import type { AllySearch } from '../../agent/social/cycle'
 import type { SocialStatus } from '../../agent/social/status'
 import { EFFECTIVENESS_WINDOW_BLOCKS } from '../../agent/social/effectiveness'
 import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../../agent/social/view'
@@ -32,10 +33,15 @@ const MAX_OBSERVED_AGENTS = 64
 const MAX_OBSERVED_MEMES = 48
 
 export class SocialAgent {
-  readonly cycle = new SocialCycle()
+  readonly cycle: SocialCycle
   #height = -1
 
-  constructor(readonly core: NodeCore) {}
+  constructor(
+    readonly core: NodeCore,
+    allySearch?: AllySearch
+  ) {
+    this.cycle = new SocialCycle(allySearch)
+  }
 
   /**
    * Runs the agent's automatic social behaviour (`SocialCycle`) at most once per height, and only

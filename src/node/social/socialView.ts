@@ -23,6 +23,7 @@ import { nameOf } from '../views/nodeViews'
 import { conflictViews, findDisputable, WeighingCache } from './conflictView'
 import { latestState } from './memeView'
 import { allianceView } from './allianceView'
+import { acceptableTerms } from './offerRule'
 import { personalityOfRecord } from './personality'
 import { pollView } from './pollView'
 
@@ -174,18 +175,19 @@ function suggestionsOf(
       influence,
       taken: open.some(({ offer }) => offer.members.some(member => equalBytes(member, record.publicKey)))
     }))
-  return suggestAllies(self, candidates, state.config.blockIntervalMs).map(suggestion => ({
-    publicKey: suggestion.candidate.publicKey,
-    name:
-      nameFromBytes(shownAgents.find(({ publicKey }) => publicKey === suggestion.candidate.publicKey)!.record.name) ??
-      '',
-    personality: suggestion.candidate.personality.type,
-    compatibility: suggestion.compatibility,
-    influence: suggestion.candidate.influence,
-    score: suggestion.score,
-    reasons: reasonsFor(self, suggestion),
-    terms: suggestion.terms
-  }))
+  return suggestAllies(self, candidates, state.config.blockIntervalMs).map(suggestion => {
+    const { record } = shownAgents.find(({ publicKey }) => publicKey === suggestion.candidate.publicKey)!
+    return {
+      publicKey: suggestion.candidate.publicKey,
+      name: nameFromBytes(record.name) ?? '',
+      personality: suggestion.candidate.personality.type,
+      compatibility: suggestion.compatibility,
+      influence: suggestion.candidate.influence,
+      score: suggestion.score,
+      reasons: reasonsFor(self, suggestion),
+      terms: acceptableTerms(suggestion.terms, record.alliances.length)
+    }
+  })
 }
 
 /**
@@ -215,9 +217,7 @@ function reasonsFor(self: Personality, { candidate, compatibility, terms }: Sugg
     reasons.push(
       `An unlikely match: your compatibility is ${ACCEPT_ABOVE} or less, so an agent like yours would decline this alliance.`
     )
-  if (terms.rewardShare > 0)
-    reasons.push('Greedy agents want a share of the rewards, so the suggested alliance shares them.')
-  else if (terms.memeBoost >= 100)
+  if (terms.memeBoost >= 100)
     reasons.push('This agent cares about memes, so the suggested alliance boosts its members’ memes.')
   return reasons
 }

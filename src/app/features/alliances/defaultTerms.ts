@@ -1,4 +1,4 @@
-/** The default terms of a new alliance, chosen so that joining or breaking it costs little. */
+/** The default terms of a new alliance, chosen so that joining or breaking it costs nothing. */
 import type { AllianceTermsView } from '../../../bridge/alliances'
 
 export const DEFAULT_ALLIANCE_TERMS: AllianceTermsView = {
@@ -7,5 +7,5 @@ export const DEFAULT_ALLIANCE_TERMS: AllianceTermsView = {
   exclusive: false,
   memeBoost: 50,
   rewardShare: 0,
-  breakPenalty: 50
+  breakPenalty: 0
 }

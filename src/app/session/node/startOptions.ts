@@ -47,6 +47,7 @@ export function extraNodeStartOptions(
     transports: { ...network.transports, webrtc: false },
     name: null,
     role: 'full',
+    isUnattended: true,
     passphrase: null,
     forget: null,
     afresh: false,

@@ -111,6 +111,8 @@ export class TabNode implements NodeClient {
   #generation = 0
   /** The network of the last class that this page has found, or null if it has found none. */
   #classNetworkId = $state<string | null>(null)
+  /** Resolves when the start that `join` began last has succeeded or failed. */
+  #joining = Promise.resolve()
   #wasSuspended = false
   #isVisible = true
   readonly #requests = new PendingRequests()
@@ -218,15 +220,15 @@ export class TabNode implements NodeClient {
   }
 
   /**
-   * Starts a node in this tab.
+   * Starts a node in this tab. If one is already starting, waits for that start.
    * @param room the room from a link. If null, the node joins the last room, or else the server's
    *   network, or else this origin's browser-only network.
    * @param name the name to request for a new agent, or null to let the node choose
    */
   async join(room: Room | null = null, name: string | null = null): Promise<void> {
-    if (this.phase === 'starting' || this.live) return
+    if (this.phase === 'starting' || this.live) return this.#joining
     if (room) this.#environment.settings.change(room.checkpoint ? { room, role: 'light' } : { room })
-    await this.#start(++this.#generation, name)
+    await (this.#joining = this.#start(++this.#generation, name))
   }
 
   /**

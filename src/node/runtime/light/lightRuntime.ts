@@ -41,6 +41,7 @@ import { LightSocial } from '../../light/lightSocial'
 import { lightAgents, lightChain, lightNameOf, lightStatus } from '../../light/lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
 import { toSharedCheckpoint } from '../../light/sharedCheckpoint'
+import { ProvedRulesVersion } from './rulesVersion'
 
 /** How often the views are refreshed, so that elapsed times on screen stay current. */
 const BEAT_INTERVAL_MS = 1000
@@ -80,6 +81,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #newestHeadMs: number | null = null
   #social: LightSocial | null = null
   #isWatched = false
+  readonly #rulesVersion: ProvedRulesVersion
 
   /**
    * Opens and starts a light node. Rejects if the store cannot be read (with `StoreError`), if the
@@ -122,6 +124,16 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#core = core
     this.#startedAt = options.clock.now()
     this.#firstHeadMs = core.head.height > 0 ? 0 : null
+    this.#rulesVersion = new ProvedRulesVersion(core.genesis.schemaVersion, subject => this.#lookUp(subject))
+  }
+
+  #lookUp(subject: string): Promise<Result<LookupResult>> {
+    return this.userCalls.ask(id => this.input({ type: 'lookUp', id, subject }))
+  }
+
+  protected override beat(): void {
+    void this.#rulesVersion.refresh(this.#core.head.height)
+    super.beat()
   }
 
   /** A light node neither stores blocks nor counts votes, so it ignores gossip. */
@@ -214,7 +226,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   // ----------------------------------------------------------------------------------- public API
 
   status(): Status {
-    return lightStatus(this.#core, { ...this.environment, role: 'light' }, this.timers.now())
+    return lightStatus(this.#core, { ...this.environment, role: 'light' }, this.timers.now(), this.#rulesVersion.value)
   }
 
   slices(): Omit<NodeSlices, 'agent'> {
@@ -307,7 +319,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   async prove(subject: string): Promise<ApiResult<string>> {
     const { trust, genesis } = this.#core
     if (subject === 'fork' && trust.fork !== null) return { ok: true, value: formatForkFile(genesis, trust.fork) }
-    const found = await this.userCalls.ask<Result<LookupResult>>(id => this.input({ type: 'lookUp', id, subject }))
+    const found = await this.#lookUp(subject)
     return found.ok
       ? {
           ok: true,

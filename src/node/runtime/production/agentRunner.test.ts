@@ -69,7 +69,7 @@ function hostOf(openScripts: AgentHost['openScripts']): AgentHost {
   return {
     core: cluster.cores[0]!,
     now: () => cluster.now,
-    peers: () => 1,
+    links: () => [{ peerId: '1', transport: 'tab' }],
     input: input => void cluster.give(0, input),
     submit: async intent => {
       if (intent.kind !== 'transfer') {

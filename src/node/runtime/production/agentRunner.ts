@@ -21,10 +21,11 @@ import { PERSONALITIES } from '../../../core/social/personalities'
 import type { Personality } from '../../../core/social/personalities'
 import type { Input } from '../../full/messages'
 import type { NodeCore } from '../../full/nodeCore'
-import type { ScriptRunner } from '../../ports'
+import type { PeerLink, ScriptRunner } from '../../ports'
 import { scriptView } from '../../production/scriptView'
 import { SocialAgent } from '../../social/socialAgent'
 import { nameOf } from '../../views/nodeViews'
+import { LiveAllySearch } from '../social/liveAllySearch'
 
 /** The maximum length of a script in characters. The examples have about 2,000. */
 export const MAX_SCRIPT_LENGTH = 32_768
@@ -42,7 +43,7 @@ const STRIKE_FAILURES: readonly ScriptFailure[] = ['killed', 'out-of-fuel', 'out
 export interface AgentHost {
   readonly core: NodeCore
   now(): number
-  peers(): number
+  links(): readonly Pick<PeerLink, 'peerId' | 'transport'>[]
   input(input: Input): void
   submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
   log(text: string): void
@@ -75,8 +76,16 @@ export class AgentRunner {
   /** Null while the default program runs, because the default makes no memes or alliances. */
   #socialAgent: SocialAgent | null = null
   #isSteppingSocial = false
+  readonly #allySearch: LiveAllySearch
 
-  constructor(readonly host: AgentHost) {}
+  constructor(readonly host: AgentHost) {
+    this.#allySearch = new LiveAllySearch(host)
+  }
+
+  /** Whether a configuration or script has replaced the default program. */
+  get hasOwnProgram(): boolean {
+    return this.#program === 'own'
+  }
 
   /**
    * Starts a program. It is validated first, so an invalid program changes nothing. An empty
@@ -92,7 +101,8 @@ export class AgentRunner {
     const { core } = this.host
     this.#program = toml === '' && script === null ? 'default' : 'own'
     this.#fromHeight = core.rounds.round
-    this.#socialAgent = this.#program === 'default' ? null : (this.#socialAgent ?? new SocialAgent(core))
+    this.#socialAgent =
+      this.#program === 'default' ? null : (this.#socialAgent ?? new SocialAgent(core, this.#allySearch))
     this.host.input({ type: 'configure', config: checked.value })
     if (script !== null && runner !== null)
       this.#running = {
@@ -180,7 +190,7 @@ export class AgentRunner {
       waiting: core.mempool.ordered(),
       now: this.host.now(),
       finalHeight: core.tree.final.height,
-      peers: this.host.peers(),
+      peers: this.host.links().length,
       limits: limitsOf(core, core.production.config, running.status.spent),
       memory: running.memory
     })
@@ -235,7 +245,7 @@ export class AgentRunner {
    */
   async #submitSocial(running: RunningScript, { social }: Decision, height: number): Promise<void> {
     if (social === null) return
-    const { meme, words: interactions, answers } = social
+    const { meme, words: interactions, answers, offer } = social
     const intents: TransactionIntent[] = [
       ...answers.map(({ alliance, accept }): TransactionIntent => ({
         kind: accept ? 'accept-alliance' : 'decline-alliance',
@@ -243,6 +253,9 @@ export class AgentRunner {
       })),
       ...interactions.map((interaction): TransactionIntent => ({ kind: 'interact', ...interaction }))
     ]
+    const terms = offer === undefined ? null : this.#allySearch.termsForScript(offer)
+    if (offer !== undefined && terms !== null)
+      intents.push({ kind: 'propose-alliance', members: [offer], purpose: 'blockProduction', label: '', terms })
     if (meme !== null && height - running.lastMemeHeight >= MEME_INTERVAL_BLOCKS) {
       running.lastMemeHeight = height
       const { text, tags, references, targets } = meme
@@ -309,7 +322,7 @@ export class AgentRunner {
       waiting: entry.transactions ?? [],
       now: entry.header.timestamp,
       finalHeight: Math.max(0, parent.height - 1),
-      peers: this.host.peers(),
+      peers: this.host.links().length,
       limits: limitsOf(core, config, 0),
       memory
     })
@@ -342,6 +355,7 @@ function checkScriptRun({ result }: ScriptRun, core: NodeCore, spendLeft: number
 const SOCIAL_INTENT_LABELS: Partial<Record<TransactionIntent['kind'], string>> = {
   meme: 'A meme',
   interact: 'An interaction',
+  'propose-alliance': 'An alliance offer',
   'accept-alliance': 'A reply to an alliance offer',
   'decline-alliance': 'A reply to an alliance offer'
 }

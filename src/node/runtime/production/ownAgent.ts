@@ -2,6 +2,7 @@
 import type { AgentProgram } from '../../../agent/config/config'
 import type { Failure, Result } from '../../../bridge/api'
 import type { AgentRunView, DryRunRow } from '../../../bridge/views'
+import { OfferResponder } from '../social/offerResponder'
 import { AgentRunner } from './agentRunner'
 import type { AgentHost } from './agentRunner'
 
@@ -15,8 +16,15 @@ export class OwnAgent {
   /** Created when the user first runs a program or a dry run. */
   #runner: AgentRunner | null = null
   #stopped = false
+  readonly #responder: OfferResponder | null
 
-  constructor(readonly host: AgentHost) {}
+  /** @param isUnattended whether to answer alliance offers while no program of the user's runs */
+  constructor(
+    readonly host: AgentHost,
+    isUnattended = false
+  ) {
+    this.#responder = isUnattended ? new OfferResponder(host) : null
+  }
 
   /** Applies a program from the next block, without restarting the node. */
   async run(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
@@ -34,6 +42,7 @@ export class OwnAgent {
   /** Call this after each input, so that the script runs once in every new round. */
   follow(): void {
     this.#runner?.follow()
+    if (!this.#stopped && this.#runner?.hasOwnProgram !== true) this.#responder?.follow()
   }
 
   view(): AgentRunView {

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { evaluateBlock, NEUTRAL_FACTS } from '../../src/core/social/blockEvaluation'
+import type { EvaluationFacts } from '../../src/core/social/blockEvaluation'
+import { UNATTENDED_SERVER } from './unattended'
+
+const seed = { judge: new Uint8Array(32).fill(1), block: new Uint8Array(32).fill(2) }
+const evaluate = (facts: Partial<EvaluationFacts>) =>
+  evaluateBlock(UNATTENDED_SERVER.personality, { ...NEUTRAL_FACTS, ...facts }, seed)
+
+it.each<Partial<EvaluationFacts>>([
+  { standing: 'ally', social: 1000, mood: 'excited', drama: 3 },
+  { standing: 'rival', social: 0, drama: 7, slightAge: 1 },
+  { offers: [{ amount: 100_000n, paid: true }] }
+])('gives the server the same opinion of a block whatever its ties to the proposer (case %#)', facts => {
+  expect(evaluate(facts)).toEqual(evaluate({}))
+})

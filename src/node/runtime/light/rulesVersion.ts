@@ -1,0 +1,27 @@
+/** Tracks the rules version for a light node. A room may have upgraded since its genesis. */
+import type { Result } from '../../../core/result'
+import { RULES_VERSION } from '../../../core/state/version'
+import type { LookupResult } from '../../light/messages'
+
+/** The number of blocks between two proofs of the version. An upgrade takes a block per version. */
+const REFRESH_BLOCKS = 8
+
+export class ProvedRulesVersion {
+  #askedAt = -REFRESH_BLOCKS
+  #isAsking = false
+
+  /** @param value the version in the genesis, which holds until a later one is proved */
+  constructor(
+    public value: number,
+    readonly lookUp: (subject: string) => Promise<Result<LookupResult>>
+  ) {}
+
+  /** Asks peers for a proof if one is due. A room on the newest known rules costs no traffic. */
+  async refresh(height: number): Promise<void> {
+    if (this.value >= RULES_VERSION || height === 0 || this.#isAsking || height < this.#askedAt + REFRESH_BLOCKS) return
+    this.#isAsking = true
+    this.#askedAt = height
+    const found = await this.lookUp('state/blocks/schemaVersion').finally(() => (this.#isAsking = false))
+    if (found.ok) this.value = Math.max(this.value, found.value.value as number)
+  }
+}
