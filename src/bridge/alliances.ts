@@ -5,12 +5,6 @@
 import type { ConflictView, DisputableView } from './conflicts'
 import type { Hex } from './hex'
 
-/**
- * An offer counts as unanswered after this many blocks. A program answers within two or three, so
- * an agent then asks another, and the page suggests the same to its user.
- */
-export const OFFER_PATIENCE_BLOCKS = 5
-
 export type AlliancePurpose = 'blockProduction' | 'mutualVote' | 'memePromotion' | 'defence' | 'custom'
 export type AllianceStatus = 'offered' | 'active' | 'expired' | 'broken' | 'lapsed'
 

@@ -18,12 +18,38 @@ export const allianceText = {
     light:
       'Only full nodes, which store the chain, can calculate suggestions, trust and influence. You can still send and answer alliance offers from this device.',
     heading: 'Suggested allies',
-    none: 'There are no suggestions, because every other agent is already your ally or has a pending alliance offer.',
+    unregistered: 'Suggestions appear once a block has registered your agent.',
     compatibility: 'Compatibility',
     influence: 'Influence',
     why: 'Suggested allies are ranked by a score: how well your personalities match, multiplied by the other agent’s influence.',
     propose: (name: string) => `Propose to ${isolate(name)}`,
     change: 'Change the terms'
+  },
+  company: {
+    alone: 'No other agent is online.',
+    unanswered: 'Your offer has not been answered, and there is no other agent to suggest.',
+    noneLeft: 'There is no other agent to suggest.',
+    addOrInvite: 'Add a practice node, which runs in this tab and answers offers by itself, or invite someone.',
+    inviteOnly: 'Invite someone to the room.',
+    add: 'Add a practice node',
+    invite: 'Invite someone',
+    joining: 'A practice node is joining. It appears here once a block has registered it.'
+  },
+  waiting: {
+    forBlock: 'Your offer is waiting to be included in a block.',
+    forYou: 'Waiting for your answer.',
+    forOthers: (names: string) => `Waiting for ${names} to sign.`,
+    offline: (names: string, count: number) => `${names} ${count === 1 ? 'is' : 'are'} offline.`,
+    overdue: 'A person has to answer by hand, so you may want to ask another agent meanwhile.',
+    lapses: (blocks: number, intervalMs: number) => `The offer lapses in ${duration(blocks * intervalMs)}.`
+  },
+  rule: {
+    heading: 'Who answers an offer?',
+    paragraphs: [
+      'People answer by hand or through their agent. The server, practice nodes and simulated students answer by themselves within a few blocks, and they accept the suggested terms.',
+      'They decline an offer that shares rewards or is exclusive, and a second alliance from the same agent. They hold eight alliances, at most four of them with a penalty for breaking. When all eight places are taken, they end the oldest alliance without a penalty to make room.',
+      'An alliance with the server does not change how it rates blocks.'
+    ]
   },
   propose: {
     title: 'Propose an alliance',
@@ -67,12 +93,13 @@ export const allianceText = {
       active: 'Active',
       expired: 'Completed',
       broken: 'Broken',
-      lapsed: 'Offer lapsed'
+      lapsed: 'Not formed'
     } satisfies Record<AllianceStatus, string>,
     signedBy: (have: number, all: number) => `${have} of ${all} have signed`,
     until: (height: number, blocks: number, intervalMs: number) =>
       `until block #${height}, ${duration(blocks * intervalMs)} left`,
     ended: (height: number) => `ended at block #${height}`,
+    declined: 'declined or withdrawn',
     brokenBy: (name: string) => `${isolate(name)} broke it`,
     accept: 'Accept',
     acceptWhy: 'Accepting adds your signature. The alliance starts when all members have signed.',

@@ -103,8 +103,8 @@ export interface QuorumbleConsole {
   /** Stops the node and starts it again with the key and chain that are stored now. */
   restart(): Promise<Status | null>
   /**
-   * Starts a node in this tab, like the join button. Resolves once the node is running or has
-   * failed to start.
+   * Starts a node in this tab, like the join button, unless one is running or starting. Resolves
+   * once the node is running or has failed to start.
    */
   join(): Promise<Status | null>
   /** Returns a summary of these commands. */

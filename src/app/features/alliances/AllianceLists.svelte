@@ -10,6 +10,7 @@
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import { shortHash } from '../../ui/format'
+  import OfferProgress from './OfferProgress.svelte'
   import TermsSummary from './TermsSummary.svelte'
   import { isolate } from '../../../core/text/direction'
 
@@ -99,10 +100,12 @@
                   Math.max(0, alliance.until - height),
                   intervalMs
                 )}
-              {:else if alliance.until <= height}· {text.ended(alliance.until)}{/if}
+              {:else if alliance.until <= height}· {text.ended(alliance.until)}
+              {:else if status === 'lapsed'}· {text.declined}{/if}
               {#if alliance.brokenBy !== null}· {text.brokenBy(session.node.names.get(alliance.brokenBy) ?? '?')}{/if}
             </span>
           </p>
+          {#if status === 'offered'}<OfferProgress offer={alliance} />{/if}
           <TermsSummary terms={alliance.terms} />
           {#if session.node.status?.room.pools === true && alliance.purpose === 'blockProduction' && alliance.terms.rewardShare > 0}
             <p class="small">{text.pool}</p>
@@ -145,6 +148,12 @@
   {:else}
     <p class="muted">{filter === 'mine' ? text.mineEmpty : text.empty}</p>
   {/each}
+  <details class="small">
+    <summary>{allianceText.rule.heading}</summary>
+    <div class="stack">
+      {#each allianceText.rule.paragraphs as paragraph (paragraph)}<p>{paragraph}</p>{/each}
+    </div>
+  </details>
 </section>
 
 {#if allianceToBreak}

@@ -2,12 +2,14 @@
   import type { AllySuggestion } from '../../../bridge/alliances'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
+  import { isOverdue } from './overdue'
   import { DEFAULT_ALLIANCE_TERMS } from './defaultTerms'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import NodeNeeded from '../room/NodeNeeded.svelte'
   import AllianceLists from './AllianceLists.svelte'
   import ConflictList from './ConflictList.svelte'
   import DramaCard from './DramaCard.svelte'
+  import FindCompanyCard from './FindCompanyCard.svelte'
   import InfluenceCard from './InfluenceCard.svelte'
   import ProposeAllianceDialog from './ProposeAllianceDialog.svelte'
   import SuggestionCard from './SuggestionCard.svelte'
@@ -31,6 +33,17 @@
   const hasPendingOffer = $derived(
     social?.alliances.some(({ mine, status, signedByMe }) => mine && status === 'offered' && !signedByMe) ?? false
   )
+  const height = $derived(session.node.status?.height ?? 0)
+  /** Why the user needs more agents in the room, or null if there is still one to ask. */
+  const companyReason = $derived.by(() => {
+    const online = new Set(session.node.others.flatMap(agent => (agent.online ? agent.publicKey : [])))
+    if (online.size === 0) return text.company.alone
+    if (social === null || social.suggestions.some(({ publicKey }) => online.has(publicKey))) return null
+    const isUnanswered = social.alliances.some(
+      ({ status, signedByMe, offeredAt }) => status === 'offered' && signedByMe && isOverdue(offeredAt, height)
+    )
+    return isUnanswered ? text.company.unanswered : text.company.noneLeft
+  })
   let proposing = $state.raw<Pick<AllySuggestion, 'publicKey' | 'terms'> | null>(null)
   /** A light node cannot calculate suggestions, so it lists the online agents instead. */
   const others = $derived(
@@ -59,12 +72,15 @@
     </p>
     <p class="muted small">{text.suggestions.light}</p>
   </section>
+  {#if others.length === 0}<FindCompanyCard reason={text.company.alone} />{/if}
 {:else}
   <div class="cards" style:--first="1.15fr">
     <div class="column">
       {#if hasPendingOffer}<AllianceLists alliances={social.alliances} disputable={social.disputable} />{/if}
       <section class="stack wide" aria-labelledby="suggestions">
         <h2 id="suggestions">{text.suggestions.heading}</h2>
+        {#if session.node.me === null}<p class="card muted">{text.suggestions.unregistered}</p>
+        {:else if companyReason !== null}<FindCompanyCard reason={companyReason} />{/if}
         {#if social.suggestions.length > 0}
           <ul>
             {#each social.suggestions as suggestion (suggestion.publicKey)}<SuggestionCard
@@ -73,8 +89,6 @@
               />{/each}
           </ul>
           <p class="muted small">{text.suggestions.why}</p>
-        {:else}
-          <p class="card muted">{text.suggestions.none}</p>
         {/if}
       </section>
       {#if !hasPendingOffer}<AllianceLists alliances={social.alliances} disputable={social.disputable} />{/if}

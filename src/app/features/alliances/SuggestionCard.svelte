@@ -2,6 +2,7 @@
   import type { AllySuggestion } from '../../../bridge/alliances'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
+  import { isOverdue } from './overdue'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Bar from '../../ui/Bar.svelte'
   import TermsSummary from './TermsSummary.svelte'
@@ -12,6 +13,10 @@
   const text = allianceText
   let failure = $state('')
   let busy = $state(false)
+  /** The height at which the offer was sent. The card disappears once a block includes it. */
+  let sentAt = $state<number | null>(null)
+  const height = $derived(session.node.status?.height ?? 0)
+  const isWaiting = $derived(sentAt !== null && !isOverdue(sentAt, height))
 
   async function propose() {
     failure = ''
@@ -25,6 +30,7 @@
       terms
     })
     busy = false
+    sentAt = result.ok ? height : null
     if (result.ok) announcer.announceNow(text.propose.sent(name))
     else failure = result.message
   }
@@ -49,8 +55,9 @@
   </ul>
   <TermsSummary terms={suggestion.terms} />
   {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
+  {#if isWaiting}<p class="small">{text.waiting.forBlock}</p>{/if}
   <div class="actions">
-    <button class="button primary" type="button" onclick={propose} disabled={busy}
+    <button class="button primary" type="button" onclick={propose} disabled={busy || isWaiting}
       >{text.suggestions.propose(suggestion.name)}</button
     >
     <button class="button plain" type="button" onclick={onchange}>{text.suggestions.change}</button>

@@ -7,7 +7,6 @@ import type { Candidate, Suggestion } from '../../../agent/allies'
 import { PROPOSAL_RETRY_BLOCKS } from '../../../agent/social/cycle'
 import type { AllySearch } from '../../../agent/social/cycle'
 import type { SocialMoment } from '../../../agent/social/view'
-import { OFFER_PATIENCE_BLOCKS } from '../../../bridge/alliances'
 import type { AllianceTermsView } from '../../../bridge/alliances'
 import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
 import { MAX_ALLIANCES_PER_AGENT } from '../../../core/limits'
@@ -20,6 +19,8 @@ import type { PeerLink } from '../../ports'
 import { acceptableTerms } from '../../social/offerRule'
 import { personalityOfRecord } from '../../social/personality'
 
+/** An offer counts as unanswered after this many blocks. A program answers within two. */
+export const OFFER_PATIENCE_BLOCKS = 5
 /** The maximum number of an agent's offers that stay open. Its other places are left to its user. */
 export const MAX_OPEN_OFFERS = 4
 /** The number of agents whose silence or last offer is remembered, enough for several classes. */

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
 import { afterEach, describe, expect, it } from 'vitest'
-import { OFFER_PATIENCE_BLOCKS } from '../../../bridge/alliances'
 import type { AllianceTermsView, AllianceView } from '../../../bridge/alliances'
 import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '../../../core/chain/genesis'
 import { publicKeyOf } from '../../../core/crypto/ed25519'
@@ -22,7 +21,7 @@ import { Hub, TestClock } from '../../testing/inMemoryPorts'
 import { LightRuntime } from '../light/lightRuntime'
 import { NodeRuntime } from '../nodeRuntime'
 import type { RuntimeOptions } from '../nodeRuntime'
-import { MAX_OPEN_OFFERS } from './liveAllySearch'
+import { MAX_OPEN_OFFERS, OFFER_PATIENCE_BLOCKS } from './liveAllySearch'
 import { MAX_PENDING_ANSWERS } from './offerResponder'
 
 const fast = createNodeFastVerifier()

@@ -1,0 +1,43 @@
+/** Tests that a user who is alone can form an alliance, with a server and on a static host. */
+import type { Page } from 'playwright-core'
+import { expect, it, onTestFinished } from 'vitest'
+import { sharedBrowser } from './support/chromium'
+import { joinTab, serverStatus } from './support/node'
+import { showScreen } from './support/page'
+import { withReport } from './support/report'
+import { startServer } from './support/server'
+import { withoutServer } from './support/withoutServer'
+
+const visit = withoutServer()
+
+async function allyWithOnlySuggestion(page: Page): Promise<string> {
+  await page.getByRole('button', { name: /^Propose to/ }).click()
+  return page.locator('[data-alliance][data-status="active"]').innerText()
+}
+
+it('forms an alliance with the server', async () => {
+  const server = await startServer({ intervalMs: 500 })
+  onTestFinished(() => server.stop())
+  const context = await (await sharedBrowser()).newContext()
+  onTestFinished(() => context.close())
+  await withReport(
+    'alone with a server',
+    () => context.pages(),
+    () => server.output(),
+    async () => {
+      const page = await joinTab(context, `${server.url}/`)
+      await showScreen(page, '#/alliances')
+      expect(await allyWithOnlySuggestion(page)).toContain((await serverStatus(server.url)).name)
+    }
+  )
+})
+
+it('offers a practice node on a static host, and forms an alliance with it', () =>
+  visit('alone on a static host', async ({ url, context, pages }) => {
+    const page = await joinTab(context, url)
+    pages.push(page)
+    await showScreen(page, '#/alliances')
+    await page.getByText('No other agent is online.').waitFor()
+    await page.getByRole('button', { name: 'Add a practice node' }).click()
+    expect(await allyWithOnlySuggestion(page)).toContain('Proposing blocks')
+  }))

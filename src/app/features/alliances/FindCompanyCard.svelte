@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { allianceText } from '../../i18n/alliances'
+  import { liveText } from '../../i18n/live'
+  import { ExtraNodes, MAX_EXTRA_NODES } from '../../session/node/extraNodes.svelte'
+  import { useApp } from '../../shell/appContext'
+
+  /** Offers ways to get more agents into the room, for a user who has nobody left to ask. */
+  let { reason }: { reason: string } = $props()
+  const { session, overlay } = useApp()
+  const text = allianceText.company
+
+  let progress = $state('')
+  let isAdding = $state(false)
+  const mayAddNode = $derived(session.full && (session.tab.extras?.list.length ?? 0) < MAX_EXTRA_NODES)
+
+  async function addPracticeNode() {
+    const options = session.tab.extraNodeOptions
+    if (options === null) return
+    isAdding = true
+    progress = text.joining
+    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add(options)
+    if (added?.phase === 'failed') progress = liveText.practiceFailed(added.failure)
+    isAdding = false
+  }
+</script>
+
+<div class="card stack">
+  <p>{reason} {mayAddNode ? text.addOrInvite : text.inviteOnly}</p>
+  <p class="flow">
+    {#if mayAddNode}
+      <button class="button primary" type="button" onclick={addPracticeNode} disabled={isAdding}>{text.add}</button>
+    {/if}
+    <button class="button" type="button" onclick={() => (overlay.open = 'invite')}>{text.invite}</button>
+  </p>
+  {#if progress !== ''}<p class="small muted" role="status">{progress}</p>{/if}
+</div>
