@@ -149,7 +149,7 @@ export interface SpaceView {
  * - `whole`: everything.
  * - `sample`: a different sixteenth each time.
  * - `filter`: each plot in full for one challenge in sixteen, and not at all otherwise.
- * - `adaptive`: enough to find three proofs that meet the difficulty target, on average.
+ * - `adaptive`: everything, unless a plot is over 32 times as large as all other agents' plots.
  */
 export type ScanName = 'whole' | 'sample' | 'filter' | 'adaptive'
 

@@ -3,44 +3,43 @@
  * challenge.
  */
 import type { ScanName } from '../../bridge/space'
-import { decode } from '../../core/encoding/codec'
-import { SpaceMemory } from '../../core/families/spacetime/difficulty'
+import { equalBytes } from '../../core/encoding/bytes'
 import type { Sampling } from '../../core/families/spacetime/sampling'
-import { PLOT_BYTES } from '../../core/limits'
-import type { WorldState } from '../../core/state/worldState'
+import { PAGE_LEAVES } from '../../core/plots/leafFunctions'
+import type { Plot } from '../../core/schema'
 
-/**
- * The number of leaves (16,384) read from a plot in the `sample` scan mode. A full scan reads one
- * 32-byte leaf of each 256-byte page, so this is a sixteenth of a full scan of a plot of
- * `PLOT_BYTES.max`.
- */
-const SAMPLE_LEAVES = PLOT_BYTES.max / 256 / 16
+/** The `sample` scan mode reads one page in this many. */
+const SAMPLE_ONE_IN = 16
 /**
  * In the `filter` scan mode, a plot is read only for challenges that pass a filter of this many
  * zero bits. With four bits, a plot is read for one challenge in sixteen.
  */
 const FILTER_BITS = 4
 /**
- * An adaptive scan reads enough of a plot to expect this many valid proofs. With three, about one
- * scan in twenty finds none.
+ * An adaptive scan reads at most this multiple of the other agents' space from a plot. That is
+ * enough to win 32 blocks in 33, so reading the rest would gain at most 3 % of the blocks.
  */
-const WANTED_PROOFS = 3
+const ADAPTIVE_LEAD = 32
 
-function adaptive(state: WorldState): Sampling {
-  const memory = decode(SpaceMemory, state.memory)
-  // Fall back to a full scan if the room's proposer selection rules record no proof-of-space
-  // difficulty.
-  return memory.ok && memory.value.difficulty > 0n
-    ? { kind: 'adaptive', difficulty: memory.value.difficulty, proofs: WANTED_PROOFS }
-    : { kind: 'full' }
+/**
+ * The lowest score wins a block, so the sample is sized against the competition. The difficulty is
+ * no guide: it only bounds valid scores, and stays low when space is added to a room.
+ */
+function adaptive(plots: readonly Plot[], self: Uint8Array): Sampling {
+  const rivalLeaves = plots.reduce((sum, { owner, leaves }) => sum + (equalBytes(owner, self) ? 0 : leaves), 0)
+  return rivalLeaves === 0
+    ? { kind: 'full' }
+    : { kind: 'sample', leaves: ADAPTIVE_LEAD * Math.ceil(rivalLeaves / PAGE_LEAVES) }
 }
 
-const SAMPLINGS: Readonly<Record<ScanName, (state: WorldState) => Sampling>> = {
+const SAMPLINGS: Readonly<Record<ScanName, typeof adaptive>> = {
   whole: () => ({ kind: 'full' }),
-  sample: () => ({ kind: 'sample', leaves: SAMPLE_LEAVES }),
+  sample: () => ({ kind: 'fraction', oneIn: SAMPLE_ONE_IN }),
   filter: () => ({ kind: 'filter', zeroBits: FILTER_BITS }),
   adaptive
 }
 export const SCAN_MODES = Object.keys(SAMPLINGS) as readonly ScanName[]
 
-export const samplingOf = (mode: ScanName, state: WorldState): Sampling => SAMPLINGS[mode](state)
+/** @param plots all plots that are registered in the room */
+export const samplingOf = (mode: ScanName, plots: readonly Plot[], self: Uint8Array): Sampling =>
+  SAMPLINGS[mode](plots, self)

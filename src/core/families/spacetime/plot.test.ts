@@ -103,7 +103,7 @@ describe('sampling strategies', () => {
     { kind: 'full' },
     { kind: 'sample', leaves: 10 },
     { kind: 'filter', zeroBits: 2 },
-    { kind: 'adaptive', difficulty: 5n, proofs: 3 }
+    { kind: 'fraction', oneIn: 4 }
   ]
 
   it('the full scan strategy reads every entry of a proof-of-space plot exactly once', () => {
@@ -122,13 +122,10 @@ describe('sampling strategies', () => {
     }
   )
 
-  it('the scan strategies "sample" and "adaptive" read the requested number of plot entries, but no more than the plot holds', () => {
-    expect(STRATEGIES.map(sampling => read(sampling, 1).length).toSpliced(2, 1)).toEqual([64, 10, 15])
+  it('the scan strategies "sample" and "fraction" read the requested number of plot entries, but no more than the plot holds', () => {
+    expect(STRATEGIES.map(sampling => read(sampling, 1).length).toSpliced(2, 1)).toEqual([64, 10, 16])
     expect(read({ kind: 'sample', leaves: 100 }, 1)).toHaveLength(64)
-    expect(
-      read({ kind: 'adaptive', difficulty: 2n ** 63n, proofs: 3 }, 1),
-      'a high difficulty requires reading the whole plot'
-    ).toHaveLength(64)
+    expect(read({ kind: 'fraction', oneIn: 100 }, 1), 'a fraction is rounded up').toHaveLength(1)
   })
 
   it('the scan strategy "sample" reads consecutive entries of a proof-of-space plot', () => {

@@ -224,6 +224,12 @@ function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParamete
   return { leaves: measuredLeaves(parent, registered), byNumber, byOwner }
 }
 
+/** Returns the owner's plots from which a proof for the next block is accepted. */
+export function countedPlotsOf(parent: WorldState, heartbeatTtl: number, owner: Uint8Array): Plot[] {
+  const { byOwner } = measureSpace(parent, heartbeatTtl, decodeTrusted(SpaceParameters, parent.config.parameters))
+  return (byOwner.get(toHex(owner)) ?? []).map(({ plot }) => plot)
+}
+
 function permilleOf(ms: number, permille: number): number {
   return Math.floor((ms * permille) / PERMILLE)
 }

@@ -13,8 +13,8 @@ export type Sampling =
   | { readonly kind: 'sample'; readonly leaves: number }
   /** Reads the whole plot for one challenge in 2^zeroBits, and nothing for the others. */
   | { readonly kind: 'filter'; readonly zeroBits: number }
-  /** Reads just enough of the plot to expect `proofs` valid proofs at the given difficulty. */
-  | { readonly kind: 'adaptive'; readonly difficulty: bigint; readonly proofs: number }
+  /** Reads one leaf in `oneIn`, whatever the size of the plot. */
+  | { readonly kind: 'fraction'; readonly oneIn: number }
 
 /**
  * The maximum for the filter strategy's `zeroBits`. It is the number of bits in the random value
@@ -39,20 +39,10 @@ export function selectLeafRange(
       start: 0,
       count: passesFilter(samplingDraw(challenge, root).getUint32(8, true), sampling.zeroBits) ? leaves : 0
     }
-  const wanted =
-    sampling.kind === 'sample' ? sampling.leaves : leavesNeededFor(sampling.difficulty, sampling.proofs, leaves)
+  const wanted = sampling.kind === 'sample' ? sampling.leaves : Math.ceil(leaves / sampling.oneIn)
   return sampleLeafRange(challenge, root, leaves, wanted)
 }
 
 function passesFilter(draw: number, zeroBits: number): boolean {
   return draw % 2 ** Math.min(MAX_FILTER_BITS, zeroBits) === 0
-}
-
-/**
- * Returns how many plot entries (leaves) must be read to expect the given number of valid proofs.
- * On average, one leaf in `difficulty` is a valid proof.
- */
-function leavesNeededFor(difficulty: bigint, proofs: number, leaves: number): number {
-  const wanted = difficulty * BigInt(proofs)
-  return wanted > BigInt(leaves) ? leaves : Number(wanted)
 }

@@ -8,7 +8,7 @@ import { decodeTrusted } from '../../../core/encoding/codec'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import { decodeSpaceClaim } from '../../../core/families/spacetime/claim'
 import type { ExternalAnswer } from '../../../core/families/spacetime/proofCache'
-import { SpaceParameters, windowSlots } from '../../../core/families/spacetime/rules'
+import { countedPlotsOf, SpaceParameters, windowSlots } from '../../../core/families/spacetime/rules'
 import { MAX_PLOTS_PER_OWNER, PLOT_BYTES } from '../../../core/limits'
 import type { Result } from '../../../core/result'
 import type { Plot } from '../../../core/schema'
@@ -161,12 +161,21 @@ export class Miner {
     // Two challenges are known: one for the next block and one for the block after it. Both are
     // used to compete for proposing, in the family where the best proof wins. The second also
     // yields the shares that prove how much disk space this agent has.
-    const sampling = samplingOf(this.#scan, state)
-    const next = { challenge: challengeOf(chain.previousSeed, height + 1, window), difficulty: 0, sampling }
+    const { genesis, publicKey } = this.host.core
+    const sampling = samplingOf(this.#scan, state.plots(), publicKey)
+    const counted = family.name === 'spacetime' ? countedPlotsOf(state, genesis.heartbeatTtl, publicKey) : []
+    const countedRoots = counted.map(({ root }) => toHex(root))
+    const next = {
+      challenge: challengeOf(chain.previousSeed, height + 1, window),
+      difficulty: 0,
+      sampling,
+      countedRoots
+    }
     const after = {
       challenge: challengeOf(chain.seed, height + 2, 0),
       difficulty: state.knowsShares ? ledgerOf(state).difficulty : 0,
-      sampling
+      sampling,
+      countedRoots
     }
     void this.#answerChallenges(
       family.name === 'spacetime' ? [next, after] : [after],

@@ -168,7 +168,7 @@ describe('partial reads of a plot file', () => {
     }
   )
 
-  it("read nothing if the plot's filter excludes the challenge, and read fewer leaves if the difficulty is low", async () => {
+  it("read nothing if the plot's filter excludes the challenge", async () => {
     const plot = await PlotFile.open(await made.open('p'))
     let pieces = 0
     const counted = async () => (pieces++, false)
@@ -178,12 +178,5 @@ describe('partial reads of a plot file', () => {
     expect(answers.filter(answer => answer !== null)).toHaveLength(pieces)
     expect(pieces).toBeGreaterThan(2)
     expect(pieces).toBeLessThan(25)
-    const easy = selectLeafRange(
-      { kind: 'adaptive', difficulty: 100n, proofs: 3 },
-      plot.root,
-      plan.leaves / 8,
-      challenge(0)
-    )
-    expect(easy.count).toBe(300)
   })
 })

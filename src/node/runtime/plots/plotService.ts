@@ -34,6 +34,11 @@ export interface PlotQuestion {
   challenge: Uint8Array
   difficulty: number
   sampling: Sampling
+  /**
+   * The roots (hex) of the plots that may win the block. They are read first, and their best proof
+   * is preferred to any from a plot that is too new or exceeds the owner's limit.
+   */
+  countedRoots?: readonly string[]
 }
 
 /** The interface of the plot thread. All arguments and results are copied between threads. */
@@ -507,7 +512,7 @@ export class PlotService implements PlotThread {
     const answers: (ExternalAnswer | null)[] = []
     const asked = questions.map(question => ({
       question,
-      key: `${cachedHex(question.challenge)}/${question.sampling.kind}/${roots.join()}`
+      key: `${cachedHex(question.challenge)}/${question.sampling.kind}/${roots.join()}/${question.countedRoots?.join()}`
     }))
     const cachedAnswer = ({ question, key }: (typeof asked)[number]): CachedAnswer | undefined => {
       const known = this.#answers.get(key)
@@ -536,7 +541,7 @@ export class PlotService implements PlotThread {
   }
 
   async #ask(
-    { challenge, difficulty, sampling }: PlotQuestion,
+    { challenge, difficulty, sampling, countedRoots = [] }: PlotQuestion,
     roots: readonly string[],
     requestId: number,
     until: number
@@ -545,7 +550,8 @@ export class PlotService implements PlotThread {
     const scanners = await this.#chooseScanners()
     const isLate = (): boolean => this.platform.now() > until
     const shares: { root: Uint8Array; pages: number[] }[] = []
-    for (const entry of this.#inOrder()) {
+    const counts = ({ file }: PlotEntry): boolean => countedRoots.includes(toHex(file!.root!))
+    for (const entry of this.#inOrder().sort((a, b) => Number(counts(b)) - Number(counts(a)))) {
       const file = entry.file!
       if (!roots.includes(toHex(file.root!))) continue
       const shouldStop: ShouldStop = async () => {
@@ -561,7 +567,11 @@ export class PlotService implements PlotThread {
           entry.scanned = answer.scanned
           entry.record.read(answer.scanned, entry.answerMs)
           shares.push({ root: answer.root, pages: answer.pages })
-          if (best === null || compareBytes(answer.score, best.answer.score) < 0) best = { answer, from: entry }
+          if (
+            best === null ||
+            (counts(entry) === counts(best.from) && compareBytes(answer.score, best.answer.score) < 0)
+          )
+            best = { answer, from: entry }
           entry.errorMessage = null
         } else if (isLate()) entry.record.miss()
       } catch (error) {
