@@ -343,3 +343,17 @@ describe('changeValue', () => {
     expect(configOf(changeValue(text, configOf(text), keyOf('peers'), [])).peers).toEqual([])
   })
 })
+
+it.each([
+  ['[meme_config]\nenabled = true\nname = "Robo"', 3, /^“name” belongs above the first table/],
+  ['[personality]\ntechnical = 1\nmax_transactions = 5', 1, /^“max_transactions” belongs above the first table/],
+  ['spend_limit = 5', 1, /^“spend_limit” belongs under \[script_config\]/],
+  ['[social_config]\nenabled = true', 2, /^“enabled” belongs under \[meme_config\]/],
+  ['[meme_config]\nnmae = "Robo"', 2, /Did you mean “name”, above the first table\?$/]
+])('says where the misplaced key in %j belongs', (text, line, message) => {
+  expect(parseConfig(text).problems).toMatchObject([{ line, message: expect.stringMatching(message) }])
+})
+
+it('accepts a name with a joined emoji', () => {
+  expect(parseConfig('name = "Ida 👩‍🚀"')).toMatchObject({ config: { name: 'Ida 👩‍🚀' }, problems: [] })
+})

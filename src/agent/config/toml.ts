@@ -138,11 +138,23 @@ function findAmbiguousDecimal(text: string, path: string): string | null {
 }
 
 function unknownKeyMessage(path: string): string {
-  const name = path.slice(path.lastIndexOf('.') + 1)
-  const similar = CONFIG_KEYS.find(key => key.key === name || (editDistance(key.key, name) <= 2 && name.length > 3))
-  return similar === undefined
-    ? `Unknown key “${path}”. Check the spelling or remove it.`
-    : `Unknown key “${path}”. Did you mean “${configKeyPath(similar)}”?`
+  const [, name] = splitPath(path)
+  const misplaced = misplacedKeyMessage(name)
+  if (misplaced !== null) return misplaced
+  const similar = CONFIG_KEYS.find(({ key }) => editDistance(key, name) <= 2 && name.length > 3)
+  if (similar === undefined) return `Unknown key “${path}”. Check the spelling or remove it.`
+  return `Unknown key “${path}”. Did you mean “${similar.key}”, ${placeOf(similar)}?`
+}
+
+const placeOf = ({ table }: ConfigKey): string => (table === '' ? 'above the first table' : `under [${table}]`)
+
+/** Returns null unless `name` is a known key, which the caller has found in the wrong table. */
+function misplacedKeyMessage(name: string): string | null {
+  const known = CONFIG_KEYS.find(({ key }) => key === name)
+  if (known === undefined) return null
+  return known.table === ''
+    ? `“${name}” belongs ${placeOf(known)}, because every line below a [table] heading is part of that table. Move it to the top of the file.`
+    : `“${name}” belongs ${placeOf(known)}. Move it below that heading, or correct the heading.`
 }
 
 function readValue({ key, kind }: ConfigKey, value: unknown): ReadResult {
@@ -241,13 +253,18 @@ function readCustomPersonality(table: Record<string, unknown>): ReadResult {
   const known: string[] = [...WEIGHTS, 'threshold', 'chaos', 'extra_side', 'traits']
   const unknownField = Object.keys(table).find(key => !known.includes(key))
   if (unknownField !== undefined)
-    return invalid(`Unknown personality key “${unknownField}”. The valid keys are ${known.join(', ')}.`)
+    return invalid(
+      misplacedKeyMessage(unknownField) ??
+        `Unknown personality key “${unknownField}”. The valid keys are ${known.join(', ')}.`
+    )
   const traits = table.traits ?? {}
   if (!isTable(traits))
     return invalid(`traits must be a table, [personality.traits], with the keys ${TRAITS.join(', ')}.`)
   const unknownTrait = Object.keys(traits).find(key => !TRAITS.some(trait => trait === key))
   if (unknownTrait !== undefined)
-    return invalid(`Unknown trait “${unknownTrait}”. The valid traits are ${TRAITS.join(', ')}.`)
+    return invalid(
+      misplacedKeyMessage(unknownTrait) ?? `Unknown trait “${unknownTrait}”. The valid traits are ${TRAITS.join(', ')}.`
+    )
   const number = (from: Record<string, unknown>, key: string, fallback: number): number =>
     from[key] === undefined ? fallback : (toThousandths(from[key]) ?? -1)
   const extra = choiceOf(EXTRAS, table.extra_side ?? 'none')
