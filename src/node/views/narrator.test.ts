@@ -3,11 +3,8 @@ import { ROLE_LIGHT } from '../../core/schema'
 import { Narrator } from './narrator'
 import { TestCluster } from '../testing/testCluster'
 
-/**
- * Returns the sentence for a sync that ended at height 46 while the peers claim the given final
- * heights.
- */
-function syncEndText(claims: readonly number[]): string {
+/** Returns a node whose peers claim the given final heights. */
+function nodeWithPeersAt(claims: readonly number[]) {
   const core = new TestCluster({ verify: () => true, founders: 1, parameters: {} }).cores[0]!
   core.peers.replaceLinks(claims.map(String))
   claims.forEach((height, i) => {
@@ -21,8 +18,13 @@ function syncEndText(claims: readonly number[]): string {
     }
     core.peers.noteHello(String(height), { ...hello, publicKey: new Uint8Array(32).fill(i + 1) }, 46)
   })
+  return core
+}
+
+/** Returns the sentence for a sync that ended at height 46. */
+function syncEndText(claims: readonly number[]): string {
   const narrator = new Narrator('owner')
-  narrator.narrate(core, { kind: 'synced', height: 46 }, 0)
+  narrator.narrate(nodeWithPeersAt(claims), { kind: 'synced', height: 46 }, 0)
   return narrator.lastText
 }
 
@@ -94,4 +96,27 @@ it('states the rank of a final block’s proposer', () => {
   const event = { kind: 'final', height: 9, hash: '', rank: 1, proposer: core.publicKey, transactions: 0 } as const
   expect(new Narrator('owner').narrate(core, event, 0)).toBe('Your block #9 is final: you were ranked second.')
   expect(new Narrator('onlooker').narrate(core, event, 0)).toMatch(/^Block #9 is final: .+ was ranked second\.$/)
+})
+
+it('reports neither a stall nor its end while the node is catching up', () => {
+  const narrator = new Narrator('owner')
+  const stallOf = (core, total) => [
+    narrator.narrate(core, { kind: 'stalled', height: 1, present: 1, total }, 0),
+    narrator.narrate(core, { kind: 'resumed', height: 2 }, 0)
+  ]
+  expect(stallOf(nodeWithPeersAt([80]), 1)).toEqual([null, null])
+  expect(stallOf(nodeWithPeersAt([0]), 4)).toEqual([
+    'Blocks stopped becoming final at #1: only 1 of 4 votes are online.',
+    'Blocks are becoming final again, starting at #2.'
+  ])
+  expect(stallOf(nodeWithPeersAt([0]), 1)[0]).toMatch(/every voter is online/)
+})
+
+it('reports the node’s own departure only if its user has asked to leave since it started', () => {
+  const cluster = new TestCluster({ verify: () => true, founders: 2, parameters: {} })
+  const [core] = cluster.cores
+  const text = () => new Narrator('owner').narrate(core, { kind: 'left', height: 9, agent: core.publicKey }, 0)
+  expect(text()).toBeNull()
+  cluster.submit(0, { kind: 'leave' })
+  expect(text()).toBe('Agent 0 no longer votes.')
 })

@@ -26,6 +26,9 @@ function ordinal(rank: number): string {
 export type Audience = 'owner' | 'onlooker'
 
 export class Narrator extends EventFeed {
+  /** Whether the last stall went unreported. Its end is then not reported either. */
+  #isStallHidden = false
+
   constructor(readonly audience: Audience) {
     super()
   }
@@ -35,6 +38,9 @@ export class Narrator extends EventFeed {
    * @returns the sentence, or null if the event is not reported
    */
   narrate(core: NodeCore, event: CoreEvent, now: number): string | null {
+    // A node that is catching up waits in a round that the room has long finished.
+    if (event.kind === 'stalled') this.#isStallHidden = core.blocksBehind > 0
+    if (this.#isStallHidden && (event.kind === 'stalled' || event.kind === 'resumed')) return null
     const entry = describeEvent(core, event, this.audience)
     if (entry !== null) this.add(entry, now)
     return entry?.text ?? null
@@ -109,6 +115,13 @@ function describeSyncEnd(core: NodeCore, height: number): FeedEntry {
   }
 }
 
+function stallCause(core: NodeCore, { present, total }: Extract<CoreEvent, { kind: 'stalled' }>): string {
+  if (core.peers.all().length === 0) return 'this node is not connected to any other'
+  return present < total
+    ? `only ${present} of ${total} votes are online`
+    : 'every voter is online, but the votes are late'
+}
+
 /** Sentences refer to a block as `#47`, which the screens turn into a link. */
 function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): FeedEntry | null {
   switch (event.kind) {
@@ -150,6 +163,8 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
         agents: [toHex(event.agent)]
       }
     case 'left': {
+      // A restarted node catches up on its own Leave transaction, and rejoins by itself.
+      if (audience === 'owner' && equalBytes(event.agent, core.publicKey) && !core.leaving) return null
       const key = toHex(event.agent)
       // A Leave transaction only gives up the vote. Its sender may still be in the room as a light
       // node, with or without a link to this node.
@@ -164,7 +179,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'stalled':
       return {
         kind: 'no-quorum',
-        text: `Blocks stopped becoming final at #${event.height}: ${core.peers.all().length === 0 ? 'this node is not connected to any other' : `only ${event.present} of ${event.total} votes are online`}.`,
+        text: `Blocks stopped becoming final at #${event.height}: ${stallCause(core, event)}.`,
         height: event.height
       }
     case 'resumed':
