@@ -1,7 +1,10 @@
+import { homedir } from 'node:os'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readAgentOptions } from './agentCommand'
 import { readMineOptions } from './mineCommand'
 import { readOptions } from './options'
+import { readPageOptions } from './pageCommand'
 
 it.each([
   [['--prot', '9000'], "Unknown option '--prot'. Did you mean --port?"],
@@ -32,4 +35,26 @@ it('needs a default data folder only if none is named', async () => {
   expect(() => readOptions([], {}, null)).toThrow(/no home directory.*--data/)
   expect((await readAgentOptions(['--data', '/data'], {}, null))?.dataDirectory).toBe('/data')
   await expect(readAgentOptions([], {}, null)).rejects.toThrow(/no home directory.*--data/)
+})
+
+it.each(['~/no-such/x', '~\\no-such\\x'])('expands %s in every option and variable that takes a path', async path => {
+  const full = join(homedir(), 'no-such', 'x')
+  expect(readOptions([`--data=${path}`, '--export', path, '--replay', path], { QUORUMBLE_RECORD: path })).toMatchObject(
+    {
+      dataDirectory: full,
+      transfer: { file: full },
+      replay: full,
+      record: full
+    }
+  )
+  expect(() => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: path })).toThrow(`from ${full} (ENOENT)`)
+  expect(await readAgentOptions([], { QUORUMBLE_DATA: path }, null)).toMatchObject({ dataDirectory: full })
+  await expect(readAgentOptions([`${path}.js`], {}, '/')).rejects.toThrow(`${full}.js cannot be read`)
+  expect(readMineOptions([path]).file).toBe(full)
+  expect(readPageOptions([path]).folder).toBe(full)
+})
+
+it('leaves a tilde alone unless it stands for the home directory', async () => {
+  for (const path of ['~backup', './~/x']) expect(readOptions(['--data', path], {}).dataDirectory).toBe(path)
+  expect((await readAgentOptions(['--name', '~'], {}, '/')).name).toBe('~')
 })

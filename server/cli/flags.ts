@@ -2,13 +2,17 @@
  * Derives a command's argument parser, environment lookup and help text from one table of flags.
  */
 import { parseArgs } from 'node:util'
+import { expandHome } from '../../src/platform/server/homePath'
 import { argumentErrorMessage } from '../../src/sim/cli/argumentErrors'
 import { StartError } from './startError'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
 export interface Flag {
-  /** The placeholder for the flag's value, such as `<file>`. A flag without one is a boolean. */
+  /**
+   * The placeholder for the flag's value. A flag without one is a boolean. `<file>` and `<folder>`
+   * mark a path, in which `~` is expanded.
+   */
   readonly value?: string
   readonly short?: string
   /** Set for a list. The values of a repeated flag are joined with commas. */
@@ -31,6 +35,8 @@ export const HELP_FLAG = { short: 'h', help: 'show this help' } as const satisfi
 
 /** The column at which the help text wraps flag descriptions. */
 const HELP_WIDTH = 120
+
+const PATH_PLACEHOLDER = /^<(?:file|folder)>$/
 
 interface Syntax {
   /** The command that prints the help. Error messages refer to it. */
@@ -56,6 +62,8 @@ export function readFlags<Table extends FlagTable>(
     for (const [name, { value, env: variable }] of Object.entries(table))
       if (variable !== undefined)
         values[name] ??= value === undefined ? readBooleanEnv(variable, env) : env[variable]?.trim()
+  for (const [name, value] of Object.entries(values))
+    if (typeof value === 'string' && PATH_PLACEHOLDER.test(table[name]?.value ?? '')) values[name] = expandHome(value)
   return { flags: values as FlagValues<Table>, positionals }
 }
 

@@ -1,6 +1,7 @@
 /** Parses the command line of `quorumble mine`. */
 import type { ScanName } from '../../src/bridge/space'
 import { SCAN_MODES } from '../../src/node/plots/sampling'
+import { expandHome } from '../../src/platform/server/homePath'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { FlagTable } from './flags'
 import { readPlot } from './options'
@@ -18,7 +19,8 @@ export const MINE_HELP = `Runs a miner without a browser. It stores plots on dis
 
 ${formatFlags(MINE_FLAGS)}
 
-Required settings: PlotDirectory, PlotMetadataPath, NodeAddress, NodePort, PrivateKeyPath and NetworkId.
+Required settings: PlotDirectory, PlotMetadataPath, NodeAddress, PrivateKeyPath and NetworkId, and NodePort unless
+NodeAddress is a URL or includes the port.
 Optional settings, with their defaults: MaxConcurrentProofs (1), ProofGenerationTimeoutSeconds (60),
 ConnectionRetryIntervalSeconds (5), MaxConnectionRetries (10) and EnablePerformanceMonitoring (true).
 MaxConcurrentProofs, ProofGenerationTimeoutSeconds and EnablePerformanceMonitoring can be changed while the miner runs.`
@@ -43,7 +45,7 @@ export function readMineOptions(args: readonly string[]): MineOptions | null {
     throw new StartError(
       'Give exactly one settings file: quorumble mine <settings.json>. Run "quorumble mine --help" for its format.'
     )
-  return { file, plotBytes: readPlot(flags.plot), scan: readScan(flags.scan ?? 'whole') }
+  return { file: expandHome(file), plotBytes: readPlot(flags.plot), scan: readScan(flags.scan ?? 'whole') }
 }
 
 function readScan(text: string): ScanName {

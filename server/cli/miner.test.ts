@@ -7,7 +7,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { mine, missingPlotWarnings, formatStats, serverUrls } from './miner'
+import { mine, missingPlotWarnings, formatStats, serverUrls, unusedPlotsWarning } from './miner'
 import { openNode } from '../node/openNode'
 import { readOptions } from './options'
 import { findSharedRoom } from '../node/roomDiscovery'
@@ -67,6 +67,12 @@ it('warns when plot files have disappeared since the last start, and when the mi
     await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, true),
     'a plot is about to be created'
   ).toEqual([])
+})
+
+it('warns when plots win no blocks in the room’s family', () => {
+  expect(unusedPlotsWarning({ counts: true, votes: false }, 'spacetime')).toBeNull()
+  expect(unusedPlotsWarning({ counts: false, votes: false }, 'midnight')).toMatch(/^Plots do not count .* midnight/)
+  expect(unusedPlotsWarning({ counts: false, votes: true }, 'midnight')).toMatch(/^Plots only add voting weight/)
 })
 
 it('formats statistics only when performance monitoring is enabled', () => {

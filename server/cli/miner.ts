@@ -4,7 +4,7 @@
  */
 import { randomInt } from 'node:crypto'
 import { unwatchFile, watchFile } from 'node:fs'
-import { readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import type { SpaceView } from '../../src/bridge/space'
 import { defaultName } from '../../src/agent/names'
@@ -19,6 +19,7 @@ import { ensurePlots } from '../threads/plotThread'
 import { findSharedRoom } from '../node/roomDiscovery'
 import { newKey } from '../library/signTransaction'
 import { readOptionalTextFile, readTextFile } from './textFile'
+import { expandHome } from '../../src/platform/server/homePath'
 import { printError, printLine } from '../../src/platform/server/output'
 
 /** How often the miner polls its plots and settings file, and how often it logs statistics. */
@@ -62,13 +63,19 @@ const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoExc
 
 const sleep = (ms: number): Promise<void> => new Promise(done => setTimeout(done, ms))
 
+/** Writes a file, and creates its folder if necessary. */
+async function writeInFolder(path: string, text: string, options?: { mode: number; flag: string }): Promise<void> {
+  await mkdir(dirname(path), { recursive: true })
+  await writeFile(path, text, options)
+}
+
 /** Returns the text of the miner's key file, and creates the file on the first start. */
 async function loadOrCreateKey(path: string, networkId: string): Promise<string> {
   const existing = await readOptionalTextFile(path)
   if (existing !== null) return existing
   const created = newKey({ name: defaultName(new Uint8Array(32).map(() => randomInt(256))), networkId })
   if (!created.ok) throw new StartError(created.message)
-  await writeFile(path, created.value, { mode: 0o600, flag: 'wx' }).catch((error: unknown) => {
+  await writeInFolder(path, created.value, { mode: 0o600, flag: 'wx' }).catch((error: unknown) => {
     throw new StartError(
       `The key cannot be saved to ${path} (${codeOf(error)}). Set PrivateKeyPath to a writable location.`
     )
@@ -99,7 +106,7 @@ export interface Miner {
 /** Starts a miner, which runs until `stop` is called. */
 export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Miner> {
   let settings = await loadSettings(file)
-  const resolvePath = (path: string): string => resolve(dirname(file), path)
+  const resolvePath = (path: string): string => resolve(dirname(file), expandHome(path))
   const addresses = serverUrls(settings)
   const room = await retryWithBackoff(() => findSharedRoom(addresses), settings)
   if (!room.networkId.startsWith(settings.networkId))
@@ -131,8 +138,14 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
     for (const { text } of events) printLine(text)
   })
   let lastWritten = ''
+  let lastUse: string | null = null
   const metadataTimer = setInterval(() => {
     void readSpaceView(peer).then(async view => {
+      // A node that is catching up passes through the families that the room used earlier.
+      const { reasonCode, family } = node.status()
+      const use = reasonCode === 'syncing' ? lastUse : unusedPlotsWarning(view, family)
+      if (use !== lastUse) printError(use ?? 'The room has switched to the spacetime family, so plots now win blocks.')
+      lastUse = use
       const text = JSON.stringify(
         {
           plots: view.plots.map(({ name, leaves, bytes, state, seed, registeredAt }) => ({
@@ -148,7 +161,7 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
         2
       )
       if (text !== lastWritten)
-        await writeFile(metadata, (lastWritten = text)).catch((error: unknown) =>
+        await writeInFolder(metadata, (lastWritten = text)).catch((error: unknown) =>
           printError(`${metadata} cannot be written (${codeOf(error)}).`)
         )
     })
@@ -180,6 +193,16 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
   return { node, stop }
 }
 
+/** Returns null if plots win blocks in the room's current family. */
+export function unusedPlotsWarning(
+  { counts, votes }: Pick<SpaceView, 'counts' | 'votes'>,
+  family: string
+): string | null {
+  if (counts) return null
+  const effect = votes ? 'only add voting weight' : 'do not count'
+  return `Plots ${effect} in this room, because its ${family} family does not choose proposers by space. To win blocks with them, switch the room to spacetime, or join a server started with --family spacetime.`
+}
+
 /**
  * Formats the periodic statistics line.
  * @returns null if performance monitoring is off
@@ -190,7 +213,8 @@ export function formatStats(
   sent: number
 ): string | null {
   if (!enablePerformanceMonitoring) return null
-  return `${challenges} challenges, ${answers} answered, ${late} too late, ${sent} blocks sent; ${((share ?? 0) * 100).toFixed(1)} % of the space.`
+  const space = share === null ? 'no plot counts' : `${(share * 100).toFixed(1)} % of the space`
+  return `${challenges} challenges, ${answers} answered, ${late} too late, ${sent} blocks sent; ${space}.`
 }
 
 async function readSpaceView({ node }: Peer): Promise<SpaceView> {

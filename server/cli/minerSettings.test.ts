@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readMinerSettings } from './minerSettings'
 import { retryWithBackoff } from './miner'
 import { StartError } from './startError'
@@ -35,6 +35,41 @@ describe('readMinerSettings', () => {
     })
   })
 
+  it('accepts comments, trailing commas, and quoted numbers and booleans', () => {
+    const text = `// Lab miner
+      { /* "NodePort": 1, */ "PlotDirectory": "a//b,}", # on the big disk
+        "PlotMetadataPath": "it's #1.json", "NodeAddress": "lab", "NodePort": "8333", // isn't 8080
+        "PrivateKeyPath": "k", "NetworkId": "5c8b3115", "EnablePerformanceMonitoring": "False", // last
+      }`
+    expect(read(text)).toMatchObject({
+      plotDirectory: 'a//b,}',
+      plotMetadataPath: "it's #1.json",
+      nodePort: 8333,
+      enablePerformanceMonitoring: false
+    })
+  })
+
+  it.each(['http://127.0.0.1:8322', 'https://class.example/q', 'lab:81, [::1]:82'])(
+    'needs no NodePort with the address %s',
+    NodeAddress => expect(read({ ...REQUIRED, NodeAddress, NodePort: undefined }).nodeAddress).toBe(NodeAddress)
+  )
+
+  it.each([
+    [String.raw`D:\plots`, String.raw`D:\plots`],
+    [String.raw`D:\temp\new`, String.raw`D:\temp\new`],
+    [String.raw`D:\\temp\\new`, String.raw`D:\temp\new`],
+    [String.raw`\\nas\users`, String.raw`\\nas\users`],
+    ['D:\\plots\\', 'D:\\plots\\'],
+    [String.raw`D:\/Zo\u00eb`, 'D:/Zoë']
+  ])('reads the Windows path "%s" on Windows, and explains it elsewhere', (written, meant) => {
+    const text = JSON.stringify(REQUIRED, null, 2).replace('./plots"', `${written}"`)
+    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32')
+    onTestFinished(() => platform.mockRestore())
+    expect(read(text).plotDirectory).toBe(meant)
+    platform.mockReturnValue('linux')
+    expect(() => read(text)).toThrow(`PlotDirectory is the Windows path ${meant}.`)
+  })
+
   it('accepts a network id in the form in which the page displays it', () => {
     for (const NetworkId of ['5C8B3115', '5c8b3115…', ' 5c8b3115 '])
       expect(read({ ...REQUIRED, NetworkId }).networkId).toBe('5c8b3115')
@@ -51,7 +86,7 @@ describe('readMinerSettings', () => {
 
   it.each([
     [{ ...REQUIRED, NodePort: 0 }, /NodePort is 0. It must be an integer from 1 to 65535/],
-    [{ ...REQUIRED, NodePort: '8080' }, /NodePort is "8080"/],
+    [{ ...REQUIRED, NodePort: '80a' }, /NodePort is "80a"/],
     [{ ...REQUIRED, MaxConcurrentProofs: 0 }, /MaxConcurrentProofs is 0/],
     [{ ...REQUIRED, MaxConcurrentProofs: 1.5 }, /an integer/],
     [{ ...REQUIRED, ProofGenerationTimeoutSeconds: -1 }, /ProofGenerationTimeoutSeconds is -1/],
@@ -65,14 +100,10 @@ describe('readMinerSettings', () => {
     [{ ...REQUIRED, NetworkId: 'mainnet' }, /NetworkId is "mainnet". Give at least the first 8 hex digits/],
     [{ ...REQUIRED, PlotFolder: 'x' }, /unknown setting "PlotFolder"/],
     ['{"PlotDirectory": ', /miner.json is not valid JSON: /],
-    ['{"PlotDirectory": "D:\\plots"}', /not valid JSON. In JSON, write a Windows path with \/ or with/],
-    ['{"PlotDirectory": "D:\\\\plots\\new\\old"}', /write a Windows path with \/ or with/],
-    ['{“PlotDirectory”: “plots”}', /not valid JSON. It contains curly quotes/],
-    ['{"PlotDirectory": "D:\\\\plots",\n}\n', /a comma after the last setting/],
-    [
-      JSON.stringify(REQUIRED).replace('./plots"', 'D:\\temp"'),
-      /PlotDirectory is "D:\\temp". In JSON, write a Windows path/
-    ],
+    ['{\n// note\n"NodePort": 1\n"NetworkId": ""}', /not valid JSON: a comma is missing before "NetworkId" on line 4/],
+    ['{\n"NodeAddress": localhost\n}', /not valid JSON: localhost on line 2 needs double quotes/],
+    ['{“PlotDirectory”: “plots”}', /not valid JSON: line 1 contains curly quotes/],
+    ['', /is empty/],
     ['[]', /one JSON object/]
   ])('rejects the invalid settings %j with a helpful message', (settings, message) => {
     expect(() => read(settings)).toThrow(message)

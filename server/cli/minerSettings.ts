@@ -3,6 +3,7 @@
  * from the original design of the proof-of-space miner.
  */
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
+import { parseSettingsJson } from './settingsJson'
 import { StartError } from './startError'
 
 export interface MinerSettings {
@@ -62,19 +63,12 @@ const SETTINGS: Readonly<Record<SettingName, SettingSpec>> = {
   maxConnectionRetries: { default: 10, range: [0, 1000], example: '10' },
   enablePerformanceMonitoring: { default: true, example: 'true' }
 }
+const PATH_SETTINGS: readonly SettingName[] = ['plotDirectory', 'plotMetadataPath', 'privateKeyPath']
+/** Other systems would take such a path as the name of a single file. */
+const WINDOWS_PATH = /^(?:[a-z]:[\\/]|\.{1,2}\\|\\\\)/i
 const NAMES = Object.keys(SETTINGS) as SettingName[]
-/**
- * A control character usually comes from an unescaped Windows path: JSON reads the \t in "D:\temp"
- * as a tab.
- */
-const CONTROL_CHARACTER = /\p{Cc}/u
-const BACKSLASH_HINT = 'In JSON, write a Windows path with / or with \\\\, for example "D:/plots"'
-/** Common causes of invalid JSON, each with a hint for the operator. The first match is used. */
-const JSON_ERROR_HINTS: readonly (readonly [pattern: RegExp, sentence: string])[] = [
-  [/[“”„«»]/, 'It contains curly quotes, which word processors insert. Use straight quotes: "like this"'],
-  [/^(?:[^\\]|\\["\\/bfnrtu])*\\[^"\\/bfnrtu]/, BACKSLASH_HINT],
-  [/,\s*\}\s*$/, 'There is a comma after the last setting. Delete it']
-]
+/** The value of `nodePort` if it is omitted because every address has its own port. */
+const UNUSED_PORT = 80
 /** The shortest accepted prefix of a network id, which is long enough to identify one room. */
 const MIN_ID_DIGITS = 8
 
@@ -85,12 +79,18 @@ const displayName = (name: SettingName): string => name[0]!.toUpperCase() + name
 
 /** @throws StartError that names the first invalid setting */
 export function readMinerSettings(text: string, file: string): MinerSettings {
-  const given = parse(text, file)
-  for (const key of Object.keys(given))
+  const given = parseSettingsJson(text, file)
+  for (const key of given.keys())
     if (!NAMES.some(name => matchesName(name, key)))
       throw new StartError(`${file}: unknown setting "${key}". The settings are ${NAMES.map(displayName).join(', ')}.`)
+  const needsPort = !String(readSetting('nodeAddress', given, file))
+    .split(',')
+    .every(hasOwnPort)
   const values = Object.fromEntries(
-    NAMES.map(name => [name, readSetting(name, given, file)])
+    NAMES.map(name => [
+      name,
+      readSetting(name, given, file, name === 'nodePort' && !needsPort ? UNUSED_PORT : undefined)
+    ])
   ) as unknown as MinerSettings
   const settings = { ...values, networkId: cleanPastedHex(values.networkId) }
   if (!new RegExp(`^[0-9a-f]{${MIN_ID_DIGITS},64}$`).test(settings.networkId))
@@ -102,38 +102,43 @@ export function readMinerSettings(text: string, file: string): MinerSettings {
 
 const matchesName = (name: SettingName, key: string): boolean => key.toLowerCase() === name.toLowerCase()
 
-function parse(text: string, file: string): Record<string, unknown> {
-  try {
-    const given = JSON.parse(text) as unknown
-    if (typeof given === 'object' && given !== null && !Array.isArray(given)) return given as Record<string, unknown>
-  } catch (error) {
-    const cause = JSON_ERROR_HINTS.find(([pattern]) => pattern.test(text))?.[1]
-    throw new StartError(
-      `${file} is not valid JSON${cause === undefined ? `: ${(error as Error).message}` : `. ${cause}`}.`
-    )
-  }
-  throw new StartError(`${file} must contain one JSON object with the miner's settings.`)
+/** Whether an address is a URL or includes a port, so that it needs no `NodePort`. */
+const hasOwnPort = (address: string): boolean => /^https?:\/\/|^(?:[^:/]+|\[.*\]):\d+(?:\/|$)/i.test(address.trim())
+
+/** Converts a quoted number or boolean. Anything else is returned unchanged. */
+function unquote(value: unknown, kind: string): unknown {
+  if (typeof value !== 'string') return value
+  const text = value.trim().toLowerCase()
+  if (kind === 'number' && /^\d+$/.test(text)) return Number(text)
+  return kind === 'boolean' && (text === 'true' || text === 'false') ? text === 'true' : value
 }
 
-function readSetting(name: SettingName, given: Record<string, unknown>, file: string): SettingValue {
-  const { default: defaultValue, range, example } = SETTINGS[name]
-  const key = Object.keys(given).find(each => matchesName(name, each))
-  const value = key === undefined ? defaultValue : given[key]
+function readSetting(
+  name: SettingName,
+  given: ReadonlyMap<string, unknown>,
+  file: string,
+  defaultValue = SETTINGS[name].default
+): SettingValue {
+  const { range, example } = SETTINGS[name]
+  const kind = range === undefined ? typeof (defaultValue ?? '') : 'number'
+  const key = [...given.keys()].find(each => matchesName(name, each))
+  const value = unquote((key === undefined ? null : given.get(key)) ?? defaultValue, kind)
   if (value === undefined)
     throw new StartError(
       `${file}: ${displayName(name)} is missing. Add it, for example "${displayName(name)}": ${example.split(',')[0]}.`
     )
-  const kind = range === undefined ? typeof (defaultValue ?? '') : 'number'
   const isValid =
     typeof value === kind &&
     value !== '' &&
     (range === undefined || (Number.isInteger(value) && (value as number) >= range[0] && (value as number) <= range[1]))
-  if (isValid && typeof value === 'string' && CONTROL_CHARACTER.test(value))
-    throw new StartError(`${file}: ${displayName(name)} is ${JSON.stringify(value)}. ${BACKSLASH_HINT}.`)
+  if (isValid && PATH_SETTINGS.includes(name) && process.platform !== 'win32' && WINDOWS_PATH.test(String(value)))
+    throw new StartError(
+      `${file}: ${displayName(name)} is the Windows path ${String(value)}. On this system, write it with /, for example ${example}.`
+    )
   if (isValid) return value as SettingValue
   const expected =
     range === undefined
-      ? { string: 'a non-empty string', boolean: 'true or false' }[kind as 'string']
+      ? { string: 'a non-empty string in quotes', boolean: 'true or false' }[kind as 'string']
       : `an integer from ${range[0]} to ${range[1]}`
   throw new StartError(
     `${file}: ${displayName(name)} is ${JSON.stringify(value)}. It must be ${expected}, for example ${example}.`

@@ -1,5 +1,6 @@
 /** The options of `quorumble page`. */
 import { serverFolder } from '../../src/bridge/serverUrl'
+import { expandHome } from '../../src/platform/server/homePath'
 import { parseServerAddress } from '../node/roomDiscovery'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { FlagTable } from './flags'
@@ -36,7 +37,7 @@ export function readPageOptions(args: readonly string[]): PageOptions | null {
   if (flags.help) return null
   const [folder, ...more] = positionals
   if (!folder || more.length > 0) throw new StartError('Give exactly one folder: quorumble page <folder>.')
-  return { folder, room: flags.room === undefined ? null : readRoom(flags.room) }
+  return { folder: expandHome(folder), room: flags.room === undefined ? null : readRoom(flags.room) }
 }
 
 function readRoom(text: string): URL {

@@ -1,6 +1,7 @@
 /** Reads a secret from the first line of a file that an environment variable names. */
 import { readFileSync, statSync } from 'node:fs'
 import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
+import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from './startError'
 
 /** Maximum size of a secret's file. Only the first line is used, but notes may follow it. */
@@ -12,7 +13,8 @@ const MAX_SECRET_FILE_BYTES = 65_536
  * @returns the first line, and the undecoded contents of the file
  * @throws StartError if the file is unreadable, too large or starts with an empty line
  */
-export function readSecretFile(file: string, kind: string, variable: string): { secret: string; bytes: Buffer } {
+export function readSecretFile(path: string, kind: string, variable: string): { secret: string; bytes: Buffer } {
+  const file = expandHome(path)
   let bytes: Buffer
   try {
     if (statSync(file).size > MAX_SECRET_FILE_BYTES)

@@ -2,8 +2,8 @@
  * Locates the per-user data folder of the installed command, which does not depend on the working
  * directory.
  */
-import { homedir } from 'node:os'
 import { posix, win32 } from 'node:path'
+import { homeDirectory } from '../../src/platform/server/homePath'
 import { StartError } from './startError'
 
 type Environment = Readonly<Record<string, string | undefined>>
@@ -33,13 +33,4 @@ export function requireUserFolder(folder: string | null): string {
   throw new StartError(
     'This user has no home directory, so there is no default data folder. Name one with --data or QUORUMBLE_DATA.'
   )
-}
-
-/** Returns an empty string if HOME is unset and the user has no entry in the password database. */
-function homeDirectory(): string {
-  try {
-    return homedir()
-  } catch {
-    return ''
-  }
 }
