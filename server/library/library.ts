@@ -1,10 +1,11 @@
 /**
  * The public library (`import { startNode } from 'quorumble'`), with which a Node.js script can
- * join a room as a peer.
+ * join a room as a peer or run a testnet.
  */
 import type { Result, TransactionIntent } from '../../src/bridge/api'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../../src/bridge/views'
+import type { Testnet, TestnetOptions } from '../testnet/types'
 import { nodeHandle } from './nodeHandle'
 import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
@@ -22,6 +23,22 @@ export type {
   Unsigned,
   Update
 }
+
+export type {
+  Address,
+  Amount,
+  AttachOptions,
+  FinalBlock,
+  Receipt,
+  SubmitOptions,
+  Testnet,
+  TestnetAccount,
+  TestnetFailure,
+  TestnetNode,
+  TestnetOptions,
+  Transfer,
+  WaitOptions
+} from '../testnet/types'
 
 export interface NodeOptions {
   /**
@@ -51,6 +68,14 @@ export async function startNode({ join, name, data, agent }: NodeOptions): Promi
   const { openPeer } = await import('../node/peer')
   const program = agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null }
   return nodeHandle(await openPeer({ join, name: name ?? null, dataDirectory: data ?? null, program }))
+}
+
+/**
+ * Starts a local network of real validators. Resolves when the first block is final and the
+ * accounts are funded. Rejects with a message that gives the cause and the remedy.
+ */
+export async function startTestnet(options: TestnetOptions = {}): Promise<Testnet> {
+  return (await import('../testnet/startTestnet')).startTestnet(options)
 }
 
 /**

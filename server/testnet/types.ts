@@ -1,3 +1,4 @@
+/// <reference lib="esnext.disposable" preserve="true" />
 /**
  * The public types of `startTestnet`. Amounts are whole numbers of thousandths of a unit, and keys
  * and hashes are hex-encoded, as in the HTTP API.
@@ -14,7 +15,7 @@ export interface TestnetOptions {
   balance?: Amount
   /** Determines every key. The default is 1. Anyone who knows the seed knows the keys. */
   seed?: number | string
-  /** The time between blocks, at least 100. The default is 200. */
+  /** The time between blocks, from 100 to 60,000. The default is 200. */
   blockIntervalMs?: number
   /** The consensus family, such as `chaos`. The default is `midnight`. */
   family?: string
@@ -27,7 +28,10 @@ export interface TestnetOptions {
    * and node 0 replaces validators that have gone. By default the validator set is fixed.
    */
   recovery?: boolean
-  /** The folder in which the chain is stored and from which it resumes. The default is memory. */
+  /**
+   * The folder in which the chain is stored and from which it resumes. Omitted options
+   * then take their stored values, and different ones are refused. The default is memory.
+   */
   data?: string
   /** The address on which node 0 listens. The default is 127.0.0.1. */
   host?: string
@@ -107,8 +111,9 @@ export interface AttachOptions extends WaitOptions {
 }
 
 /**
- * The error with which a testnet's calls fail. `code` is `bad-option`, `timeout`, `stopped`,
- * `crashed`, `disagreement`, `busy`, or the chain's reason for refusing a transaction, such as
+ * The error with which a testnet's calls fail. `code` is `bad-option`, `bad-data`,
+ * `data-mismatch`, `cannot-listen`, `cannot-attach`, `timeout`, `stopped`, `crashed`,
+ * `disagreement`, `busy`, or the chain's reason for refusing a transaction, such as
  * `insufficient-balance`.
  */
 export interface TestnetFailure extends Error {
@@ -145,9 +150,12 @@ export interface Testnet {
   crash(node: number): Promise<void>
   /** Starts a node again from its store. A running node is crashed first. */
   restart(node: number): Promise<void>
-  /** Delays every message to or from the given nodes (by default all) by `ms`. 0 ends the delay. */
+  /** Delays every message to or from the given nodes (by default all) by `ms`, at most 2,000. 0 ends the delay. */
   setLatency(ms: number, nodes?: readonly number[]): Promise<void>
-  /** Makes a node sign a second, conflicting block whenever it proposes, or ends that. */
+  /**
+   * Makes a node sign a second, conflicting block whenever it proposes, or ends that. The others
+   * report it, and the chain penalises it for good.
+   */
   equivocate(node: number, on?: boolean): Promise<void>
   /** Starts a further node and resolves when its registration is final. `stop` also stops it. */
   attach(options?: AttachOptions): Promise<RunningNode>
@@ -162,4 +170,6 @@ export interface Testnet {
 
   /** Stops every node, closes the port and rejects pending calls. It may be called repeatedly. */
   stop(): Promise<void>
+  /** Calls `stop`, for `await using`. */
+  [Symbol.asyncDispose](): Promise<void>
 }

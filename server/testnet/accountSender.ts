@@ -1,0 +1,193 @@
+/**
+ * Signs and sends the transactions of one account, in the order of the calls.
+ *
+ * The final chain alone decides each outcome. A transaction that has become invalid would block
+ * all later nonces, so a heartbeat is sent with its nonce. It counts as dropped only when that
+ * heartbeat is final, because until then a block could still include it.
+ */
+import type { TransactionIntent } from '../../src/bridge/api'
+import type { BlockEntry } from '../../src/core/chain/blockTree'
+import { nextContext } from '../../src/core/chain/execute'
+import type { ChainRules } from '../../src/core/chain/execute'
+import { epochOf } from '../../src/core/consensus/validatorSet'
+import type { Signer } from '../../src/core/crypto/ed25519'
+import { signTransaction, transactionId } from '../../src/core/crypto/signing'
+import { toHex } from '../../src/core/encoding/bytes'
+import { encode } from '../../src/core/encoding/codec'
+import { MAX_MEMPOOL_PER_SENDER } from '../../src/core/limits'
+import { Transaction } from '../../src/core/schema'
+import { beginBlock } from '../../src/core/state/blockStart'
+import { applyTransaction, checkTransaction } from '../../src/core/transactions/dispatcher'
+import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { parseIntent } from '../../src/node/transactions/intents'
+import { payloadOf } from '../../src/node/transactions/payloads'
+import type { ComposedIntent } from '../../src/node/transactions/payloads'
+import type { Cluster } from './cluster'
+import { droppedError, receiptOf, refusedError } from './outcomes'
+import type { Reason } from './outcomes'
+import { TestnetError } from './testnetError'
+import type { Receipt } from './types'
+
+/** The refusals that say nothing about the transaction, which is therefore sent again later. */
+const TRANSIENT_CODES = new Set(['mempool-full', 'mempool-sender-full', 'nonce-used', 'nonce-taken', 'stopped', 'busy'])
+
+export interface Job {
+  readonly intent: TransactionIntent
+  readonly via: number | undefined
+  resolve(receipt: Receipt): void
+  reject(error: TestnetError): void
+}
+
+interface Signed {
+  readonly transaction: Transaction
+  readonly id: string
+}
+
+/** A nonce that is in use but not final. */
+interface Slot {
+  /** Null if the transaction was signed elsewhere, with the account's key file. */
+  readonly job: Job | null
+  readonly original: Signed
+  /** What is sent with this nonce: the original, or the heartbeat that replaces it. */
+  current: Signed
+  reason: Reason | null
+}
+
+const withId = (transaction: Transaction): Signed => ({ transaction, id: toHex(transactionId(transaction)) })
+
+export class AccountSender {
+  /** The jobs that have no nonce yet, oldest first. */
+  readonly #queue = new Set<Job>()
+  /** By nonce, in ascending order and without gaps. */
+  readonly #slots = new Map<number, Slot>()
+  #isSending = false
+
+  constructor(
+    readonly signer: Signer,
+    readonly cluster: Cluster
+  ) {}
+
+  enqueue(job: Job): void {
+    this.#queue.add(job)
+    void this.send()
+  }
+
+  /** @returns false if the transaction has already been sent */
+  withdraw(job: Job): boolean {
+    return this.#queue.delete(job)
+  }
+
+  /** Sends queued transactions for as long as the mempool has room for them. */
+  async send(): Promise<void> {
+    if (this.#isSending) return
+    this.#isSending = true
+    try {
+      for (const job of this.#queue) if (!(await this.#sendOne(job))) break
+    } finally {
+      this.#isSending = false
+    }
+  }
+
+  /** @returns false if the job must wait */
+  async #sendOne(job: Job): Promise<boolean> {
+    const node = this.cluster.entry(job.via)?.runtime
+    if (node == null) return false
+    const nonce = this.#nextNonce(node)
+    if (this.#slots.size >= MAX_MEMPOOL_PER_SENDER) return false
+    const composed = this.#compose(job.intent, node.chain)
+    if (composed instanceof TestnetError) {
+      this.#queue.delete(job)
+      job.reject(composed)
+      return true
+    }
+    const signed = this.#sign(composed, nonce, node.chain.rules)
+    // A lone validator can finalise the transaction before `handIn` returns.
+    this.#slots.set(nonce, { job, original: signed, current: signed, reason: null })
+    const result = await node.handIn(encode(Transaction, signed.transaction), true)
+    // A node that stopped during the call may already have gossiped the transaction.
+    const isSent = result.ok || result.code === 'stopped'
+    if (!isSent) this.#slots.delete(nonce)
+    if (!isSent && TRANSIENT_CODES.has(result.code)) return false
+    this.#queue.delete(job)
+    if (!isSent) job.reject(refusedError(job.intent.kind, result))
+    return true
+  }
+
+  /** Returns the first free nonce, after adopting pending transactions that were signed elsewhere. */
+  #nextNonce({ chain }: NodeRuntime): number {
+    const { publicKey } = this.signer
+    const pending = chain.mempool.of(publicKey)
+    const final = this.cluster.chain.tip.state!.agent(publicKey)?.nonce ?? 0
+    for (let nonce = Math.max(final - 1, ...this.#slots.keys()) + 1; ; nonce++) {
+      const foreign = pending.find(transaction => transaction.nonce === nonce)
+      if (foreign === undefined) return nonce
+      const signed = withId(foreign)
+      this.#slots.set(nonce, { job: null, original: signed, current: signed, reason: null })
+    }
+  }
+
+  #compose(intent: TransactionIntent, { tree, rules }: NodeRuntime['chain']): ComposedIntent | TestnetError {
+    const { publicKey } = this.signer
+    const stateAt = (height: number) => {
+      let entry: BlockEntry | undefined = tree.final
+      while (entry !== undefined && entry.height > height) entry = tree.get(entry.parent)
+      return entry?.height === height ? entry.state : null
+    }
+    const parsed = parseIntent(intent, { publicKey, record: tree.final.state!.agent(publicKey), stateAt })
+    if (!parsed.ok) return new TestnetError(parsed.code, parsed.message)
+    if (parsed.value.kind === 'reanchor')
+      return new TestnetError('not-authority', 'Only node 0 of a testnet with recovery can sign a recovery checkpoint.')
+    const { epochLength, lookahead } = rules.genesis
+    const payload = payloadOf(parsed.value, tree.final, epochOf(tree.final.height + 1, epochLength) + lookahead + 2)
+    return payload.ok ? payload.value : refusedError(intent.kind, payload)
+  }
+
+  #sign({ transaction: kind, fee = 0n, payload }: ComposedIntent, nonce: number, { networkId }: ChainRules): Signed {
+    const { signer } = this
+    return withId(signTransaction(networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer))
+  }
+
+  /** Settles the job whose nonce a final transaction of this account has used. */
+  settle(transaction: Transaction, block: BlockEntry, index: number): void {
+    const slot = this.#slots.get(transaction.nonce)
+    this.#slots.delete(transaction.nonce)
+    if (slot?.job == null) return
+    const receipt = receiptOf(transaction, { height: block.height, blockHash: block.hash, index })
+    if (receipt.id === slot.original.id) slot.job.resolve(receipt)
+    else slot.job.reject(droppedError(slot.job.intent.kind, slot.reason ?? { code: 'nonce-used' }))
+  }
+
+  /** Replaces the transactions that the chain now refuses, if the first one blocks the others. */
+  replaceInvalid(rules: ChainRules): void {
+    const { tip } = this.cluster.chain
+    const [first] = this.#slots.values()
+    const shared = nextContext(rules, tip.state!, tip.hashBytes)
+    if (first === undefined || checkTransaction(shared, first.current.transaction) === null) return
+    const context = { ...shared, state: beginBlock(tip.state!, tip.hashBytes) }
+    const heartbeat = payloadOf({ kind: 'heartbeat' }, tip, 0)
+    for (const [nonce, slot] of this.#slots) {
+      const failure = checkTransaction(context, slot.current.transaction)
+      if (failure !== null && heartbeat.ok) {
+        slot.reason ??= failure
+        slot.current = this.#sign(heartbeat.value, nonce, rules)
+        if (checkTransaction(context, slot.current.transaction) !== null) return
+      }
+      applyTransaction(context, slot.current.transaction)
+    }
+  }
+
+  /**
+   * Sends each pending transaction to the nodes that lack it, as after a restart or a partition.
+   * Nodes resend only their own transactions.
+   */
+  async resend(): Promise<void> {
+    if (this.#isSending) return
+    for (const slot of [...this.#slots.values()]) {
+      const entry = this.cluster.entry(slot.job?.via)
+      for (const node of entry === null ? [] : this.cluster.sideOf(entry.index)) {
+        const { id, transaction } = slot.current
+        if (!node.chain.mempool.has(id)) await node.handIn(encode(Transaction, transaction), true)
+      }
+    }
+  }
+}

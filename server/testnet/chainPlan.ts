@@ -1,0 +1,101 @@
+/** Decides which chain a testnet runs: a new one, or the one in its data folder. */
+import { getRandomValues } from 'node:crypto'
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { decodeGenesis } from '../../src/core/chain/genesis'
+import { publicKeyOf } from '../../src/core/crypto/ed25519'
+import { networkIdOf } from '../../src/core/crypto/signing'
+import { fromHex, toHex } from '../../src/core/encoding/bytes'
+import { encode } from '../../src/core/encoding/codec'
+import { familyModule } from '../../src/core/families/registry'
+import { Genesis } from '../../src/core/schema'
+import { testnetGenesis } from '../../src/node/testnet/testnetGenesis'
+import { validatorIdentity } from '../../src/node/testnet/testnetKeys'
+import { DEFAULT_SETTINGS, readOptions, show } from './settings'
+import type { ChainSettings } from './settings'
+import { badOption, TestnetError } from './testnetError'
+
+const MANIFEST = 'testnet.json'
+/** The longest wait for the first block, whatever the block interval. */
+const FIRST_BLOCK_MS = 500
+/** Length of the random salt, which keeps testnets with the same seed apart. */
+const SALT_BYTES = 32
+
+export interface ChainPlan {
+  settings: ChainSettings
+  genesis: Uint8Array
+  networkId: string
+  resumed: boolean
+}
+
+/**
+ * When a chain resumes, omitted settings take their stored values.
+ * @throws TestnetError if the settings are invalid or differ from the stored ones
+ */
+export async function planChain(given: Partial<ChainSettings>, data: string | undefined): Promise<ChainPlan> {
+  const stored = data === undefined ? null : await readManifest(data)
+  if (stored === null) return newChain({ ...DEFAULT_SETTINGS, ...given })
+  for (const [name, value] of Object.entries(given)) {
+    const before = stored.settings[name as keyof ChainSettings]
+    if (!isDeepStrictEqual(value, before))
+      throw new TestnetError(
+        'data-mismatch',
+        `The testnet in ${data} was created with ${name} ${show(before)}, not ${show(value)}. Omit ${name} to resume it, or choose another data folder.`
+      )
+  }
+  return stored
+}
+
+function newChain(settings: ChainSettings): ChainPlan {
+  const validators = Array.from({ length: settings.nodes }, (_, index) => {
+    const { secretKey, name } = validatorIdentity(settings.seed, index)
+    return { publicKey: publicKeyOf(secretKey), name }
+  })
+  const genesis = testnetGenesis(
+    validators,
+    { ...settings, grant: BigInt(settings.balance) },
+    {
+      time: Date.now() - Math.max(0, settings.blockIntervalMs - FIRST_BLOCK_MS),
+      salt: getRandomValues(new Uint8Array(SALT_BYTES))
+    }
+  )
+  if (!genesis.ok) throw badOption(`The testnet cannot be created: ${genesis.detail}.`)
+  const mode = familyModule(settings.family)!.modes[genesis.value.config.mode]!
+  return planOf({ ...settings, mode }, genesis.value, false)
+}
+
+function planOf(settings: ChainSettings, genesis: Genesis, resumed: boolean): ChainPlan {
+  return { settings, genesis: encode(Genesis, genesis), networkId: toHex(networkIdOf(genesis)), resumed }
+}
+
+async function readManifest(data: string): Promise<ChainPlan | null> {
+  const file = join(data, MANIFEST)
+  try {
+    const manifest = JSON.parse(await readFile(file, 'utf8')) as { settings: unknown; genesis: string }
+    const genesis = decodeGenesis(fromHex(manifest.genesis) ?? new Uint8Array(0))
+    if (!genesis.ok) throw new Error('its genesis is invalid')
+    return planOf({ ...DEFAULT_SETTINGS, ...readOptions(manifest.settings) }, genesis.value, true)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null
+    throw new TestnetError(
+      'bad-data',
+      `${file} cannot be read (${(error as Error).message}). Choose another data folder.`
+    )
+  }
+}
+
+/** Stores a new chain's settings and genesis, so that the next start resumes it. */
+export async function writeManifest(data: string, { settings, genesis }: ChainPlan): Promise<void> {
+  const file = join(data, MANIFEST)
+  try {
+    await mkdir(data, { recursive: true })
+    await writeFile(`${file}.new`, JSON.stringify({ settings, genesis: toHex(genesis) }, null, 2), { flush: true })
+    await rename(`${file}.new`, file)
+  } catch (error) {
+    throw new TestnetError(
+      'bad-data',
+      `${file} cannot be written (${(error as Error).message}). Choose another data folder.`
+    )
+  }
+}

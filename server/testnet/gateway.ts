@@ -1,0 +1,57 @@
+/**
+ * Serves the page, the HTTP API and the relay for node 0. The port stays open while that node is
+ * crashed, and the API then returns 503.
+ */
+import '../../src/platform/server/polyfills'
+import type { Registry } from 'prom-client'
+import type { Network } from '../../src/node/ports'
+import { createRelayNetwork } from '../../src/platform/server/relayNode'
+import { localHost } from '../address/hostAddresses'
+import { FrontServer } from '../http/frontServer'
+import { createHttpApi } from '../http/httpApi'
+import { createMetrics } from '../http/metrics'
+import { RelayGate } from '../http/relayGate'
+import type { AcceptWebSocket } from '../http/relayGate'
+import { loadStaticFiles } from '../http/staticFiles'
+import { publicMultiaddrs } from '../node/publicMultiaddrs'
+import type { ServerNode } from '../node/serverNode'
+import { DIST } from '../server'
+
+export interface Gateway {
+  url: string
+  port: number
+  pageIsBuilt: boolean
+  /** Creates the relay for one run of node 0. New WebSockets go to the latest relay. */
+  openRelay(secretKey: Uint8Array, networkId: string): Promise<Network>
+  close(): Promise<void>
+}
+
+/** @throws StartError if the address cannot be bound */
+export async function openGateway(host: string, wantedPort: number, node: () => ServerNode | null): Promise<Gateway> {
+  let accept: AcceptWebSocket | null = null
+  let metrics: Registry | undefined
+  const gate = new RelayGate(() => (node() === null ? null : accept))
+  const files = await loadStaticFiles(DIST)
+  const handler = createHttpApi({
+    node,
+    now: () => Date.now(),
+    // Process metrics start monitors that cannot be stopped, so they wait for the first scrape.
+    get metrics() {
+      return (metrics ??= createMetrics(node, () => gate.size))
+    }
+  })
+  const front = new FrontServer({ files, gate, handler })
+  const port = await front.listen(host, wantedPort)
+  return {
+    url: `http://${localHost(host)}:${port}`,
+    port,
+    pageIsBuilt: files.size > 0,
+    openRelay: async (secretKey, networkId) => {
+      const announce = publicMultiaddrs({ host, port })
+      const relay = await createRelayNetwork({ secretKey, networkId, listenPort: 0, announce })
+      accept = relay.accept
+      return relay.network
+    },
+    close: () => front.close()
+  }
+}

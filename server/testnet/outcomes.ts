@@ -1,0 +1,41 @@
+/** Describes what became of a transaction. */
+import { transactionId } from '../../src/core/crypto/signing'
+import { toHex } from '../../src/core/encoding/bytes'
+import type { Transaction } from '../../src/core/schema'
+import { TestnetError } from './testnetError'
+import type { Receipt } from './types'
+
+/** Why the chain or a node refuses a transaction. */
+export interface Reason {
+  code: string
+  detail?: string
+  message?: string
+}
+
+/** The node's own messages for these codes address the user of a tab. */
+const EXPLANATIONS: Record<string, string> = {
+  'insufficient-balance': "The sender's balance is less than the amount plus the fee.",
+  'bad-recipient': 'The recipient must be a registered agent other than the sender.',
+  'nonce-used': 'Another transaction of the sender has used its nonce.'
+}
+
+function explain({ code, detail, message }: Reason): string {
+  const text = EXPLANATIONS[code] ?? message
+  return text === undefined ? `(${code}${detail ? `: ${detail}` : ''}).` : `(${code}). ${text}`
+}
+
+export function refusedError(kind: string, reason: Reason): TestnetError {
+  return new TestnetError(reason.code, `The ${kind} transaction was refused ${explain(reason)}`)
+}
+
+export function droppedError(kind: string, reason: Reason): TestnetError {
+  return new TestnetError(reason.code, `The ${kind} transaction was dropped ${explain(reason)}`)
+}
+
+export function receiptOf(
+  transaction: Transaction,
+  { height, blockHash, index }: Pick<Receipt, 'height' | 'blockHash' | 'index'>
+): Receipt {
+  const { nonce, fee } = transaction
+  return { id: toHex(transactionId(transaction)), height, blockHash, index, nonce, fee: String(fee) }
+}

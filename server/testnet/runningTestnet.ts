@@ -1,0 +1,227 @@
+/** Implements the public `Testnet`: it checks each call's arguments and delegates the work. */
+import type { TransactionIntent } from '../../src/bridge/api'
+import { fromHex } from '../../src/core/encoding/bytes'
+import type { RunningNode } from '../library/runningNode'
+import { AttachedNodes } from './attachedNodes'
+import type { Cluster } from './cluster'
+import { describeBlock } from './finalChain'
+import { readAddress, readAmount, readIndices, readInteger, readObject, readPartition, readTimeout } from './settings'
+import { Submitter } from './submitter'
+import { badOption, stoppedError, TestnetError } from './testnetError'
+import type {
+  Address,
+  AttachOptions,
+  FinalBlock,
+  Receipt,
+  SubmitOptions,
+  Testnet,
+  TestnetAccount,
+  TestnetNode,
+  Transfer,
+  WaitOptions
+} from './types'
+import type { Validator } from './validator'
+import { Waiters } from './waiters'
+
+/**
+ * The longest delay of a message. Slots grow to cover it long before the chain runs out of decided
+ * validator sets, and a request and its reply still fit in the request's timeout.
+ */
+export const MAX_LATENCY_MS = 2000
+
+export class RunningTestnet implements Testnet {
+  readonly url: string
+  readonly port: number
+  readonly networkId: string
+  readonly pageIsBuilt: boolean
+  readonly resumed: boolean
+  readonly nodes: readonly TestnetNode[]
+  readonly accounts: readonly TestnetAccount[]
+  readonly #cluster: Cluster
+  readonly #timeoutMs: number
+  readonly #waiters = new Waiters()
+  readonly #submitter: Submitter
+  readonly #attached: AttachedNodes
+  #stopping: Promise<void> | null = null
+
+  constructor(cluster: Cluster, timeoutMs: number) {
+    const { gateway, plan } = cluster
+    this.#cluster = cluster
+    this.#timeoutMs = timeoutMs
+    this.#submitter = new Submitter(cluster, this.#waiters)
+    this.#attached = new AttachedNodes(gateway.url)
+    this.url = gateway.url
+    this.port = gateway.port
+    this.pageIsBuilt = gateway.pageIsBuilt
+    this.networkId = plan.networkId
+    this.resumed = plan.resumed
+    this.nodes = cluster.validators.map(validator => validator.createHandle())
+    this.accounts = this.#submitter.accounts
+    cluster.onFinal = fresh => {
+      this.#submitter.onFinal(fresh)
+      this.#waiters.check()
+    }
+  }
+
+  /** Starts the validators, and resolves when all of them have the funded accounts in a final block. */
+  async start(timeoutMs: number): Promise<void> {
+    for (const validator of this.#cluster.validators) await this.#cluster.start(validator)
+    await this.#submitter.fundAccounts(timeoutMs)
+    await this.waitForHeight(1, { timeoutMs })
+    await this.checkAgreement({ timeoutMs })
+  }
+
+  async transfer(transfer: Transfer): Promise<Receipt> {
+    readObject(transfer, 'The transfer')
+    const { from, to, amount, fee = 0 } = transfer
+    return this.submit(
+      from,
+      {
+        kind: 'transfer',
+        to: readAddress(to, 'to'),
+        amount: readAmount(amount, 'amount'),
+        fee: readAmount(fee, 'fee')
+      },
+      transfer
+    )
+  }
+
+  async submit(from: Address, intent: TransactionIntent, options: SubmitOptions = {}): Promise<Receipt> {
+    const timeoutMs = this.#timeoutOf(options)
+    const via = options.via === undefined ? undefined : this.#validator(options.via, 'via').index
+    // The copy keeps a queued transaction from changing when the caller reuses the object.
+    const copy = structuredClone(readObject(intent, 'The transaction')) as TransactionIntent
+    return this.#submitter.submit(readAddress(from, 'from'), copy, via, timeoutMs)
+  }
+
+  async balance(of: Address): Promise<string> {
+    this.#requireRunning()
+    const publicKey = readAddress(of, 'The owner')
+    const record = this.#cluster.chain.tip.state!.agent(fromHex(publicKey)!)
+    if (record === null) throw new TestnetError('unknown-agent', `No final block has registered ${publicKey}.`)
+    return String(record.balance)
+  }
+
+  async partition(...groups: readonly (readonly number[])[]): Promise<void> {
+    this.#requireRunning()
+    this.#cluster.partition(readPartition(groups, this.nodes.length))
+    this.#waiters.check()
+  }
+
+  async heal(): Promise<void> {
+    this.#requireRunning()
+    this.#cluster.partition([])
+    this.#waiters.check()
+  }
+
+  async crash(node: number): Promise<void> {
+    await this.#validator(node).crash()
+    this.#waiters.check()
+  }
+
+  async restart(node: number): Promise<void> {
+    await this.#cluster.start(this.#validator(node))
+  }
+
+  async setLatency(ms: number, nodes: readonly number[] = this.nodes.map(({ index }) => index)): Promise<void> {
+    this.#requireRunning()
+    readInteger(ms, 'The latency', 0, MAX_LATENCY_MS)
+    for (const index of readIndices(nodes, 'The nodes', this.nodes.length)) this.#cluster.setLatency(index, ms)
+  }
+
+  async equivocate(node: number, on = true): Promise<void> {
+    this.#validator(node).isEquivocating = on
+  }
+
+  async attach(options: AttachOptions = {}): Promise<RunningNode> {
+    const timeoutMs = this.#timeoutOf(options)
+    const { chain, plan, validators } = this.#cluster
+    validators[0]!.requireRuntime()
+    if (options.plotBytes !== undefined && plan.settings.family !== 'spacetime')
+      throw badOption(`Plots have no use in the ${plan.settings.family} family. Start with family: 'spacetime'.`)
+    const node = await this.#attached.attach(options)
+    try {
+      this.#requireRunning()
+      const publicKey = fromHex(node.status().publicKey)!
+      await this.#waiters.limit(
+        timeoutMs,
+        () => `The new node was not registered within ${timeoutMs} ms. ${this.#cluster.describe()}`,
+        () =>
+          node.until(({ finalHeight }) => finalHeight >= (chain.tip.state!.agent(publicKey)?.registeredAt ?? Infinity))
+      )
+    } catch (error) {
+      await node.stop()
+      throw error
+    }
+    return node
+  }
+
+  async waitForHeight(height: number, options: WaitOptions & { node?: number } = {}): Promise<FinalBlock> {
+    const timeoutMs = this.#timeoutOf(options)
+    readInteger(height, 'The height', 1, Number.MAX_SAFE_INTEGER)
+    const chosen = options.node === undefined ? null : this.#validator(options.node)
+    const node = await this.#waiters.until(
+      timeoutMs,
+      () => `Height ${height} was not final within ${timeoutMs} ms. ${this.#cluster.describe()}`,
+      () => {
+        const runtime = (chosen ?? this.#cluster.entry())?.runtime
+        return runtime != null && runtime.chain.tree.final.height >= height ? runtime : null
+      }
+    )
+    const { final } = node.chain.tree
+    if (final.height === height) return describeBlock(final)
+    const block = await node.block(height)
+    if (!block.ok) throw new TestnetError(block.code, block.message)
+    return { height, hash: block.value.hash, stateRoot: block.value.stateRoot }
+  }
+
+  async checkAgreement(options: WaitOptions = {}): Promise<FinalBlock> {
+    const timeoutMs = this.#timeoutOf(options)
+    const { chain, validators } = this.#cluster
+    const target = chain.tip
+    return this.#waiters.until(
+      timeoutMs,
+      () => `Not every node finalised height ${target.height} within ${timeoutMs} ms. ${this.#cluster.describe()}`,
+      () => {
+        if (chain.conflict !== null) throw chain.conflict
+        const isBehind = ({ runtime }: Validator): boolean =>
+          runtime !== null && runtime.chain.tree.final.height < target.height
+        return validators.some(isBehind) ? null : describeBlock(target)
+      }
+    )
+  }
+
+  stop(): Promise<void> {
+    return (this.#stopping ??= this.#stop())
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop()
+  }
+
+  async #stop(): Promise<void> {
+    this.#waiters.stop()
+    this.#submitter.stop()
+    await this.#attached.stop()
+    try {
+      await Promise.all(this.#cluster.validators.map(validator => validator.crash()))
+    } finally {
+      await this.#cluster.gateway.close()
+    }
+  }
+
+  #requireRunning(): void {
+    if (this.#stopping !== null) throw stoppedError()
+  }
+
+  #validator(index: unknown, name = 'The node index'): Validator {
+    this.#requireRunning()
+    return this.#cluster.validators[readInteger(index, name, 0, this.nodes.length - 1)]!
+  }
+
+  #timeoutOf(options: WaitOptions): number {
+    this.#requireRunning()
+    readObject(options, 'The options')
+    return options.timeoutMs === undefined ? this.#timeoutMs : readTimeout(options.timeoutMs)
+  }
+}

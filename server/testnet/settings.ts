@@ -1,0 +1,141 @@
+/** Validates the options and arguments that a script passes to a testnet. */
+import { inspect } from 'node:util'
+import { badOption } from './testnetError'
+import type { TestnetOptions } from './types'
+
+/** The most validators. They share one thread, and their traffic grows quadratically. */
+export const MAX_TESTNET_NODES = 32
+/** The most funded accounts. Their registrations fit in one block. */
+export const MAX_TESTNET_ACCOUNTS = 100
+/** The longest block interval. Starting takes up to two intervals. */
+const MAX_INTERVAL_MS = 60_000
+/** The protocol's shortest block interval. */
+const MIN_INTERVAL_MS = 100
+/** The largest initial balance. A thousand of them fit in the chain's 64-bit amounts. */
+const MAX_BALANCE = 10n ** 15n
+/** The largest amount that the chain can encode. */
+const MAX_AMOUNT = 2n ** 64n - 1n
+/** The longest delay that a timer supports. */
+const MAX_TIMEOUT_MS = 0x7fff_ffff
+/** The highest TCP port number. */
+const MAX_PORT = 65_535
+
+/** The options that determine the chain. A `data` folder stores them. */
+export interface ChainSettings {
+  nodes: number
+  accounts: number
+  balance: string
+  seed: string
+  blockIntervalMs: number
+  family: string
+  mode: string | null
+  parameters: Record<string, number>
+  recovery: boolean
+}
+
+export const DEFAULT_SETTINGS: ChainSettings = {
+  nodes: 4,
+  accounts: 10,
+  balance: '1000000000',
+  seed: '1',
+  blockIntervalMs: 200,
+  family: 'midnight',
+  mode: null,
+  parameters: {},
+  recovery: false
+}
+
+type CheckedOptions = Partial<ChainSettings> & Pick<TestnetOptions, 'data' | 'host' | 'port' | 'timeoutMs'>
+
+const READERS: { [K in keyof TestnetOptions]-?: (value: unknown, name: string) => CheckedOptions[K] } = {
+  nodes: (value, name) => readInteger(value, name, 1, MAX_TESTNET_NODES),
+  accounts: (value, name) => readInteger(value, name, 0, MAX_TESTNET_ACCOUNTS),
+  balance: (value, name) => readAmount(value, name, MAX_BALANCE),
+  seed: (value, name) =>
+    Number.isSafeInteger(value) ? String(value) : readText(value, name, 'an integer or a non-empty string'),
+  blockIntervalMs: (value, name) => readInteger(value, name, MIN_INTERVAL_MS, MAX_INTERVAL_MS),
+  family: readText,
+  mode: readText,
+  parameters: (value, name) => ({ ...(readObject(value, name) as Record<string, number>) }),
+  recovery: (value, name) => (typeof value === 'boolean' ? value : refuse(name, 'true or false', value)),
+  data: readText,
+  host: readText,
+  port: (value, name) => readInteger(value, name, 0, MAX_PORT),
+  timeoutMs: readTimeout
+}
+
+/**
+ * @returns the options that were given, without defaults
+ * @throws TestnetError if one is unknown or invalid
+ */
+export function readOptions(options: unknown): CheckedOptions {
+  const given = Object.entries(readObject(options, 'The options')).filter(([, value]) => value !== undefined)
+  return Object.fromEntries(
+    given.map(([name, value]) => {
+      if (!Object.hasOwn(READERS, name))
+        throw badOption(`Unknown option ${show(name)}. The options are ${Object.keys(READERS).join(', ')}.`)
+      return [name, READERS[name as keyof typeof READERS](value, name)]
+    })
+  )
+}
+
+export const show = (value: unknown): string =>
+  inspect(value, { depth: 1, maxStringLength: 70, maxArrayLength: 8, breakLength: Infinity })
+
+function refuse(name: string, expected: string, value: unknown): never {
+  throw badOption(`${name} must be ${expected} (got ${show(value)}).`)
+}
+
+export function readObject(value: unknown, name: string): object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : refuse(name, 'an object', value)
+}
+
+function readText(value: unknown, name: string, expected = 'a non-empty string'): string {
+  return typeof value === 'string' && value !== '' ? value : refuse(name, expected, value)
+}
+
+export function readInteger(value: unknown, name: string, min: number, max: number): number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
+    ? value
+    : refuse(name, `an integer from ${min} to ${max}`, value)
+}
+
+export function readTimeout(value: unknown): number {
+  return readInteger(value, 'timeoutMs', 1, MAX_TIMEOUT_MS)
+}
+
+/** @returns the amount in decimal */
+export function readAmount(value: unknown, name: string, max = MAX_AMOUNT): string {
+  const isNumeric = typeof value === 'string' || typeof value === 'bigint' || Number.isSafeInteger(value)
+  const text = isNumeric ? String(value) : ''
+  return /^\d{1,20}$/.test(text) && BigInt(text) <= max
+    ? String(BigInt(text))
+    : refuse(name, `a whole number of thousandths from 0 to ${max}`, value)
+}
+
+/** @returns the public key of an account, a node or a hex string, in lower case */
+export function readAddress(value: unknown, name: string): string {
+  const key = typeof value === 'object' && value !== null && 'publicKey' in value ? value.publicKey : value
+  return typeof key === 'string' && /^[\da-f]{64}$/i.test(key)
+    ? key.toLowerCase()
+    : refuse(name, 'an account, a node or a public key of 64 hex digits', value)
+}
+
+/** @returns the side of the partition for each node. Unlisted nodes share a side. */
+export function readPartition(groups: readonly unknown[], nodes: number): number[] {
+  const sides = Array.from({ length: nodes }, () => groups.length)
+  for (const [side, group] of groups.entries()) {
+    for (const node of readIndices(group, 'Each group', nodes)) {
+      if (sides[node] !== groups.length) throw badOption(`Node ${node} is listed twice. Put each node in one group.`)
+      sides[node] = side
+    }
+  }
+  if (new Set(sides).size < 2)
+    throw badOption('A partition needs nodes on at least two sides, as in partition([0, 1], [2, 3]).')
+  return sides
+}
+
+export function readIndices(value: unknown, name: string, nodes: number): number[] {
+  if (!Array.isArray(value)) refuse(name, 'an array of node indices', value)
+  return value.map(index => readInteger(index, 'A node index', 0, nodes - 1))
+}

@@ -1,0 +1,36 @@
+/** Starts the parts of a testnet in order, and stops them again if any fails. */
+import { StartError } from '../cli/startError'
+import { planChain, writeManifest } from './chainPlan'
+import { Cluster } from './cluster'
+import { openGateway } from './gateway'
+import { RunningTestnet } from './runningTestnet'
+import { readOptions } from './settings'
+import { TestnetError } from './testnetError'
+import type { Testnet, TestnetOptions } from './types'
+
+/** The shortest default timeout, in ms. A healthy testnet on a busy machine needs far less. */
+const MIN_DEFAULT_TIMEOUT_MS = 30_000
+/** The default timeout of a slow chain, in block intervals. */
+const DEFAULT_TIMEOUT_INTERVALS = 20
+
+export async function startTestnet(options: TestnetOptions): Promise<Testnet> {
+  const { data, host = '127.0.0.1', port = 0, timeoutMs, ...given } = readOptions(options)
+  const plan = await planChain(given, data)
+  const defaultTimeoutMs = Math.max(MIN_DEFAULT_TIMEOUT_MS, DEFAULT_TIMEOUT_INTERVALS * plan.settings.blockIntervalMs)
+  let cluster: Cluster | null = null
+  const gateway = await openGateway(host, port, () => cluster?.validators[0]!.runtime ?? null).catch(
+    (error: unknown) => {
+      throw error instanceof StartError ? new TestnetError('cannot-listen', error.message) : error
+    }
+  )
+  cluster = new Cluster(plan, data, gateway)
+  const testnet = new RunningTestnet(cluster, timeoutMs ?? defaultTimeoutMs)
+  try {
+    if (data !== undefined && !plan.resumed) await writeManifest(data, plan)
+    await testnet.start(Math.max(timeoutMs ?? 0, defaultTimeoutMs))
+  } catch (error) {
+    await testnet.stop()
+    throw error
+  }
+  return testnet
+}

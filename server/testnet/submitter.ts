@@ -1,0 +1,150 @@
+/** Submits the transactions of a testnet's accounts and validators, and follows them to finality. */
+import type { TransactionIntent } from '../../src/bridge/api'
+import type { BlockEntry } from '../../src/core/chain/blockTree'
+import { createSigner } from '../../src/core/crypto/ed25519'
+import { transactionId } from '../../src/core/crypto/signing'
+import { cachedHex, toHex } from '../../src/core/encoding/bytes'
+import { writeKeyFile } from '../../src/node/storage/keyFile'
+import { accountIdentity } from '../../src/node/testnet/testnetKeys'
+import { nodeFastSign } from '../../src/platform/crypto/nodeFast'
+import { AccountSender } from './accountSender'
+import type { Job } from './accountSender'
+import type { Cluster } from './cluster'
+import { droppedError, receiptOf, refusedError } from './outcomes'
+import { badOption } from './testnetError'
+import type { Receipt, TestnetAccount } from './types'
+import type { Validator } from './validator'
+import type { Waiters } from './waiters'
+
+/** How often pending transactions are sent to the nodes that lack them. */
+const RESEND_INTERVAL_MS = 200
+
+export class Submitter {
+  readonly accounts: readonly TestnetAccount[]
+  /** By public key. */
+  readonly #senders = new Map<string, AccountSender>()
+  readonly #timer = setInterval(() => this.#resend(), RESEND_INTERVAL_MS)
+
+  constructor(
+    readonly cluster: Cluster,
+    readonly waiters: Waiters
+  ) {
+    const { settings, networkId } = cluster.plan
+    this.accounts = Array.from({ length: settings.accounts }, (_, index) => {
+      const identity = accountIdentity(settings.seed, index)
+      const signer = createSigner(identity.secretKey, nodeFastSign)
+      const publicKey = toHex(signer.publicKey)
+      this.#senders.set(publicKey, new AccountSender(signer, cluster))
+      const key = writeKeyFile(identity, networkId, { height: 0, promises: 0 })
+      return { name: identity.name, publicKey, secretKey: toHex(identity.secretKey), key }
+    })
+  }
+
+  /**
+   * Registers the accounts, which earns each the initial balance, and marks them as inactive. An
+   * inactive agent is never ranked as a proposer, chosen as a validator, rewarded or fined.
+   */
+  async fundAccounts(timeoutMs: number): Promise<void> {
+    const { state } = this.cluster.chain.tip
+    await Promise.all(
+      this.accounts.flatMap(({ name, publicKey }) => {
+        const intents: TransactionIntent[] = [
+          { kind: 'register', name },
+          { kind: 'profile', status: 'inactive' }
+        ]
+        // A chain that resumes has some or all of them already.
+        const done = state!.agent(this.#senders.get(publicKey)!.signer.publicKey)?.nonce ?? 0
+        return intents.slice(done).map(intent => this.submit(publicKey, intent, undefined, timeoutMs))
+      })
+    )
+  }
+
+  async submit(from: string, intent: TransactionIntent, via: number | undefined, timeoutMs: number): Promise<Receipt> {
+    const sender = this.#senders.get(from)
+    if (sender !== undefined) return this.#submitAsAccount(sender, intent, via, timeoutMs)
+    const validator = this.cluster.validators.find(({ publicKey }) => publicKey === from)
+    if (validator === undefined)
+      throw badOption(`This testnet has no key for ${from}. Send from one of its accounts or nodes.`)
+    if (via !== undefined && via !== validator.index)
+      throw badOption(`Node ${validator.index} sends its own transactions. Omit via, or send from an account.`)
+    return this.#submitAsNode(validator, intent, timeoutMs)
+  }
+
+  async #submitAsAccount(
+    sender: AccountSender,
+    intent: TransactionIntent,
+    via: number | undefined,
+    timeoutMs: number
+  ): Promise<Receipt> {
+    if (intent.kind === 'profile' && intent.status === 'active')
+      throw badOption('An account cannot become active, because it has no node that could propose or vote.')
+    if (via !== undefined) this.cluster.validators[via]!.requireRuntime()
+    const deadline = Date.now() + timeoutMs
+    let job: Job | null = null
+    const receipt = await this.waiters.limit(
+      timeoutMs,
+      () => this.#timeoutMessage(intent, timeoutMs, !sender.withdraw(job!)),
+      () => new Promise<Receipt>((resolve, reject) => sender.enqueue((job = { intent, via, resolve, reject })))
+    )
+    // The receiving node may finalise the block a moment later than the first one. Waiting for it
+    // lets the caller read the result there. The transaction is final even if this wait fails.
+    const hasCaughtUp = (): true | null =>
+      (this.cluster.entry(via)?.runtime!.chain.tree.final.height ?? Infinity) >= receipt.height || null
+    if (hasCaughtUp() === null)
+      await this.waiters.until(Math.max(0, deadline - Date.now()), () => '', hasCaughtUp).catch(() => undefined)
+    return receipt
+  }
+
+  async #submitAsNode(validator: Validator, intent: TransactionIntent, timeoutMs: number): Promise<Receipt> {
+    if (intent.kind === 'reanchor' || (intent.kind === 'meme' && intent.attach))
+      throw badOption(`This transaction bypasses the mempool and has no receipt. Use nodes[${validator.index}].submit.`)
+    const deadline = Date.now() + timeoutMs
+    const node = validator.requireRuntime()
+    const sent = await node.submit(intent)
+    if (!sent.ok) throw refusedError(intent.kind, sent)
+    const { id } = sent.value
+    const transaction = node.chain.mempool.inArrivalOrder().find(each => toHex(transactionId(each)) === id)
+    for (;;) {
+      const entry = this.cluster.entry(validator.index)?.runtime
+      const height = entry?.chain.tree.final.height ?? 0
+      const found = await entry?.transaction(id)
+      const status = found?.ok === true ? found.value : null
+      if (status?.status === 'final') {
+        const included = transaction ?? entry!.chain.tree.get(status.blockHash)!.transactions![status.index]!
+        return receiptOf(included, status)
+      }
+      if (status?.status === 'dropped' && status.permanent)
+        throw droppedError(intent.kind, { code: status.reason, message: status.message })
+      await this.waiters.until(
+        Math.max(0, deadline - Date.now()),
+        () => this.#timeoutMessage(intent, timeoutMs, true),
+        () => (this.cluster.entry(validator.index)?.runtime!.chain.tree.final.height ?? 0) > height || null
+      )
+    }
+  }
+
+  #timeoutMessage({ kind }: TransactionIntent, timeoutMs: number, wasSent: boolean): string {
+    const fate = wasSent ? 'It is still pending and may become final later.' : 'It was not sent, and never will be.'
+    return `The ${kind} transaction was not final within ${timeoutMs} ms. ${fate} ${this.cluster.describe()}`
+  }
+
+  /** @param fresh the blocks that have just become final for the first time */
+  onFinal(fresh: readonly BlockEntry[]): void {
+    for (const block of fresh)
+      for (const [index, transaction] of (block.transactions ?? []).entries())
+        this.#senders.get(cachedHex(transaction.sender))?.settle(transaction, block, index)
+    const rules = this.cluster.entry()?.runtime!.chain.rules
+    for (const sender of this.#senders.values()) {
+      if (rules !== undefined && fresh.length > 0) sender.replaceInvalid(rules)
+      void sender.send()
+    }
+  }
+
+  #resend(): void {
+    for (const sender of this.#senders.values()) void sender.resend().then(() => sender.send())
+  }
+
+  stop(): void {
+    clearInterval(this.#timer)
+  }
+}

@@ -1,0 +1,17 @@
+import { StartError } from '../cli/startError'
+import type { TestnetFailure } from './types'
+
+/** An expected failure. It is a `StartError`, so the command prints it without a stack trace. */
+export class TestnetError extends StartError implements TestnetFailure {
+  override readonly name = 'TestnetError'
+
+  constructor(
+    readonly code: string,
+    message: string
+  ) {
+    super(message)
+  }
+}
+
+export const badOption = (message: string): TestnetError => new TestnetError('bad-option', message)
+export const stoppedError = (): TestnetError => new TestnetError('stopped', 'The testnet has stopped.')

@@ -1,0 +1,176 @@
+/** One validator of a testnet. It keeps its key and its store across crashes. */
+import { join } from 'node:path'
+import { createSigner } from '../../src/core/crypto/ed25519'
+import type { Signer } from '../../src/core/crypto/ed25519'
+import { toHex } from '../../src/core/encoding/bytes'
+import { peerIdOfPublicKey } from '../../src/node/peerIds'
+import { StoreError } from '../../src/node/ports'
+import type { Identity, Network, NodeStore } from '../../src/node/ports'
+import { conflictingProposal } from '../../src/node/runtime/classroom/networkFaultInjector'
+import { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import type { RuntimeOptions } from '../../src/node/runtime/nodeRuntime'
+import { watermarkFileName } from '../../src/node/storage/watermarkFileName'
+import { validatorIdentity } from '../../src/node/testnet/testnetKeys'
+import { nodeFastSign } from '../../src/platform/crypto/nodeFast'
+import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
+import { openLevelStore } from '../../src/platform/server/levelStore'
+import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
+import { systemClock } from '../../src/platform/systemClock'
+import { nodeHandle } from '../library/nodeHandle'
+import type { RunningNode } from '../library/runningNode'
+import { storeDirectory, WATERMARKS_FOLDER } from '../node/dataDirectory'
+import { openServerPlots } from '../threads/plotThread'
+import { version } from '../version'
+import type { ChainPlan } from './chainPlan'
+import { withTwinProposals } from './networkWrappers'
+import { TestnetError } from './testnetError'
+import type { TestnetNode } from './types'
+
+/** What the validators of one testnet share. */
+export interface ValidatorHost {
+  plan: ChainPlan
+  data: string | undefined
+  /** One verifier serves all nodes, so that each signature is verified once. */
+  verification: Pick<RuntimeOptions, 'verifier' | 'signatures'>
+  openNetwork(validator: Validator): Promise<Network>
+  /** Called when the node starts, and whenever its final block changes. */
+  onFinal(validator: Validator, chain: NodeRuntime['chain']): void
+}
+
+export class Validator {
+  readonly identity: Identity
+  readonly publicKey: string
+  readonly peerId: string
+  /** Null while the node is crashed. */
+  runtime: NodeRuntime | null = null
+  isEquivocating = false
+  readonly #signer: Signer
+  readonly #memory = new MemoryDatabase()
+  #handle: RunningNode | null = null
+  /** Serialises starts and crashes. It never rejects. */
+  #changing: Promise<void> = Promise.resolve()
+
+  constructor(
+    readonly index: number,
+    readonly host: ValidatorHost
+  ) {
+    this.identity = validatorIdentity(host.plan.settings.seed, index)
+    this.#signer = createSigner(this.identity.secretKey, nodeFastSign)
+    this.publicKey = toHex(this.#signer.publicKey)
+    this.peerId = peerIdOfPublicKey(this.#signer.publicKey)
+  }
+
+  /** Starts the node from its store. A running node is crashed first. */
+  start(): Promise<void> {
+    return this.#inTurn(async () => {
+      await this.#close()
+      await this.#open()
+    })
+  }
+
+  crash(): Promise<void> {
+    return this.#inTurn(() => this.#close())
+  }
+
+  /** @throws TestnetError if the node is crashed */
+  requireRuntime(): NodeRuntime {
+    if (this.runtime !== null) return this.runtime
+    throw new TestnetError('crashed', `Node ${this.index} is not running. Start it with restart(${this.index}).`)
+  }
+
+  /** Returns the node's public interface, which follows it across restarts. */
+  createHandle(): TestnetNode {
+    const current = (): RunningNode => {
+      this.requireRuntime()
+      return this.#handle!
+    }
+    const isRunning = (): boolean => this.runtime !== null
+    return {
+      index: this.index,
+      name: this.identity.name,
+      publicKey: this.publicKey,
+      get running() {
+        return isRunning()
+      },
+      status: () => current().status(),
+      subscribe: listener => current().subscribe(listener),
+      until: async condition => current().until(condition),
+      block: async heightOrHash => current().block(heightOrHash),
+      submit: async intent => current().submit(intent),
+      space: async command => current().space(command)
+    }
+  }
+
+  #inTurn(change: () => Promise<void>): Promise<void> {
+    const done = this.#changing.then(change)
+    this.#changing = done.catch(() => undefined)
+    return done
+  }
+
+  get #folder(): string | null {
+    return this.host.data === undefined ? null : join(this.host.data, `node-${this.index}`)
+  }
+
+  async #open(): Promise<void> {
+    const { host, identity } = this
+    const folder = this.#folder
+    const store = await this.#openStore()
+    let node: NodeRuntime | null = null
+    let reportedHeight = -1
+    const reportFinal = (): void => {
+      if (node === null || node.chain.tree.final.height === reportedHeight) return
+      reportedHeight = node.chain.tree.final.height
+      host.onFinal(this, node.chain)
+    }
+    try {
+      await store.identity(() => identity)
+      node = await NodeRuntime.open({
+        store,
+        network: withTwinProposals(await host.openNetwork(this), bytes =>
+          this.isEquivocating && node !== null
+            ? conflictingProposal({ runtime: node, signer: async () => this.#signer }, bytes)
+            : null
+        ),
+        identity,
+        genesis: host.plan.genesis,
+        role: 'archive',
+        isRelay: this.index === 0,
+        anchorAfterMs: null,
+        clock: systemClock,
+        ...host.verification,
+        fastSign: nodeFastSign,
+        version,
+        onInput: reportFinal,
+        ...(folder !== null && {
+          openPlots: onlyIfExisting => openServerPlots(folder, this.#signer.publicKey, onlyIfExisting)
+        })
+      })
+    } catch (error) {
+      await store.close()
+      throw error
+    }
+    const opened = node
+    this.runtime = opened
+    this.#handle = nodeHandle({ node: opened, stop: () => opened.stop() })
+    reportFinal()
+  }
+
+  async #openStore(): Promise<NodeStore> {
+    const folder = this.#folder
+    if (folder === null) return new MemoryStore(this.#memory)
+    try {
+      return await openLevelStore(
+        storeDirectory(folder),
+        watermarksInFolder(join(folder, WATERMARKS_FOLDER), watermarkFileName)
+      )
+    } catch (error) {
+      throw error instanceof StoreError ? new TestnetError('bad-data', error.message) : error
+    }
+  }
+
+  async #close(): Promise<void> {
+    const handle = this.#handle
+    this.runtime = this.#handle = null
+    await handle?.stop()
+  }
+}
