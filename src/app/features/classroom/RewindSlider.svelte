@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { notUnicodeMessage } from '../../../bridge/fileText'
   import { classText as c } from '../../i18n/classroom'
   import { saveFile } from '../../ui/saveFile'
   import type { ClassHistory } from './classHistory.svelte'
@@ -28,14 +29,15 @@
    * of the class.
    */
   const end = $derived(first + STEP_MS * Math.ceil((last - first) / STEP_MS))
-  let isInvalidFile = $state(false)
+  let problem = $state<string | null>(null)
 
   async function openFile(event: Event & { currentTarget: HTMLInputElement }) {
     const file = event.currentTarget.files?.[0]
     event.currentTarget.value = ''
     if (file === undefined) return
-    isInvalidFile = !(await classHistory.open(file))
-    if (!isInvalidFile) onseek(classHistory.frames[0]!.at)
+    const outcome = await classHistory.open(file)
+    problem = { opened: null, 'not-a-class': c.notAClass, 'not-unicode': notUnicodeMessage(file.name) }[outcome]
+    if (outcome === 'opened') onseek(classHistory.frames[0]!.at)
   }
 </script>
 
@@ -76,7 +78,7 @@
         /></label
       >{/if}
   </div>
-  {#if isInvalidFile}<p class="error" role="alert">{c.notAClass}</p>{/if}
+  {#if problem !== null}<p class="error" role="alert">{problem}</p>{/if}
 </div>
 
 <style>

@@ -4,6 +4,7 @@
  */
 import { untrack } from 'svelte'
 import type { ClassBoard, ClassFrame } from '../../../bridge/classroom'
+import { decodeTextFile } from '../../../bridge/fileText'
 import { askClass } from './classTransport'
 
 /** The format marker that distinguishes a saved class from other files. */
@@ -39,18 +40,24 @@ export class ClassHistory {
 
   /**
    * Loads a saved class.
-   * @returns false if the file is not a saved class or has no frames
+   * @returns `not-a-class` also for a class without frames, and `not-unicode` for a file that an
+   *   editor has saved in a legacy code page
    */
-  async open(file: File): Promise<boolean> {
-    if (file.size > MAX_FILE_BYTES) return false
+  async open(file: File): Promise<'opened' | 'not-a-class' | 'not-unicode'> {
+    if (file.size > MAX_FILE_BYTES) return 'not-a-class'
     try {
-      const { format, frames } = JSON.parse(await file.text()) as { format?: unknown; frames?: unknown }
-      if (format !== FORMAT || !Array.isArray(frames) || !frames.every(isFrame)) return false
+      const bytes = await file.arrayBuffer()
+      const text = decodeTextFile(bytes)
+      // A picture is not Unicode either, but saving it as UTF-8 would not help.
+      if (text === null) return new TextDecoder().decode(bytes).includes(FORMAT) ? 'not-unicode' : 'not-a-class'
+      const { format, frames } = JSON.parse(text) as { format?: unknown; frames?: unknown }
+      if (format !== FORMAT || !Array.isArray(frames) || frames.length === 0 || !frames.every(isFrame))
+        return 'not-a-class'
       this.frames = frames
       this.#isFromFile = true
-      return frames.length > 0
+      return 'opened'
     } catch {
-      return false
+      return 'not-a-class'
     }
   }
 

@@ -27,3 +27,26 @@ it('does not replace an opened file with the class that is running on the server
   await history.fetch()
   expect(history.frames).toEqual(frames)
 })
+
+const SAVED = [{ at: 5, board: { ...frame(5, 'saved').board, pupils: [{ name: 'Zoë' }] } }]
+const SAVED_TEXT = JSON.stringify({ format: 'quorumble-class', frames: SAVED })
+
+it.each([
+  ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${SAVED_TEXT}`)],
+  ['UTF-16', Buffer.from(`\uFEFF${SAVED_TEXT}\r\n`, 'utf16le')]
+])('reads the names in a class that was saved as %s', async (_, bytes) => {
+  const history = new ClassHistory()
+  expect(await history.open(new File([bytes], 'class.json'))).toBe('opened')
+  expect(history.frames).toEqual(SAVED)
+})
+
+it.each([
+  ['a class in a legacy code page', Buffer.from(SAVED_TEXT, 'latin1'), 'not-unicode'],
+  ['a picture', Buffer.from([0x89, 0x50, 0x4e, 0x47]), 'not-a-class'],
+  ['a class without frames', '{"format":"quorumble-class","frames":[]}', 'not-a-class']
+])('refuses %s, and keeps the frames that it has', async (_, bytes, outcome) => {
+  const history = new ClassHistory()
+  await history.fetch()
+  expect(await history.open(new File([bytes], 'class.json'))).toBe(outcome)
+  expect(history.frames).toEqual(LIVE)
+})
