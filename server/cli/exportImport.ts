@@ -15,7 +15,7 @@ import { createNodeFastVerifier } from '../../src/platform/crypto/nodeFast'
 import { StartError } from './startError'
 import type { ServerOptions } from './options'
 import { openStore } from '../server'
-import { freshServerIdentity, sealRandom, unlockServerKey } from '../node/serverKey'
+import { joiningServerIdentity, sealRandom, unlockServerKey } from '../node/serverKey'
 
 /**
  * @returns a summary for the operator
@@ -117,7 +117,7 @@ async function importInto(
       `${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`
     )
   })
-  const identity = await storeNodeContents(store, contents, freshServerIdentity, key =>
+  const identity = await storeNodeContents(store, contents, joiningServerIdentity, key =>
     sealed ? sealKey(key, passphrase!, sealRandom()) : null
   )
   return `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. Start the server to continue.${await closedHeightsNote(store)}`

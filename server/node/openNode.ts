@@ -24,7 +24,7 @@ import { firstGenesis } from './firstGenesis'
 import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
 import { ensurePlots, openServerPlots } from '../threads/plotThread'
-import { freshServerIdentity, openServerKey } from './serverKey'
+import { identityFactory, openServerKey } from './serverKey'
 import { issueIceServers } from '../http/iceServers'
 import { StartError } from '../cli/startError'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
@@ -53,7 +53,7 @@ export async function openNode(
 ): Promise<OpenedNode> {
   const onInput = options.record === null ? undefined : recordToFile(options.record)
   await openServerKey(store, options)
-  const identity = await store.identity(freshServerIdentity)
+  const identity = await store.identity(identityFactory(options))
   const chain = await loadChain(store, text => printError(text))
   const room = options.join === null ? null : await findRoom(options.join)
   const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))

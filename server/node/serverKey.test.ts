@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { openLevelStore } from '../../src/platform/server/levelStore'
 import { readOptions } from '../cli/options'
 import { StartError } from '../cli/startError'
-import { freshServerIdentity, openServerKey } from './serverKey'
+import { freshServerIdentity, identityFactory, openServerKey } from './serverKey'
 
 let root = ''
 beforeEach(async () => {
@@ -45,6 +45,19 @@ describe('server key', () => {
       expect(await start(null)).toBe(key)
     }
   )
+
+  it.each([
+    [[], {}, /^Lighthouse$/],
+    [['--join', 'http://127.0.0.1:1'], {}, /^Harbour-\d{3}$/],
+    [['--join', 'http://127.0.0.1:1'], { QUORUMBLE_PASSPHRASE: 'correct horse' }, /^Harbour-\d{3}$/]
+  ])('is named Lighthouse only if the server creates the room (%j, %j)', { tags: 'slow' }, async (args, env, name) => {
+    const options = readOptions(args, env)!
+    const store = await openLevelStore(join(root, 'node'), null)
+    await openServerKey(store, options)
+    const identity = await store.identity(identityFactory(options))
+    await store.close()
+    expect(identity.name).toMatch(name)
+  })
 
   it('is never written in plain text if the server’s first start has a passphrase', async () => {
     const key = await start('correct horse')

@@ -2,15 +2,17 @@
  * Manages the passphrase of the server's key. A start with a passphrase encrypts the key, and every
  * later start then requires that passphrase.
  */
-import { getRandomValues } from 'node:crypto'
+import { getRandomValues, randomInt } from 'node:crypto'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '../../src/core/crypto/seal'
 import { changePassphrase, sealKey, unlockStore } from '../../src/node/storage/keyLock'
 import type { Identity, NodeStore } from '../../src/node/ports'
 import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options'
 
-/** The name of the server's own agent. */
+/** The name of the agent of a server that creates a room. */
 const SERVER_NAME = 'Lighthouse'
+/** The name of any other server, which a number follows. */
+const JOINING_SERVER_NAME = 'Harbour'
 /** Length of an Ed25519 secret key. */
 const SECRET_KEY_BYTES = 32
 
@@ -19,6 +21,16 @@ export const freshServerIdentity = (): Identity => ({
   secretKey: getRandomValues(new Uint8Array(SECRET_KEY_BYTES)),
   name: SERVER_NAME
 })
+
+/** Creates the identity of a server in an existing room, whose founder has the usual name. */
+export const joiningServerIdentity = (): Identity => ({
+  ...freshServerIdentity(),
+  name: `${JOINING_SERVER_NAME}-${randomInt(100, 1000)}`
+})
+
+/** Returns the function that creates the server's identity if the store has none. */
+export const identityFactory = ({ join = null }: Partial<Pick<ServerOptions, 'join'>>): (() => Identity) =>
+  join === null ? freshServerIdentity : joiningServerIdentity
 
 type KeyOptions = Pick<ServerOptions, 'dataDirectory' | 'legacyPassphrases' | 'passphrase'>
 
@@ -55,7 +67,7 @@ async function unlockWithAnyPassphrase(
  */
 export async function openServerKey(
   store: NodeStore,
-  options: KeyOptions & Pick<ServerOptions, 'openKey'>
+  options: KeyOptions & Pick<ServerOptions, 'openKey'> & Partial<Pick<ServerOptions, 'join'>>
 ): Promise<void> {
   const currentPassphrase = await unlockWithAnyPassphrase(store, options)
   const { passphrase, openKey } = options
@@ -63,7 +75,9 @@ export async function openServerKey(
   const weakness = openKey ? null : checkPassphrase(passphrase!)
   if (weakness !== null) throw new StartError(weakness.detail)
   // A new key is encrypted before it is stored, so it never reaches the disk in plain text.
-  await store.identity(freshServerIdentity, created => (openKey ? null : sealKey(created, passphrase!, sealRandom())))
+  await store.identity(identityFactory(options), created =>
+    openKey ? null : sealKey(created, passphrase!, sealRandom())
+  )
   if (!openKey && currentPassphrase === null && (await store.sealedKey()) !== null) return
   const changed = await changePassphrase(store, currentPassphrase, openKey ? null : passphrase, sealRandom())
   if (!changed.ok) throw new StartError(changed.detail)
