@@ -1,12 +1,12 @@
 /**
- * Checks that runs recorded by release 9675733 still replay. That release had different recovery
- * rules and timers, so a replay compares only what does not depend on them and reports what it
- * skipped.
+ * Checks that runs recorded by earlier releases still replay. The expected final blocks are those
+ * that the recorded servers stored and that the logs contain.
  */
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it } from 'vitest'
-import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
+import { brotliDecompressSync, gunzipSync, gzipSync } from 'node:zlib'
+import { describe, expect, it } from 'vitest'
+import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { openSandbox } from '../src/platform/sandbox/quickjs'
 import { describeLinkedRun } from '../src/sim/lab/linkRun'
 import { LogComparison } from '../src/sim/engine/logComparison'
@@ -14,43 +14,176 @@ import { MODEL_VRF } from '../src/sim/engine/modelVrf'
 import { Simulation } from '../src/sim/engine/simulation'
 import { readOptions } from './cli/options'
 import { replayRecording } from './cli/replay'
-import { sampleText, unpack } from './testing/released'
+import { openStore } from './server'
+import { samplePath, sampleText, scratchFolder, unpack } from './testing/released'
 
 const linesOf = name => sampleText(name).trimEnd().split('\n')
+const parseLines = text =>
+  text
+    .trimEnd()
+    .split('\n')
+    .map(line => JSON.parse(line))
+const jsonLines = values => values.map(value => `${JSON.stringify(value)}\n`).join('')
+const firstRelease = name => readFileSync(samplePath(`../9e61ab7/${name}`))
 
-it('--relive replays every step of a server recording from an earlier release', async () => {
-  const folder = unpack('server/vision.tar.gz')
-  const file = join(folder, 'recording.jsonl')
-  writeFileSync(file, sampleText('recording/vision-life.jsonl.gz'))
-  const summary = await replayRecording(readOptions(['--data', join(folder, 'data')], {}), file)
-  expect(summary).toMatch(/^380 steps .*#71, 36f875b86ec5d30a8b6a8d818ff49851e903290d1351069187de527b1cb7c5af/)
-  expect(summary).toContain('Wake-up times were not compared')
+function replay(dataFolder, contents) {
+  const file = join(scratchFolder(), 'recording.jsonl')
+  writeFileSync(file, contents)
+  return replayRecording(readOptions(['--data', dataFolder], {}), file)
+}
+
+describe('a server recording from release 9e61ab7', { tags: 'slow' }, () => {
+  const keys = JSON.parse(firstRelease('recordings/keys.json'))
+  const recording = name => brotliDecompressSync(firstRelease(`recordings/${name}.jsonl.br`)).toString()
+
+  async function folderWithKey(name) {
+    const folder = scratchFolder()
+    const store = await openStore(readOptions(['--data', folder], {}))
+    await store.identity(() => ({ secretKey: new Uint8Array(Buffer.from(keys[name], 'hex')), name: 'Lighthouse' }))
+    await store.close()
+    return folder
+  }
+
+  it.each([
+    ['chaos', 215, '#47, 678c7111d1357b6e1c84cb25b258b82c0be41dd0b959b41e600fe8381b7a6b15'],
+    ['spacetime', 280, '#47, 2437c8b91ad4f20de91b7c229f22d7daacac8af03cf73f86c6490e9c82aefca5'],
+    ['vision', 266, '#46, 2e235615b7d10577751774ba4dc5fabae52a3c6da045c6e200b3e9819f22a336']
+  ])('of a %s room matches in every step', async (name, steps, final) => {
+    expect(await replay(await folderWithKey(name), recording(name))).toContain(
+      `${steps} steps replayed, and all of them match the recording. Final block ${final}.`
+    )
+  })
+
+  it.each([
+    [
+      'midnight',
+      '#184, 0507e351a61908adae7114bf8996b13dddf2e248ddd0de89c8ce74cf03abe440',
+      '6 of the steps, first in step 406 (requests to peers, log events)'
+    ],
+    // The last four blocks become final through a reply whose request now has another id.
+    [
+      'midnight-without-quorum',
+      '#124, c70c47a9e5d1a37bac07cd5238be818403ce121bf54eb39424d02ac47b58a54a',
+      '843 of the steps, first in step 181 (requests to peers)'
+    ]
+  ])('(%s) reaches the recorded final block, and names what differs', async (name, final, steps) => {
+    expect(await replay(await folderWithKey(name), recording(name))).toContain(
+      `Final block ${final}, as in the recording. Effects differ in ${steps}.`
+    )
+  })
+
+  it('fails with both final blocks if it lacks the input that finalised the last one', async () => {
+    const steps = parseLines(recording('chaos'))
+    steps.at(-1).input = { type: 'tick' }
+    await expect(replay(await folderWithKey('chaos'), jsonLines(steps))).rejects.toThrow(
+      /ends at final block #46, 3a681e66\w+, but the recorded node went on to finalise block #47, 678c7111/
+    )
+  })
+
+  it('fails if the replay finalises a block that the recorded node did not', async () => {
+    const steps = parseLines(recording('chaos'))
+    steps.at(-1).effects = []
+    await expect(replay(await folderWithKey('chaos'), jsonLines(steps))).rejects.toThrow(
+      /ends at final block #47, 678c7111\w+, but the recorded node did not finalise that block/
+    )
+  })
+
+  it('fails if the replay builds other blocks than the recorded node', async () => {
+    const steps = parseLines(recording('chaos'))
+    await expect(replay(await folderWithKey('chaos'), jsonLines(steps.toSpliced(100, 20)))).rejects.toThrow(
+      /but the recorded node voted to finalise block #47, 678c7111/
+    )
+  })
+
+  it('asks for the right data folder if the key is missing or belongs to another server', async () => {
+    await expect(replay(await folderWithKey('vision'), recording('chaos'))).rejects.toThrow(
+      /is not a member of the recorded room\. Give --data/
+    )
+    await expect(replay(scratchFolder(), recording('chaos'))).rejects.toThrow(/holds no key\. Give --data/)
+  })
 })
 
-it('--relive detects that one of the node’s recorded outputs was altered', async () => {
-  const folder = unpack('server/vision.tar.gz')
-  const file = join(folder, 'recording.jsonl')
-  const steps = linesOf('recording/vision-life.jsonl.gz').map(line => JSON.parse(line))
-  const changed = steps.findIndex(step => step.effects?.length > 2)
-  steps[changed].effects[0] = '0'.repeat(16)
-  writeFileSync(file, steps.map(step => `${JSON.stringify(step)}\n`).join(''))
-  await expect(replayRecording(readOptions(['--data', join(folder, 'data')], {}), file)).rejects.toThrow(
-    `Step ${changed} of 380`
-  )
+describe('a server recording from release 9675733', () => {
+  const text = sampleText('recording/vision-life.jsonl.gz')
+  const replayVision = contents => replay(join(unpack('server/vision.tar.gz'), 'data'), contents)
+  const FINAL = 'Final block #71, 36f875b86ec5d30a8b6a8d818ff49851e903290d1351069187de527b1cb7c5af'
+
+  it('matches in every step', async () => {
+    expect(await replayVision(text)).toBe(
+      `380 steps replayed, and all of them match the recording. ${FINAL}. Wake-up times were not compared, because an earlier release set other timers.`
+    )
+  })
+
+  it.each([
+    ['PowerShell has redirected it', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le'), /^380 steps/],
+    ['it has no last line feed', text.trimEnd(), /^380 steps/],
+    ['it ends within a line', text.slice(0, -10), /^379 steps .* The last line is cut short and was skipped\.$/]
+  ])('replays if %s', { tags: 'slow' }, async (_, contents, summary) => {
+    expect(await replayVision(contents)).toMatch(summary)
+  })
+
+  it('names the step in which a recorded effect was altered', async () => {
+    const steps = parseLines(text)
+    const changed = steps.findIndex(step => step.effects?.length > 2)
+    steps[changed].effects[0] = '0'.repeat(16)
+    expect(await replayVision(jsonLines(steps))).toContain(
+      `${FINAL}, as in the recording. Effects differ in 1 of the steps, first in step ${changed} `
+    )
+  })
+
+  it.each([
+    ['empty', '', 'The file is empty.'],
+    ['compressed', gzipSync(text), 'Unpack it with gunzip first.'],
+    ['a simulator run', sampleText('sim/run.jsonl.gz'), 'Replay it with "quorumble sim --replay".'],
+    ['other JSON', '{"name":"Ada"}', 'Line 1 is not a step of a recording.']
+  ])('is refused with the cause if the file is %s', async (_, contents, message) => {
+    await expect(replayVision(contents)).rejects.toThrow(message)
+  })
 })
 
-it('the simulator replays the faults of a run exported by an earlier release without violating an invariant', () => {
-  const log = new LogComparison(linesOf('sim/run.jsonl.gz').values())
-  const { scenario, plan } = log.run
-  const { minFinalHeight } = new Simulation(
-    scenario,
-    { fastVerify: createNodeFastVerifier(), vrf: MODEL_VRF },
-    { log: line => log.compare(line) },
-    plan
-  ).run()
-  expect(minFinalHeight).toBeGreaterThan(10)
-  expect(log.finish()).toEqual({ isAccepted: true, lines: [expect.stringContaining('earlier recovery rules')] })
-})
+// A log holds faults, not messages, so the chain is the same only until changed timers alter a block.
+it.each([
+  {
+    release: '9e61ab7',
+    text: gunzipSync(firstRelease('run.jsonl.gz')).toString(),
+    rules: 3,
+    line: 39,
+    shared: 5,
+    saved: '#17 b5a8d2f246718eba',
+    now: '#17 0c55e253861c986c'
+  },
+  {
+    release: '9675733',
+    text: sampleText('sim/run.jsonl.gz'),
+    rules: 7,
+    line: 517,
+    shared: 6,
+    saved: '#30 368482518973f902',
+    now: '#37 e9be7c589c979e0f'
+  }
+])(
+  'a simulator log from release $release replays under its own rules, and the report says where the chains part',
+  { tags: 'slow' },
+  ({ text, rules, line, shared, saved, now }) => {
+    const log = new LogComparison(text.split('\n').values())
+    const { scenario, plan } = log.run
+    const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: true, vrf: MODEL_VRF }
+    new Simulation(scenario, platform, { log: event => log.compare(event) }, plan).run()
+    expect(scenario.rules).toBe(rules)
+    expect(log.finish()).toEqual({
+      isAccepted: true,
+      lines: [
+        `the log first differs at line ${line}`,
+        `  file: ${text.split('\n')[line - 1]}`,
+        expect.stringMatching(/^ {2}now: {2}\{"t":/),
+        `the final chains agree up to block #${shared}`,
+        `  last final block in the file: ${saved}`,
+        `  last final block now:         ${now}`,
+        expect.stringContaining('an earlier release wrote this log')
+      ]
+    })
+  }
+)
 
 const links = linesOf('links/lab-links.tsv')
   .slice(1)

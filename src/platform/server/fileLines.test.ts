@@ -9,7 +9,7 @@ const folder = mkdtempSync(join(tmpdir(), 'quorumble-lines-'))
 const file = join(folder, 'lines')
 afterAll(() => rmSync(folder, { recursive: true }))
 
-function read(text: string) {
+function read(text: string | Buffer) {
   writeFileSync(file, text)
   const lines = readLines(file)
   const finished: string[] = []
@@ -24,6 +24,16 @@ it('yields whole lines regardless of where the read chunks end', () => {
   expect(read(`a\n\n${long}\n${long}b\nend`)).toEqual([['a', '', long, `${long}b`], 'end'])
   expect(read('')).toEqual([[], ''])
   expect(read('a\n')).toEqual([['a'], ''])
+})
+
+it.each([
+  ['UTF-8', text => Buffer.from(text)],
+  ['UTF-16LE', text => Buffer.from(text, 'utf16le')],
+  ['UTF-16BE', text => Buffer.from(text, 'utf16le').swap16()]
+])('reads %s with a byte order mark and Windows line endings', (_, encode) => {
+  // U+010A contains the byte of a line feed in UTF-16.
+  const long = 'Ċ🙂'.repeat(200_000)
+  expect(read(encode(`\uFEFFZoë\r\n${long}\r\nend`))).toEqual([['Zoë', long], 'end'])
 })
 
 it('reads a file that is longer than the maximum string length', () => {

@@ -4,10 +4,11 @@
  * invariant. Each failing run prints a command that replays it, and `--shrink` also minimises it.
  * docs/SIMULATOR.md describes all options and file formats.
  */
-import { closeSync, mkdirSync, openSync, writeFileSync, writeSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ECVRF } from '../../core/crypto/vrfScheme'
+import { RULES_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { readLines } from '../../platform/server/fileLines'
 import { openSandbox } from '../../platform/sandbox/quickjs'
@@ -116,14 +117,35 @@ function printResult({ scenario, plan }: Run, { simulation, failures }: Attempt)
 
 // --------------------------------------------------------------------------------------- run files
 
+/** Runs `work`, and turns any failure into a message that names the file, and exit code 2. */
+function withFile<T>(path: string, access: 'read' | 'written', work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    return exitWithError(
+      code === undefined
+        ? `${path}: ${message}`
+        : `${path} cannot be ${access} (${code}). Check the path and its permissions.`
+    )
+  }
+}
+
+/** The first line of a run file. It names the chain rules, since a later release may have newer. */
+const headerOf = ({ scenario, plan }: Run): string =>
+  `${encodeRun({ scenario: { ...scenario, rules: scenario.rules ?? RULES_VERSION }, plan })}\n`
+
 /** Runs the simulation once and writes its event log to a file. */
 function exportLog(run: Run, path: string): Attempt {
-  mkdirSync(dirname(path), { recursive: true })
-  const file = openSync(path, 'w')
-  writeSync(file, `${encodeRun(run)}\n`)
+  const file = withFile(path, 'written', () => {
+    mkdirSync(dirname(path), { recursive: true })
+    return openSync(path, 'w')
+  })
+  const write = (text: string): void => withFile(path, 'written', () => writeFileSync(file, text))
+  write(headerOf(run))
   let buffered: string[] = []
   const flush = (): void => {
-    if (buffered.length > 0) writeSync(file, `${buffered.join('\n')}\n`)
+    if (buffered.length > 0) write(`${buffered.join('\n')}\n`)
     buffered = []
   }
   const result = attempt(run, {
@@ -143,18 +165,12 @@ function exportLog(run: Run, path: string): Attempt {
  * @returns exit code 0 if every invariant holds and the recorded log, where comparable, matches
  */
 function replay(path: string): number {
-  const read = <T>(work: () => T): T => {
-    try {
-      return work()
-    } catch (error) {
-      return exitWithError(`${path}: ${error instanceof Error ? error.message : String(error)}`)
-    }
-  }
+  const read = <T>(work: () => T): T => withFile(path, 'read', work)
   const log = read(() => new LogComparison(readLines(path)))
-  const result = attempt(log.run, { log: line => read(() => log.compare(line)) })
+  const result = read(() => attempt(log.run, { log: line => read(() => log.compare(line)) }))
   printResult(log.run, result)
   const { lines, isAccepted } = read(() => log.finish())
-  for (const line of lines.flatMap(message => message.split('\n'))) printLine(line)
+  for (const line of lines) printLine(line)
   const [failed] = result.failures
   printLine(failed === undefined ? `${path}: every invariant holds` : `${path}: ${failed.message}`)
   return failed === undefined && isAccepted ? 0 : 1
@@ -167,8 +183,10 @@ function shrinkTo(run: Run, path: string): void {
     candidate => attempt(candidate).failures[0] ?? null,
     () => elapsedMs() < until
   )
-  mkdirSync(dirname(path), { recursive: true })
-  writeFileSync(path, `${encodeRun(withoutFaultRates(shrunk))}\n`)
+  withFile(path, 'written', () => {
+    mkdirSync(dirname(path), { recursive: true })
+    writeFileSync(path, headerOf(withoutFaultRates(shrunk)))
+  })
   const { scenario, plan, failed, runs } = shrunk
   printLine(
     `  after ${runs} runs: ${scenario.nodes} nodes, ${(scenario.virtualMs / 1000).toFixed(1)} s, ${plan.length} events, ${failed.message}`

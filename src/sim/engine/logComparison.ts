@@ -3,17 +3,42 @@ import type { LogLine } from './eventLog'
 import { decodeRun, isLegacyRun } from './runFile'
 import type { Run } from './runFile'
 
-/** Only the first few differences are shown, because later ones follow from them. */
-const SHOWN_DIFFERENCES = 3
+/** A log that ends this long before its replay is incomplete, since no node is idle for so long. */
+const MAX_QUIET_MS = 10_000
+
+const CUT_SHORT = 'the log is cut short'
+const EARLIER_RELEASE =
+  'an earlier release wrote this log. Its nodes set other timers, and one changed event shifts every later random delay and loss. The same faults were replayed; for the same events, use that release.'
+
+/** What one of the two logs says about the run as a whole. */
+class LogSummary {
+  /** The hash that first became final at each height. */
+  readonly finals = new Map<number, string>()
+  finalHeight = 0
+  endMs = 0
+
+  add({ t, k, h, hash }: LogLine): void {
+    this.endMs = t
+    if (k !== 'final' || typeof h !== 'number' || this.finals.has(h)) return
+    this.finals.set(h, String(hash))
+    this.finalHeight = Math.max(this.finalHeight, h)
+  }
+
+  get lastBlock(): string {
+    return this.finalHeight === 0 ? 'none' : `#${this.finalHeight} ${this.finals.get(this.finalHeight)}`
+  }
+}
 
 export class LogComparison {
   readonly run: Run
   readonly #isLegacy: boolean
-  readonly #differences: string[] = []
-  /** The next line of the file, or null at the end. */
-  #next: string | null
-  #compared = 0
-  #differing = 0
+  readonly #saved = new LogSummary()
+  readonly #replayed = new LogSummary()
+  /** Only the first difference is kept, because later ones follow from it. */
+  #difference: string[] | null = null
+  #lineNumber = 0
+  #events = 0
+  #isAtEnd = false
   #endedEarly = false
   #hasPartialLine = false
 
@@ -22,29 +47,51 @@ export class LogComparison {
    * @throws Error if the first line is not a run header
    */
   constructor(readonly lines: Iterator<string, string | undefined>) {
-    const header = this.#read() ?? ''
+    const header = this.#readLine() ?? ''
     this.run = decodeRun(header)
     this.#isLegacy = isLegacyRun(header)
-    this.#next = this.#read()
   }
 
-  #read(): string | null {
-    for (;;) {
-      const { done, value = '' } = this.lines.next()
-      if (done !== true && value === '') continue
-      if (done !== true || value.endsWith('}')) return value
-      this.#hasPartialLine ||= value !== ''
+  /** @returns the next line that is not blank, or null at the end of the file */
+  #readLine(): string | null {
+    while (!this.#isAtEnd) {
+      const { done = false, value = '' } = this.lines.next()
+      this.#isAtEnd = done
+      if (!done || value !== '') this.#lineNumber++
+      if (value.trim() !== '') return value
+    }
+    return null
+  }
+
+  /** @returns the next event as compact JSON, the line itself if it is no event, or null */
+  #readEvent(): string | null {
+    const text = this.#readLine()
+    if (text === null) return null
+    const event = parseEvent(text)
+    if (event === null && this.#isAtEnd) {
+      this.#hasPartialLine = true
       return null
     }
+    this.#events++
+    if (event === null) return text
+    this.#saved.add(event)
+    return JSON.stringify(event)
   }
 
   compare(line: LogLine): void {
-    if (this.#next === null) return void (this.#endedEarly = true)
-    const text = JSON.stringify(line)
-    this.#compared++
-    if (text !== this.#next && ++this.#differing <= SHOWN_DIFFERENCES)
-      this.#differences.push(`line ${this.#compared + 1} differs\n  file: ${this.#next}\n  now:  ${text}`)
-    this.#next = this.#read()
+    this.#replayed.add(line)
+    const saved = this.#readEvent()
+    if (saved === null) this.#endedEarly = true
+    else this.#noteDifference(saved, JSON.stringify(line))
+  }
+
+  #noteDifference(saved: string, replayed: string): void {
+    if (saved === replayed) return
+    this.#difference ??= [
+      `the log first differs at line ${this.#lineNumber}`,
+      `  file: ${saved}`,
+      `  now:  ${replayed}`
+    ]
   }
 
   /**
@@ -52,21 +99,47 @@ export class LogComparison {
    *   because of the log
    */
   finish(): { lines: string[]; isAccepted: boolean } {
-    for (; this.#next !== null; this.#next = this.#read()) this.#differing++
-    const isSame = this.#differing === 0
-    if (this.#hasPartialLine || (isSame && this.#endedEarly && this.#compared > 0))
-      return {
-        lines: ['the log is cut short: the file ends before the run does. Export the run again.'],
-        isAccepted: false
-      }
-    if (isSame)
-      return { lines: this.#compared === 0 ? [] : [`the log is the same, ${this.#compared} lines`], isAccepted: true }
-    if (!this.#isLegacy)
-      return { lines: [...this.#differences, `${this.#differing} lines of the log differ`], isAccepted: false }
-    const reason = 'it was written under earlier recovery rules, whose timers order events differently'
-    return {
-      lines: [`the log is not comparable: ${reason}. Its faults were replayed and the invariants checked.`],
-      isAccepted: true
-    }
+    for (let saved = this.#readEvent(); saved !== null; saved = this.#readEvent())
+      this.#noteDifference(saved, 'the run has ended')
+    // A run file without a log.
+    if (this.#events === 0 && !this.#hasPartialLine) return { lines: [], isAccepted: true }
+    const [savedMs, replayedMs] = [this.#saved.endMs, this.#replayed.endMs]
+    const ends = `the file ends at line ${this.#lineNumber}, after ${seconds(savedMs)} of the run’s ${seconds(replayedMs)}`
+    const cutShort = `${CUT_SHORT}: ${ends}. Export the run again.`
+    if (this.#difference === null)
+      return this.#hasPartialLine || this.#endedEarly
+        ? { lines: [cutShort], isAccepted: false }
+        : { lines: [`the log is the same, ${this.#events} lines`], isAccepted: true }
+
+    const lines = [...this.#difference, ...this.#compareChains()]
+    lines.push(this.#isLegacy ? EARLIER_RELEASE : 'the code has changed, the file was altered, or --real-vrf differs.')
+    const endsTooSoon = savedMs < replayedMs - MAX_QUIET_MS
+    if (this.#hasPartialLine) lines.push(cutShort)
+    else if (endsTooSoon) lines.push(`${CUT_SHORT}, unless a violation ended its run: ${ends}.`)
+    return { lines, isAccepted: this.#isLegacy && !this.#hasPartialLine && !endsTooSoon }
+  }
+
+  #compareChains(): string[] {
+    const [saved, replayed] = [this.#saved, this.#replayed]
+    let shared = 0
+    while (saved.finals.has(shared + 1) && saved.finals.get(shared + 1) === replayed.finals.get(shared + 1)) shared++
+    if (shared === saved.finalHeight && shared === replayed.finalHeight)
+      return [`the final chain is the same; last final block: ${saved.lastBlock}`]
+    return [
+      shared === 0 ? 'the final chains have no block in common' : `the final chains agree up to block #${shared}`,
+      `  last final block in the file: ${saved.lastBlock}`,
+      `  last final block now:         ${replayed.lastBlock}`
+    ]
   }
 }
+
+function parseEvent(text: string): LogLine | null {
+  try {
+    const event = JSON.parse(text) as LogLine | null
+    return typeof event?.t === 'number' ? event : null
+  } catch {
+    return null
+  }
+}
+
+const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`

@@ -26,7 +26,10 @@ import type { NodeOptions } from '../../node/full/nodeCore'
 import type { Stored } from '../../node/ports'
 import type { Opening } from '../../node/storage/openCore'
 import { composeIntent } from '../../node/transactions/payloads'
+import { EarlierRecording, firstDifference } from './earlierRecording'
+import type { EarlierReleaseReport } from './earlierRecording'
 import { RECOVERY_REVISION } from './recoveryRevision'
+import { wrongFileMessage } from './wrongFile'
 
 /** Version of the recording format. */
 const VERSION = 2
@@ -134,10 +137,10 @@ export interface Playback {
   core: NodeCore
   steps: number
   /**
-   * True if the recording predates the current recovery rules. The times of the node's timer
-   * wake-ups are then not compared.
+   * How the replay compares with a recording from an earlier release, or null for a recording from
+   * this release. The times of an earlier release's wake-ups are not compared.
    */
-  isLegacy: boolean
+  earlierRelease: EarlierReleaseReport | null
   /**
    * The first effect that differs from the recording, or null if all match. Steps count from 1 and
    * effects from 0.
@@ -145,38 +148,49 @@ export interface Playback {
   difference: { step: number; effect: number } | null
 }
 
+interface Progress extends Omit<Playback, 'earlierRelease'> {
+  earlier: EarlierRecording | null
+}
+
 /**
  * Feeds the recorded inputs to a fresh node and compares every effect with the recording.
  * @throws Error with a user-facing message if the lines are not a recording of this node
  */
 export function playBack(lines: Iterable<string>, { node = 0, verifier, ...options }: PlaybackOptions): Playback {
-  let playback: Playback | null = null
+  let playback: Progress | null = null
   let lineNumber = 0
   for (const line of lines) {
     lineNumber++
-    if (line === '') continue
+    if (line.trim() === '') continue
     const step = readStep(line, lineNumber)
     if ((step.n ?? 0) !== node) continue
     if (step.quorumble !== undefined)
       playback = {
         core: openRecordedNode(step, options),
         steps: 0,
-        isLegacy: step.recoveryRevision !== RECOVERY_REVISION,
+        earlier: step.recoveryRevision === RECOVERY_REVISION ? null : new EarlierRecording(hashOf),
         difference: null
       }
     else if (playback === null) throw new Error('The recording lacks its header line.')
     else replayStep(playback, step, verifier)
   }
   if (playback === null) throw new Error(`The recording has no entries for node ${node}.`)
-  return playback
+  const { earlier, ...outcome } = playback
+  return { ...outcome, earlierRelease: earlier?.report(outcome.core) ?? null }
 }
 
 function readStep(line: string, lineNumber: number): Record<string, unknown> {
+  const wrongFile = lineNumber === 1 ? wrongFileMessage(line, 'recording') : null
+  if (wrongFile !== null) throw new Error(wrongFile)
+  let step: Record<string, unknown> | null
   try {
-    return JSON.parse(line) as Record<string, unknown>
+    step = JSON.parse(line) as typeof step
   } catch {
     throw new Error(`Line ${lineNumber} of the recording is not valid JSON.`)
   }
+  if (step === null || (step.quorumble === undefined && (!step.input || !Array.isArray(step.effects))))
+    throw new Error(`Line ${lineNumber} is not a step of a recording. Give the file that --record wrote.`)
+  return step
 }
 
 function openRecordedNode(
@@ -207,29 +221,14 @@ function openRecordedNode(
   return opened.value
 }
 
-function replayStep(playback: Playback, step: Record<string, unknown>, verifier: SyncVerifier): void {
-  const { core } = playback
+function replayStep(playback: Progress, step: Record<string, unknown>, verifier: SyncVerifier): void {
+  const { core, earlier } = playback
   playback.steps++
-  const effects = core.handle(inputOf(core, fromPlain(step.input) as Input, verifier), Number(step.t))
-  if (playback.difference !== null) return
-  const hashes = effects.filter(({ type }) => !playback.isLegacy || type !== 'wake').map(hashOf)
-  const expected = playback.isLegacy ? withoutWakeUp(step.effects as string[], hashes) : (step.effects as string[])
-  for (let i = 0; i < Math.max(hashes.length, expected.length); i++) {
-    if (hashes[i] === expected[i]) continue
-    playback.difference = { step: playback.steps, effect: i }
-    return
-  }
-}
-
-/**
- * Removes the hash of the wake-up (timer) effect from a step's recorded hashes. A step has at most
- * one such effect. A hash does not reveal an effect's type, so the one extra hash is assumed to be
- * the wake-up.
- */
-function withoutWakeUp(recorded: readonly string[], replayed: readonly string[]): readonly string[] {
-  if (recorded.length !== replayed.length + 1) return recorded
-  const extra = recorded.findIndex((hash, i) => hash !== replayed[i])
-  return recorded.toSpliced(extra, 1)
+  const input = inputOf(core, fromPlain(step.input) as Input, verifier)
+  const effects = core.handle(earlier?.adapt(input) ?? input, Number(step.t))
+  const recorded = step.effects as string[]
+  const effect = earlier?.compare(effects, recorded) ?? firstDifference(effects.map(hashOf), recorded)
+  if (effect !== -1) playback.difference ??= { step: playback.steps, effect }
 }
 
 function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {

@@ -34,7 +34,8 @@ describe('run files', () => {
 
   it.each<[string, string]>([
     ['not JSON', '{'],
-    ['does not begin with a run', '{"quorumble":"recording"}'],
+    ['does not begin with a run', '{"quorumble":"key"}'],
+    ['a server’s recording', '{"quorumble":"recording"}'],
     ['version', editedRun(file => void (file.version = 2))],
     ['has no scenario', editedRun(file => void (file.scenario = 3 as never))],
     ['lacks the required field "seed"', editedRun(file => delete file.scenario.seed)],

@@ -5,6 +5,7 @@
  */
 import { RECOVERY_MODES } from '../../core/consensus/recoveryMode'
 import { familyModule } from '../../core/families/registry'
+import { STATE_VERSION } from '../../core/state/version'
 import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'
@@ -12,6 +13,7 @@ import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
 import { RECOVERY_REVISION } from './recoveryRevision'
 import { ADVERSARY_KINDS, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
+import { wrongFileMessage } from './wrongFile'
 
 /** Version of the format of run files and event logs. */
 const VERSION = 1
@@ -38,21 +40,42 @@ export function encodeRun({ scenario, plan }: Run): string {
 
 /** @throws Error with a user-facing message if the text is not a valid run */
 export function decodeRun(text: string): Run {
+  const wrongFile = wrongFileMessage(text, 'run')
+  if (wrongFile !== null) throw new Error(wrongFile)
   let value: unknown
   try {
     value = JSON.parse(text)
   } catch {
-    throw new Error('The first line of the file is not JSON.')
+    throw new Error(
+      text.startsWith('{"quorumble"')
+        ? 'The first line of the file is not JSON: it is cut short, or an edit has broken it.'
+        : 'The first line of the file is not JSON. Give a file that --export or --shrink wrote, with the run on one line.'
+    )
   }
   if (!isRecord(value) || value.quorumble !== 'run')
-    throw new Error('The file does not begin with a run ("quorumble": "run").')
+    throw new Error(
+      'The file does not begin with a run ("quorumble": "run"). Give a file that --export or --shrink wrote.'
+    )
   if (value.version !== VERSION)
     throw new Error(
       `The run has format version ${String(value.version)}, but this program reads only version ${VERSION}.`
     )
   if (!isRecord(value.scenario)) throw new Error('The run has no scenario.')
-  const scenario = parseScenario(value.scenario)
+  const scenario = parseScenario(
+    predatesRulesField(value.scenario) ? { ...value.scenario, rules: STATE_VERSION } : value.scenario
+  )
   return { scenario, plan: checkPlan(value.faults, scenario.nodes) }
+}
+
+/**
+ * Release 9e61ab7 had only the oldest chain rules and did not name them. It wrote every other field
+ * that it knew, which tells its files from hand-written ones. Later releases also write `visitors`.
+ */
+function predatesRulesField(fields: Record<string, unknown>): boolean {
+  return (
+    ['lateLiarMilli', 'society', 'taste', 'plots'].every(name => name in fields) &&
+    !('visitors' in fields || 'rules' in fields)
+  )
 }
 
 /** Whether a run that `decodeRun` accepts was written under earlier recovery rules. */
