@@ -83,7 +83,7 @@ const SECTIONS: readonly Section[] = [
       'src/agent/social/cycle.ts MAX_INTENTS_PER_HEIGHT',
       'src/node/runtime/production/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
       'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
-      'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES',
+      'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES MAX_OUTPUT_LINES MAX_OUTPUT_LINE_LENGTH',
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
       'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS'

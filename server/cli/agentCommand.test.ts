@@ -36,7 +36,8 @@ describe('readAgentOptions', () => {
       join: 'http://127.0.0.1:8080',
       name: 'Poet',
       dataDirectory: join('/home/ada', 'agents', 'poet'),
-      program: { toml: expect.stringContaining('[meme_config]'), script: expect.stringContaining('decide') }
+      program: { toml: expect.stringContaining('[meme_config]'), script: expect.stringContaining('decide') },
+      scriptFile: pathOf('poet.js')
     })
     expect(
       await read([pathOf('poet.js'), '--name', 'Bard', '--data', 'here'], { QUORUMBLE_JOIN: 'http://class:1' })

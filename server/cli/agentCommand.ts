@@ -13,6 +13,7 @@ import { StartError } from './startError'
 import { openPeer } from '../node/peer'
 import { readTextFile } from './textFile'
 import { requireUserFolder } from './userFolder'
+import { expandHome } from '../../src/platform/server/homePath'
 import { printError, printLine } from '../../src/platform/server/output'
 
 /** Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. */
@@ -47,6 +48,8 @@ export interface AgentOptions {
   name: string | null
   dataDirectory: string
   program: AgentProgram
+  /** The path of the script, which its errors name. */
+  scriptFile?: string
 }
 
 /**
@@ -65,12 +68,13 @@ export async function readAgentOptions(
     allowPositionals: true
   })
   if (flags.help) return null
-  const [tomlFile, ...moreToml] = positionals.filter(file => TOML_FILE.test(file))
-  const [scriptFile, ...moreScripts] = positionals.filter(file => SCRIPT_FILE.test(file))
+  const files = positionals.map(file => expandHome(file))
+  const [tomlFile, ...moreToml] = files.filter(file => TOML_FILE.test(file))
+  const [scriptFile, ...moreScripts] = files.filter(file => SCRIPT_FILE.test(file))
   const unexpected = [
     ...moreToml,
     ...moreScripts,
-    ...positionals.filter(file => !TOML_FILE.test(file) && !SCRIPT_FILE.test(file))
+    ...files.filter(file => !TOML_FILE.test(file) && !SCRIPT_FILE.test(file))
   ][0]
   if (unexpected !== undefined)
     throw new StartError(`Unexpected file "${unexpected}". Give one .toml file, one .js file, or one of each.`)
@@ -86,7 +90,8 @@ export async function readAgentOptions(
     join: flags.join || DEFAULT_SERVER,
     name: flags.name ?? config?.name ?? null,
     dataDirectory: flags.data || join(requireUserFolder(home), 'agents', folderName),
-    program: { toml, script: scriptFile === undefined ? null : await readTextFile(scriptFile) }
+    program: { toml, script: scriptFile === undefined ? null : await readTextFile(scriptFile) },
+    scriptFile
   }
 }
 

@@ -2,10 +2,12 @@
  * The public library (`import { startNode } from 'quorumble'`), with which a Node.js script can
  * join a room as a peer or run a testnet.
  */
+import type { ScriptMessage } from '../../src/agent/script/message'
 import type { Result, TransactionIntent } from '../../src/bridge/api'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../../src/bridge/views'
 import type { Testnet, TestnetOptions } from '../testnet/types'
+import { expandHome } from '../../src/platform/server/homePath'
 import { nodeHandle } from './nodeHandle'
 import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
@@ -15,6 +17,7 @@ export type {
   Newcomer,
   Result,
   RunningNode,
+  ScriptMessage,
   SpaceView,
   SpaceCommand,
   SpaceCommand as SpaceWish,
@@ -57,17 +60,25 @@ export interface NodeOptions {
    * The contents of the agent's TOML file and script, which decide how it builds its blocks. If
    * omitted, the default program is used.
    */
-  agent?: { toml?: string; script?: string }
+  agent?: {
+    toml?: string
+    script?: string
+    /** Receives the script's `console` output, notes and errors. If omitted, they are printed. */
+    onMessage?: (message: ScriptMessage) => void
+  }
 }
 
 /**
  * Starts a node and joins the room. Rejects with a message that gives the cause and the remedy if
- * the server is unreachable or the data folder is unusable.
+ * the server is unreachable, the data folder is unusable or the agent's script cannot be loaded.
  */
 export async function startNode({ join, name, data, agent }: NodeOptions): Promise<RunningNode> {
   const { openPeer } = await import('../node/peer')
   const program = agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null }
-  return nodeHandle(await openPeer({ join, name: name ?? null, dataDirectory: data ?? null, program }))
+  const dataDirectory = data == null ? null : expandHome(data)
+  return nodeHandle(
+    await openPeer({ join, name: name ?? null, dataDirectory, program, onScriptMessage: agent?.onMessage })
+  )
 }
 
 /**

@@ -7,6 +7,7 @@ import { getRandomValues } from 'node:crypto'
 import { join } from 'node:path'
 import { defaultName } from '../../src/agent/names'
 import type { AgentProgram } from '../../src/agent/config/config'
+import type { ScriptListener } from '../../src/agent/script/message'
 import { parseConfig } from '../../src/agent/config/toml'
 import { publicKeyOf } from '../../src/core/crypto/ed25519'
 import { checkDisplayName } from '../../src/core/text/displayName'
@@ -32,6 +33,7 @@ import { StartError } from '../cli/startError'
 import { openServerPlots } from '../threads/plotThread'
 import { findSharedRoom } from './roomDiscovery'
 import type { Room } from './roomDiscovery'
+import { checkScriptLoads, printScriptMessages } from './scriptErrors'
 import { version } from '../version'
 import { printError } from '../../src/platform/server/output'
 
@@ -52,6 +54,10 @@ export interface PeerOptions {
    * program is used.
    */
   program: AgentProgram | null
+  /** The path of the program's script, which its messages name. */
+  scriptFile?: string
+  /** Receives the script's output and errors. By default, they are printed. */
+  onScriptMessage?: ScriptListener
   /** The text of the key file to use. Defaults to the identity in the data folder. */
   key?: string
   /** The folder for plots. Defaults to the data folder. */
@@ -71,18 +77,21 @@ export interface Peer {
 
 /**
  * Joins the room and starts the node.
- * @throws StartError if the room is unreachable, or the options or the store are unusable
+ * @throws StartError if the room is unreachable, or the options, script or store are unusable
  */
 export async function openPeer({
   join: address,
   name,
   dataDirectory,
   program,
+  scriptFile = 'Agent script',
+  onScriptMessage = printScriptMessages(scriptFile),
   key,
   webrtc = null,
   plots = dataDirectory ?? undefined
 }: PeerOptions): Promise<Peer> {
   const fresh = freshIdentity(name)
+  if (program?.script != null) await checkScriptLoads(program.script, scriptFile)
   const room = await findSharedRoom([address].flat())
   const store =
     key === undefined
@@ -114,7 +123,7 @@ export async function openPeer({
       },
       chain
     )
-    const running = program === null ? null : await node.agent.run(program)
+    const running = program === null ? null : await node.agent.run(program, onScriptMessage)
     if (running?.ok === false) throw new StartError(running.message)
     return { node, stop: () => leave(node!).finally(() => computeThread?.end()) }
   } catch (error) {

@@ -147,6 +147,8 @@ export interface ScriptRun {
   readonly result:
     | { readonly ok: true; readonly json: string }
     | { readonly ok: false; readonly code: ScriptFailure; readonly message: string; readonly line: number | null }
+  /** The lines that the script wrote to `console`. They are lost if it is killed or out of memory. */
+  readonly output?: readonly string[]
   /** The fraction of the sandbox's execution budget (fuel) that the call used, in permille. */
   readonly fuelMilli: number
   readonly memoryBytes: number

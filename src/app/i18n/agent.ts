@@ -155,7 +155,8 @@ export const agentText = {
       'answer.social',
       '{ meme: { text, tags, references, targets } or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }], offer: the key of an agent to ask for an alliance }; if present, even empty, it replaces the configured social actions at this height'
     ],
-    ['answer.memory, answer.note', 'data to pass to the next call, and a note that is shown to you']
+    ['answer.memory, answer.note', 'data to pass to the next call, and a note that is shown to you'],
+    ['console.log(…)', 'writes a line to the log on the Node screen']
   ] as [string, string][],
   effect: {
     'next-block': 'applies to your next block',

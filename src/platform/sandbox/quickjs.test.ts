@@ -271,3 +271,27 @@ describe('hostile scripts in a worker thread', () => {
     expect(resultOf(await host.run(escape.source, VIEW))).toEqual({ produce: true, note: '' })
   })
 })
+
+describe('console', () => {
+  const outputOf = async (body: string) => (await openSandbox()).run(`function decide(view) { ${body} }`, VIEW).output
+
+  it('returns what the script logged, even if it then throws or runs out of fuel', async () => {
+    const log = 'console.log("at", view.height, view.turn, [1], undefined, 2n); console.error(new Error("a\\nb"))'
+    for (const end of ['return {}', 'throw 1', 'for (;;);'])
+      expect(await outputOf(`${log}; ${end}`)).toEqual(['at 7 {"rank":0} [1] undefined 2', 'Error: a b'])
+  })
+
+  it.each(['', 'String.prototype.slice = String.prototype.replace = () => ("y".repeat(900) + "\\n").repeat(99);'])(
+    'limits the number and length of lines after %j',
+    async start => {
+      const output = await outputOf(`${start} for (let i = 0; i < 99; i++) console.log("x".repeat(900))`)
+      expect(output.slice(0, -1).map(line => line.length)).toEqual(Array(10).fill(500))
+      expect(output.at(-1)).toBe('(Only 10 lines of each call are shown.)')
+    }
+  )
+
+  it('can be shadowed by a script that defines its own', async () => {
+    const source = 'const console = { log() {} }; function decide() { console.log(1); return {} }'
+    expect((await openSandbox()).run(source, VIEW)).toMatchObject({ result: { ok: true }, output: [] })
+  })
+})

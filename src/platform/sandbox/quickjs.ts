@@ -30,12 +30,19 @@ const STACK_BYTES = 256 * 1024
 const MAX_ANSWER_LENGTH = 16_384
 /** Error messages from a script are truncated to this many characters. */
 const MAX_MESSAGE_LENGTH = 300
+/** The number of `console` lines kept from one call, so that a loop cannot flood the log. */
+const MAX_OUTPUT_LINES = 10
+/** A line that a script logs is truncated to this many characters. */
+const MAX_OUTPUT_LINE_LENGTH = 500
 
 export type SandboxRun = Omit<ScriptRun, 'wallMs'>
 
 export interface Sandbox {
-  /** @throws any error from the interpreter's host code, after which this sandbox is unusable */
-  run(source: string, view: ScriptView): SandboxRun
+  /**
+   * @param view null to load the script without calling `decide`
+   * @throws any error from the interpreter's host code, after which this sandbox is unusable
+   */
+  run(source: string, view: ScriptView | null): SandboxRun
 }
 
 export async function openSandbox(): Promise<Sandbox> {
@@ -89,7 +96,8 @@ const INTRINSICS = {
  * Runs before the script and captures the built-ins that the host needs, so that the script cannot
  * tamper with them. `Math.random` is seeded from the script's input, so a dry run gives the same
  * result as the real run. The script's `decide` function is looked up by name and may be a function
- * declaration or a constant.
+ * declaration or a constant. `console` collects its lines in `output`, which the host reads after
+ * the call.
  */
 const PRELUDE = `(() => {
   const { parse, stringify } = JSON, { freeze, values } = Object
@@ -97,7 +105,18 @@ const PRELUDE = `(() => {
     if (typeof value === 'object' && value !== null) { for (const each of values(value)) frozen(each); freeze(value) }
     return value
   }
-  return {
+  const show = value => {
+    try { if (typeof value === 'object' && !(value instanceof Error)) return stringify(value) } catch {}
+    return String(value)
+  }
+  let lines = 0
+  const log = (...items) => {
+    if (++lines > ${MAX_OUTPUT_LINES + 1}) return
+    tools.output += items.map(show).join(' ').slice(0, ${MAX_OUTPUT_LINE_LENGTH}).replace(/\\n/g, ' ') + '\\n'
+  }
+  globalThis.console = { log, debug: log, info: log, warn: log, error: log }
+  const tools = {
+    output: '',
     seed(text) {
       let state = 0x811c9dc5
       for (let i = 0; i < text.length; i++) state = (state ^ text.charCodeAt(i)) * 0x01000193 >>> 0
@@ -111,13 +130,19 @@ const PRELUDE = `(() => {
       return typeof answer === 'string' && answer.length > ${MAX_ANSWER_LENGTH} ? '' : answer
     }
   }
+  return tools
 })()`
 
 interface FuelMeter {
   used: number
 }
 
-function runOnce(module: QuickJSWASMModule, memory: BoundedMemory, source: string, view: ScriptView): SandboxRun {
+function runOnce(
+  module: QuickJSWASMModule,
+  memory: BoundedMemory,
+  source: string,
+  view: ScriptView | null
+): SandboxRun {
   const runtime = module.newRuntime()
   const meter: FuelMeter = { used: 0 }
   const fuelPermille = (): number => Math.min(1000, Math.floor((1000 * meter.used) / FUEL))
@@ -128,13 +153,13 @@ function runOnce(module: QuickJSWASMModule, memory: BoundedMemory, source: strin
   runtime.setInterruptHandler(() => ++meter.used > FUEL || memory.isExhausted())
   const context = runtime.newContext({ intrinsics: INTRINSICS })
   try {
-    const result = callDecide(context, meter, source, view)
+    const { result, output } = callDecide(context, meter, memory, source, view)
     const isFull = memory.isExhausted() || (!result.ok && result.code === 'out-of-memory')
     const memoryBytes = isFull ? SCRIPT_MEMORY_BYTES : heapBytesOf(runtime, context)
     if (!memory.isExhausted()) {
       context.dispose()
       runtime.dispose()
-      return { result, fuelMilli: fuelPermille(), memoryBytes }
+      return { result, output, fuelMilli: fuelPermille(), memoryBytes }
     }
   } catch (error) {
     if (!memory.isExhausted()) throw error
@@ -158,7 +183,13 @@ function heapBytesOf(runtime: QuickJSRuntime, context: QuickJSContext): number {
   return bytes
 }
 
-function callDecide(context: QuickJSContext, meter: FuelMeter, source: string, view: ScriptView): ScriptRun['result'] {
+function callDecide(
+  context: QuickJSContext,
+  meter: FuelMeter,
+  memory: BoundedMemory,
+  source: string,
+  view: ScriptView | null
+): Pick<ScriptRun, 'result' | 'output'> {
   const owned: QuickJSHandle[] = []
   const own = (handle: QuickJSHandle): QuickJSHandle => {
     owned.push(handle)
@@ -169,46 +200,77 @@ function callDecide(context: QuickJSContext, meter: FuelMeter, source: string, v
     const seed = context.callFunction(
       own(context.getProp(tools, 'seed')),
       context.undefined,
-      own(context.newString(view.head.hash))
+      own(context.newString(view?.head.hash ?? ''))
     )
     own(context.unwrapResult(seed))
     // The QuickJS library does not check whether its own allocations succeed, so create these
     // handles before the script can use up the memory.
     const viewText = own(context.newString(JSON.stringify(view)))
     const call = own(context.getProp(tools, 'call'))
-    const loaded = context.evalCode(source, 'script.js', { type: 'global', strict: true })
-    if (loaded.error) return failureOf(context, meter, own(loaded.error), 'syntax')
-    own(loaded.value)
-    const found = context.evalCode('decide', 'host.js')
-    if (found.error) {
-      found.error.dispose()
-      return { ok: false, code: 'no-decide', message: 'The script has no function “decide”.', line: null }
-    }
-    const decide = own(found.value)
-    if (context.typeof(decide) !== 'function')
-      return { ok: false, code: 'no-decide', message: '“decide” is not a function.', line: null }
-    const called = context.callFunction(call, context.undefined, decide, viewText)
-    if (called.error) return failureOf(context, meter, own(called.error), 'threw')
-    const answer = own(called.value)
-    if (context.typeof(answer) !== 'string')
-      return {
-        ok: false,
-        code: 'bad-result',
-        message: '“decide” must return a value that can be converted to JSON.',
-        line: null
-      }
-    const json = context.getString(answer)
-    return json === ''
-      ? {
-          ok: false,
-          code: 'bad-result',
-          message: `The result of “decide” is longer than ${MAX_ANSWER_LENGTH} characters.`,
-          line: null
-        }
-      : { ok: true, json }
+    const outputKey = own(context.newString('output'))
+    const result = evaluate(context, meter, own, source, view === null ? null : { call, viewText })
+    const output = memory.isExhausted() ? '' : context.getString(own(context.getProp(tools, outputKey)))
+    return { result, output: outputLines(output) }
   } finally {
     for (const handle of owned.reverse()) if (handle.alive) handle.dispose()
   }
+}
+
+/** Applies the limits again, because a script can replace the built-ins that `console` uses. */
+function outputLines(output: string): string[] {
+  return output
+    .split('\n', MAX_OUTPUT_LINES + 2)
+    .slice(0, -1)
+    .map((line, i) =>
+      i < MAX_OUTPUT_LINES
+        ? line.slice(0, MAX_OUTPUT_LINE_LENGTH)
+        : `(Only ${MAX_OUTPUT_LINES} lines of each call are shown.)`
+    )
+}
+
+/**
+ * Loads the script and calls `decide`.
+ * @param own registers a handle that the caller disposes
+ * @param input null to stop after loading
+ */
+function evaluate(
+  context: QuickJSContext,
+  meter: FuelMeter,
+  own: (handle: QuickJSHandle) => QuickJSHandle,
+  source: string,
+  input: { call: QuickJSHandle; viewText: QuickJSHandle } | null
+): ScriptRun['result'] {
+  const loaded = context.evalCode(source, 'script.js', { type: 'global', strict: true })
+  if (loaded.error) return failureOf(context, meter, own(loaded.error), 'syntax')
+  own(loaded.value)
+  const found = context.evalCode('decide', 'host.js')
+  if (found.error) {
+    found.error.dispose()
+    return { ok: false, code: 'no-decide', message: 'The script has no function “decide”.', line: null }
+  }
+  const decide = own(found.value)
+  if (context.typeof(decide) !== 'function')
+    return { ok: false, code: 'no-decide', message: '“decide” is not a function.', line: null }
+  if (input === null) return { ok: true, json: 'null' }
+  const called = context.callFunction(input.call, context.undefined, decide, input.viewText)
+  if (called.error) return failureOf(context, meter, own(called.error), 'threw')
+  const answer = own(called.value)
+  if (context.typeof(answer) !== 'string')
+    return {
+      ok: false,
+      code: 'bad-result',
+      message: '“decide” must return a value that can be converted to JSON.',
+      line: null
+    }
+  const json = context.getString(answer)
+  return json === ''
+    ? {
+        ok: false,
+        code: 'bad-result',
+        message: `The result of “decide” is longer than ${MAX_ANSWER_LENGTH} characters.`,
+        line: null
+      }
+    : { ok: true, json }
 }
 
 /**

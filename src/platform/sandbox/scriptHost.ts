@@ -66,8 +66,11 @@ export class ScriptHost implements ScriptRunner {
     readonly minTimeLimitMs = MIN_TIME_LIMIT_MS
   ) {}
 
-  /** Runs one call at a time. A call made while another is in progress fails with 'unavailable'. */
-  async run(source: string, view: ScriptView): Promise<ScriptRun> {
+  /**
+   * Runs one call at a time. A call made while another is in progress fails with 'unavailable'.
+   * @param view null to load the script without calling `decide`
+   */
+  async run(source: string, view: ScriptView | null): Promise<ScriptRun> {
     if (this.#settle !== null) return failedRun('unavailable', 'The sandbox is busy with another call.', 0)
     return new Promise(resolve => {
       this.#settle = run => {

@@ -10,7 +10,8 @@ import { warmUp } from './warmUp'
 export interface SandboxJob {
   id: number
   source: string
-  view: ScriptView
+  /** Null to load the script without calling it. */
+  view: ScriptView | null
 }
 
 /**

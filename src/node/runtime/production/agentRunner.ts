@@ -14,6 +14,8 @@ import { validateDecision, MAX_WEIGHT_SHIFT } from '../../../agent/script/decisi
 import type { Decision } from '../../../agent/script/decision'
 import type { ScriptFailure, ScriptRun, ScriptView } from '../../../agent/script/view'
 import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } from '../../../bridge/api'
+import { formatScriptMessage } from '../../../agent/script/message'
+import type { ScriptListener } from '../../../agent/script/message'
 import type { AgentRunView, DryRunRow, ScriptStatus } from '../../../bridge/views'
 import { equalBytes, toHex } from '../../../core/encoding/bytes'
 import type { BlockEntry } from '../../../core/chain/blockTree'
@@ -26,6 +28,7 @@ import { scriptView } from '../../production/scriptView'
 import { SocialAgent } from '../../social/socialAgent'
 import { nameOf } from '../../views/nodeViews'
 import { LiveAllySearch } from '../social/liveAllySearch'
+import { ScriptReporter } from './scriptReporter'
 
 /** The maximum length of a script in characters. The examples have about 2,000. */
 export const MAX_SCRIPT_LENGTH = 32_768
@@ -54,6 +57,7 @@ export interface AgentHost {
 interface RunningScript {
   source: string
   runner: ScriptRunner
+  reporter: ScriptReporter
   status: ScriptStatus
   memory: unknown
   /** The last height for which the script was called. */
@@ -90,9 +94,10 @@ export class AgentRunner {
   /**
    * Starts a program. It is validated first, so an invalid program changes nothing. An empty
    * program restores the default.
+   * @param listener receives the script's output and errors, which also go to the node's log
    * @returns the first height to which the program applies
    */
-  async run({ toml, script }: AgentProgram): Promise<ApiResult<{ fromHeight: number }>> {
+  async run({ toml, script }: AgentProgram, listener?: ScriptListener): Promise<ApiResult<{ fromHeight: number }>> {
     const checked = checkProgram(toml, script, this.host.openScripts !== null)
     if (!checked.ok) return checked
     const runner = script === null ? null : await this.host.openScripts!().catch(() => null)
@@ -108,6 +113,10 @@ export class AgentRunner {
       this.#running = {
         source: script,
         runner,
+        reporter: new ScriptReporter(message => {
+          this.host.log(formatScriptMessage('Script', message))
+          listener?.(message)
+        }),
         status: initialStatus(checked.value),
         memory: null,
         lastAskedHeight: 0,
@@ -173,7 +182,7 @@ export class AgentRunner {
     const decision = this.#recordRun(running, run, view.height)
     this.host.input({ type: 'decide', height: view.height, decision })
     if (decision !== null) {
-      await this.#submitTransfers(running, decision)
+      await this.#submitTransfers(running, decision, view.height)
       await this.#submitSocial(running, decision, view.height)
     }
     this.follow()
@@ -203,7 +212,11 @@ export class AgentRunner {
     const checkedRun = checkScriptRun(run, core, status.spendLimit - status.spent, core.production.config)
     running.status = { ...status, fuelMilli, memoryBytes, wallMs, lastHeight: height, problem: checkedRun.problem }
     running.social = checkedRun.decision !== null && checkedRun.decision.social !== null
+    running.reporter.output(height, run.output ?? [])
+    if (checkedRun.problem !== null)
+      running.reporter.error(height, checkedRun.problem, run.result.ok ? null : run.result.line)
     if (checkedRun.decision !== null) {
+      running.reporter.note(height, checkedRun.decision.note)
       running.strikes = 0
       running.memory = checkedRun.decision.memory === null ? null : JSON.parse(checkedRun.decision.memory)
       running.status.decisions++
@@ -212,14 +225,15 @@ export class AgentRunner {
     }
     running.status.failures++
     running.strikes = checkedRun.code !== null && STRIKE_FAILURES.includes(checkedRun.code) ? running.strikes + 1 : 0
-    if (running.strikes >= MAX_STRIKES) this.#disableScript(running)
+    if (running.strikes >= MAX_STRIKES) this.#disableScript(running, height)
     return null
   }
 
-  #disableScript(running: RunningScript): void {
+  #disableScript(running: RunningScript, height: number): void {
     running.status.state = 'stopped'
     running.runner.stop()
-    this.host.log(
+    running.reporter.stopped(
+      height,
       `The script was stopped after ${MAX_STRIKES} calls in a row exceeded its time or memory limit. The agent now uses only its configuration.`
     )
   }
@@ -228,14 +242,14 @@ export class AgentRunner {
    * Submits the script's transfers in the same way as a user's. A transfer that the node rejects
    * does not count towards the limit on what the script may spend.
    */
-  async #submitTransfers(running: RunningScript, { transfers }: Decision): Promise<void> {
+  async #submitTransfers(running: RunningScript, { transfers }: Decision, height: number): Promise<void> {
     for (const { to, amount } of transfers) {
       if (running.status.spent + amount > running.status.spendLimit) return
       running.status.spent += amount
       const sent = await this.host.submit({ kind: 'transfer', to, amount: String(amount) })
       if (sent.ok) continue
       running.status.spent -= amount
-      running.status.problem = `A transfer was rejected: ${sent.message}`
+      reportRejection(running, height, `A transfer was rejected: ${sent.message}`)
     }
   }
 
@@ -271,7 +285,11 @@ export class AgentRunner {
     for (const intent of intents) {
       const sent = await this.host.submit(intent)
       if (!sent.ok)
-        running.status.problem = `${SOCIAL_INTENT_LABELS[intent.kind] ?? 'A request'} was rejected: ${sent.message}`
+        reportRejection(
+          running,
+          height,
+          `${SOCIAL_INTENT_LABELS[intent.kind] ?? 'A request'} was rejected: ${sent.message}`
+        )
     }
   }
 
@@ -336,6 +354,11 @@ export class AgentRunner {
       script: this.#running === null ? null : { ...this.#running.status }
     }
   }
+}
+
+function reportRejection(running: RunningScript, height: number, problem: string): void {
+  running.status.problem = problem
+  running.reporter.error(height, problem, null)
 }
 
 interface CheckedRun {

@@ -1,5 +1,6 @@
 /** The interface through which the page runs and inspects the agent of a live node. */
 import type { AgentProgram } from '../../../agent/config/config'
+import type { ScriptListener } from '../../../agent/script/message'
 import type { Failure, Result } from '../../../bridge/api'
 import type { AgentRunView, DryRunRow } from '../../../bridge/views'
 import { OfferResponder } from '../social/offerResponder'
@@ -27,8 +28,8 @@ export class OwnAgent {
   }
 
   /** Applies a program from the next block, without restarting the node. */
-  async run(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
-    return this.#ensureRunner()?.run(program) ?? STOPPED
+  async run(program: AgentProgram, listener?: ScriptListener): Promise<Result<{ fromHeight: number }>> {
+    return this.#ensureRunner()?.run(program, listener) ?? STOPPED
   }
 
   async dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>> {
