@@ -27,7 +27,10 @@ export function parseSettingsJson(text: string, file: string): Map<string, unkno
     throw new StartError(`${file} is not valid JSON: ${describeMistake(peek(), expected, line)}.`)
   }
   if (tokens.length === 0) throw new StartError(`${file} is empty. Run "quorumble mine --help" for the settings.`)
-  if (!take('{')) throw new StartError(`${file} must contain one JSON object with the miner's settings.`)
+  if (!take('{'))
+    throw new StartError(
+      `${file} must contain one JSON object with the miner's settings, but it does not start with {.`
+    )
   const settings = new Map<string, unknown>()
   while (!take('}')) {
     const name = isString(peek()) ? stringOf(peek()) : fail('a name')

@@ -1,5 +1,6 @@
 /** Validates the options and arguments that a script passes to a testnet. */
 import { inspect } from 'node:util'
+import { expandHome } from '../../src/platform/server/homePath'
 import { badOption } from './testnetError'
 import type { TestnetOptions } from './types'
 
@@ -58,7 +59,7 @@ const READERS: { [K in keyof TestnetOptions]-?: (value: unknown, name: string) =
   mode: readText,
   parameters: (value, name) => ({ ...(readObject(value, name) as Record<string, number>) }),
   recovery: (value, name) => (typeof value === 'boolean' ? value : refuse(name, 'true or false', value)),
-  data: readText,
+  data: (value, name) => expandHome(readText(value, name)),
   host: readText,
   port: (value, name) => readInteger(value, name, 0, MAX_PORT),
   timeoutMs: readTimeout
