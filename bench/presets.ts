@@ -6,7 +6,6 @@
  * section for the simulation and one for the tabs, and a run rewrites only its own.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { parseArgs } from 'node:util'
 import { PRESETS } from '../src/agent/config/presets'
 import { parseConfig } from '../src/agent/config/toml'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
@@ -15,6 +14,7 @@ import { PRESET_ROOM, runPresets } from '../src/sim/workloads/presetRoom'
 import type { PresetStats } from '../src/sim/workloads/presetRoom'
 import { runPresetTabs } from './presetTabs'
 import type { TabStats } from './presetTabs'
+import { parseFlags } from '../scripts/build/parseFlags.mjs'
 
 const FILE = new URL('../docs/PRESETS.md', import.meta.url)
 const JSON_FILE = new URL('../src/app/features/agent/presetMetrics.json', import.meta.url)
@@ -132,7 +132,7 @@ ${renderTable(
 /** The number of final blocks that each preset must reach in the tabs. */
 const BLOCKS_IN_TABS = 20
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: { write: { type: 'boolean', default: false }, tabs: { type: 'boolean', default: false } }
 })
 const { text, json } = values.tabs ? await runInTabs() : runSimulated()

@@ -3,10 +3,10 @@
  * the page, or writes it to docs/API.md with `--write`.
  */
 import { writeFileSync } from 'node:fs'
-import { parseArgs } from 'node:util'
 import { collectApiExamples, renderApiPage } from './apiPage'
+import { parseFlags } from '../build/parseFlags.mjs'
 
-const { values } = parseArgs({ options: { write: { type: 'boolean', default: false } } })
+const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 const page = await renderApiPage(await collectApiExamples())
 if (values.write) writeFileSync(new URL('../../docs/API.md', import.meta.url), page)
 else console.log(page)

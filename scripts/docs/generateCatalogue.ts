@@ -8,14 +8,14 @@
  */
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { parseArgs } from 'node:util'
 import { buildCatalogue } from './catalogue/buildCatalogue'
 import { buildExamples } from './catalogue/examples'
 import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue'
 import { renderLimitsPage } from './limitsPage'
+import { parseFlags } from '../build/parseFlags.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const { values } = parseArgs({ options: { write: { type: 'boolean', default: false } } })
+const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 const catalogue = buildCatalogue(buildExamples())
 if (values.write) {
   writeFileSync(`${root}docs/MESSAGES.md`, renderMessagesPage(catalogue))

@@ -9,14 +9,14 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { parseArgs } from 'node:util'
 import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
 import type { FlawedRule } from '../../src/sim/flawedRules/flawedRule'
 import { FLAWED_RULES } from '../../src/sim/flawedRules/index'
 import { renderMarkdown, formatOutcome } from '../../src/sim/flawedRules/report'
 import type { RuleResults } from '../../src/sim/flawedRules/report'
+import { parseFlags } from '../build/parseFlags.mjs'
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: {
     only: { type: 'string' },
     seeds: { type: 'string', default: '8' },

@@ -1,11 +1,11 @@
 // @ts-check
 /** `npm run check` runs all static checks, two at a time. `--only <name>` runs a single check. */
-import { parseArgs } from 'node:util'
 import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { printTable, drainJobs } from '../build/runCommand.mjs'
+import { parseFlags } from '../build/parseFlags.mjs'
 
-const { values } = parseArgs({ options: { only: { type: 'string' } } })
+const { values } = parseFlags({ options: { only: { type: 'string' } } })
 if (values.only !== undefined && !CHECK_NAMES.includes(values.only)) {
   console.error(`Unknown check "${values.only}". Use one of: ${CHECK_NAMES.join(', ')}.`)
   process.exit(2)

@@ -4,12 +4,12 @@
  * Without `--deviations`, the search is exhaustive. `--mutant NAME` injects a deliberate bug and
  * prints the order of events that exposes the bug.
  */
-import { parseArgs } from 'node:util'
 import { explore, formatExploreReport } from '../../src/sim/modelChecker/explore'
 import type { ExploreOptions } from '../../src/sim/modelChecker/explore'
 import { EXPLORE_MUTANTS, ONE_HEIGHT } from '../../src/sim/modelChecker/exploreCases'
+import { parseFlags } from '../build/parseFlags.mjs'
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: {
     heights: { type: 'string', default: '1' },
     slots: { type: 'string', default: '1' },

@@ -8,10 +8,10 @@
  * The exit code is 1 after a torn write, a lost final block or a double vote, or if the time limit
  * ends the run early.
  */
-import { parseArgs } from 'node:util'
 import { KillHarness, type KillStats } from '../../e2e/support/killHarness'
+import { parseFlags } from '../build/parseFlags.mjs'
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: {
     renderers: { type: 'string', default: '200' },
     browsers: { type: 'string', default: '100' },
@@ -23,6 +23,12 @@ const { values } = parseArgs({
     seed: { type: 'string', default: '1' }
   }
 })
+
+for (const [name, text] of Object.entries(values)) {
+  if (/^\d+(\.\d+)?$/.test(text)) continue
+  console.error(`--${name} must be a number of at least 0 (got "${text}").`)
+  process.exit(2)
+}
 
 const deadline = Date.now() + Number(values.minutes) * 60_000
 const harness = await KillHarness.open(Number(values.seed))

@@ -12,7 +12,6 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { availableParallelism } from 'node:os'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { parseArgs } from 'node:util'
 import { build } from 'vite'
 import { FAMILIES } from '../../src/core/families/registry'
 import { RULES_VERSION, STATE_VERSION } from '../../src/core/state/version'
@@ -34,6 +33,7 @@ import {
   serialiseRun
 } from './longRunPlan'
 import type { Campaign, LongRun, Sample, SeedResult, Slice } from './longRunPlan'
+import { parseFlags } from '../build/parseFlags.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const RESULTS_PAGE = `${root}docs/FIGURES.md`
@@ -77,7 +77,7 @@ const MAX_SAMPLE_MINUTES = 10
  */
 const GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: {
     jobs: { type: 'string', default: String(availableParallelism()) },
     'max-minutes': { type: 'string' },

@@ -13,7 +13,6 @@
 import { copyFile, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { parseArgs } from 'node:util'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { launchBrowser } from '../../../e2e/support/chromium'
 import { joinTab, status, waitForStatus } from '../../../e2e/support/node'
@@ -25,6 +24,7 @@ import { waitFor } from '../../../e2e/support/wait'
 import { Camera } from './camera'
 import { captureLab } from './labScreenshots'
 import { encodeAnimation, recordFrames } from './animation'
+import { parseFlags } from '../../build/parseFlags.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const docsFolder = join(root, 'docs', 'screenshots')
@@ -403,14 +403,17 @@ async function updateDocumentedScreenshots(camera: Camera): Promise<void> {
  */
 async function drawingsIn(folder: string | undefined): Promise<string[]> {
   if (folder === undefined) return []
-  const names = await readdir(folder)
+  const names = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
+    console.error(`--drawings: the folder ${folder} cannot be read (${error.code}).`)
+    return process.exit(2)
+  })
   return names
     .filter(name => /\.(png|jpe?g|webp|svg)$/i.test(name))
     .toSorted()
     .map(name => resolve(folder, name))
 }
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: { moving: { type: 'boolean', default: false }, only: { type: 'string' }, drawings: { type: 'string' } }
 })
 const drawings = await drawingsIn(values.drawings)

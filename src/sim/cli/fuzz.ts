@@ -19,6 +19,7 @@ import { sampleOf } from '../../core/testing/sample'
 import { decodeMessage, encodeMessage, MESSAGES } from '../../core/encoding/wire'
 import type { MessageName } from '../../core/encoding/wire'
 import { Random } from '../engine/random'
+import { argumentErrorMessage } from './argumentErrors'
 
 /** Time limit for decoding one input. A peer could use a slower input to block the page. */
 const SLOW_MS = 10
@@ -274,14 +275,22 @@ function testInput(target: Target, bytes: Uint8Array): { problem: string | null;
     : best
 }
 
-const { values } = parseArgs({
-  options: {
-    inputs: { type: 'string', default: '100000' },
-    seed: { type: 'string', default: '1' },
-    only: { type: 'string' },
-    help: { type: 'boolean', default: false }
+const FLAGS = {
+  inputs: { type: 'string', default: '100000' },
+  seed: { type: 'string', default: '1' },
+  only: { type: 'string' },
+  help: { type: 'boolean', default: false }
+} as const
+
+function readFlags(): { inputs: string; seed: string; only?: string; help: boolean } {
+  try {
+    return parseArgs({ options: FLAGS }).values
+  } catch (error) {
+    return exitWithError(argumentErrorMessage(error as Error, Object.keys(FLAGS), 'npm run fuzz -- --help'))
   }
-})
+}
+
+const values = readFlags()
 
 function exitWithError(errorMessage: string): never {
   console.error(errorMessage)
