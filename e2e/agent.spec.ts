@@ -474,7 +474,7 @@ describe('several nodes in one tab', () => {
     await waitForNode(page)
   })
 
-  const testnet = () => page.getByRole('region', { name: 'Local testnet' })
+  const testnet = () => page.getByRole('region', { name: 'More nodes in your room' })
 
   async function stopExtraNode(): Promise<void> {
     const listed = testnet().locator('li')
@@ -489,7 +489,7 @@ describe('several nodes in one tab', () => {
 
   it('starts an extra node with its own identity, and keeps the first node running after the extra node stops', () =>
     report('extra node', async () => {
-      await page.evaluate(() => void (location.hash = '#/node'))
+      await page.evaluate(() => void (location.hash = '#/testnet'))
       const card = testnet()
       await card.getByRole('button', { name: 'Start another node in this tab' }).click()
       await card.locator('li[data-phase="live"]').waitFor()

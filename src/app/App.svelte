@@ -119,6 +119,10 @@
   $effect(() => {
     if (session.live && document.hidden) void session.setVisible(false)
   })
+  // The testnet's nodes run whichever screen is shown.
+  $effect(() => {
+    if (session.settings.isInTestnet) void LAZY_COMPONENTS.testnet().then(({ openTestnet }) => openTestnet(session))
+  })
   const divergence = $derived(
     session.tab.divergence ?? (session.live && session.settings.earlier !== null ? 'earlier' : null)
   )
@@ -328,6 +332,12 @@
   /* Hide the toast while a dialog is open, because the dialog displays the announcement itself. */
   :global(body:has(dialog[open])) .toast {
     visibility: hidden;
+  }
+  /* The navigation needs the room that the name would take. */
+  @media (min-width: 720px) and (max-width: 819px) {
+    .brand {
+      font-size: 0;
+    }
   }
   @media (max-width: 359px) {
     header {

@@ -12,7 +12,7 @@ import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
 import { isSavingData, registerOfflineWorker } from './offline/registration'
-import { createBootstrap } from './session/bootstrap'
+import { createBootstrap, NO_SERVER } from './session/bootstrap'
 import { declaredServer } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
 import { returningName } from './features/classroom/returnUrl'
@@ -45,9 +45,10 @@ async function findRunningClass(): Promise<string | null> {
 
 const storage = browserStorage()
 const settings = new Settings(storage, location.search, browserStorage('sessionStorage'))
+const askServer = createBootstrap(declaredServer(), location.protocol === 'https:')
 const session = new Session({
   backend: workerBackend,
-  bootstrap: createBootstrap(declaredServer(), location.protocol === 'https:'),
+  bootstrap: async keepWaiting => (settings.isInTestnet ? NO_SERVER : askServer(keepWaiting)),
   rtcWire: async () => openRtcWire(),
   page: {
     secureContext: isSecureContext,

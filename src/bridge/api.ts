@@ -16,6 +16,7 @@ import type { MemeDraft, MemeInspection, MemePage, MemeView } from './memes'
 import type { ArrivalHistory } from './arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceCommand } from './space'
+import type { CreatedTestnet } from './testnet'
 import type { BlockDetail, Checkpoint, DryRunRow, Hex, MiningStatus, Status, Update } from './views'
 
 /**
@@ -93,6 +94,10 @@ export interface StartOptions {
    * or null, the node takes the first identity that is not in use.
    */
   place?: string | null
+  /** Runs as this worker node of the browser's testnet, whose identity no tab takes otherwise. */
+  testnetWorker?: number
+  /** Peers whose traffic the node drops from the start, as after `NodeApi.cut`. */
+  cut?: string[]
   /** Runs as a new agent in memory and leaves this browser's storage untouched. */
   temporary?: boolean
   /** Set for an extra node, which has no user and therefore answers alliance offers itself. */
@@ -323,6 +328,13 @@ export interface NodeApi {
    * Running tabs are unaffected.
    */
   forgetNetwork(): Promise<Result<null>>
+  /**
+   * Creates a separate network of `size` validators and stores their keys in this browser. It needs
+   * no running node and starts none.
+   */
+  createTestnet(size: number): Promise<Result<CreatedTestnet>>
+  /** Deletes all that this browser stores for a testnet, once its nodes have stopped. */
+  eraseTestnet(networkId: Hex): Promise<Result<null>>
   /** Returns up to MAX_LOG_LINES recent log lines, oldest first. */
   log(): Promise<{ at: number; level: 'info' | 'warn' | 'error'; scope: string; text: string }[]>
   stop(): Promise<void>

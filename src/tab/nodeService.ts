@@ -25,6 +25,7 @@ import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../bridge/me
 import type { ArrivalHistory } from '../bridge/arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
 import type { SpaceView, SpaceCommand } from '../bridge/space'
+import type { CreatedTestnet } from '../bridge/testnet'
 import type { BlockDetail, DryRunRow, EventView, MiningStatus, Status, Update } from '../bridge/views'
 import type { NodeContents } from '../node/storage/nodeFile'
 import type { NodeRuntime } from '../node/runtime/nodeRuntime'
@@ -51,6 +52,7 @@ import type { KeyedStore, OpenedNode } from './openNode'
 import { removePlots } from './plots/openPlots'
 import { roomHistoryOf } from './roomHistory'
 import { failureOf, LockedKeyError, startFailureOf } from './startFailure'
+import { createTestnet, eraseTestnet } from './testnetStorage'
 
 type Listener = (update: Update) => void | Promise<void>
 
@@ -125,6 +127,7 @@ export class NodeService implements NodeApi {
         warn: message => this.#emitEvent(message, 'warning'),
         onLost: () => this.#onSlotLost()
       })
+      if (options.cut?.length) this.#node.runtime.cut(options.cut)
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
       for (const entry of this.#listeners.values()) entry.runtimeId = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
@@ -401,6 +404,17 @@ export class NodeService implements NodeApi {
   forgetNetwork(): Promise<Result<null>> {
     return catchAsFailure(async () => {
       await forgetOriginGenesis()
+      return { ok: true, value: null }
+    })
+  }
+
+  createTestnet(size: number): Promise<Result<CreatedTestnet>> {
+    return catchAsFailure(async () => ({ ok: true, value: await createTestnet(size) }))
+  }
+
+  eraseTestnet(networkId: string): Promise<Result<null>> {
+    return catchAsFailure(async () => {
+      await eraseTestnet(networkId)
       return { ok: true, value: null }
     })
   }

@@ -19,6 +19,7 @@ import { NodeRuntime } from '../node/runtime/nodeRuntime'
 import type { ArrivalLog } from '../node/views/arrivalLog'
 import { createNodeVerifier } from '../node/runtime/signatureVerifier'
 import { createBrowserNetwork } from '../platform/browser/createBrowserNetwork'
+import { reservedSlot } from '../platform/browser/identitySlots'
 import { clearPendingFounder, rememberNetwork } from '../platform/browser/originDb'
 import { createWebCryptoFastVerifier } from '../platform/crypto/webCryptoFast'
 import { systemClock } from '../platform/systemClock'
@@ -103,6 +104,7 @@ export async function openNode(
   const { store, slot } = await wait.for(
     openStore(networkId, missing, {
       own: options.place,
+      only: options.testnetWorker === undefined ? undefined : reservedSlot(options.testnetWorker),
       temporary: options.temporary,
       onLost,
       onWaiting: () => wait.warnBlockedByTab()

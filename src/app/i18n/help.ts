@@ -11,6 +11,7 @@ export const helpText = {
     ['1 … 9', 'Live, Chain, Node, Memes, Allies, Proofs, Turns, Agent, Learn'],
     ['0', 'practice room'],
     ['E', 'lab'],
+    ['T', 'testnet'],
     ['Space', 'pause or play the simulation'],
     ['J K', 'older or newer block, on a block’s page'],
     ['Esc', 'close the open dialog or panel']

@@ -1,14 +1,128 @@
-/** Text for the local testnet card, which runs additional nodes in this browser. */
+/** Text for the Testnet screen, which runs additional nodes in this browser. */
+const sideName = (side: 'a' | 'b') => side.toUpperCase()
+const needs = (needed: number) => `${needed} ${needed === 1 ? 'is' : 'are'} needed`
+const votesOf = (votes: number, total: number) => `${votes} of ${total} ${total === 1 ? 'vote' : 'votes'}`
+
 export const testnetText = {
-  note: 'Each additional tab in this browser is a new agent with its own key and its own copy of the chain. The tabs find each other with or without a server.',
+  heading: 'Testnet',
+  intro: 'Real nodes in this browser, each with its own key, database and vote.',
+  link: {
+    note: 'Start a network of real nodes that you can stop and partition, or add nodes to this room.',
+    open: 'Open the Testnet screen'
+  },
+  create: {
+    heading: 'Start a testnet',
+    note: 'A testnet is a separate network that needs no server. This tab becomes one of its validators, and the others run in the background. Stop them or split the network, and watch what happens to finality.',
+    size: 'Number of nodes',
+    tolerance: (size: number, needed: number) =>
+      `A block needs ${needed} of ${size} votes, so ${
+        size === needed ? 'every node must run' : `${size - needed} ${size - needed === 1 ? 'node' : 'nodes'} may fail`
+      }.`,
+    start: (size: number) => `Start ${size} nodes`,
+    leavesRoom: 'This tab leaves its room, and returns as the same agent when you leave the testnet.'
+  },
+  stored: {
+    heading: 'This browser has a testnet',
+    note: 'Its nodes run while at least one tab is in it. They keep their keys and chains in between.',
+    join: 'Join the testnet'
+  },
+  halfRemoved: {
+    heading: 'The testnet is not fully removed yet',
+    note: 'Some of its data is still stored. If this message stays, close the other tabs of this site and remove it again.'
+  },
+  busy: {
+    creating: 'Creating the keys and the genesis block…',
+    moving: 'Switching networks…',
+    removing: 'Stopping the nodes and deleting their data…'
+  },
+  failed: {
+    creating: (why: string) => `The testnet could not be created. ${why}`,
+    moving: (why: string) => `This tab could not switch networks. Reload the page and try again. ${why}`,
+    removing: (why: string) => `The testnet could not be removed. ${why}`
+  },
+  cannotStore: 'The browser does not let this site save settings. Allow site data or free some space, then try again.',
+  crashed: (why: string) => `The node crashed (${why}). Press Start to run it again.`,
+  agentFailed: (why: string) => `The agent could not be changed. Restart the node to try again. ${why}`,
+  summary: {
+    starting: 'Starting nodes:',
+    waiting: 'Waiting for the next final block:',
+    final: 'Blocks are becoming final:',
+    halted: 'No block can become final:',
+    conflict: 'The chain has forked:',
+    started: (running: number, total: number) => `${running} of ${total} running.`,
+    noneRunning: 'no node is running.',
+    votes: (votes: number, total: number, needed: number) => `${votesOf(votes, total)}; ${needs(needed)}.`,
+    tooFew: (votes: number, total: number, needed: number) =>
+      `only ${votesOf(votes, total)}; ${needs(needed)}. Start the missing validators.`,
+    oneSide: (side: 'a' | 'b', votes: number, total: number, needed: number) =>
+      `side ${sideName(side)} has ${votesOf(votes, total)}; ${needs(needed)}. The other side falls behind.`,
+    split: (a: number, b: number, total: number, needed: number) =>
+      `${votesOf(a, total)} on ${a === b ? 'each side' : `side A and ${b} on side B`}; ${needs(needed)}.`,
+    conflictAt: (height: number) => `two nodes have different final blocks at height ${height}.`
+  },
+  split: 'Split in half',
+  heal: 'Heal the partition',
+  add: 'Add a node',
+  addTab: 'Add a tab',
+  full: 'A testnet cannot run more background nodes. Add a tab to get another node.',
+  table: 'Nodes of the testnet',
+  columns: {
+    node: 'Node',
+    height: 'Height',
+    final: 'Final',
+    voting: 'Voting',
+    peers: 'Peers',
+    balance: 'Balance',
+    agent: 'Agent',
+    controls: 'Controls'
+  },
+  places: { thisTab: 'This tab', worker: 'Background', otherTab: 'Another tab' },
+  voting: {
+    yes: 'Yes',
+    from: (height: number) => `From #${height}`,
+    joining: 'Not yet',
+    light: 'No (light)',
+    starting: 'Starting…',
+    stopped: 'Stopped',
+    failed: 'Failed'
+  },
+  newNode: 'New node',
+  unknown: '–',
+  side: (side: 'a' | 'b') => `Side ${sideName(side)}`,
+  start: 'Start',
+  stop: 'Stop',
+  restart: 'Restart',
+  cutOff: 'Cut off',
+  moveTo: (side: 'a' | 'b') => `Move to ${sideName(side)}`,
+  actionOn: (action: string, name: string) => `${action}: ${name}`,
+  agentOf: (name: string) => `Agent of ${name}`,
+  defaultAgent: 'Default agent',
+  ownAgent: 'Edit your agent',
+  preset: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),
+  notes: (heartbeatTtl: number) => [
+    'A testnet has no recovery. Without enough votes, heights still rise for a while, but nothing becomes final until the validators are back.',
+    `While blocks become final, a node that is silent for ${heartbeatTtl} blocks is dropped from future validator sets. It rejoins when it returns.`,
+    'Keys, chains, stopped nodes and the partition survive a reload. Balances come from this tab’s chain, which the other screens show too.'
+  ],
+  leave: 'Leave the testnet',
+  remove: 'Remove the testnet',
+  confirm: {
+    heading: 'Remove the testnet?',
+    note: 'This stops its nodes in all tabs and deletes their keys and chains. Your agents in other rooms are kept.',
+    yes: 'Remove'
+  }
+}
+
+/** Text for the card that adds nodes to an ordinary room. */
+export const roomNodesText = {
+  heading: 'More nodes in your room',
+  note: 'You can also add nodes to the room that you take part in. Each additional tab is a new agent with its own key and its own copy of the chain.',
   open: 'Open another node in a new tab',
   add: 'Start another node in this tab',
-  addNote: 'Each extra node runs in its own background thread, so the others keep running if one crashes.',
+  addNote: 'These nodes run until you reload the tab. The room’s recovery may replace validators that stop.',
   full: 'This tab cannot run any more nodes. Open a new tab to add more.',
   starting: 'starting',
   failed: (why: string) => `stopped: ${why}`,
   runs: 'Agent',
-  default: 'default',
-  again: 'Start again',
-  stop: 'Stop'
+  again: 'Start again'
 }

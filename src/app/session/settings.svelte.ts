@@ -17,7 +17,20 @@ export interface Room {
    * node starts from genesis.
    */
   checkpoint?: Checkpoint | null
+  /** Set for this browser's testnet, which has nothing to do with the page's server. */
+  isTestnet?: true
 }
+
+/** Where a tab was before it joined the testnet. */
+interface PreviousRoom {
+  wasNode: boolean
+  room: Room | null
+  name: string | null
+  place: string | null
+}
+
+/** The key of the testnet's plan in `localStorage` (see features/testnet/testnetPlan.ts). */
+export const TESTNET_STORAGE_KEY = 'quorumble.testnet'
 
 interface Stored {
   theme: Theme
@@ -57,6 +70,7 @@ interface Stored {
    * identifies the one that this tab held when its node started.
    */
   place: string | null
+  beforeTestnet: PreviousRoom | null
 }
 
 const STORAGE_KEY = 'quorumble.settings'
@@ -73,13 +87,14 @@ const DEFAULTS: Stored = {
   shortcuts: true,
   announcements: true,
   guided: false,
-  place: null
+  place: null,
+  beforeTestnet: null
 }
 /**
  * Settings that belong to one tab. A reload restores them regardless of what other tabs have
  * changed, and a new tab starts with the values written last.
  */
-const PER_TAB_KEYS = ['wasNode', 'room', 'name', 'transports', 'role', 'place'] as const
+const PER_TAB_KEYS = ['wasNode', 'room', 'name', 'transports', 'role', 'place', 'beforeTestnet'] as const
 /** Settings that all tabs share. */
 const SHARED_KEYS = ['theme', 'shortcuts', 'announcements', 'guided'] as const
 
@@ -100,6 +115,7 @@ export class Settings {
   announcements = $state(DEFAULTS.announcements)
   guided = $state(DEFAULTS.guided)
   place: string | null = DEFAULTS.place
+  beforeTestnet = DEFAULTS.beforeTestnet
   readonly #storage: Storage | null
   readonly #tabStorage: Storage | null
 
@@ -129,6 +145,29 @@ export class Settings {
     Object.assign(this, changes)
     saveFields(this.#storage, STORAGE_KEY, { ...changes, place: undefined })
     saveFields(this.#tabStorage, STORAGE_KEY, pick(changes, PER_TAB_KEYS))
+  }
+
+  /** Whether this tab's room is the testnet, which it may also have joined through a room link. */
+  get isInTestnet(): boolean {
+    const { room } = this
+    return (
+      room !== null && (room.isTestnet ?? room.networkId === loadFields(this.#storage, TESTNET_STORAGE_KEY).networkId)
+    )
+  }
+
+  /** Records the tab's room and agent before the tab joins the testnet. */
+  rememberRoom(): void {
+    const { wasNode, room, name, place } = this
+    if (!this.isInTestnet) this.change({ beforeTestnet: { wasNode, room, name, place } })
+  }
+
+  /**
+   * Restores what `rememberRoom` recorded.
+   * @returns whether the tab was a node then
+   */
+  restoreRoom(): boolean {
+    this.change({ ...(this.beforeTestnet ?? { name: null }), beforeTestnet: null })
+    return this.wasNode
   }
 
   /**
@@ -163,8 +202,15 @@ function parseSettings(raw: Record<string, unknown>): Stored {
     shortcuts: flag('shortcuts'),
     announcements: flag('announcements'),
     guided: flag('guided'),
-    place: stringOrNull(raw.place)
+    place: stringOrNull(raw.place),
+    beforeTestnet: parsePreviousRoom(raw.beforeTestnet)
   }
+}
+
+function parsePreviousRoom(raw: unknown): PreviousRoom | null {
+  if (typeof raw !== 'object' || raw === null) return null
+  const { wasNode, room, name, place } = raw as Record<string, unknown>
+  return { wasNode: wasNode === true, room: parseRoom(room), name: stringOrNull(name), place: stringOrNull(place) }
 }
 
 const stringOrNull = (raw: unknown): string | null => (typeof raw === 'string' ? raw : null)
@@ -178,7 +224,8 @@ function parseRoom(raw: unknown): Room | null {
   if (typeof room?.networkId !== 'string' || !Array.isArray(room.relays)) return null
   // The checkpoint is not validated here. The node rejects an invalid checkpoint when it starts.
   const { networkId, relays, checkpoint = null } = room
-  return { networkId, relays: relays.filter(relay => typeof relay === 'string'), checkpoint }
+  const parsed = { networkId, relays: relays.filter(relay => typeof relay === 'string'), checkpoint }
+  return room.isTestnet === true ? { ...parsed, isTestnet: true } : parsed
 }
 
 /**

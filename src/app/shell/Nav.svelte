@@ -5,7 +5,7 @@
   import Avatar from '../ui/avatars/Avatar.svelte'
 
   /**
-   * The main navigation, with six entries. On a phone it is a bottom bar and "You" is in the
+   * The main navigation, with seven entries. On a phone it is a bottom bar and "You" is in the
    * header. In a wide window, all entries are in the header.
    */
   const { router, session } = useApp()
@@ -68,7 +68,7 @@
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  @media (max-width: 1099px) {
+  @media (max-width: 1219px) {
     a {
       padding: 0 var(--gap-3);
     }
@@ -76,7 +76,7 @@
       display: none;
     }
   }
-  @media (max-width: 859px) {
+  @media (max-width: 959px) {
     a {
       padding: 0 5px;
       font-size: 0.9375rem;
@@ -93,7 +93,7 @@
       padding-bottom: env(safe-area-inset-bottom);
     }
     li {
-      flex: 1 1 0;
+      flex: 1 1 auto;
       min-width: 0;
     }
     li a {

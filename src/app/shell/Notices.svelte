@@ -11,10 +11,12 @@
    * panel.
    */
   let hidesBanner = $state(false)
-  const { session } = useApp()
+  const { session, router } = useApp()
+  /** The Testnet screen has its own summary, and a banner that comes and goes would move its table. */
+  const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet)
   onMount(() => watchServerLink(session.tab))
 </script>
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->
-{#if !hidesBanner || serverLink.isIsolated}<ConditionBanner />{/if}
+{#if !hasOwnSummary && (!hidesBanner || serverLink.isIsolated)}<ConditionBanner />{/if}
 <StudentPanel bind:hidesBanner />

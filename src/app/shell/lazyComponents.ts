@@ -7,5 +7,6 @@ export const LAZY_COMPONENTS = {
   joinClassForm: () => import('../features/classroom/JoinClassForm.svelte'),
   classCodeForm: () => import('../features/classroom/ClassCodeForm.svelte'),
   nodeDialog: () => import('../features/live/NodeDialog.svelte'),
-  notices: () => import('./Notices.svelte')
+  notices: () => import('./Notices.svelte'),
+  testnet: () => import('../features/testnet/testnet.svelte')
 }

@@ -17,6 +17,7 @@ export type Route =
   | { screen: 'lab'; path: string; query: string }
   | { screen: 'block'; id: string }
   | { screen: 'node' }
+  | { screen: 'testnet' }
   /** The connection check, which needs no node. */
   | { screen: 'check' }
   /**
@@ -83,7 +84,7 @@ export function parseRoute(hash: string): Route {
     parts.length === 1
   )
     return { screen: parts[0] }
-  if (parts[0] === 'check' && parts.length === 1) return { screen: 'check' }
+  if ((parts[0] === 'check' || parts[0] === 'testnet') && parts.length === 1) return { screen: parts[0] }
   if (parts[0] === 'agent' && parts.length === 1) return { screen: 'agent', shared: null }
   if (parts[0] === 'agent' && parts[1] === 'shared' && parts.length === 3)
     return SHARED_AGENT_PATTERN.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')

@@ -20,6 +20,7 @@ export const SCREEN_LOADERS = {
   learn: () => import('../features/learn/LearnScreen.svelte'),
   lab: () => import('../features/lab/LabScreen.svelte'),
   experiment: () => import('../features/practice/PracticeScreen.svelte'),
+  testnet: () => import('../features/testnet/TestnetScreen.svelte'),
   room: () => import('../features/room/RoomScreen.svelte')
 }
 
@@ -33,7 +34,7 @@ interface NavLink {
 
 interface NavEntry {
   /** The name of the navigation entry, which is also the key of its label in `t.nav`. */
-  readonly name: 'live' | 'back' | 'make' | 'try' | 'learn' | 'you'
+  readonly name: 'live' | 'back' | 'make' | 'try' | 'testnet' | 'learn' | 'you'
   /** An SVG path on a 24 × 24 grid. */
   readonly icon: string
   /**
@@ -70,6 +71,11 @@ export const NAV_ENTRIES: readonly NavEntry[] = [
       { screen: 'lab', href: '#/lab', key: 'e' },
       { screen: 'experiment', href: '#/experiment', key: '0' }
     ]
+  },
+  {
+    name: 'testnet',
+    icon: 'M12 3a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5ZM5 15.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5ZM19 15.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5ZM10.8 7.7l-4.6 8.1M13.2 7.7l4.6 8.1M7.5 18h9',
+    links: [{ screen: 'testnet', href: '#/testnet', key: 't' }]
   },
   {
     name: 'learn',

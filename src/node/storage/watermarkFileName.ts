@@ -23,4 +23,7 @@ export function watermarkFileName(genesis: Uint8Array, identity: Identity): stri
   return `mark-${toHex(networkIdOf(decoded.value)).slice(0, NETWORK_ID_DIGITS)}-${agentIdText(identity)}`
 }
 
+/** Returns how the names of all watermark files of a network begin. */
+export const watermarkFilePrefix = (networkId: string): string => `mark-${networkId.slice(0, NETWORK_ID_DIGITS)}-`
+
 export const agentIdText = (identity: Identity): string => toHex(agentIdOf(publicKeyOf(identity.secretKey)))

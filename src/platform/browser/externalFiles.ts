@@ -172,6 +172,14 @@ export function opfsOwnerRecord(name: string, agentIdOf: (identity: Identity) =>
   }
 }
 
+/** Removes the files whose names begin with `prefix`, except those that are still open. */
+export const removeExternalFiles = (prefix: string): Promise<void> =>
+  bestEffort(undefined, async root => {
+    const names: string[] = []
+    for await (const name of root.keys()) if (name.startsWith(prefix)) names.push(name)
+    await Promise.allSettled(names.map(name => root.removeEntry(name)))
+  })
+
 async function bestEffort<T>(fallback: T, work: (root: FileSystemDirectoryHandle) => Promise<T>): Promise<T> {
   try {
     const root = await opfsRoot()

@@ -2,7 +2,7 @@
  * Opens IndexedDB databases. There is no time limit: a slow or blocked database still holds the
  * user's key, so giving up on it would replace their identity.
  */
-import { openDB } from 'idb'
+import { deleteDB, openDB } from 'idb'
 import type { IDBPDatabase, IDBPTransaction, StoreNames } from 'idb'
 import { StoreError } from '../../node/ports'
 import { errorName, toStoreError } from './idbErrors'
@@ -83,3 +83,7 @@ export function abort(tx: { abort(): void }): void {
     // Already committed or aborted.
   }
 }
+
+/** @throws StoreError */
+export const deleteDatabase = (name: string): Promise<void> =>
+  deleteDB(name).catch((error: unknown) => Promise.reject(toStoreError(error)))

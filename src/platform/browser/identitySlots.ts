@@ -33,6 +33,12 @@ const MAX_PROBES = 8
  */
 const MAX_OWN_SLOT_PROBES = 100
 
+/** The pause between attempts to take a specific slot whose holder has not stopped yet. */
+const RETRY_MS = 300
+
+/** Returns a slot that no tab takes by itself, so that it stays free while its node is stopped. */
+export const reservedSlot = (index: number): number => MAX_SLOTS + index
+
 /** The stored identity (a key and its database) that this tab has reserved. */
 export interface HeldSlot {
   slot: number
@@ -49,6 +55,8 @@ export interface HeldSlot {
 export interface SlotRequest {
   /** The name of the slot that this tab had before a reload. It is tried first. */
   own?: string | null
+  /** Takes this slot and no other, and waits for its holder to release it. */
+  only?: number
   /**
    * Called when another tab has taken over this tab's leased identity, in which case the node must
    * stop. Never called with Web Locks.
@@ -67,7 +75,8 @@ export interface SlotRequest {
  * @throws StoreError 'unavailable' if all slots are held or an unresponsive tab holds the previous
  *   one, or any other code if a lease cannot be stored
  */
-export async function takeSlot(networkId: string, { own, onLost, onWaiting }: SlotRequest = {}): Promise<HeldSlot> {
+export async function takeSlot(networkId: string, request: SlotRequest = {}): Promise<HeldSlot> {
+  const { own, only, onLost, onWaiting } = request
   const names = Array.from({ length: MAX_SLOTS }, (_, slot) => databaseName(networkId, slot))
   const presence = new SlotPresence()
   const lost = (): void => {
@@ -76,10 +85,12 @@ export async function takeSlot(networkId: string, { own, onLost, onWaiting }: Sl
   }
   const lease = (await hasWebLocks()) ? null : new SlotLease(presence.token, lost)
 
+  const tryTake = (name: string) => (lease === null ? tryLock(name) : lease.tryTake(name))
+
   const acquire = async (name: string): Promise<(() => Promise<void>) | null> => {
     for (let probes = 0; probes < (name === own ? MAX_OWN_SLOT_PROBES : MAX_PROBES); probes++) {
       if (probes === MAX_PROBES) onWaiting?.()
-      const unlock = await (lease === null ? tryLock(name) : lease.tryTake(name))
+      const unlock = await tryTake(name)
       if (unlock !== null || (await presence.probe(name))) return unlock
     }
     if (name !== own) return null
@@ -89,16 +100,33 @@ export async function takeSlot(networkId: string, { own, onLost, onWaiting }: Sl
     )
   }
 
+  const waitFor = async (name: string): Promise<() => Promise<void>> => {
+    for (let attempts = 0; attempts < MAX_OWN_SLOT_PROBES; attempts++) {
+      const unlock = await tryTake(name)
+      if (unlock !== null) return unlock
+      await new Promise(resolve => setTimeout(resolve, RETRY_MS))
+    }
+    throw new StoreError(
+      'unavailable',
+      'Another tab of this site still runs this node. Close that tab, then try again.'
+    )
+  }
+
+  const hold = (slot: number, unlock: () => Promise<void>): HeldSlot => {
+    const name = databaseName(networkId, slot)
+    presence.hold(name)
+    const release = async (): Promise<void> => {
+      presence.close()
+      await unlock()
+    }
+    return { slot, name, by: lease === null ? 'lock' : 'lease', release }
+  }
+
   try {
+    if (only !== undefined) return hold(only, await waitFor(databaseName(networkId, only)))
     for (const name of names.toSorted((a, b) => Number(b === own) - Number(a === own))) {
       const unlock = await acquire(name)
-      if (unlock === null) continue
-      presence.hold(name)
-      const release = async (): Promise<void> => {
-        presence.close()
-        await unlock()
-      }
-      return { slot: names.indexOf(name), name, by: lease === null ? 'lock' : 'lease', release }
+      if (unlock !== null) return hold(names.indexOf(name), unlock)
     }
     throw new StoreError(
       'unavailable',

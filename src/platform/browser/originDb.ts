@@ -139,6 +139,11 @@ export function rememberNetwork(networkId: string, genesis: Uint8Array, now: num
   })
 }
 
+/** Removes a network from the list of known networks. */
+export function forgetKnownNetwork(networkId: string): Promise<void> {
+  return withOriginDatabase(db => db.delete('networks', networkId))
+}
+
 /** Returns the most recently joined network, or null if this browser has joined none. */
 export function lastNetwork(): Promise<KnownNetwork | null> {
   return withOriginDatabase(async db => {

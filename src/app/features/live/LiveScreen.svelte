@@ -37,7 +37,8 @@
         <Headline {nodes} />
       </h1>
       <RecentEventList {nodes} />
-      {#if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p
+      {#if session.settings.isInTestnet}<p><a href="#/testnet">{t.now.inTestnet}</a></p>
+      {:else if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p
           class="muted"
         >
           {t.start.noServer}
@@ -67,6 +68,7 @@
 {:else}
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>
+    <a href="#/testnet">{t.now.testnet}</a>
     {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}
         >{t.now.guide}</a
       >{/if}

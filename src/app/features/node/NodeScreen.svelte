@@ -15,7 +15,7 @@
   import RoleCard from './RoleCard.svelte'
   import RoomCard from './RoomCard.svelte'
   import StorageCard from './StorageCard.svelte'
-  import TestnetCard from './TestnetCard.svelte'
+  import TestnetLinkCard from './TestnetLinkCard.svelte'
   import TransferCard from './TransferCard.svelte'
   import TransportsCard from './TransportsCard.svelte'
   import '../../ui/cards.css'
@@ -30,8 +30,8 @@
 {#if session.live}
   <div class="cards spaced" style:--second="1.15fr">
     <div class="column">
-      <IdentityCard /><RoleCard /><MembershipCard /><TransferCard />{#if usesDeposits}<DepositCard />{/if}<TestnetCard
-      />
+      <IdentityCard /><RoleCard /><MembershipCard /><TransferCard />{#if usesDeposits}<DepositCard
+        />{/if}<TestnetLinkCard />
     </div>
     <div class="column"><RoomCard /><PeersCard /><TransportsCard /><StorageCard /></div>
     <div class="column wide"><MissingFeaturesCard /><HealthCard /><LogCard /><StopOrEraseCard /></div>
@@ -39,7 +39,7 @@
 {:else}
   <p>{nodeText.notYet}</p>
   <div class="start"><JoinPanel /></div>
-  <div class="cards spaced"><div class="column wide"><RoleCard /><TransportsCard /><TestnetCard /></div></div>
+  <div class="cards spaced"><div class="column wide"><RoleCard /><TransportsCard /><TestnetLinkCard /></div></div>
   <p>
     <button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog"
       >{storageText.importNode}</button

@@ -183,14 +183,14 @@ export class TabNode implements NodeClient {
 
   /**
    * The node's current or future role. Unless the user has chosen one, a phone is a full node in a
-   * class, whose experiments need its vote, and a light node elsewhere.
+   * class or a testnet, which need its vote, and a light node elsewhere.
    */
   get role(): 'light' | 'full' {
     const { isSmallDevice, settings } = this.#environment
     // A network that exists only in this browser has no id until its node runs.
     const networkId = settings.room?.networkId ?? this.server?.networkId ?? this.#classNetworkId
     const isInClass = this.#classNetworkId !== null && this.#classNetworkId === networkId
-    return settings.role ?? (isSmallDevice && !isInClass ? 'light' : 'full')
+    return settings.role ?? (isSmallDevice && !isInClass && !settings.isInTestnet ? 'light' : 'full')
   }
 
   /**

@@ -3,12 +3,13 @@
   import { messageOf } from '../../../bridge/errorMessage'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
-  import { testnetText } from '../../i18n/testnet'
+  import { roomNodesText, testnetText } from '../../i18n/testnet'
   import { useApp } from '../../shell/appContext'
   import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { fetchPresetProgram } from './presetProgram'
 
-  /** Lets the user run additional nodes, either in this tab or in new tabs. */
+  /** Adds nodes to this tab's ordinary room, either in this tab or in new tabs. */
   const { session, announcer } = useApp()
   /**
    * A plain link is used instead of `window.open`, so that keyboard, middle click and long press
@@ -17,7 +18,6 @@
   const href = `${location.pathname}${location.search}#/`
   const extras = (session.tab.extras ??= new ExtraNodes(session.backend))
   const nodes = $derived(extras.list)
-  const capitalise = (word: string) => word.slice(0, 1).toUpperCase() + word.slice(1)
 
   function add() {
     const options = session.tab.extraNodeOptions
@@ -35,19 +35,17 @@
 
   async function runPreset(node: ExtraNode, name: PresetName) {
     try {
-      const response = await fetch(new URL(`agents/${name}.toml`, document.baseURI))
-      if (!response.ok) throw new Error(t.fileFailed(`${name}.toml`, response.status))
-      const result = await extras.run(node, { toml: await response.text(), script: null }, name)
+      const result = await extras.run(node, await fetchPresetProgram(name), name)
       if (!result.ok) announcer.announceNow(result.message)
     } catch (error) {
-      announcer.announceNow(nodeText.failed(testnetText.runs, messageOf(error)))
+      announcer.announceNow(nodeText.failed(roomNodesText.runs, messageOf(error)))
     }
   }
 </script>
 
-<section class="card" aria-label={nodeText.sections.testnet}>
-  <h2>{nodeText.sections.testnet}</h2>
-  <p>{testnetText.note}</p>
+<section class="card" aria-label={roomNodesText.heading}>
+  <h2>{roomNodesText.heading}</h2>
+  <p>{roomNodesText.note}</p>
   {#if nodes.length > 0}
     <ul class="stack">
       {#each nodes as node (node.id)}
@@ -55,10 +53,10 @@
         <li data-phase={node.phase}>
           {#if status}<Avatar publicKey={status.publicKey} />{/if}
           <span class="who">
-            <strong>{status?.name ?? testnetText.starting}</strong>
+            <strong>{status?.name ?? roomNodesText.starting}</strong>
             <span class={{ small: true, muted: node.phase !== 'failed', bad: node.phase === 'failed' }}>
               {node.phase === 'failed'
-                ? testnetText.failed(node.failure)
+                ? roomNodesText.failed(node.failure)
                 : status
                   ? `${t.statusBar.height(status.height)} · ${t.statusBar.final(status.finalHeight)}`
                   : ''}
@@ -66,15 +64,15 @@
           </span>
           {#if node.phase === 'live'}
             <label class="small"
-              ><span class="visually-hidden">{testnetText.runs}</span>
+              ><span class="visually-hidden">{roomNodesText.runs}</span>
               <select value={node.label} onchange={event => runPreset(node, event.currentTarget.value as PresetName)}>
-                <option value="" disabled={node.label !== ''}>{testnetText.default}</option>
-                {#each PRESETS as name (name)}<option value={name}>{capitalise(name)}</option>{/each}
+                <option value="" disabled={node.label !== ''}>{testnetText.defaultAgent}</option>
+                {#each PRESETS as name (name)}<option value={name}>{testnetText.preset(name)}</option>{/each}
               </select></label
             >
           {/if}
           {#if node.phase === 'failed'}
-            <button class="button" type="button" onclick={() => restartNode(node)}>{testnetText.again}</button>
+            <button class="button" type="button" onclick={() => restartNode(node)}>{roomNodesText.again}</button>
           {/if}
           <button
             class="button"
@@ -89,13 +87,13 @@
   <div class="actions">
     {#if session.live}
       <button class="button" type="button" disabled={nodes.length >= MAX_EXTRA_NODES} onclick={add}
-        >+ {testnetText.add}</button
+        >+ {roomNodesText.add}</button
       >
     {/if}
-    <a class="button" {href} target="_blank" rel="noopener">{testnetText.open} ↗</a>
+    <a class="button" {href} target="_blank" rel="noopener">{roomNodesText.open} ↗</a>
   </div>
   {#if session.live}<p class="muted small">
-      {nodes.length >= MAX_EXTRA_NODES ? testnetText.full : testnetText.addNote}
+      {nodes.length >= MAX_EXTRA_NODES ? roomNodesText.full : roomNodesText.addNote}
     </p>{/if}
 </section>
 

@@ -1,0 +1,154 @@
+/** Tests the Testnet screen: starting nodes, faults, a reload, a second tab and removal. */
+import type { Page } from 'playwright-core'
+import { describe, expect, it } from 'vitest'
+import { audit } from './support/axe'
+import { sharedBrowser } from './support/chromium'
+import { hashAt, joinTab, status, waitForStatus } from './support/node'
+import { openPage } from './support/page'
+import { withReport } from './support/report'
+import { startServer } from './support/server'
+import { waitFor } from './support/wait'
+import { withoutServer } from './support/withoutServer'
+
+const SOON_MS = 30_000
+const FINAL = /^Blocks are becoming final/
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const column = (page: Page, selector: string) => page.locator(`tbody ${selector}`).allInnerTexts()
+const finalHeights = async (page: Page) => (await column(page, '.final')).map(Number)
+const nodeWorkers = (page: Page) => page.workers().filter(worker => worker.url().includes('node.worker')).length
+
+const waitForSummary = (page: Page, expected: RegExp) =>
+  waitFor(
+    `the summary ${expected}`,
+    () => page.locator('[data-finality]').innerText(),
+    text => expected.test(text),
+    SOON_MS
+  )
+
+const waitForColumn = (page: Page, selector: string, expected: RegExp) =>
+  waitFor(
+    `${expected} in ${selector}`,
+    () => column(page, selector),
+    cells => expected.test(cells.join()),
+    SOON_MS
+  )
+
+const waitForAllBeyond = (page: Page, height: number) =>
+  waitFor(
+    `all nodes to finalise beyond ${height}`,
+    () => finalHeights(page),
+    all => all.length > 0 && all.every(each => each > height),
+    SOON_MS
+  )
+
+async function startTestnet(page: Page): Promise<void> {
+  await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Testnet' }).click()
+  await press(page, 'Start 4 nodes')
+  await waitForSummary(page, /^Blocks are becoming final: 4 of 4 votes; 3 are needed/)
+}
+
+async function removeTestnet(page: Page): Promise<void> {
+  await press(page, 'Remove the testnet')
+  await press(page, 'Remove')
+  await page.getByRole('button', { name: 'Start 4 nodes' }).waitFor()
+}
+
+/** The names of this origin's databases, files and locks. */
+const storedNames = (page: Page) =>
+  page.evaluate(async () => {
+    const names = [...(await indexedDB.databases()), ...((await navigator.locks.query()).held ?? [])].map(
+      ({ name }) => name ?? ''
+    )
+    for await (const name of (await navigator.storage.getDirectory()).keys()) names.push(name)
+    return names
+  })
+
+describe('the Testnet screen', () => {
+  const visit = withoutServer()
+
+  it('runs validators that can be partitioned and stopped, survive a reload, move to another tab and leave nothing behind', () =>
+    visit('testnet', async ({ url, context, pages }) => {
+      const page = await openPage(context, url)
+      pages.push(page)
+      await startTestnet(page)
+      await waitForColumn(page, '.voting', /^Yes,Yes,Yes,Yes$/)
+      await waitForColumn(page, '.peers', /^3,3,3,3$/)
+      const names = await column(page, 'strong')
+      const { networkId, agentId } = await status(page)
+
+      await press(page, 'Split in half')
+      await waitForSummary(page, /^No block can become final: 2 of 4 votes on each side; 3 are needed/)
+      await waitForStatus(page, 'a stall', each => each.reasonCode === 'no-quorum', SOON_MS)
+      const halted = await status(page)
+      const haltedAt = Math.max(...(await finalHeights(page)))
+
+      await page.reload()
+      await waitForSummary(page, /2 of 4 votes on each side/)
+      await waitForColumn(page, '.peers', /^1,1,1,1$/)
+      expect(await column(page, 'strong')).toEqual(names)
+      expect((await status(page)).agentId).toBe(agentId)
+      await waitForStatus(page, 'tentative blocks', each => each.height > haltedAt + 1, SOON_MS)
+      expect(Math.max(...(await finalHeights(page))), 'the partition must outlast a reload').toBe(haltedAt)
+
+      await press(page, 'Heal the partition')
+      await waitForAllBeyond(page, haltedAt + 1)
+      await waitForSummary(page, FINAL)
+      expect(await hashAt(page, halted.finalHeight)).toBe(halted.finalHash)
+
+      await press(page, `Stop: ${names[3]}`)
+      await waitForColumn(page, '.voting', /,Stopped$/)
+      const second = await openPage(context, `${url}#/testnet`)
+      pages.push(second)
+      await waitForColumn(second, '.voting', /^[^,]+,Yes,Yes,Stopped,[^,]+$/)
+      expect(names, 'a new tab must not take over a stopped node').not.toContain((await status(second)).name)
+      expect([nodeWorkers(page), nodeWorkers(second)]).toEqual([3, 1])
+
+      // The second tab takes the nodes over, and the first one still controls them.
+      await page.reload()
+      await waitForColumn(page, '.voting', /^[^,]+,Yes,Yes,Stopped,[^,]+$/)
+      await press(page, `Start: ${names[3]}`)
+      await waitForAllBeyond(page, (await status(second)).finalHeight)
+      expect([nodeWorkers(page), nodeWorkers(second)]).toEqual([1, 4])
+      expect((await column(page, 'strong')).slice(0, 4)).toEqual(names)
+
+      await removeTestnet(page)
+      expect((await storedNames(page)).filter(name => name.includes(networkId.slice(0, 12)))).toEqual([])
+      await second.getByRole('button', { name: 'Start 4 nodes' }).waitFor()
+      await waitFor(
+        'all node workers to end',
+        async () => nodeWorkers(page) + nodeWorkers(second),
+        count => count === 0,
+        SOON_MS
+      )
+    }))
+
+  it('keeps a testnet apart from the server’s room, and returns the tab to that room as the same agent', async () => {
+    const server = await startServer()
+    const context = await (await sharedBrowser()).newContext()
+    const run = async () => {
+      const page = await joinTab(context, server.url)
+      const before = await status(page)
+      await startTestnet(page)
+      const during = await status(page)
+      expect(during.networkId).not.toBe(before.networkId)
+      expect(during.peers.map(({ transport }) => transport)).toEqual(['tab', 'tab', 'tab'])
+      await press(page, `Cut off: ${during.name}`)
+      await waitForSummary(page, /side A has 3 of 4 votes/)
+      expect(await audit(page, 'Testnet')).toEqual([])
+      await removeTestnet(page)
+      await waitForStatus(
+        page,
+        'the same agent in the server’s room',
+        each => each.agentId === before.agentId && each.peers.length > 0,
+        SOON_MS
+      )
+    }
+    try {
+      await withReport('testnet with a server', () => context.pages(), server.output, run)
+    } finally {
+      await context.close()
+      await server.stop()
+    }
+  })
+})

@@ -1,0 +1,80 @@
+/**
+ * Describes how the user wants the testnet to be. The plan is stored in `localStorage`, so any tab
+ * can change it, every tab follows it, and it survives a reload.
+ */
+import { PRESETS, type PresetName } from '../../../agent/config/presets'
+import { MAX_TESTNET_WORKERS, type TestnetMember } from '../../../bridge/testnet'
+import type { Hex } from '../../../bridge/views'
+
+export interface WorkerPlan {
+  /** Null for a node that was added later and has not started yet. */
+  member: TestnetMember | null
+  isStopped: boolean
+  /** Raised to restart the node. */
+  restarts: number
+  /** Null runs the default agent. */
+  preset: PresetName | null
+}
+
+/** The peer ids on each side. A node that neither list names is on side A. */
+export interface Partition {
+  a: string[]
+  b: string[]
+}
+export type Side = keyof Partition
+
+export interface TestnetPlan {
+  networkId: Hex
+  workers: WorkerPlan[]
+  partition: Partition | null
+  /** Set until the data is erased, so that all tabs stop and an interrupted removal can resume. */
+  isRemoved: boolean
+}
+
+export const newWorkerPlan = (member: TestnetMember | null): WorkerPlan => ({
+  member,
+  isStopped: false,
+  restarts: 0,
+  preset: null
+})
+
+export const sideOf = (partition: Partition | null, peerId: string | undefined): Side =>
+  peerId !== undefined && partition?.b.includes(peerId) ? 'b' : 'a'
+
+/** Returns the peers whose traffic a node must drop. */
+export const peersToCut = (partition: Partition | null, peerId: string | undefined): string[] =>
+  partition?.[sideOf(partition, peerId) === 'a' ? 'b' : 'a'] ?? []
+
+/** Puts `b` on side B and all other nodes on side A. Returns null if a side would be empty. */
+export function partitionOf(all: readonly string[], b: readonly string[]): Partition | null {
+  const partition = { a: all.filter(id => !b.includes(id)), b: all.filter(id => b.includes(id)) }
+  return partition.a.length > 0 && partition.b.length > 0 ? partition : null
+}
+
+const fieldsOf = (raw: unknown): Record<string, unknown> => ({ ...(raw as object | null) })
+const stringsOf = (raw: unknown): string[] => (Array.isArray(raw) ? raw.filter(id => typeof id === 'string') : [])
+
+/** Validates a stored plan. Returns null if there is none or it names no network. */
+export function parsePlan(raw: unknown): TestnetPlan | null {
+  const { networkId, workers, partition, isRemoved } = fieldsOf(raw)
+  if (typeof networkId !== 'string' || !/^[0-9a-f]{64}$/.test(networkId)) return null
+  const b = stringsOf(fieldsOf(partition).b)
+  return {
+    networkId,
+    workers: Array.isArray(workers) ? workers.slice(0, MAX_TESTNET_WORKERS).map(parseWorker) : [],
+    partition: partitionOf([...stringsOf(fieldsOf(partition).a), ...b], b),
+    isRemoved: isRemoved === true
+  }
+}
+
+function parseWorker(raw: unknown): WorkerPlan {
+  const { member, isStopped, restarts, preset } = fieldsOf(raw)
+  const { name, publicKey, peerId } = fieldsOf(member)
+  const isMember = typeof name === 'string' && typeof publicKey === 'string' && typeof peerId === 'string'
+  return {
+    member: isMember ? { name, publicKey, peerId } : null,
+    isStopped: isStopped === true,
+    restarts: Number.isSafeInteger(restarts) ? (restarts as number) : 0,
+    preset: PRESETS.find(known => known === preset) ?? null
+  }
+}

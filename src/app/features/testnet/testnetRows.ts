@@ -1,0 +1,42 @@
+/** Combines the plan and the nodes' reports into the rows of the table. */
+import type { TestnetMember } from '../../../bridge/testnet'
+import type { NodeReport } from './nodeReports'
+import { sideOf, type Side, type TestnetPlan } from './testnetPlan'
+
+export interface NodeRow extends NodeReport {
+  key: string
+  place: 'thisTab' | 'worker' | 'otherTab'
+  /** Null until a new node has created its key. */
+  member: TestnetMember | null
+  side: Side
+  /** The number of connected peers on the node's side of the partition. */
+  peers: number
+}
+
+/** Lists this tab's node, then the worker nodes, then the nodes of the other tabs. */
+export function rowsOf(plan: TestnetPlan, own: NodeReport, others: readonly NodeReport[]): NodeRow[] {
+  const rowOf = (report: NodeReport, key: string, place: NodeRow['place'], planned: TestnetMember | null): NodeRow => {
+    const member = report.status ?? planned
+    const side = sideOf(plan.partition, member?.peerId)
+    const peers = report.status?.peers.filter(({ peerId }) => sideOf(plan.partition, peerId) === side).length ?? 0
+    return { ...report, key, place, member, side, peers }
+  }
+  const workers = plan.workers.map(({ isStopped, member }, worker) => {
+    // While the nodes move to another tab, both tabs may report them.
+    const reports = others.filter(report => report.worker === worker)
+    const report = reports.find(({ phase }) => phase === 'running') ?? reports[0]
+    const phase = isStopped ? 'stopped' : report === undefined || report.phase === 'stopped' ? 'starting' : report.phase
+    const current: NodeReport = { worker, phase, problem: report?.problem ?? null, status: report?.status ?? null }
+    return rowOf(current, `worker ${worker}`, 'worker', member)
+  })
+  // A tab that has reloaded may still be listed under its previous report.
+  const tabs = new Map(
+    others.flatMap(report => (report.worker === null && report.status ? [[report.status.peerId, report] as const] : []))
+  )
+  tabs.delete(own.status?.peerId ?? '')
+  return [
+    rowOf(own, 'this tab', 'thisTab', null),
+    ...workers,
+    ...[...tabs].map(([peerId, report]) => rowOf(report, peerId, 'otherTab', null))
+  ]
+}

@@ -1,0 +1,27 @@
+/** The types and limits of a browser testnet that the page and the node worker share. */
+import type { Hex } from './hex'
+
+/**
+ * The most nodes that a testnet runs in background workers. Each worker needs about 40 MB and
+ * verifies signatures separately.
+ */
+export const MAX_TESTNET_WORKERS = 7
+
+/** The number of blocks after which a silent testnet node drops out of future validator sets. */
+export const TESTNET_HEARTBEAT_TTL = 16
+
+export interface TestnetMember {
+  name: string
+  publicKey: Hex
+  peerId: string
+}
+
+/** A new testnet. The keys of its validators are already stored in this browser. */
+export interface CreatedTestnet {
+  networkId: Hex
+  /**
+   * The validators, except the one that the first tab to join becomes. An index in this list is a
+   * `StartOptions.testnetWorker`.
+   */
+  workers: TestnetMember[]
+}
