@@ -84,6 +84,7 @@ const SCREENS: Screen[] = [
   { name: 'agent-toml', reach: click(/^TOML$/), ready: '.editor' },
   { name: 'alliances', reach: '#/alliances', ready: 'main section' },
   { name: 'turns', reach: '#/miner', ready: 'main section' },
+  { name: 'testnet', reach: '#/testnet', ready: 'main section' },
   { name: 'node', reach: '#/node', ready: 'main section' },
   { name: 'class-wall', reach: (tab, room) => load(tab, room, 'wall', '#/class'), ready: '.projector h1' },
   {

@@ -237,6 +237,8 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await camera.take(page, 'block', 'main section')
   await goTo(page, '#/node')
   await camera.take(page, 'node', 'main section')
+  await goTo(page, '#/testnet')
+  await camera.take(page, 'testnet', 'main section')
   await goTo(page, '#/miner')
   await camera.take(page, 'turns', 'main section')
   await goTo(page, '#/alliances')

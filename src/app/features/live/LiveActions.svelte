@@ -27,7 +27,11 @@
   const isCut = $derived(isCutOff(node.peers))
   const practiceNodeCount = $derived(session.tab.extras?.list.length ?? 0)
   const offersPracticeNodes = $derived(
-    session.full && (isQuietRoom(nodes) || practiceNodeCount > 0) && practiceNodeCount < MAX_EXTRA_NODES && !isCut
+    session.full &&
+      !session.settings.isInTestnet &&
+      (isQuietRoom(nodes) || practiceNodeCount > 0) &&
+      practiceNodeCount < MAX_EXTRA_NODES &&
+      !isCut
   )
   const offer = $derived(
     node.social?.alliances.find(({ status, mine, signedByMe }) => status === 'offered' && mine && !signedByMe) ?? null

@@ -105,7 +105,7 @@ export class Membership {
     const peers = peersToCut(this.#plan.partition, view.status.peerId)
     if (peers.join() === (this.#ownCut?.api === api ? this.#ownCut.peers : '')) return
     this.#ownCut = { api, peers: peers.join() }
-    void this.session.tab.cut(peers)
+    void this.session.tab.query(node => node.cut(peers))
   }
 
   async #pollOwnNodes(): Promise<void> {

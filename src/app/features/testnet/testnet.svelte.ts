@@ -163,7 +163,14 @@ export class Testnet {
           onNewMember: (worker, member) => this.#changeWorker(worker, () => ({ member }))
         })
     }
+    this.#session.tab.cutHandler = plan && (peerIds => this.#cutFromThisTab(peerIds))
     if (plan !== null) this.#membership?.follow(plan)
+  }
+
+  /** Turns a cut from another screen or the console into a partition, so that the table shows it. */
+  #cutFromThisTab(peerIds: string[]): void {
+    const all = new Set([...this.#peerIds, ...this.#session.node.peers.map(({ peerId }) => peerId)])
+    this.#change(() => ({ partition: partitionOf([...all], peerIds) }))
   }
 
   async #enter({ networkId }: TestnetPlan): Promise<void> {

@@ -71,6 +71,8 @@ export class TabNode implements NodeClient {
   lastIntent = $state.raw<TransactionIntent | null>(null)
   /** The extra nodes in this tab. Null until a screen that starts them has loaded their code. */
   extras = $state.raw<ExtraNodes | null>(null)
+  /** Takes over `cut` while the tab is in the testnet, whose partition covers all its nodes. */
+  cutHandler: ((peerIds: string[]) => void) | null = null
   /** The progress or result of `rejoinAndResubmit`. It is kept until the user dismisses it. */
   resubmission = $state.raw<'running' | Result<ResubmissionReport> | null>(null)
   readonly live = $derived(this.phase === 'live')
@@ -164,6 +166,7 @@ export class TabNode implements NodeClient {
 
   /** Drops all traffic to and from these peers. An empty list heals the partition. */
   async cut(peerIds: string[]): Promise<void> {
+    if (this.cutHandler !== null) return this.cutHandler(peerIds)
     await this.query(api => api.cut(peerIds))
   }
 
