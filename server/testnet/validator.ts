@@ -1,10 +1,11 @@
 /** One validator of a testnet. It keeps its key and its store across crashes. */
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { createSigner } from '../../src/core/crypto/ed25519'
 import type { Signer } from '../../src/core/crypto/ed25519'
 import { toHex } from '../../src/core/encoding/bytes'
 import { peerIdOfPublicKey } from '../../src/node/peerIds'
-import { StoreError } from '../../src/node/ports'
+import { EMPTY_BATCH, StoreError } from '../../src/node/ports'
 import type { Identity, Network, NodeStore } from '../../src/node/ports'
 import { conflictingProposal } from '../../src/node/runtime/classroom/networkFaultInjector'
 import { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
@@ -26,6 +27,25 @@ import { withTwinProposals } from './networkWrappers'
 import { TestnetError } from './testnetError'
 import type { TestnetNode } from './types'
 
+/**
+ * The number of final blocks that a validator without a data folder retains. Every write copies
+ * the index of an in-memory store, so an unpruned one slows the chain down.
+ */
+export const TESTNET_MEMORY_BLOCKS = 2048
+/** Size limit of one validator's in-memory store. A node prunes further when it is full. */
+const MEMORY_BYTES = 128 * 1024 * 1024
+
+/**
+ * Yields to the event loop before each vote, as a disk does. A lone validator that cannot keep up
+ * with the block interval would otherwise run in microtasks for ever, and starve the process.
+ */
+class YieldingStore extends MemoryStore {
+  override async castVote(...vote: Parameters<NodeStore['castVote']>): ReturnType<NodeStore['castVote']> {
+    await setImmediate()
+    return super.castVote(...vote)
+  }
+}
+
 /** What the validators of one testnet share. */
 export interface ValidatorHost {
   plan: ChainPlan
@@ -45,7 +65,7 @@ export class Validator {
   runtime: NodeRuntime | null = null
   isEquivocating = false
   readonly #signer: Signer
-  readonly #memory = new MemoryDatabase()
+  readonly #memory = new MemoryDatabase(MEMORY_BYTES)
   #handle: RunningNode | null = null
   /** Serialises starts and crashes. It never rejects. */
   #changing: Promise<void> = Promise.resolve()
@@ -121,6 +141,9 @@ export class Validator {
       if (node === null || node.chain.tree.final.height === reportedHeight) return
       reportedHeight = node.chain.tree.final.height
       host.onFinal(this, node.chain)
+      const pruneBelow = reportedHeight - TESTNET_MEMORY_BLOCKS
+      // If this fails, the next block prunes instead.
+      if (folder === null && pruneBelow > 0) store.commit({ ...EMPTY_BATCH, pruneBelow }).catch(() => undefined)
     }
     try {
       await store.identity(() => identity)
@@ -157,7 +180,7 @@ export class Validator {
 
   async #openStore(): Promise<NodeStore> {
     const folder = this.#folder
-    if (folder === null) return new MemoryStore(this.#memory)
+    if (folder === null) return new YieldingStore(this.#memory)
     try {
       return await openLevelStore(
         storeDirectory(folder),
