@@ -8,6 +8,8 @@ import { join } from 'node:path'
 import { format } from 'prettier'
 import { ENDPOINTS } from '../../server/http/endpoints'
 import type { Endpoint } from '../../server/http/endpoints'
+import { ROOM_DIGITS } from '../../server/http/blockStream'
+import type { BlockDetail } from '../../src/bridge/views'
 import { newKey, signTransaction, startNode } from '../../server/library/library'
 import { openNode } from '../../server/node/openNode'
 import { readOptions } from '../../server/cli/options'
@@ -16,9 +18,11 @@ import { startServer } from '../../server/server'
 export interface ApiExample {
   endpoint: Endpoint
   status: number
-  /** The request as a shell command. */
-  command: string
-  /** The parsed JSON, or the raw text if the response is not JSON. */
+  /** The media type of the response. */
+  type: string
+  /** The request as a shell command, or null if it needs a value from the room or never ends. */
+  command: string | null
+  /** The parsed JSON of the body or of a stream's first event, or the raw text if it is not JSON. */
   body: unknown
 }
 
@@ -26,14 +30,18 @@ const PAGE_URL = 'http://127.0.0.1:8080'
 /** Strings longer than this are truncated in the examples. */
 const MAX_TEXT_LENGTH = 90
 const SHORT_HEX_LENGTH = 8
+const EVENTS = 'text/event-stream'
 const PAGE_WIDTH = 120
 
 /**
  * Starts a server and calls every endpoint once. To make the responses informative, an agent first
  * publishes a meme and offers an alliance, and a new key submits a transaction that was signed
  * offline.
+ * @param others further requests, whose responses follow those of the examples
  */
-export async function collectApiExamples(): Promise<ApiExample[]> {
+export async function collectApiExamples(
+  others: readonly [Endpoint['id'], path: string][] = []
+): Promise<ApiExample[]> {
   const root = await mkdtemp(join(tmpdir(), 'quorumble-api-'))
   const options = { ...readOptions(['--data', root, '--block-interval', '500'], {})!, port: 0 }
   const server = await startServer(options, openNode, join(root, 'no page'))
@@ -69,18 +77,25 @@ export async function collectApiExamples(): Promise<ApiExample[]> {
         }
       })
     ]
-    for (const result of await Promise.all(submissions)) if (!result.ok) throw new Error(result.message)
+    const ids = (await Promise.all(submissions)).map(result => {
+      if (!result.ok) throw new Error(result.message)
+      return result.value.id
+    })
     await peer.until(({ mempool, finalHeight }) => mempool === 0 && finalHeight > 6)
-    const request = async (endpoint: Endpoint): Promise<ApiExample> => {
-      const isPost = endpoint.method === 'POST'
+    const values: Record<string, string> = { '<key>': agent, '<id>': ids[0]! }
+    const request = async (endpoint: Endpoint, path = endpoint.example): Promise<ApiExample> => {
+      const isSubmission = endpoint.id === 'submitTransaction'
+      const body = isSubmission ? await signRegistration(networkId) : JSON.stringify({ teacher: server.secret })
       const response = await fetch(
-        url + endpoint.example,
-        isPost ? { method: 'POST', body: await signRegistration(networkId) } : {}
+        url + path.replace(/<.*>/, name => values[name]!),
+        endpoint.method === 'POST' ? { method: 'POST', body } : {}
       )
-      const text = await response.text()
-      const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
-      const command = `${isPost ? `node sign.mjs ${PAGE_URL} | curl --data @- ` : 'curl '}${PAGE_URL}${endpoint.example}`
-      return { endpoint, status: response.status, command, body: isJson ? JSON.parse(text) : text }
+      const type = response.headers.get('content-type')!.split(';')[0]!
+      const text = type === EVENTS ? await firstEventData(response) : await response.text()
+      const isRepeatable = !path.includes('<') && type !== EVENTS && endpoint.id !== 'sendClassMessage'
+      const curl = isSubmission ? `node sign.mjs ${PAGE_URL} | curl --data @-` : 'curl'
+      const command = isRepeatable ? `${curl} ${PAGE_URL}${path}` : null
+      return { endpoint, status: response.status, type, command, body: type === 'text/plain' ? text : JSON.parse(text) }
     }
     const mempoolEndpoints = ENDPOINTS.filter(({ path }) => path === '/api/transactions').sort((a, b) =>
       b.method.localeCompare(a.method)
@@ -93,12 +108,30 @@ export async function collectApiExamples(): Promise<ApiExample[]> {
       for (const endpoint of mempoolEndpoints) examples.push(await request(endpoint))
     } while ((examples.at(-1)!.body as { total: number }).total === 0)
     for (const endpoint of ENDPOINTS) if (!mempoolEndpoints.includes(endpoint)) examples.push(await request(endpoint))
-    return examples.sort((a, b) => ENDPOINTS.indexOf(a.endpoint) - ENDPOINTS.indexOf(b.endpoint))
+    examples.sort((a, b) => ENDPOINTS.indexOf(a.endpoint) - ENDPOINTS.indexOf(b.endpoint))
+    for (const [id, path] of others)
+      examples.push(
+        await request(
+          ENDPOINTS.find(endpoint => endpoint.id === id)!,
+          path
+        )
+      )
+    return examples
   } finally {
     await peer.stop()
     await server.stop()
     await rm(root, { recursive: true, force: true })
   }
+}
+
+/** Returns the data of a stream's first event, and closes the stream. */
+async function firstEventData(response: Response): Promise<string> {
+  let text = ''
+  for await (const part of response.body!.pipeThrough(new TextDecoderStream())) {
+    const data = /^data: (.*)\n\n/m.exec((text += part))?.[1]
+    if (data !== undefined) return data
+  }
+  throw new Error(`The stream ended without an event: ${text}`)
 }
 
 /** Signs a registration with a new key on every call. */
@@ -134,6 +167,18 @@ const renderResponse = async ({ body }: ApiExample): Promise<string> =>
         .join('\n')}\n…\n\`\`\``
     : `\`\`\`json\n${(await format(JSON.stringify(abbreviate(body)), { parser: 'json', printWidth: PAGE_WIDTH })).trim()}\n\`\`\``
 
+/** Some responses are left out, because they are long or repeat another section's. */
+export const showsResponse = ({ id }: Endpoint): boolean =>
+  !['getOpenApi', 'streamBlocks', 'sendClassMessage'].includes(id)
+
+function renderRequest({ endpoint, command, type, body }: ApiExample): string {
+  if (command !== null) return `\n\`\`\`sh\n${command}\n\`\`\`\n`
+  if (type !== EVENTS) return ''
+  const { height, hash, networkId } = body as BlockDetail
+  const event = `id: ${height}-${networkId.slice(0, ROOM_DIGITS)}\ndata: ${JSON.stringify(abbreviate({ hash, height })).slice(0, -1)},…}`
+  return `\n\`\`\`text\nGET ${endpoint.example}\n\n${event}\n\`\`\`\n`
+}
+
 /** Renders the heading and description that precede an endpoint's example. */
 export const renderEndpointIntro = ({ method, path, description }: Endpoint): string =>
   `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${description}\n`
@@ -142,18 +187,18 @@ export async function renderApiPage(examples: readonly ApiExample[]): Promise<st
   const sections: string[] = []
   for (const apiExample of examples)
     sections.push(
-      `${renderEndpointIntro(apiExample.endpoint)}\n\`\`\`sh\n${apiExample.command}\n\`\`\`\n\n${await renderResponse(apiExample)}\n`
+      `${renderEndpointIntro(apiExample.endpoint)}${renderRequest(apiExample)}${showsResponse(apiExample.endpoint) ? `\n${await renderResponse(apiExample)}\n` : ''}`
     )
   return `# HTTP API
 
-The server provides this API on the same port as the web page (see [SERVER](SERVER.md)). Every endpoint under \`/api\` returns JSON.
+The server provides this API on the same port as the web page (see [SERVER](SERVER.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. [\`openapi.json\`](openapi.json) describes the parameters, responses and error codes in OpenAPI 3.1.
 
 - **Cross-origin requests** are allowed (CORS, including preflights), because the API exposes only data that is already public in the room. The exceptions are \`/api/class\` and \`/api/class/past\`, which send no CORS headers.
-- **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do.
+- **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do. After a 503, try again.
 - **Lists** are \`{"items","total","next"}\`, with at most 100 items per page. If \`next\` is not null, request \`?after=<next>\` to get the next page.
 - **Amounts** are in thousandths of a unit.
 
-The examples come from a real server. Long values are shortened, and only the first item of each list is shown. Run \`npm run api -- --write\` to regenerate this page.
+The examples come from a real server. Long values are shortened, and only the first item of each list is shown. Run \`npm run api -- --write\` to regenerate this page and \`openapi.json\`.
 
 ${sections.join('\n')}`
 }

@@ -1,12 +1,17 @@
 /**
  * `npm run api [-- --write]` documents the HTTP API with the responses of a real server. It prints
- * the page, or writes it to docs/API.md with `--write`.
+ * the page, or with `--write` writes it to docs/API.md and the OpenAPI description to
+ * docs/openapi.json.
  */
 import { writeFileSync } from 'node:fs'
 import { collectApiExamples, renderApiPage } from './apiPage'
+import { buildOpenApi } from './openApi'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
+// The server that supplies the examples reads this file.
+if (values.write)
+  writeFileSync(new URL('../../docs/openapi.json', import.meta.url), `${JSON.stringify(buildOpenApi(), null, 2)}\n`)
 const page = await renderApiPage(await collectApiExamples())
 if (values.write) writeFileSync(new URL('../../docs/API.md', import.meta.url), page)
 else console.log(page)

@@ -7,7 +7,7 @@ import { isIP } from 'node:net'
 import { MAX_MESSAGE_LENGTH } from '../../src/node/runtime/classroom/classHost'
 import { parseJsonObject } from '../../src/node/runtime/classroom/classMessages'
 import { readRequestBody } from './requestBody'
-import type { ApiError } from './responses'
+import type { ApiError } from './apiTypes'
 
 /** Also accepts underscores, which Windows allows in the name of a computer. */
 const HOST_HEADER = /^(?:\[([\da-f:.]{2,45})\]|([\w.-]{1,254}))(?::\d+)?$/i

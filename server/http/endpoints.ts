@@ -1,18 +1,62 @@
 /**
- * Describes the HTTP endpoints. docs/API.md is generated from this table, and a test sends each
- * example to a real server.
+ * The route table. The server routes requests by it, and docs/API.md and docs/openapi.json are
+ * generated from it. A test sends each example to a real server.
  */
 import type { ListName } from '../../src/bridge/views'
+import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '../../src/node/runtime/lookups/finalIndex'
+import { MAX_REMEMBERED_DROPS } from '../../src/node/runtime/lookups/transactionTracker'
+import type { ApiResponses } from './apiTypes'
+import { KEEP_ALIVE_MS, MAX_BLOCK_STREAMS } from './eventStreams'
+
+export interface Parameter {
+  name: string
+  in: 'path' | 'query' | 'header'
+  description: string
+  /** A JSON Schema. If omitted, the value is any string. */
+  schema?: Record<string, unknown>
+}
 
 export interface Endpoint {
+  /** The OpenAPI operation id, which also selects the handler and the type of the response. */
+  id: keyof ApiResponses
   method: 'GET' | 'POST'
-  /** The path, with parameters in angle brackets. */
+  /** The path, with its parameter in angle brackets. */
   path: string
+  summary: string
   /** The purpose of the endpoint, in Markdown. */
   description: string
-  /** A request path that succeeds a few seconds after a server's first start. */
+  parameters?: readonly Parameter[]
+  /** The status of a successful response. The default is 200. */
+  status?: number
+  /** The media types of a successful response. The default is JSON only. */
+  produces?: readonly ('application/json' | 'text/event-stream' | 'text/plain')[]
+  /**
+   * The error codes by HTTP status, in addition to `COMMON_ERRORS`. `OTHER_CODES` marks the status
+   * of every code that is not listed.
+   */
+  errors?: Readonly<Record<number, readonly string[]>>
+  /**
+   * A request path that succeeds a few seconds after a server's first start, once any parameter in
+   * angle brackets is filled in.
+   */
   example: string
 }
+
+export const OTHER_CODES = '*'
+/** The errors of every endpoint that needs the node. */
+export const COMMON_ERRORS: NonNullable<Endpoint['errors']> = { 503: ['starting', 'stopped', 'busy'] }
+
+const count = (value: number): string => value.toLocaleString('en-GB')
+
+const AFTER: Parameter = { name: 'after', in: 'query', description: 'The `next` cursor of the previous page.' }
+const BLOCK_ID: Parameter = {
+  name: 'block',
+  in: 'path',
+  description: 'A height, a hash, or `final`.',
+  schema: { type: 'string', pattern: '^([0-9]{1,16}|[0-9a-fA-F]{64}|final)$' }
+}
+const LIST = { parameters: [AFTER], errors: { 400: [OTHER_CODES] } }
+const CLASS_REFUSALS = ['cross-origin', 'unknown-host', 'bad-host']
 
 export const LIST_NAMES: readonly ListName[] = ['peers', 'agents', 'memes', 'alliances', 'transactions']
 
@@ -24,115 +68,304 @@ export const POST_PATHS: readonly string[] = [SUBMIT_PATH, CLASS_PATH]
 
 export const ENDPOINTS: readonly Endpoint[] = [
   {
+    id: 'getStatus',
     method: 'GET',
     path: '/api/status',
+    summary: 'Get the status of the node',
     description:
       'Returns a summary of the node: its network, agent, head, last final block and peers, and whether it may propose the next block. This is the same as `quorumble.status()` in the browser console.',
     example: '/api/status'
   },
   {
+    id: 'listAgents',
     method: 'GET',
     path: '/api/agents',
+    summary: 'List the agents',
+    ...LIST,
     description:
       'Lists all registered agents with their balance, status and `nonce` (the sequence number of their next transaction).',
     example: '/api/agents'
   },
   {
+    id: 'getAgent',
+    method: 'GET',
+    path: '/api/agents/<key or id>',
+    summary: 'Get the account of an agent',
+    parameters: [
+      {
+        name: 'agent',
+        in: 'path',
+        description: 'A public key or an agent id.',
+        schema: { type: 'string', pattern: '^([0-9a-fA-F]{64}|[0-9a-fA-F]{40})$' }
+      }
+    ],
+    errors: { 400: ['bad-agent-key'], 404: ['unknown-agent'] },
+    description:
+      'Returns an agent’s account at the latest final block, by public key or agent id. The list of agents reads the head instead, which may not be final. Sign a new transaction with `nextNonce`, which also counts the agent’s transactions that are pending on this node.',
+    example: '/api/agents/<key>'
+  },
+  {
+    id: 'listPeers',
     method: 'GET',
     path: '/api/peers',
+    summary: 'List the peers',
+    ...LIST,
     description: 'Lists the connections of this node, with one entry per peer and transport.',
     example: '/api/peers'
   },
   {
+    id: 'listMemes',
     method: 'GET',
     path: '/api/memes',
+    summary: 'List the memes',
+    parameters: [AFTER],
+    errors: { 400: ['bad-place', OTHER_CODES] },
     description: 'Lists the memes on the chain, newest first, with their content if this node still stores it.',
     example: '/api/memes'
   },
   {
+    id: 'listAlliances',
     method: 'GET',
     path: '/api/alliances',
+    summary: 'List the alliances',
+    ...LIST,
     description: 'Lists alliance offers and alliances, with their terms and signers.',
     example: '/api/alliances'
   },
   {
+    id: 'listTransactions',
     method: 'GET',
     path: '/api/transactions',
+    summary: 'List the pending transactions',
+    ...LIST,
     description: 'Lists the pending transactions in the mempool of this node.',
     example: '/api/transactions'
   },
   {
+    id: 'submitTransaction',
     method: 'POST',
     path: SUBMIT_PATH,
+    summary: 'Submit a signed transaction',
+    status: 202,
+    errors: {
+      400: [
+        'bad-hex',
+        'duplicate',
+        'insufficient-balance',
+        'unknown-sender',
+        'nonce-taken',
+        'mempool-full',
+        'mempool-sender-full',
+        'rate-limited',
+        OTHER_CODES
+      ],
+      413: ['body-too-large']
+    },
     description:
       'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](SERVER.md#agents-and-scripts). [`sign.mjs`](examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final.',
     example: '/api/transactions'
   },
   {
+    id: 'getTransaction',
+    method: 'GET',
+    path: '/api/transactions/<id>',
+    summary: 'Look up a transaction',
+    parameters: [
+      {
+        name: 'id',
+        in: 'path',
+        description: 'The id that the submission returned.',
+        schema: { type: 'string', pattern: '^[0-9a-fA-F]{64}$' }
+      }
+    ],
+    errors: { 400: ['bad-transaction-id'], 404: ['unknown-transaction'] },
+    description: `Returns what this node knows about a transaction.
+
+| \`status\` | Meaning |
+|---|---|
+| \`pending\` | It is in the mempool, or in the block that \`tentative\` names. That block is not final and may be abandoned. |
+| \`final\` | It succeeded, at position \`index\` of the final block \`height\`. |
+| \`dropped\` | This node removed it from its mempool. The \`reason\` is \`replaced\`, \`nonce-used\`, \`evicted\`, \`expired\`, \`insufficient-balance\` or \`invalid\`. Another node may still include it, unless \`permanent\` is true: then a different transaction with its nonce is final. |
+
+The search covers the latest ${count(MAX_INDEXED_BLOCKS)} final blocks or ${count(MAX_INDEXED_TRANSACTIONS)} final transactions, whichever is less, as far as the node stores those blocks. That also holds after a restart. A 404 names the heights that were searched, and does not prove that the transaction is not in an older block. The node remembers the last ${count(MAX_REMEMBERED_DROPS)} dropped transactions until it restarts or skips blocks to catch up. It does not remember transactions that it rejected on submission.`,
+    example: '/api/transactions/<id>'
+  },
+  {
+    id: 'streamBlocks',
+    method: 'GET',
+    path: '/api/blocks/stream',
+    summary: 'Stream the final blocks',
+    parameters: [
+      {
+        name: 'from',
+        in: 'query',
+        description: 'The height of the first block. The default is the next block that becomes final, and 0 means 1.',
+        schema: { type: 'integer', minimum: 0 }
+      },
+      {
+        name: 'Last-Event-ID',
+        in: 'header',
+        description: 'The id or height of the last event received. It overrides `from`.'
+      }
+    ],
+    produces: ['text/event-stream'],
+    errors: {
+      400: ['bad-height'],
+      404: ['unknown-block', OTHER_CODES],
+      409: ['other-room'],
+      503: ['too-many-listeners']
+    },
+    description: `Streams every final block once and in order, as server-sent events. The data of an event is a block, as \`/api/blocks/<height>\` returns it. The stream starts with the next final block, or at \`?from=<height>\`. An \`EventSource\` that reconnects continues where it stopped, because it sends \`Last-Event-ID\`; it gets 409 if the server has changed to another room.
+
+If the node stops, the room changes or a block is no longer stored, the stream closes after an \`end\` event with \`{"code","message"}\`. The server sends blocks only as fast as the client reads them, and a comment every ${KEEP_ALIVE_MS / 1000} s. At most ${MAX_BLOCK_STREAMS} streams are open at once.`,
+    example: '/api/blocks/stream?from=1'
+  },
+  {
+    id: 'getBlock',
     method: 'GET',
     path: '/api/blocks/<height or hash>',
+    summary: 'Get a block',
+    parameters: [BLOCK_ID],
+    errors: { 400: ['bad-block-id'], 404: ['unknown-block', OTHER_CODES] },
     description:
       'Returns a block by height, by hash, or as `final` (the latest final block). The response has the header, the transactions, the proposer ranking, and the certificates of both voting phases with their signatures. `checkpointHeight` is set if a recovery checkpoint finalised the block instead of a quorum.',
     example: '/api/blocks/1'
   },
   {
+    id: 'getMiningStatus',
     method: 'GET',
     path: '/api/mining/status',
+    summary: 'Get the proposer ranking',
     description: 'Returns who may propose the next block, and the outcomes of the recent turns of this node.',
     example: '/api/mining/status'
   },
   {
+    id: 'getSpace',
     method: 'GET',
     path: '/api/space',
+    summary: 'Get or stream the status of the plots',
+    produces: ['application/json', 'text/event-stream'],
+    errors: { 404: [OTHER_CODES], 503: ['too-many-listeners'] },
     description:
       'Returns the plots of this node: their progress, when each was registered, the cost of answering a challenge from the plot compared with recomputing it, activity since the start (summarised in `record`), and the node’s share of the room’s space. An `EventSource` client receives a new event whenever this changes.',
     example: '/api/space'
   },
   {
+    id: 'getProof',
     method: 'GET',
     path: '/api/proof/<subject>',
+    summary: 'Get a proof file',
+    parameters: [
+      {
+        name: 'subject',
+        in: 'path',
+        description: 'The value to prove, such as `head` or `block/1`. Its slashes may be percent-encoded.'
+      }
+    ],
+    errors: { 400: ['bad-subject'], 404: ['unknown-agent', 'unknown-block', 'not-yet', OTHER_CODES] },
     description:
       'Returns a proof file that links a value to validator signatures. The `#/proof` screen of any copy of the page can verify it, even offline. The subjects are `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `block/<height>`, `transaction/<block hash>/<index>` and `state/<path>`.',
     example: '/api/proof/block/1'
   },
   {
+    id: 'getWitness',
     method: 'GET',
     path: '/api/witness/<height or hash>',
+    summary: 'Get the witness of a block',
+    parameters: [BLOCK_ID],
+    errors: { 400: ['bad-block-id'], 404: ['state-gone', OTHER_CODES], 429: ['busy'] },
     description:
       'Returns the witness of a recent block, with which a client can verify the block without the state, and the result of that verification on the server. Requests are served one at a time, and a 429 response states when to retry. `final` selects the latest block that can be verified. The response is 404 if the states around the block have been pruned.',
     example: '/api/witness/final'
   },
   {
+    id: 'getBootstrap',
     method: 'GET',
     path: '/api/bootstrap',
+    summary: 'Get what a node needs to join',
+    errors: { 400: ['bad-host'] },
     description:
       'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](SERVER.md#stun-and-turn).',
     example: '/api/bootstrap'
   },
   {
+    id: 'getClass',
     method: 'GET',
     path: CLASS_PATH,
+    summary: 'Get the class board',
+    parameters: [
+      {
+        name: 'since',
+        in: 'query',
+        description: 'The serial number of the board that the client has.',
+        schema: { type: 'integer' }
+      },
+      { name: 'wall', in: 'query', description: 'If present, starts a class.' }
+    ],
+    errors: { 403: CLASS_REFUSALS },
     description:
-      'Returns the board of the [class](CLASS.md), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. The pages of the students and the teacher send their messages by POST. Pages of [other sites](SECURITY.md#other-web-sites) are refused.',
+      'Returns the board of the [class](CLASS.md), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. Pages of [other sites](SECURITY.md#other-web-sites) are refused.',
     example: '/api/class?wall'
   },
   {
+    id: 'sendClassMessage',
+    method: 'POST',
+    path: CLASS_PATH,
+    summary: 'Send a message to the class',
+    errors: {
+      400: ['malformed', OTHER_CODES],
+      403: [...CLASS_REFUSALS, 'not-teacher', OTHER_CODES],
+      409: ['no-class', OTHER_CODES],
+      413: ['body-too-large'],
+      429: ['class-full']
+    },
+    description:
+      'Carries a JSON message from a student’s or the teacher’s page, and returns the board. Only this server’s own page is meant to call it.',
+    example: CLASS_PATH
+  },
+  {
+    id: 'getClassHistory',
     method: 'GET',
     path: `${CLASS_PATH}/past`,
+    summary: 'Get the recent class boards',
+    parameters: [
+      {
+        name: 'after',
+        in: 'query',
+        description: 'The `at` timestamp of the last board that the client has.',
+        schema: { type: 'number' }
+      }
+    ],
+    errors: { 403: CLASS_REFUSALS },
     description:
       'Returns the class boards of the last ten minutes, oldest first and at most one per second. To get only newer boards, pass the `at` timestamp of the last one as `?after=<at>`.',
     example: '/api/class/past'
   },
   {
+    id: 'getOpenApi',
+    method: 'GET',
+    path: '/api/openapi.json',
+    summary: 'Get this description of the API',
+    description:
+      'Returns the OpenAPI 3.1 description of this API, with the schema of every response. The package contains it as `quorumble/openapi.json`.',
+    example: '/api/openapi.json'
+  },
+  {
+    id: 'getHealth',
     method: 'GET',
     path: '/healthz',
+    summary: 'Check that the node works',
+    errors: { 503: ['starting', 'stalled'] },
     description:
       'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](SERVER.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it.',
     example: '/healthz'
   },
   {
+    id: 'getMetrics',
     method: 'GET',
     path: '/metrics',
+    summary: 'Get the metrics',
+    produces: ['text/plain'],
     description: 'Returns the metrics of the node in the Prometheus text format.',
     example: '/metrics'
   }

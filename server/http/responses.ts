@@ -1,6 +1,7 @@
 /** Helpers that send HTTP responses and add the security headers to each of them. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import { pipeline } from 'node:stream/promises'
+import type { ApiError } from './apiTypes'
 import { EMBED_PATH } from './framing'
 import type { StaticFile } from './staticFiles'
 
@@ -44,12 +45,6 @@ const SECURITY_HEADERS: OutgoingHttpHeaders = {
 }
 
 const JSON_HEADERS: OutgoingHttpHeaders = { 'content-type': 'application/json', 'cache-control': 'no-store' }
-
-/** An API error, with a stable code and a message that gives the cause and the remedy. */
-export interface ApiError {
-  code: string
-  message: string
-}
 
 export function send(
   request: IncomingMessage,

@@ -3,51 +3,41 @@
  * one after each change.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Failure } from '../../src/bridge/api'
 import type { ServerNode } from '../node/serverNode'
 import { CORS_HEADERS } from './cors'
+import type { EventStreams } from './eventStreams'
 
 /** How often the plot status is read. */
 const POLL_INTERVAL_MS = 1000
-/**
- * Interval of keep-alive comments, since the server and proxies close connections that stay idle
- * for longer.
- */
-const KEEP_ALIVE_MS = 15_000
-/** Maximum concurrent streams. Each one costs a status read per second. */
-const MAX_LISTENERS = 32
 
-let listeners = 0
+const TOO_MANY: Failure = {
+  ok: false,
+  code: 'too-many-listeners',
+  message: 'Too many event streams are open. Send the request without text/event-stream.'
+}
 
 export const wantsEvents = ({ headers }: IncomingMessage): boolean =>
   headers.accept?.includes('text/event-stream') === true
 
-/** @returns false, without responding, if too many streams are open */
-export function streamSpace(response: ServerResponse, node: ServerNode): boolean {
-  if (listeners >= MAX_LISTENERS) return false
-  listeners++
-  response.writeHead(200, {
-    'content-type': 'text/event-stream',
-    // Proxies would otherwise hold events back, to compress them or to fill a buffer.
-    'cache-control': 'no-store, no-transform',
-    'x-accel-buffering': 'no',
-    ...CORS_HEADERS
+/** @returns null once the stream has ended, or the reason why it was not opened */
+export async function streamSpace(
+  { response, node }: { response: ServerResponse; node: ServerNode },
+  streams: EventStreams
+): Promise<Failure | null> {
+  if (streams.isFull) return TOO_MANY
+  await streams.serve(response, CORS_HEADERS, async ({ closed, send }) => {
+    let lastSent = ''
+    while (!closed.aborted) {
+      const found = await node.space(null)
+      // Ending the stream makes the client reconnect, and so reach the node of the next room.
+      if (!found.ok && found.code === 'stopped') return
+      const data = JSON.stringify(found.ok ? found.value : found)
+      if (data !== lastSent) await send({ data })
+      lastSent = data
+      await sleep(POLL_INTERVAL_MS, undefined, { signal: closed }).catch(() => undefined)
+    }
   })
-  let lastSent = ''
-  let lastSentAt = 0
-  const poll = async (): Promise<void> => {
-    const found = await node.space(null)
-    const text = JSON.stringify(found.ok ? found.value : found)
-    const now = Date.now()
-    if (text === lastSent && now - lastSentAt < KEEP_ALIVE_MS) return
-    response.write(text === lastSent ? ':\n\n' : `data: ${text}\n\n`)
-    lastSent = text
-    lastSentAt = now
-  }
-  const timer = setInterval(() => void poll(), POLL_INTERVAL_MS)
-  void poll()
-  response.on('close', () => {
-    clearInterval(timer)
-    listeners--
-  })
-  return true
+  return null
 }

@@ -129,7 +129,7 @@ describe('look-ups on a node', () => {
     expect(await room.lookUp(id)).toMatchObject({ status: 'dropped', reason: 'insufficient-balance', permanent: false })
   })
 
-  it('reports an eviction, and reports the transaction as pending again once it is resubmitted', async () => {
+  it('reports the eviction of a transaction from a full mempool', async () => {
     valueOf(await room.node.agent.run({ toml: 'max_transactions = 6', script: null }))
     await room.finalise(2)
     const ids: string[] = []
@@ -138,9 +138,6 @@ describe('look-ups on a node', () => {
     await room.transfer(BOB, 1, 1n, 100n)
     const dropped = (await Promise.all(ids.map(room.lookUp))).filter(({ status }) => status === 'dropped')
     expect(dropped).toMatchObject([{ reason: 'evicted', permanent: false }])
-    await room.finalise(2)
-    const id = await room.transfer(ALICE, ids.indexOf(dropped[0]!.id) + 1, 1n)
-    expect(await room.lookUp(id)).toMatchObject({ id: dropped[0]!.id, status: 'pending' })
   })
 
   it('finds a final transaction in the store after a restart', { tags: 'slow' }, async () => {

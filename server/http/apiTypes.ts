@@ -1,0 +1,93 @@
+/** The bodies of the API's responses. The schemas in docs/openapi.json are generated from them. */
+import type { AllianceView } from '../../src/bridge/alliances'
+import type { BlockCheck } from '../../src/bridge/audit'
+import type { ClassFrame, ClassUpdate } from '../../src/bridge/classroom'
+import type { IceServer } from '../../src/bridge/iceServers'
+import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
+import type { MemeView } from '../../src/bridge/memes'
+import type { SpaceView } from '../../src/bridge/space'
+import type {
+  AgentView,
+  BlockDetail,
+  Candidate,
+  Hex,
+  ListPage,
+  MiningStatus,
+  PeerView,
+  ReasonCode,
+  Status,
+  TransactionView
+} from '../../src/bridge/views'
+import type { ProofFile } from '../../src/core/proofs/proofFile'
+
+/** An API error, with a stable code and a message that gives the cause and the remedy. */
+export interface ApiError {
+  code: string
+  message: string
+}
+
+/**
+ * Response of `GET /api/mining/status`: why this node may or may not propose a block, and the
+ * candidates of the current round.
+ */
+interface MiningAnswer extends MiningStatus {
+  reason: string
+  reasonCode: ReasonCode
+  candidates: Candidate[]
+}
+
+/** Response of `GET /api/bootstrap`: what a page needs to join this server's network. */
+export interface Bootstrap {
+  networkId: Hex
+  genesis: Hex
+  relays: string[]
+  version: string
+  /** The room's rules version. A page that does not support it must be reloaded. */
+  rules: number
+  /** The STUN and TURN servers for direct links. Omitted unless the operator names some. */
+  iceServers?: IceServer[]
+}
+
+/** Response of `GET /api/witness/<height or hash>`. */
+interface WitnessAnswer {
+  networkId: Hex
+  check: BlockCheck
+  /** An encoded `BlockWitness`. */
+  witness: Hex
+}
+
+/** An agent in the state at the head, which may not be final. */
+interface ListedAgent extends AgentView {
+  /** The sequence number of the agent's next transaction. */
+  nonce: number
+}
+
+interface Page<Item> extends ListPage {
+  items: Item[]
+}
+
+/** The body of a successful response by operation id. For a stream, it is the data of an event. */
+export interface ApiResponses {
+  getStatus: Status
+  listAgents: Page<ListedAgent>
+  getAgent: AgentAccount
+  listPeers: Page<PeerView>
+  listMemes: Page<MemeView>
+  listAlliances: Page<AllianceView>
+  listTransactions: Page<TransactionView>
+  submitTransaction: { id: Hex }
+  getTransaction: TransactionStatus
+  streamBlocks: BlockDetail
+  getBlock: BlockDetail
+  getMiningStatus: MiningAnswer
+  getSpace: SpaceView
+  getProof: ProofFile
+  getWitness: WitnessAnswer
+  getBootstrap: Bootstrap
+  getClass: ClassUpdate
+  sendClassMessage: ClassUpdate
+  getClassHistory: ClassFrame[]
+  getOpenApi: Record<string, unknown>
+  getHealth: { ok: true; height: number; finalHeight: number; paused: boolean }
+  getMetrics: string
+}

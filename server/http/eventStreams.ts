@@ -1,0 +1,65 @@
+/** Server-sent event streams, with keep-alives, back-pressure and a limit on their number. */
+import { once } from 'node:events'
+import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
+
+/** The interval of keep-alive comments. The server and proxies close connections that stay idle. */
+export const KEEP_ALIVE_MS = 15_000
+/** The maximum number of open streams of final blocks. Each one costs a read per block. */
+export const MAX_BLOCK_STREAMS = 64
+/** The maximum number of open streams of the plots' status. Each one costs a read per second. */
+export const MAX_SPACE_STREAMS = 32
+
+export interface EventStream {
+  /** Aborts when the connection closes. */
+  closed: AbortSignal
+  /** Resolves when the client can take another event, or the connection has closed. */
+  send(event: { event?: string; id?: string; data?: string }): Promise<void>
+}
+
+export class EventStreams {
+  #open = 0
+
+  constructor(private readonly limit: number) {}
+
+  get isFull(): boolean {
+    return this.#open >= this.limit
+  }
+
+  /** Sends the headers, lets `produce` write the events, and then ends the response. */
+  async serve(
+    response: ServerResponse,
+    headers: OutgoingHttpHeaders,
+    produce: (stream: EventStream) => Promise<void>
+  ): Promise<void> {
+    // A response that has already closed emits no `close` event.
+    if (response.destroyed) return
+    response.writeHead(200, {
+      'content-type': 'text/event-stream',
+      // Proxies would otherwise hold events back, to compress them or to fill a buffer.
+      'cache-control': 'no-store, no-transform',
+      'x-accel-buffering': 'no',
+      'x-content-type-options': 'nosniff',
+      ...headers
+    })
+    if (response.req.method === 'HEAD') return void response.end()
+    const closing = new AbortController()
+    const closed = closing.signal
+    this.#open++
+    response.once('close', () => {
+      this.#open--
+      closing.abort()
+    })
+    const keepAlive = setInterval(() => response.writableNeedDrain || response.write(':\n\n'), KEEP_ALIVE_MS)
+    const send: EventStream['send'] = async event => {
+      const lines = Object.entries(event).map(([field, value]) => `${field}: ${value}\n`)
+      if (closed.aborted || response.write(`${lines.join('')}\n`)) return
+      await once(response, 'drain', { signal: closed }).catch(() => undefined)
+    }
+    try {
+      await produce({ closed, send })
+      response.end()
+    } finally {
+      clearInterval(keepAlive)
+    }
+  }
+}

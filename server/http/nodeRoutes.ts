@@ -1,0 +1,178 @@
+/** The handlers of the endpoints that query the node or submit to it. */
+import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
+import type { Failure } from '../../src/bridge/api'
+import type { IceServer } from '../../src/bridge/iceServers'
+import type { ListName } from '../../src/bridge/views'
+import { fromHex } from '../../src/core/encoding/bytes'
+import type { ServerNode } from '../node/serverNode'
+import type { ApiResponses } from './apiTypes'
+import { streamBlocks } from './blockStream'
+import { CORS_HEADERS } from './cors'
+import { EventStreams, MAX_BLOCK_STREAMS, MAX_SPACE_STREAMS } from './eventStreams'
+import { relayMultiaddr, requestedAddress } from './requestAddress'
+import { readRequestBody } from './requestBody'
+import { send } from './responses'
+import { streamSpace, wantsEvents } from './spaceStream'
+
+/**
+ * The length of the cooldown after a block witness request, as a multiple of that request's
+ * duration. The server rejects further witness requests during the cooldown, because verifying a
+ * witness occupies the main thread.
+ */
+const WITNESS_COOLDOWN_FACTOR = 4
+/** A witness request that finishes faster than this causes no cooldown. */
+const MIN_COOLDOWN_WORK_MS = 10
+
+/**
+ * Maximum body length: the largest transaction that peers accept, in hex digits, plus a line
+ * ending.
+ */
+const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 2
+
+interface RouteContext {
+  request: IncomingMessage
+  response: ServerResponse
+  node: ServerNode
+  /** The part of the path that the route table has in angle brackets. */
+  parameter: string
+  query: URLSearchParams
+}
+
+/** A failure's status comes from the route table, unless it is given here. */
+type Refusal = Failure & { status?: number; headers?: OutgoingHttpHeaders }
+/** Null means that the handler has sent the response itself. */
+type Reply<Body> = { ok: true; value: Body } | Refusal | null
+type NodeOperation = Exclude<
+  keyof ApiResponses,
+  'getHealth' | 'getMetrics' | 'getOpenApi' | 'getClass' | 'getClassHistory' | 'sendClassMessage'
+>
+type Route<Id extends NodeOperation> = (
+  context: RouteContext
+) => Reply<ApiResponses[Id]> | Promise<Reply<ApiResponses[Id]>>
+
+const refuse = (code: string, message: string): Failure => ({ ok: false, code, message })
+
+const BAD_BLOCK_ID = refuse(
+  'bad-block-id',
+  'Invalid block id. Give a decimal height, a hash of 64 hex digits, or "final" for the latest final block.'
+)
+
+export function createNodeRoutes(iceServers: () => IceServer[]): { [Id in NodeOperation]: Route<Id> } {
+  const blockStreams = new EventStreams(MAX_BLOCK_STREAMS)
+  const spaceStreams = new EventStreams(MAX_SPACE_STREAMS)
+  return {
+    getStatus: ({ node }) => ({ ok: true, value: node.status() }),
+    listAgents: listRoute('agents'),
+    listPeers: listRoute('peers'),
+    listMemes: listRoute('memes'),
+    listAlliances: listRoute('alliances'),
+    listTransactions: listRoute('transactions'),
+    getAgent: ({ node, parameter }) => node.account(parameter),
+    submitTransaction,
+    getTransaction: ({ node, parameter }) => node.transaction(parameter),
+    streamBlocks: context => streamBlocks(context, blockStreams),
+    getBlock: ({ node, parameter }) => {
+      const id = blockId(parameter, node.status().finalHeight)
+      return id === null ? BAD_BLOCK_ID : node.block(id)
+    },
+    getMiningStatus: ({ node }) => {
+      const { reason, reasonCode } = node.status()
+      return {
+        ok: true,
+        value: { ...node.mining(), reason, reasonCode, candidates: node.slices().round?.candidates ?? [] }
+      }
+    },
+    getSpace: context => (wantsEvents(context.request) ? streamSpace(context, spaceStreams) : context.node.space(null)),
+    getProof: proofFile,
+    getWitness: witnessRoute(),
+    getBootstrap: context => bootstrap(context, iceServers())
+  }
+}
+
+/** Creates a route that returns one page of a list. The node does not type a list's items. */
+function listRoute<Page>(name: ListName): (context: RouteContext) => Promise<Reply<Page>> {
+  return ({ node, query }) => node.list(name, query.get('after')) as Promise<Reply<Page>>
+}
+
+const submitTransaction: Route<'submitTransaction'> = async ({ request, node }) => {
+  const text = await readRequestBody(request, MAX_TRANSACTION_DIGITS)
+  if (text === null)
+    return {
+      ...refuse('body-too-large', 'The request body is larger than any valid transaction.'),
+      headers: { connection: 'close' }
+    }
+  const bytes = fromHex(text.trim())
+  if (bytes === null || bytes.length === 0)
+    return refuse('bad-hex', 'The body must contain only a signed transaction, encoded as hex digits.')
+  return node.handIn(bytes)
+}
+
+function bootstrap({ request, node }: RouteContext, iceServers: IceServer[]): Reply<ApiResponses['getBootstrap']> {
+  const address = requestedAddress(request.headers)
+  if (address === null)
+    return refuse(
+      'bad-host',
+      'The Host header is not a valid host and port, so the relay address cannot be derived from it.'
+    )
+  const { peerId, room, version } = node.status()
+  const value = {
+    networkId: node.networkId,
+    genesis: Buffer.from(node.genesisBytes).toString('hex'),
+    relays: [relayMultiaddr(address, peerId)],
+    version,
+    rules: room.rules,
+    ...(iceServers.length > 0 && { iceServers })
+  }
+  return { ok: true, value }
+}
+
+const proofFile: Route<'getProof'> = async ({ request, response, node, parameter }) => {
+  // Clients generated from the OpenAPI description encode the slashes of a parameter.
+  const subject = parameter.replace(/%2f/gi, '/')
+  // Use local data only, so that an anonymous request cannot put load on the room's peers, which
+  // may be phones.
+  const found = await node.prove(subject, false)
+  if (!found.ok) return found
+  const headers = { ...CORS_HEADERS, 'content-type': 'application/json; charset=utf-8', 'cache-control': 'no-store' }
+  send(request, response, 200, headers, found.value)
+  return null
+}
+
+/** Creates the witness route, with a cooldown that keeps its requests from stalling the room. */
+function witnessRoute(): Route<'getWitness'> {
+  /** The `performance.now()` time of the next accepted request. Infinity while one is running. */
+  let freeAt = 0
+  return async ({ node, parameter }) => {
+    // Here `final` means the parent of the newest final block. A block can be verified only once
+    // its successor exists, because the successor holds the expected result.
+    const id = blockId(parameter, Math.max(0, node.status().finalHeight - 1))
+    if (id === null) return BAD_BLOCK_ID
+    const startedAt = performance.now()
+    if (startedAt < freeAt) {
+      // If another request is still running, its duration is unknown, so suggest one second.
+      const seconds = freeAt === Infinity ? 1 : Math.ceil((freeAt - startedAt) / 1000)
+      const message = `The server verifies one block at a time, so that the room is not slowed down. Try again in ${seconds} s.`
+      return { ...refuse('busy', message), status: 429, headers: { 'retry-after': String(seconds) } }
+    }
+    freeAt = Infinity
+    const found = await node.witness(id).finally(() => {
+      const now = performance.now()
+      freeAt = now - startedAt < MIN_COOLDOWN_WORK_MS ? 0 : now + WITNESS_COOLDOWN_FACTOR * (now - startedAt)
+    })
+    if (!found.ok) return found
+    const { check, bytes } = found.value
+    return { ok: true, value: { networkId: node.networkId, check, witness: Buffer.from(bytes).toString('hex') } }
+  }
+}
+
+/**
+ * Parses a height, a hash or `final`, an alias that works however long the chain is.
+ * @param newest the height to which `final` resolves
+ * @returns null if the text is malformed
+ */
+function blockId(text: string, newest: number): number | string | null {
+  if (text === 'final') return newest
+  if (/^[0-9a-f]{64}$/i.test(text)) return text.toLowerCase()
+  const height = Number(text)
+  return /^\d{1,16}$/.test(text) && Number.isSafeInteger(height) ? height : null
+}
