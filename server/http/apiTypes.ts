@@ -81,7 +81,8 @@ export interface ApiResponses {
   getBlock: BlockDetail
   getMiningStatus: MiningAnswer
   getSpace: SpaceView
-  getProof: ProofFile
+  /** A file of version 1 has no `era`. */
+  getProof: Omit<ProofFile, 'era'> & Partial<Pick<ProofFile, 'era'>>
   getWitness: WitnessAnswer
   getBootstrap: Bootstrap
   getClass: ClassUpdate

@@ -112,7 +112,7 @@ it('ends at a missing block instead of skipping it', async () => {
   expect(await readAll(await open('?from=10'))).toEqual([10, 'unknown-block'])
 })
 
-it('reads no further blocks while the client is not reading, and loses none', async () => {
+it('reads no further blocks while the client is not reading, and loses none', { tags: 'slow' }, async () => {
   node = chainNode('0'.repeat(1 << 20))
   const last = 60
   node.finalWaiters.advance(last)

@@ -1,4 +1,5 @@
-import type { Update } from '../../src/bridge/views'
+import type { BlockDetail, Update } from '../../src/bridge/views'
+import { finalBlocks } from '../node/finalBlocks'
 import type { Peer } from '../node/peer'
 import type { RunningNode } from './runningNode'
 
@@ -28,6 +29,12 @@ export function nodeHandle({ node, stop }: Peer): RunningNode {
         })
       }),
     block: heightOrHash => node.block(heightOrHash),
+    transaction: id => node.transaction(id),
+    account: publicKeyOrId => node.account(publicKeyOrId),
+    finalBlocks: (from = node.status().finalHeight + 1) => {
+      if (!Number.isSafeInteger(from) || from < 0) throw new RangeError(`"from" must be a block height (got ${from}).`)
+      return blocksOrThrow(node, Math.max(1, from))
+    },
     submit: intent => node.submit(intent),
     space: command => node.space(command ?? null),
     subscribe,
@@ -35,5 +42,12 @@ export function nodeHandle({ node, stop }: Peer): RunningNode {
       stopped.abort()
       await stop()
     }
+  }
+}
+
+async function* blocksOrThrow(node: Peer['node'], from: number): AsyncGenerator<BlockDetail, void> {
+  for await (const found of finalBlocks(node, from)) {
+    if (!found.ok) throw new Error(found.message)
+    yield found.value
   }
 }

@@ -1,5 +1,6 @@
 /** The public interface of a node that runs in this process. */
 import type { Result, TransactionIntent } from '../../src/bridge/api'
+import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../../src/bridge/views'
 
@@ -13,6 +14,19 @@ export interface RunningNode {
    */
   until(condition: (status: Status) => boolean): Promise<Status>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  /**
+   * Reports whether a transaction is pending, final or dropped, as `GET /api/transactions/<id>`
+   * does. It fails with `unknown-transaction` if this node has no record of the id.
+   */
+  transaction(id: string): Promise<Result<TransactionStatus>>
+  /** Returns an agent's balance, nonce and status at the latest final block. */
+  account(publicKeyOrId: string): Promise<Result<AgentAccount>>
+  /**
+   * Yields every final block once and in order, until the node stops. It throws if neither this
+   * node nor a peer still has a block.
+   * @param from the height of the first block; the default is the next one that becomes final
+   */
+  finalBlocks(from?: number): AsyncIterable<BlockDetail>
   /**
    * Signs and broadcasts a transaction. Success means that it is in the mempool, not that it is
    * final. Amounts are in thousandths.

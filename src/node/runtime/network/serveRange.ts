@@ -101,7 +101,12 @@ export async function finalBlockAt(
   store: Pick<NodeStore, 'range' | 'certificate'>,
   height: number
 ): Promise<Block | null> {
-  return finalRange(await readRange(store, height, MAX_RANGE_BLOCKS), height, MAX_RANGE_BLOCKS)?.blocks[0] ?? null
+  // Most blocks have their own certificate, which saves reading and decoding their successors.
+  for (const count of [1, MAX_RANGE_BLOCKS]) {
+    const found = finalRange(await readRange(store, height, count), height, count)
+    if (found !== null) return found.blocks[0]!
+  }
+  return null
 }
 
 async function readRange(
