@@ -4,6 +4,7 @@
  */
 import type { ScriptMessage } from '../../src/agent/script/message'
 import type { Result, TransactionIntent } from '../../src/bridge/api'
+import type { AgentAccount, DropReason, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../../src/bridge/views'
 import type { Testnet, TestnetOptions } from '../testnet/types'
@@ -13,7 +14,9 @@ import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 
 export type {
+  AgentAccount,
   BlockDetail,
+  DropReason,
   Newcomer,
   Result,
   RunningNode,
@@ -23,6 +26,7 @@ export type {
   SpaceCommand as SpaceWish,
   Status,
   TransactionIntent,
+  TransactionStatus,
   Unsigned,
   Update
 }

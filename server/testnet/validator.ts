@@ -116,6 +116,9 @@ export class Validator {
       subscribe: listener => current().subscribe(listener),
       until: async condition => current().until(condition),
       block: async heightOrHash => current().block(heightOrHash),
+      transaction: async id => current().transaction(id),
+      account: async publicKeyOrId => current().account(publicKeyOrId),
+      finalBlocks: from => current().finalBlocks(from),
       submit: async intent => current().submit(intent),
       space: async command => current().space(command)
     }
