@@ -8,12 +8,29 @@ import type { Source } from './support/installed'
 import { join, waitForStatus } from './support/node'
 import { openPage } from './support/page'
 import { withReport } from './support/report'
+import { strictTypeErrors } from './support/strictTypes'
 
 /** The timeout for the first final blocks, at the default block interval of two seconds. */
 const FINAL_MS = 60_000
 
 describe('the installed package', () => {
   const sources: Source[] = ['npm pack', 'git URL', 'Containerfile']
+
+  it('has types that pass a strict check, and an OpenAPI description that it also serves', async () => {
+    const installed = await install('npm pack')
+    let server: Awaited<ReturnType<typeof installed.serve>> | null = null
+    try {
+      for (const resolution of ['nodenext', 'bundler'] as const)
+        expect(await strictTypeErrors(installed.folder, resolution), resolution).toBe('')
+      const shipped = await installed.node('-p', "JSON.stringify(require('quorumble/openapi.json'))")
+      server = await installed.serve()
+      const served = await (await fetch(`${server.url}/api/openapi.json`)).json()
+      expect(served).toEqual({ ...JSON.parse(shipped.output), openapi: '3.1.0', servers: [{ url: '..' }] })
+    } finally {
+      await server?.stop()
+      await installed.remove()
+    }
+  })
 
   it.each(sources)(
     'serves a room that finalises blocks and survives a restart, when installed via %s',

@@ -1,34 +1,141 @@
 // @ts-check
 /**
- * Generates the library's type declarations, starting at its entry file and following every import
- * that the declarations contain.
+ * Generates the library's type declarations. It keeps only those that the entry file's exports
+ * refer to, because the others need packages that are bundled and so not installed for users.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import ts from 'typescript'
 
-const IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\2/g
+const RELATIVE_IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\2/g
+
+/**
+ * @typedef {object} Module
+ * @property {readonly ts.Statement[]} statements the file's declarations
+ * @property {Set<string>} visited the names that have been followed
+ * @property {Map<ts.Node, string>} kept the text to write for each statement or specifier in use
+ */
 
 /**
  * @param {string} entry a TypeScript file
  * @param {string} folder the folder that contains `entry` and all of its imports
  * @param {string} target the output folder, which mirrors the structure of `folder`
+ * @throws if a public type depends on another package
  */
 export function writeDeclarations(entry, folder, target) {
-  const files = [entry]
-  for (const file of files) {
-    const source = readFileSync(file, 'utf8')
-    const { outputText } = ts.transpileDeclaration(source, {
-      fileName: file,
-      compilerOptions: { target: ts.ScriptTarget.ES2023, stripInternal: true }
-    })
-    for (const [, , , path] of outputText.matchAll(IMPORT)) {
-      const imported = `${join(dirname(file), path ?? '')}.ts`
-      if (!files.includes(imported)) files.push(imported)
+  /** @type {Map<string, Module>} */
+  const modules = new Map()
+
+  /** @param {string} file */
+  function load(file) {
+    const module = modules.get(file) ?? { statements: declarationsOf(file), visited: new Set(), kept: new Map() }
+    modules.set(file, module)
+    return module
+  }
+
+  /** @param {string} file @param {string} path @param {string} name */
+  function keepImported(file, path, name) {
+    if (!path.startsWith('.'))
+      throw new Error(
+        `A public type uses ${name} from "${path}" in ${file}. Users of the package may not have its types.`
+      )
+    keep(`${join(dirname(file), path)}.ts`, name)
+  }
+
+  /** Keeps whatever the file declares, imports or exports under this name. @param {string} file @param {string} name */
+  function keep(file, name) {
+    const { statements, visited, kept } = load(file)
+    if (visited.has(name)) return
+    visited.add(name)
+    /** @param {ts.Node} node */
+    const follow = node => {
+      if (ts.isImportTypeNode(node))
+        keepImported(file, node.argument.getText().slice(1, -1), node.qualifier?.getText() ?? '')
+      else if (ts.isIdentifier(node) && /** @type {ts.NamedDeclaration} */ (node.parent).name !== node)
+        keep(file, node.text)
+      ts.forEachChild(node, follow)
     }
+    for (const statement of statements) {
+      if (ts.isImportDeclaration(statement) || ts.isExportDeclaration(statement)) {
+        const path = statement.moduleSpecifier?.getText()
+        for (const specifier of specifiersOf(statement).filter(each => each.name.text === name)) {
+          const keyword = ts.isImportDeclaration(statement)
+            ? 'import type'
+            : statement.isTypeOnly
+              ? 'export type'
+              : 'export'
+          const names = specifier.getText().replace(/^type /, keyword === 'export' ? 'type ' : '')
+          kept.set(specifier, `${keyword} { ${names} }${path === undefined ? '' : ` from ${path}`};`)
+          const original = (specifier.propertyName ?? specifier.name).text
+          if (path === undefined) keep(file, original)
+          else keepImported(file, path.slice(1, -1), original)
+        }
+      } else if (namesOf(statement).includes(name)) {
+        const literals = resolveLiterals(file, statement)
+        kept.set(statement, literals ?? statement.getFullText().trim())
+        if (literals === null) follow(statement)
+      }
+    }
+  }
+
+  for (const statement of load(entry).statements)
+    if (!ts.isImportDeclaration(statement)) for (const name of namesOf(statement)) keep(entry, name)
+
+  for (const [file, { kept }] of modules) {
+    const parts = [...kept].sort(([a], [b]) => a.pos - b.pos).map(([, text]) => text)
+    // Users' `lib` setting may not include this symbol yet.
+    if (parts.some(text => text.includes('[Symbol.asyncDispose]')))
+      parts.unshift('/// <reference lib="esnext.disposable" />')
     const outputPath = join(target, relative(folder, file)).replace(/\.ts$/, '.d.ts')
     mkdirSync(dirname(outputPath), { recursive: true })
     // Node's module resolution requires file extensions in import paths.
-    writeFileSync(outputPath, outputText.replace(IMPORT, '$1$2$3.js$2'))
+    writeFileSync(outputPath, [...parts, 'export {};\n'].join('\n').replace(RELATIVE_IMPORT, '$1$2$3.js$2'))
   }
+}
+
+/** @param {string} file */
+function declarationsOf(file) {
+  const { outputText } = ts.transpileDeclaration(readFileSync(file, 'utf8'), {
+    fileName: file,
+    compilerOptions: { target: ts.ScriptTarget.ES2023, stripInternal: true }
+  })
+  return ts.createSourceFile('output.d.ts', outputText, ts.ScriptTarget.ES2023, true).statements
+}
+
+/**
+ * @param {ts.ImportDeclaration | ts.ExportDeclaration} statement
+ * @returns {readonly (ts.ImportSpecifier | ts.ExportSpecifier)[]}
+ */
+function specifiersOf(statement) {
+  const list = ts.isImportDeclaration(statement) ? statement.importClause?.namedBindings : statement.exportClause
+  return list !== undefined && 'elements' in list ? list.elements : []
+}
+
+/** @param {ts.Statement} statement */
+function namesOf(statement) {
+  if (ts.isExportDeclaration(statement)) return specifiersOf(statement).map(({ name }) => name.text)
+  if (ts.isVariableStatement(statement)) return statement.declarationList.declarations.map(({ name }) => name.getText())
+  const { name } = /** @type {ts.DeclarationStatement} */ (statement)
+  return name === undefined ? [] : [name.text]
+}
+
+/**
+ * Writes out a union of strings that is derived from a table with `typeof`. The table's own type
+ * cannot be declared from its file alone.
+ * @param {string} file
+ * @param {ts.Statement} statement
+ * @returns {string | null} null for any other statement
+ */
+function resolveLiterals(file, statement) {
+  if (!ts.isTypeAliasDeclaration(statement) || !/\btypeof /.test(statement.type.getText())) return null
+  // The strings are in the file itself, so its imports need not be read.
+  const program = ts.createProgram([file], { strict: true, noResolve: true, lib: ['lib.es5.d.ts'], types: [] })
+  const checker = program.getTypeChecker()
+  const alias = program
+    .getSourceFile(file)
+    ?.statements.find(each => ts.isTypeAliasDeclaration(each) && each.name.text === statement.name.text)
+  const type = alias && checker.getTypeAtLocation(alias)
+  if (!type?.isUnion() || !type.types.every(member => member.isStringLiteral())) return null
+  const start = statement.getFullText().slice(0, statement.type.pos - statement.pos)
+  return `${start.trim()} ${type.types.map(member => checker.typeToString(member)).join(' | ')};`
 }

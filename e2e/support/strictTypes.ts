@@ -1,0 +1,58 @@
+/** Type-checks a user's program against the installed package, with no other types available. */
+import { execFile } from 'node:child_process'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const TSC = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', import.meta.url))
+
+/** Each expected error shows that a type has not silently become `any`. */
+const PROGRAM = `
+import { newKey, signTransaction, startNode, startTestnet } from 'quorumble'
+import type { Status, TransactionIntent, TransactionStatus } from 'quorumble'
+
+const node = await startNode({ join: 'http://127.0.0.1:8080' })
+const { networkId, publicKey }: Status = await node.until(status => status.validator)
+const intent: TransactionIntent = { kind: 'transfer', to: publicKey, amount: '5' }
+// @ts-expect-error an amount is a string
+await node.submit({ ...intent, amount: 5 })
+const key = await newKey({ name: 'Ada', networkId })
+if (key.ok) await signTransaction({ key: key.value, networkId, nonce: 0, intent })
+
+const found = await node.transaction('')
+if (found.ok) {
+  const receipt: TransactionStatus = found.value
+  // @ts-expect-error only a final transaction has a height
+  receipt.height
+  if (receipt.status === 'final') receipt.height.toFixed()
+}
+for await (const { transactionList } of node.finalBlocks()) {
+  transactionList.filter(({ kind }) => kind === 'transfer')
+  // @ts-expect-error there is no such kind
+  transactionList.filter(({ kind }) => kind === 'refund')
+}
+
+const net = await startTestnet({ nodes: 4 })
+// @ts-expect-error the number of nodes is a number
+await startTestnet({ nodes: 'four' })
+await net.stop()
+`
+
+/** Returns the compiler's errors, or an empty string if there are none. */
+export async function strictTypeErrors(folder: string, resolution: 'nodenext' | 'bundler'): Promise<string> {
+  const compilerOptions = {
+    strict: true,
+    skipLibCheck: false,
+    noEmit: true,
+    target: 'es2022',
+    lib: ['es2022'],
+    types: [],
+    module: resolution === 'bundler' ? 'esnext' : resolution,
+    moduleResolution: resolution
+  }
+  await writeFile(join(folder, 'program.mts'), PROGRAM)
+  await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['program.mts'] }))
+  return new Promise(resolve => {
+    execFile(process.execPath, [TSC, '-p', folder], (error, output) => resolve(output || (error?.message ?? '')))
+  })
+}
