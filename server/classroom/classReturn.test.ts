@@ -196,6 +196,22 @@ describe('the teacher', () => {
     expect([(await greet(ANNA, 'Anna')).code, await holderOf('Anna')]).toEqual([undefined, keyOf(ANNA)])
   })
 
+  it('gives the name back that a wrong claimant had changed', async () => {
+    everyoneFallsSilent()
+    await greet(NEW, 'Anna', ANNA)
+    await send(NEW, { name: 'Anna B' })
+    await teach({ kind: 'separate', who: keyOf(NEW) })
+    expect([await holderOf('Anna'), await holderOf('Anna B')]).toEqual([keyOf(ANNA), keyOf(NEW)])
+  })
+
+  it('is not needed for a student whose WebSocket is blocked, because that place is not vacant', async () => {
+    await send(ANNA, { blocked: 'refused' })
+    poll()
+    expect((await teach()).board!.pupils[0]).toMatchObject({ name: 'Anna', blocked: 'refused' })
+    await greet(NEW, 'Anna', ANNA)
+    expect(await holderOf('Anna')).toBe(keyOf(ANNA))
+  })
+
   it('merges two entries of one student', async () => {
     await (
       await ask()

@@ -63,6 +63,8 @@ export interface Member {
   optionKey?: Hex
   /** Every key that has held this place, in order of first use. Unset if there was only one. */
   keys?: Hex[]
+  /** The value of `chosen` when the newest key took the place, which `separate` restores. */
+  chosenBefore?: string | null | undefined
 }
 
 export interface SavedRoster {
@@ -220,6 +222,8 @@ export class Roster {
     const split = { ...newMember(now), called, seenAt: absentSince, hasNode: this.#nodeKeys.has(newest) }
     if ((member.optionKey ?? publicKey) === newest) [split.option, member.option] = [member.option, null]
     if (publicKey === newest) [split.seenAt, member.seenAt] = [member.seenAt, absentSince]
+    if (member.isNameLocked !== true && member.chosenBefore !== undefined) member.chosen = member.chosenBefore
+    member.chosenBefore = undefined
     this.#handOver(publicKey, publicKey === newest ? kept.at(-1)! : publicKey, kept)
     if (!this.#isFull) this.#members.set(newest, split)
     return ok(null)
@@ -319,7 +323,7 @@ export class Roster {
   #isVacant(holder: Hex, now: number): boolean {
     const member = this.#members.get(holder)
     if (member === undefined || member.isRemoved || member.isSimulated) return false
-    return stateOf(member, now) !== 'here' && !this.#connectedKeys.has(holder)
+    return !isReporting(member, now) && !this.#connectedKeys.has(holder)
   }
 
   #canBeClaimed(holder: Hex, now: number): boolean {
@@ -330,6 +334,7 @@ export class Roster {
   #handOver(from: Hex, to: Hex, keys: readonly Hex[]): void {
     const member = this.#members.get(from)!
     const distinct = [...new Set(keys)]
+    if (distinct.length > this.keysOf(from).length) member.chosenBefore = member.chosen
     member.keys = distinct.length > 1 ? distinct : undefined
     if (member.option !== null) member.optionKey ??= from
     this.#members.delete(from)
