@@ -7,12 +7,9 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { consoleOf, openPage } from './support/page'
 import { startServer, type RunningServer } from './support/server'
 import { startStaticServer, type StaticServer } from './support/staticServer'
-import { waitFor } from './support/wait'
 
 const DENY_STORAGE = `for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches'])
   Object.defineProperty(window, name, { get() { throw new DOMException('Access is denied.', 'SecurityError') } })`
-
-const REFUSAL_MS = 30_000
 
 let server: RunningServer
 let staticHost: StaticServer
@@ -99,14 +96,9 @@ describe('the embedded view', () => {
       await frame.getByRole('heading', { name: 'This screen needs its own tab' }).waitFor()
       expect(await frame.getByRole('link', { name: 'Open in a new tab' }).getAttribute('href')).toBe(url)
     }
-    // On plain http the server cannot recognise a frame, so the browser enforces its header.
+    // On plain http the server cannot recognise a frame, so the page leaves it by itself.
     const page = await openCourse('', INSECURE_HOST)
     await page.setContent(frameOf(`${server.url.replace('127.0.0.1', INSECURE_HOST)}/${teacher}`))
-    await waitFor(
-      'the refusal',
-      async () => consoleOf(page).join(),
-      log => log.includes('frame-ancestors'),
-      REFUSAL_MS
-    )
+    await page.frameLocator('iframe').getByRole('heading', { name: 'This screen needs its own tab' }).waitFor()
   })
 })

@@ -93,7 +93,10 @@ describe('FrontServer: static files', () => {
   })
 
   it('lets other sites frame only the embedded view, and sends frames there', async () => {
-    const policyOf = async (path: string) => (await rawRequest(path)).headers['content-security-policy']
+    const policyOf = async (path: string, headers: Record<string, string> = { 'sec-fetch-dest': 'document' }) =>
+      (await rawRequest(path, { headers })).headers['content-security-policy']
+    // On plain http, released course pages frame the main page, which then moves by itself.
+    expect(await policyOf('/', {})).not.toContain('frame-ancestors')
     expect(await policyOf('/')).toContain("frame-ancestors 'self'")
     expect(await policyOf('/index.html')).toContain("frame-ancestors 'self'")
     expect(await policyOf('/embed.html')).toContain("default-src 'self'")

@@ -31,7 +31,8 @@ const COMMON_POLICY = [
   'trusted-types svelte-trusted-html quorumble-worker',
   "require-trusted-types-for 'script'"
 ]
-const CONTENT_SECURITY_POLICY = [...COMMON_POLICY, "worker-src 'self'", "frame-ancestors 'self'"].join('; ')
+const FRAMEABLE_POLICY = [...COMMON_POLICY, "worker-src 'self'"].join('; ')
+const CONTENT_SECURITY_POLICY = `${FRAMEABLE_POLICY}; frame-ancestors 'self'`
 /**
  * Any page may frame the embedded view. In a sandboxed frame it starts its worker through a `data:`
  * URL (src/bridge/trustedWorker.ts).
@@ -113,8 +114,11 @@ export async function sendFile(
     ...(file.immutable ? { 'access-control-allow-origin': '*' } : {}),
     ...(path === EMBED_PATH ? { 'content-security-policy': EMBED_POLICY } : {})
   }
+  // On plain http a browser does not say whether a frame is asking, so the server cannot redirect
+  // it. The page must then be allowed to load, and it moves to the embedded view by itself.
+  const pagePolicy = 'sec-fetch-dest' in request.headers ? CONTENT_SECURITY_POLICY : FRAMEABLE_POLICY
   if (file.scriptHashes)
-    headers['content-security-policy'] = CONTENT_SECURITY_POLICY.replace(/script-src[^;]*/, sources =>
+    headers['content-security-policy'] = pagePolicy.replace(/script-src[^;]*/, sources =>
       [sources, ...file.scriptHashes!].join(' ')
     )
   if (matchesEtag(request.headers['if-none-match'], etag)) {
