@@ -171,8 +171,15 @@ describe('storing', () => {
 })
 
 describe('another application at the same address', () => {
+  it('removes the copy if there is a page but no worker script', async () => {
+    const copy = await installed('a')
+    fault = { url: /[.]js$/, answer: () => html('not found', 404) }
+    await copy.removeIfReplaced()
+    expect([unregister.mock.calls.length, stores.size]).toEqual([1, 0])
+  })
+
   it.each<[string, boolean, Answer]>([
-    ['a 404', true, () => html('not found', 404)],
+    ['a 404, as for every other path', false, () => html('not found', 404)],
     ['a fallback page', true, () => html('another application')],
     ['the script', false, () => script('a')],
     ['a login prompt', false, () => html('log in', 401)],

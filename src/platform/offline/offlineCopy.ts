@@ -127,11 +127,17 @@ export class OfflineCopy {
    * ever. Redirects, login prompts and server errors prove nothing, so they leave it in place.
    */
   async removeIfReplaced(): Promise<void> {
-    const { fetch, scriptUrl, unregister } = this.#environment
-    const response = await fetch(scriptUrl, { cache: 'no-cache', redirect: 'manual' }).catch(() => null)
+    const { fetch, scope, scriptUrl, unregister } = this.#environment
+    const probe = async (url: string): Promise<Response | null> => {
+      const answer = await fetch(url, { cache: 'no-cache', redirect: 'manual' }).catch(() => null)
+      await answer?.body?.cancel()
+      return answer
+    }
+    const response = await probe(scriptUrl)
     if (response === null) return
-    const isGone = response.ok ? !hasType(response, 'javascript') : isMissing(response)
-    await response.body?.cancel()
+    // Some proxies answer every request with 404 while the server behind them is down.
+    const hasPage = async () => ![undefined, 404].includes((await probe(scope))?.status)
+    const isGone = response.ok ? !hasType(response, 'javascript') : isMissing(response) && (await hasPage())
     if (!isGone) return
     await unregister()
     await this.#deleteCaches(() => true)
