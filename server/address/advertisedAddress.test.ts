@@ -101,7 +101,7 @@ it.each([
   ['http://192.168.50.7/', '192.168.50.7'],
   ['http://10.0.0.9:8080/', '10.0.0.9:8080'],
   ['http://lab.school.example:8080/', 'lab.school.example:8080'],
-  ['https://localhost:8443/', 'https://localhost:8443'],
+  ['https://localhost:8443/', '192.168.50.7:8080'],
   ['https://school.example/class/', 'https://school.example/class/']
 ])('has a page that was opened at %s offer %s', async (page, offered) => {
   expect((await start()).address.seenFrom(page).address).toBe(offered)

@@ -190,10 +190,11 @@ export class AdvertisedAddress {
   }
 
   #isDirect(page: URL, current: Advertised): boolean {
+    // A proxy's or tunnel's loopback address is of no use to students if the server has a better one.
+    if (isLoopbackHost(page.hostname) && current.kind !== 'loopback') return true
     if (page.protocol !== 'http:' || page.pathname !== '/') return false
     const isSamePort = Number(page.port || 80) === this.#port
-    // A tunnel's loopback address is of no use to students if the server has a better one.
-    if (isLoopbackHost(page.hostname)) return isSamePort || current.kind !== 'loopback'
+    if (isLoopbackHost(page.hostname)) return isSamePort
     // Many phones cannot resolve the machine's own name.
     const name = hostname().toLowerCase().split('.')[0]!
     const ownHosts = [name, `${name}.local`, ...this.#addresses.map(({ host }) => host)]

@@ -1,5 +1,6 @@
 /** Carries a student's name to the class's new address, where the page has nothing stored. */
-const NAME_PARAMETER = 'student'
+// Learning platforms append parameters of their own, so a common word such as "student" would clash.
+const NAME_PARAMETER = 'returning-as'
 
 export function returnUrl(address: URL, name: string): string {
   const url = new URL(address)
