@@ -131,9 +131,9 @@ function readSetting(
     typeof value === kind &&
     value !== '' &&
     (range === undefined || (Number.isInteger(value) && (value as number) >= range[0] && (value as number) <= range[1]))
-  if (isValid && PATH_SETTINGS.includes(name) && process.platform !== 'win32' && WINDOWS_PATH.test(String(value)))
+  if (isValid && PATH_SETTINGS.includes(name) && process.platform !== 'win32' && WINDOWS_PATH.test(value as string))
     throw new StartError(
-      `${file}: ${displayName(name)} is the Windows path ${String(value)}. On this system, write it with /, for example ${example}.`
+      `${file}: ${displayName(name)} is the Windows path ${value as string}. On this system, write it with /, for example ${example}.`
     )
   if (isValid) return value as SettingValue
   const expected =

@@ -1,6 +1,5 @@
 /** Runs agent scripts outside the browser, in a sandbox on a worker thread. */
 import { Worker } from 'node:worker_threads'
-import type { ScriptRunner } from '../../src/node/ports'
 import { ScriptHost } from '../../src/platform/sandbox/scriptHost'
 import type { SandboxWorker } from '../../src/platform/sandbox/scriptHost'
 import type { SandboxMessage } from '../../src/platform/sandbox/serve'
@@ -17,4 +16,4 @@ function spawn(): SandboxWorker {
   }
 }
 
-export const openScripts = (): ScriptRunner => new ScriptHost(spawn, systemClock)
+export const openScripts = (): ScriptHost => new ScriptHost(spawn, systemClock)
