@@ -24,31 +24,32 @@ import type { BlockEntry, BlockTree } from '../../../core/chain/blockTree'
 const fast = createNodeFastVerifier()
 const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
 const signerOf = (index: number) => createSigner(secretOf(index), nodeFastSign)
-const [FOUNDER, ALICE, BOB] = [0, 1, 2]
+const [FOUNDER, ALICE, BOB, COFOUNDER] = [0, 1, 2, 3]
 const keyOf = (index: number): string => toHex(signerOf(index).publicKey)
-const genesis = createGenesis({
-  name: 'look-ups',
-  time: TEST_TIME,
-  salt: new Uint8Array(32),
-  founders: [{ publicKey: signerOf(FOUNDER).publicKey, name: 'Founder' }]
-})
 
 function valueOf<T>(result: Result<T>): T {
   if (!result.ok) throw new Error(`${result.code}: ${result.message}`)
   return result.value
 }
 
-/** One validator, and two registered agents whose transactions are signed outside it. */
+/** The founders are the validators. Alice and Bob run no node, and sign their transactions outside. */
 class Room {
   readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
-  readonly database = new MemoryDatabase()
+  readonly hub = new Hub(this.clock)
+  readonly databases = new Map<number, MemoryDatabase>()
+  /** The node that receives transactions and answers look-ups. */
   node!: NodeRuntime
 
-  async open(): Promise<void> {
+  constructor(readonly founders: number[]) {}
+
+  async open(index = FOUNDER): Promise<NodeRuntime> {
+    const founders = this.founders.map(each => ({ publicKey: signerOf(each).publicKey, name: `Founder ${each}` }))
+    const genesis = createGenesis({ name: 'look-ups', time: TEST_TIME, salt: new Uint8Array(32), founders })
+    if (!this.databases.has(index)) this.databases.set(index, new MemoryDatabase())
     this.node = await NodeRuntime.open({
-      store: new MemoryStore(this.database),
-      network: new Hub(this.clock).member('founder'),
-      identity: { secretKey: secretOf(FOUNDER), name: 'Founder' },
+      store: new MemoryStore(this.databases.get(index)),
+      network: this.hub.member(`peer ${index}`),
+      identity: { secretKey: secretOf(index), name: `Founder ${index}` },
       genesis: encode(Genesis, genesis),
       role: 'archive',
       clock: this.clock,
@@ -59,6 +60,7 @@ class Room {
       fastSign: nodeFastSign,
       version: 'test'
     })
+    return this.node
   }
 
   async finalise(blocks: number): Promise<void> {
@@ -88,9 +90,11 @@ class Room {
 }
 
 let room: Room
-async function openRoom(): Promise<void> {
-  room = new Room()
-  await room.open()
+let nodes: NodeRuntime[]
+async function openRoom(founders: number[]): Promise<void> {
+  room = new Room(founders)
+  nodes = []
+  for (const founder of founders) nodes.push(await room.open(founder))
   for (const agent of [ALICE, BOB]) {
     const payload = { name: nameToBytes(`Agent ${agent}`), personality: 0, traitsHash: new Uint8Array(32) }
     await room.handIn(agent, TX_REGISTER, encode(RegisterPayload, payload), 0, 0n)
@@ -99,7 +103,7 @@ async function openRoom(): Promise<void> {
 }
 
 describe('look-ups on a node', () => {
-  beforeEach(openRoom)
+  beforeEach(() => openRoom([FOUNDER]))
   afterEach(() => room.node.stop())
 
   it('reports a transaction as pending, and then as final with its position', async () => {
@@ -178,6 +182,36 @@ describe('look-ups on a node', () => {
     await room.finalise(1)
     await room.node.stop()
     expect(await Promise.all([...waits, aborted])).toEqual([true, false, false])
+  })
+})
+
+describe('look-ups with two validators', () => {
+  beforeEach(() => openRoom([FOUNDER, COFOUNDER]))
+  afterEach(() => Promise.all(nodes.map(node => node.stop())))
+
+  it('names the rival when each node accepts a different transaction with the same nonce', async () => {
+    const ids: string[] = []
+    for (const node of nodes) {
+      room.node = node
+      ids.push(await room.transfer(ALICE, 1, BigInt(ids.length + 1)))
+    }
+    await room.finalise(3)
+    const found = await Promise.all(nodes.map(async (node, i) => valueOf(await node.transaction(ids[i]!))))
+    const winner = found.find(({ status }) => status === 'final')!
+    expect(found.filter(each => each !== winner)).toMatchObject([
+      { status: 'dropped', reason: 'nonce-used', replacedBy: winner.id, permanent: true }
+    ])
+  })
+
+  it('reports a transaction in a block without a quorum as pending, and leaves the account as it is', async () => {
+    await nodes[0]!.stop()
+    await room.clock.runFor(1000)
+    const before = await room.account(keyOf(ALICE))
+    const id = await room.transfer(ALICE, 1, 5n)
+    await room.clock.runFor(30_000)
+    const found = await room.lookUp(id)
+    expect(found).toMatchObject({ status: 'pending', tentative: { height: expect.any(Number) } })
+    expect(await room.account(keyOf(ALICE))).toMatchObject({ balance: before.balance, nonce: 1, nextNonce: 2 })
   })
 })
 

@@ -52,7 +52,8 @@ export class TransactionTracker {
   async find(text: string): Promise<Result<TransactionStatus>> {
     if (!/^[0-9a-f]{64}$/i.test(text)) return BAD_ID
     const id = text.toLowerCase()
-    if (this.#pending.has(id) !== this.core.mempool.has(id)) this.#reconcile()
+    // A subscriber may call this while an input's effects are performed, before `follow`.
+    if (this.#final !== this.core.tree.final || this.#pending.has(id) !== this.core.mempool.has(id)) this.#reconcile()
     let index = this.#openIndex()
     let found = this.#status(id)
     if (found === null) {
