@@ -5,6 +5,7 @@
  * docs/SIMULATOR.md describes all options and file formats.
  */
 import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { dirname } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ECVRF } from '../../core/crypto/vrfScheme'
@@ -50,6 +51,9 @@ const RUNS_FOLDER = '.cache/sim'
  */
 const PROGRESS_INTERVAL_HEIGHTS = 200
 const HELP_COMMAND = process.env.npm_lifecycle_event === 'sim' ? 'npm run sim -- --help' : 'quorumble sim --help'
+
+/** Expands a leading `~`, which shells leave alone in `--export=~/x` and on Windows. */
+const inHome = (path: string): string => path.replace(/^~(?=[\\/])/, () => homedir())
 
 function exitWithError(errorMessage: string): never {
   printError(errorMessage)
@@ -258,7 +262,7 @@ function runSocietyCommand(): number {
 }
 
 if (options.society) process.exit(runSocietyCommand())
-if (options.replay !== undefined) process.exit(replay(options.replay))
+if (options.replay !== undefined) process.exit(replay(inHome(options.replay)))
 if (options.flawed !== undefined) process.exit(compareRules(options.flawed))
 if (options.explore !== undefined) process.exit(runModelChecker(options.explore))
 if (options.lab !== undefined) {
@@ -297,7 +301,11 @@ for (const job of campaign.jobs) {
   ran++
   const run = campaign.createRun(job)
   const result =
-    options.export !== undefined ? exportLog(run, options.export) : reportsRoomStats ? attemptRoom(run) : attempt(run)
+    options.export !== undefined
+      ? exportLog(run, inHome(options.export))
+      : reportsRoomStats
+        ? attemptRoom(run)
+        : attempt(run)
   const { finalHeight, messages: sent, logHash } = result.simulation.result()
   const virtualMs = rooms.at(-1)?.virtualMs ?? result.simulation.now - SIM_EPOCH_MS
   const { isOutOfBound, checkpoints } = result.simulation
