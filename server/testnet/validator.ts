@@ -161,6 +161,7 @@ export class Validator {
         genesis: host.plan.genesis,
         role: 'archive',
         isRelay: this.index === 0,
+        isUnattended: true,
         anchorAfterMs: null,
         clock: systemClock,
         ...host.verification,
