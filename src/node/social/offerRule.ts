@@ -11,7 +11,7 @@ import type { AllianceRecord } from '../../core/schema'
  * The maximum number of alliances with a break penalty that an unattended node holds. Its other
  * places hold alliances that it can end for free, so that no group of keys can fill them for good.
  */
-export const MAX_BINDING_ALLIANCES = MAX_ALLIANCES_PER_AGENT / 2
+export const MAX_BINDING_ALLIANCES = 4
 
 export type OfferVerdict =
   /** `replaces` is the alliance to end first, because every place is taken. */
