@@ -100,13 +100,14 @@ describe('the Testnet screen', () => {
       await waitForColumn(page, '.voting', /,Stopped$/)
       const second = await openPage(context, `${url}#/testnet`)
       pages.push(second)
-      await waitForColumn(second, '.voting', /^[^,]+,Yes,Yes,Stopped,[^,]+$/)
-      expect(names, 'a new tab must not take over a stopped node').not.toContain((await status(second)).name)
+      await waitForColumn(second, '.peers', /^3,3,3,–,3$/)
+      const joined = await waitForStatus(second, 'a registration', each => each.seat.registeredAt !== null, SOON_MS)
+      expect(names, 'a new tab must not take over a stopped node').not.toContain(joined.name)
       expect([nodeWorkers(page), nodeWorkers(second)]).toEqual([3, 1])
 
       // The second tab takes the nodes over, and the first one still controls them.
       await page.reload()
-      await waitForColumn(page, '.voting', /^[^,]+,Yes,Yes,Stopped,[^,]+$/)
+      await waitForColumn(page, '.peers', /^3,3,3,–,3$/)
       await press(page, `Start: ${names[3]}`)
       await waitForAllBeyond(page, (await status(second)).finalHeight)
       expect([nodeWorkers(page), nodeWorkers(second)]).toEqual([1, 4])

@@ -89,6 +89,8 @@
   function announceEvents(events: readonly EventView[]) {
     // These screens show a simulated chain, to which the user would attribute the events.
     if (route.screen === 'experiment' || route.screen === 'lab') return
+    // The testnet's summary knows the faults that one node's events can only guess at.
+    if (route.screen === 'testnet' && session.settings.isInTestnet) return
     for (const event of events) {
       if (!shouldAnnounce(event, Date.now()) || (event.kind === 'won' && hasAnnouncedWin)) continue
       if (event.kind !== 'won') app.announcer.announce(event.text)

@@ -53,7 +53,7 @@ export const testnetText = {
     noneRunning: 'no node is running.',
     votes: (votes: number, total: number, needed: number) => `${votesOf(votes, total)}; ${needs(needed)}.`,
     tooFew: (votes: number, total: number, needed: number) =>
-      `only ${votesOf(votes, total)}; ${needs(needed)}. Start the missing validators.`,
+      `only ${votesOf(votes, total)}; ${needs(needed)}. Start the stopped nodes, or reopen closed tabs.`,
     oneSide: (side: 'a' | 'b', votes: number, total: number, needed: number) =>
       `side ${sideName(side)} has ${votesOf(votes, total)}; ${needs(needed)}. The other side falls behind.`,
     split: (a: number, b: number, total: number, needed: number) =>
@@ -102,7 +102,8 @@ export const testnetText = {
   notes: (heartbeatTtl: number) => [
     'A testnet has no recovery. Without enough votes, heights still rise for a while, but nothing becomes final until the validators are back.',
     `While blocks become final, a node that is silent for ${heartbeatTtl} blocks is dropped from future validator sets. It rejoins when it returns.`,
-    'Keys, chains, stopped nodes and the partition survive a reload. Balances come from this tab’s chain, which the other screens show too.'
+    'Balances grow with block rewards. They come from this tab’s newest block, which may not be final.',
+    'Keys, chains, stopped nodes and the partition survive a reload. The other screens show this testnet too.'
   ],
   leave: 'Leave the testnet',
   remove: 'Remove the testnet',

@@ -94,7 +94,7 @@
     }
     li {
       flex: 1 1 auto;
-      min-width: 0;
+      min-width: var(--target);
     }
     li a {
       flex-direction: column;

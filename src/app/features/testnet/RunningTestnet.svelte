@@ -27,7 +27,7 @@
 </script>
 
 <FinalityLine rows={testnet.rows} />
-<div class="actions">
+<div class="actions toolbar">
   <button
     class="button primary"
     type="button"
@@ -72,7 +72,14 @@
   li + li {
     margin-top: var(--gap-1);
   }
-  @media (min-width: 1040px) {
+  @media (max-width: 479px) {
+    .toolbar .button {
+      flex: 1 1 auto;
+      padding-inline: var(--gap-2);
+      font-size: 0.875rem;
+    }
+  }
+  @media (min-width: 1180px) {
     .nodes {
       padding: var(--gap-1) var(--gap-2);
       border: 1px solid var(--line);

@@ -21,7 +21,9 @@
   <p>{text.note}</p>
   <div class="stack">
     <span class="muted small" aria-hidden="true">{text.size}</span>
-    <div><SegmentedControl label={text.size} options={SIZES.map(each => [each, each])} bind:value={chosen} /></div>
+    <div class="sizes">
+      <SegmentedControl label={text.size} options={SIZES.map(each => [each, each])} bind:value={chosen} />
+    </div>
     <p class="muted small">{text.tolerance(size, needed)}</p>
   </div>
   <p><button class="button primary" type="button" onclick={() => onstart(size)}>{text.start(size)}</button></p>
@@ -33,5 +35,10 @@
     min-height: 56px;
     padding-inline: var(--gap-5);
     font-size: var(--step-1);
+  }
+  @media (max-width: 379px) {
+    .sizes :global(fieldset label) {
+      min-width: 2.25rem;
+    }
   }
 </style>

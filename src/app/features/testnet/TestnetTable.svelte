@@ -145,7 +145,7 @@
     padding-inline: var(--gap-2);
     white-space: nowrap;
   }
-  @media (min-width: 1040px) {
+  @media (min-width: 1180px) {
     table {
       table-layout: fixed;
     }
@@ -159,8 +159,11 @@
     .peers {
       width: 4rem;
     }
+    .balance {
+      width: 6.5rem;
+    }
     .voting {
-      width: 7rem;
+      width: 7.5rem;
       padding-inline-start: var(--gap-5);
     }
     .agent {
@@ -178,7 +181,7 @@
       width: 5.5rem;
     }
   }
-  @media (max-width: 1039px) {
+  @media (max-width: 1179px) {
     thead {
       position: absolute;
       width: 1px;

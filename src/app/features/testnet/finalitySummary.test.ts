@@ -30,7 +30,7 @@ describe('the testnet summary', () => {
   it.each([
     [{}, 'final', '4 of 4 votes; 3 are needed.'],
     [{ stopped: [3] }, 'final', '3 of 4 votes; 3 are needed.'],
-    [{ stopped: [2, 3] }, 'halted', 'only 2 of 4 votes; 3 are needed. Start the missing validators.'],
+    [{ stopped: [2, 3] }, 'halted', 'only 2 of 4 votes; 3 are needed. Start the stopped nodes, or reopen closed tabs.'],
     [{ silent: [2, 3] }, 'starting', '2 of 4 running.'],
     [{ b: ['p2', 'p3'] }, 'halted', '2 of 4 votes on each side; 3 are needed.'],
     [{ b: ['p3'], stopped: [1] }, 'halted', '2 of 4 votes on side A and 1 on side B; 3 are needed.'],
