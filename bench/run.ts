@@ -30,8 +30,19 @@ import { tabCost } from './tabCost'
 import { tabLab } from './tabLab'
 import { tabSimulator } from './tabSimulator'
 import { tabTasks } from './tabTasks'
+import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
 import { witness } from './witness'
+
+const { values } = parseArgs({
+  options: {
+    only: { type: 'string' },
+    // The remaining options are those of the testnet benchmark.
+    tools: { type: 'string' },
+    'install-tools': { type: 'boolean' },
+    profile: { type: 'string' }
+  }
+})
 
 const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   signatures,
@@ -57,13 +68,13 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   class: classroom,
   traffic,
   finality,
-  leaving
+  leaving,
+  testnet: () => testnet(values)
 }
 
 /** Benchmarks for which the page is built first. */
 const NEEDS_BUILT_PAGE = ['tab-lab', 'tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
 
-const { values } = parseArgs({ options: { only: { type: 'string' } } })
 const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
 const unknown = names.find(name => !(name in BENCHMARKS))
 if (unknown !== undefined) {

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * `npm start` installs missing packages, rebuilds the page if it is stale, and runs the server in
- * the foreground.
+ * the foreground. `npm start -- testnet` runs a local testnet instead.
  */
 import { spawn } from 'node:child_process'
 import { onNpmExit } from './npmExit.mjs'
@@ -16,8 +16,9 @@ const args = process.argv.slice(2)
 const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url'].some(flag => args.includes(flag))
 if (!onlyPrintsInfo) ensurePageBuilt('npm start')
 
+const entryPoint = args[0] === 'testnet' ? 'server/cli/command.ts' : 'server/main.ts'
 // The server shuts down when the IPC channel closes, so also if this process is killed.
-const server = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts', ...args], {
+const server = spawn(process.execPath, ['--import', 'tsx', entryPoint, ...args], {
   cwd: root,
   stdio: ['inherit', 'inherit', 'inherit', 'ipc']
 })

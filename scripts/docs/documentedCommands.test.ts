@@ -16,6 +16,7 @@ import type { Status } from '../../src/bridge/views'
 import { findFreePort } from '../../src/platform/server/freePort'
 import { openSandbox } from '../../src/platform/sandbox/quickjs'
 import { readOptions, SERVER_FLAGS } from '../../server/cli/options'
+import { TESTNET_FLAGS } from '../../server/testnet/command'
 import { FLAGS as SIM_FLAGS } from '../../src/sim/cli/flags'
 import { programFile } from '../build/testPrograms.mjs'
 
@@ -111,6 +112,9 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
     expectedOutput: /data in second/
   },
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
+  'npx quorumble testnet --nodes 4': { longRunning: true, expectedOutput: /The testnet is running at/ },
+  'npx quorumble testnet --port 0 --json': { longRunning: true, expectedOutput: /^\{"url":"http:.+\}\n$/ },
+  'node --test partition.test.mjs': { expectedOutput: /pass 1\n. fail 0/ },
   'quorumble page site --room https://class.example': { expectedOutput: /join the room at https:..class.example/ },
   'quorumble page site': { expectedOutput: /The page is in site/ },
   'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
@@ -169,9 +173,16 @@ describe('JavaScript examples in the documentation', () => {
     ])
   })
 
+  it('show exactly the partition test that is run below', () => {
+    const shown = scripts.filter(({ page }) => page === 'docs/TESTNET.md')
+    expect(shown.map(({ text }) => text)).toEqual([read('docs/examples/partition.test.mjs')])
+  })
+
   it('appear only in documents whose examples are run by a test (e2e/console.spec.ts runs those in docs/CONSOLE.md)', () => {
     expect(
-      scripts.filter(({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'CONTRIBUTING.md'].includes(page))
+      scripts.filter(
+        ({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'docs/TESTNET.md', 'CONTRIBUTING.md'].includes(page)
+      )
     ).toEqual([])
   })
 })
@@ -222,7 +233,7 @@ describe('a user who copies commands from the documentation', () => {
   }
 
   async function runAndCheck(command: string, { longRunning, expectedOutput }: Expectation): Promise<void> {
-    const port = command.includes('--port') ? `--port ${await findFreePort()}` : ''
+    const port = /--port| testnet/.test(command) ? `--port ${await findFreePort()}` : ''
     const running = start(command, port)
     if (longRunning) await running.until(expectedOutput)
     expect(await (longRunning ? running.stop() : running.exited), running.output()).toBe(0)
@@ -236,6 +247,7 @@ describe('a user who copies commands from the documentation', () => {
     for (const [name, source] of Object.entries({
       'my.toml': 'public/agents/meme.toml',
       'my.js': 'public/agents/poet.js',
+      'partition.test.mjs': 'docs/examples/partition.test.mjs',
       'sign.mjs': 'docs/examples/sign.mjs'
     }))
       copyFileSync(join(root, source), join(folder, name))
@@ -298,7 +310,11 @@ describe('a user who copies commands from the documentation', () => {
  * The file that parses a script's options, for npm scripts that do not parse them in their entry
  * point.
  */
-const OPTION_FILES: Record<string, string> = { start: 'server/cli/options.ts', sim: 'src/sim/cli/flags.ts' }
+const OPTION_FILES: Record<string, string> = {
+  start: 'server/cli/options.ts',
+  sim: 'src/sim/cli/flags.ts',
+  testnet: 'server/testnet/command.ts'
+}
 const SPECS = readdirSync(join(root, 'e2e')).flatMap(name => (name.endsWith('.spec.ts') ? [read(`e2e/${name}`)] : []))
 
 interface DocumentedCommand {
@@ -314,7 +330,10 @@ interface DocumentedCommand {
 function commandsIn(page: string): DocumentedCommand[] {
   const npm = [...page.matchAll(/\bnpm (?:run )?([\w:-]+) -- ([^`\n#]*)/g)].map(([text, name, rest]) => ({
     text,
-    file: OPTION_FILES[name!] ?? /[\w./-]+\.(?:mjs|ts)(?= |$)/.exec(npmScripts[name!] ?? '')?.[0] ?? name!,
+    file:
+      OPTION_FILES[rest!.startsWith('testnet') ? 'testnet' : name!] ??
+      /[\w./-]+\.(?:mjs|ts)(?= |$)/.exec(npmScripts[name!] ?? '')?.[0] ??
+      name!,
     rest: rest!
   }))
   const node = [...page.matchAll(/\bnode --import tsx (\S+\.ts)([^`\n#]*)/g)].map(([text, file, rest]) => ({
@@ -333,6 +352,7 @@ function commandsIn(page: string): DocumentedCommand[] {
 const acceptsFlag = (file: string, flag: string): boolean => {
   const name = flag.replace(/^no-/, '')
   if (file === OPTION_FILES.start) return name in SERVER_FLAGS
+  if (file === OPTION_FILES.testnet) return name in TESTNET_FLAGS
   if (file === OPTION_FILES.sim) return name in SIM_FLAGS
   return new RegExp(`(^|[\\s{,])'?${name}'?: \\{ type:|'--${name}'`, 'm').test(read(file))
 }

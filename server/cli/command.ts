@@ -15,6 +15,7 @@ import { userFolder } from './userFolder'
 const COMMANDS_HELP = `Quorumble: consensus you can poke.
 
   quorumble [options]           run the server (options below)
+  quorumble testnet [options]   run local validators with funded accounts; see quorumble testnet --help
   quorumble agent [files]       run an agent without a browser; see quorumble agent --help
   quorumble mine <settings>     run a miner with plots on disk; see quorumble mine --help
   quorumble page <folder>       copy the web page for static hosting; see quorumble page --help
@@ -46,6 +47,11 @@ async function miner(): Promise<void> {
   await runUntilShutdown(async () => (await import('./miner')).mine(options))
 }
 
+async function testnet(): Promise<void> {
+  surviveClosedStreams()
+  await (await import('../testnet/command')).runTestnetCommand(commandArgs)
+}
+
 async function simulator(): Promise<void> {
   // The simulator parses `process.argv` itself, so remove the subcommand.
   process.argv.splice(2, 1)
@@ -61,6 +67,6 @@ async function server(): Promise<void> {
   await run(async (store, options) => (await import('../node/openNode')).openNode(store, options), userFolder())
 }
 
-const COMMANDS = new Map(Object.entries({ agent, mine: miner, page, sim: simulator }))
+const COMMANDS = new Map(Object.entries({ agent, mine: miner, page, sim: simulator, testnet }))
 
 await exitOnStartError(COMMANDS.get(command) ?? server)

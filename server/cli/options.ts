@@ -426,7 +426,7 @@ function readPort(text: string | undefined): number {
   return port
 }
 
-function readHost(text: string | undefined): string {
+export function readHost(text: string | undefined): string {
   const host = (text || '127.0.0.1').replace(/^\[(.+)\]$/, '$1')
   if (/^fe[89ab][\da-f]:|%/i.test(host))
     throw new StartError(
@@ -478,7 +478,7 @@ function readLeak(text: string | undefined, authority: string | undefined): numb
  * Parses the value of `--family` and checks only its syntax. The names in it are validated later,
  * once the node's rules are loaded.
  */
-function readFamily(text: string | undefined): ServerOptions['family'] {
+export function readFamily(text: string | undefined): ServerOptions['family'] {
   if (!text) return null
   const [kind = '', ...changes] = text.split(',')
   const [name, mode, ...extraParts] = kind.split(':')

@@ -40,6 +40,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     agent: ['keys', 'server/cli/agentCommand.ts', 'AGENT_FLAGS'],
     mine: ['keys', 'server/cli/mineCommand.ts', 'MINE_FLAGS'],
     page: ['keys', 'server/cli/pageCommand.ts', 'PAGE_FLAGS'],
+    testnet: ['keys', 'server/testnet/command.ts', 'TESTNET_FLAGS'],
     sim: ['flags', 'src/sim/cli/main.ts']
   },
   api: {

@@ -1,0 +1,55 @@
+/** Runs `quorumble testnet` from the built package, as a user who has installed it would. */
+import { fileURLToPath } from 'node:url'
+import type { TransactionStatus } from '../../src/bridge/lookups'
+import { createSigner } from '../../src/core/crypto/ed25519'
+import { signTransaction, transactionId } from '../../src/core/crypto/signing'
+import { fromHex, toHex } from '../../src/core/encoding/bytes'
+import { encode } from '../../src/core/encoding/codec'
+import { Transaction } from '../../src/core/schema'
+import { transferOf } from '../../src/node/transactions/payloads'
+import { nodeFastSign } from '../../src/platform/crypto/nodeFast'
+import type { TestnetSummary } from '../../server/testnet/commandOutput'
+import { CLIENTS } from './contender'
+import type { Chain, Contender } from './contender'
+import { requestJson } from './httpClient'
+
+const PROGRAM = fileURLToPath(new URL('../../program/quorumble.mjs', import.meta.url))
+
+/** @param profileFolder where the process writes a CPU profile, if given */
+export function quorumbleChain(nodes: number, blockIntervalMs: number, profileFolder?: string): Contender {
+  const profiling = profileFolder === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileFolder}`]
+  return {
+    name: `Quorumble, ${nodes} ${nodes === 1 ? 'validator' : 'validators'}, ${blockIntervalMs} ms blocks`,
+    command: port => [
+      process.execPath,
+      ...profiling,
+      PROGRAM,
+      ...`testnet --json --nodes ${nodes} --accounts ${CLIENTS} --block-interval ${blockIntervalMs} --port ${port}`.split(
+        ' '
+      )
+    ],
+    isReady: async (port, output) =>
+      output.endsWith('\n') && (await requestJson<{ finalHeight: number }>(port, '/healthz')).finalHeight > 0,
+    connect: async (port, output) => connect(port, JSON.parse(output) as TestnetSummary)
+  }
+}
+
+function connect(port: number, { accounts, networkId }: TestnetSummary): Chain {
+  const signers = accounts.map(({ secretKey }) => createSigner(fromHex(secretKey)!, nodeFastSign))
+  const network = fromHex(networkId)!
+  return {
+    sign: (client, index) => {
+      const nonce = accounts[client]!.nonce + index
+      const signer = signers[client]!
+      const { transaction: kind, payload } = transferOf(signers[(client + 1) % CLIENTS]!.publicKey, 1n)
+      const signed = signTransaction(network, { kind, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
+      return { id: toHex(transactionId(signed)), body: toHex(encode(Transaction, signed)) }
+    },
+    submit: async ({ body }) => void (await requestJson(port, '/api/transactions', body)),
+    isFinal: async ({ id }) => {
+      const found = await requestJson<TransactionStatus>(port, `/api/transactions/${id}`)
+      if (found.status === 'dropped') throw new Error(`Transfer ${id} was dropped: ${found.message}`)
+      return found.status === 'final'
+    }
+  }
+}

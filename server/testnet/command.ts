@@ -1,0 +1,99 @@
+/** `quorumble testnet`: runs `startTestnet` until the process is asked to stop. */
+import { printError } from '../../src/platform/server/output'
+import { formatFlags, HELP_FLAG, readFlags } from '../cli/flags'
+import type { FlagTable } from '../cli/flags'
+import { readFamily, readHost } from '../cli/options'
+import { runUntilShutdown } from '../cli/shutdown'
+import { StartError } from '../cli/startError'
+import { startTestnet } from '../library/library'
+import { exposureWarning, formatSummary, summarise } from './commandOutput'
+import type { TestnetOptions } from './types'
+
+/** Unlike the library, the command has a fixed port, so that its address survives a restart. */
+const DEFAULT_PORT = 8080
+
+export const TESTNET_FLAGS = {
+  nodes: { value: '<number>', help: 'number of validators (default: 4)' },
+  accounts: { value: '<number>', help: 'number of funded accounts (default: 10)' },
+  balance: { value: '<thousandths>', help: 'initial balance of each account (default: 1000000000)' },
+  seed: { value: '<text>', help: 'the same seed gives the same keys (default: 1)' },
+  'block-interval': { value: '<ms>', help: 'time between blocks (default: 200)' },
+  family: {
+    value: '<name[:mode]>',
+    help: 'chaos, midnight (default), spacetime or vision. Parameters may follow: --family vision,backups=3'
+  },
+  recovery: { help: 'let nodes that join become validators, and replace validators that have gone' },
+  data: { value: '<folder>', help: 'store the chain in this folder and resume from it (default: in memory)' },
+  port: { value: '<number>', help: `TCP port; 0 picks a free one (default: ${DEFAULT_PORT})` },
+  host: { value: '<address>', help: 'address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network' },
+  json: { help: 'when ready, print one line of JSON and nothing else on standard output' },
+  help: HELP_FLAG
+} as const satisfies FlagTable
+
+/** The names in error messages that differ from their flags. */
+const FLAG_OF_OPTION: Record<string, string> = { blockIntervalMs: 'block-interval', HOST: 'host' }
+
+const TESTNET_HELP = `Runs a local network of validators with funded accounts, and serves the page and the HTTP API.
+
+  npm start -- testnet [options]
+
+${formatFlags(TESTNET_FLAGS)}
+`
+
+/**
+ * Checks only the syntax of the options, and leaves their ranges and defaults to the library.
+ * @returns null if the help was requested
+ * @throws StartError if the arguments are invalid
+ */
+export function readTestnetArguments(args: readonly string[]): { options: TestnetOptions; json: boolean } | null {
+  const { flags } = readFlags(TESTNET_FLAGS, args, {}, { helpCommand: 'npm start -- testnet --help' })
+  if (flags.help) return null
+  for (const [name, value] of Object.entries(flags))
+    if (value === '') throw new StartError(`--${name} is empty. Give a value, or leave out the option.`)
+  const digits = (name: 'nodes' | 'accounts' | 'balance' | 'block-interval' | 'port'): string | undefined => {
+    const text = flags[name]
+    if (text === undefined || /^\d+$/.test(text)) return text
+    throw new StartError(`--${name} is "${text}". Give a whole number.`)
+  }
+  const numberOf = (text: string | undefined) => (text === undefined ? undefined : Number(text))
+  const family = readFamily(flags.family)
+  const options = {
+    nodes: numberOf(digits('nodes')),
+    accounts: numberOf(digits('accounts')),
+    balance: digits('balance'),
+    seed: flags.seed,
+    blockIntervalMs: numberOf(digits('block-interval')),
+    family: family?.name,
+    mode: family?.mode ?? undefined,
+    parameters: family?.parameters,
+    recovery: flags.recovery,
+    data: flags.data,
+    host: readHost(flags.host),
+    port: numberOf(digits('port')) ?? DEFAULT_PORT
+  }
+  const given = Object.entries(options).filter(([, value]) => value !== undefined)
+  return { options: Object.fromEntries(given), json: flags.json ?? false }
+}
+
+/** @throws StartError if the arguments are invalid or the testnet cannot start */
+export async function runTestnetCommand(args: readonly string[]): Promise<void> {
+  const request = readTestnetArguments(args)
+  if (request === null) return console.log(TESTNET_HELP)
+  const { options, json } = request
+  const net = await runUntilShutdown(() => startTestnet(options).catch(rethrowWithFlagNames))
+  const summary = await summarise(net, options.host!)
+  console.log(json ? JSON.stringify(summary) : formatSummary(summary, options.data))
+  const warning = exposureWarning(options.host!)
+  if (warning !== null) printError(warning)
+}
+
+/** The library's messages name its own options, or the server's variables, instead of these flags. */
+function rethrowWithFlagNames(error: unknown): never {
+  if (!(error instanceof StartError)) throw error
+  const asFlag = (option: string): string => {
+    const flag = FLAG_OF_OPTION[option] ?? option
+    return Object.hasOwn(TESTNET_FLAGS, flag) ? `--${flag}` : option
+  }
+  const message = error.message.replaceAll(/^\w+(?= must| is ")|(?<=created with |Omit )\w+/g, asFlag)
+  throw new StartError(message.replace(/PORT=(\d+).*/, '--port $1.'))
+}
