@@ -27,13 +27,16 @@ interface Flag {
   aliasOf?: string
 }
 
+/** Maximum seeds per family, because all jobs are listed before the first one runs. */
+const MAX_SEEDS = 10_000_000
+
 const anyText: Parser<string> = text => text
 
 const integer =
   (min: number, max = Infinity): Parser<number> =>
   (text, flag) => {
     const value = Number(text)
-    if (Number.isInteger(value) && value >= min && value <= max) return value
+    if (Number.isSafeInteger(value) && value >= min && value <= max) return value
     const range = max === Infinity ? `of at least ${min}` : `from ${min} to ${max}`
     return reject(`${flag} must be a whole number ${range}, got "${text}".`)
   }
@@ -91,7 +94,7 @@ export const FLAGS = {
   byzantine: valued('N', integer(0), 'how many are Byzantine (default: 1, or 0 to 1 by seed in the room mix)'),
   adversaries: valued('KIND,KIND', listOf(behaviour), 'the behaviours that Byzantine nodes choose from'),
   liars: alias('adversaries'),
-  seeds: { ...valued('N', integer(1), 'how many seeds to run'), default: '20' },
+  seeds: { ...valued('N', integer(1, MAX_SEEDS), 'how many seeds to run'), default: '20' },
   'seed-start': valued('N', integer(0), "the first seed (default: 1, or a flawed rule's stored seed)"),
   'max-seconds': valued('N', seconds, 'start no further seed after this much real time'),
   minutes: { ...valued('N', integer(2), 'virtual minutes per run'), default: '10' },

@@ -5,7 +5,7 @@
  */
 import { RECOVERY_MODES } from '../../core/consensus/recoveryMode'
 import { familyModule } from '../../core/families/registry'
-import { STATE_VERSION } from '../../core/state/version'
+import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'
@@ -58,7 +58,7 @@ export function decodeRun(text: string): Run {
     )
   if (value.version !== VERSION)
     throw new Error(
-      `The run has format version ${String(value.version)}, but this program reads only version ${VERSION}.`
+      `The run has format version ${JSON.stringify(value.version)}, but this program reads only version ${VERSION}.`
     )
   if (!isRecord(value.scenario)) throw new Error('The run has no scenario.')
   const scenario = parseScenario(
@@ -104,6 +104,9 @@ const OPTIONAL_NUMBERS = ['anchorAfterMs', 'openMarkMs', 'rules']
 /** @returns the reason why the field is invalid, or null if it is valid */
 function validateField(name: string, field: unknown): string | null {
   const isNumber = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
+  if (['nodes', 'slotMs'].includes(name) && typeof field === 'number' && field < 1) return 'must be at least 1'
+  if (name === 'rules' && typeof field === 'number' && (field < STATE_VERSION || field > RULES_VERSION))
+    return `must be a version that this release knows, from ${STATE_VERSION} to ${RULES_VERSION}`
   if (REQUIRED_INTEGERS.includes(name))
     return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a non-negative integer'
   if (OPTIONAL_NUMBERS.includes(name))
