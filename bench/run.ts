@@ -4,7 +4,6 @@
  * machine.
  */
 import { availableParallelism, cpus } from 'node:os'
-import { parseArgs } from 'node:util'
 import { ensurePageBuilt } from '../scripts/build/buildPage.mjs'
 import { block } from './block'
 import { gpu } from './gpu'
@@ -33,8 +32,9 @@ import { tabTasks } from './tabTasks'
 import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
 import { witness } from './witness'
+import { parseFlags } from '../scripts/build/parseFlags.mjs'
 
-const { values } = parseArgs({
+const { values } = parseFlags({
   options: {
     only: { type: 'string' },
     // The remaining options are those of the testnet benchmark.
