@@ -13,7 +13,7 @@ export interface EventStream {
   /** Aborts when the connection closes. */
   closed: AbortSignal
   /** Resolves when the client can take another event, or the connection has closed. */
-  send(event: { event?: string; id?: string; data?: string }): Promise<void>
+  send: (event: { event?: string; id?: string; data?: string }) => Promise<void>
 }
 
 export class EventStreams {

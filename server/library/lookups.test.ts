@@ -41,7 +41,7 @@ it('sees the same final blocks, transaction and account as the server', { tags: 
   const waiting = node.finalBlocks(1_000_000)[Symbol.asyncIterator]().next()
   const reader = stream.body!.pipeThrough(new TextDecoderStream()).getReader()
   let text = ''
-  while (!text.includes(`id: ${hashes.length}-`)) text += (await reader.read()).value
+  while (!text.includes(`id: ${hashes.length}-`)) text += (await reader.read()).value!
   await node.stop()
   await server.stop()
   expect(await waiting).toMatchObject({ done: true })
