@@ -5,6 +5,7 @@
 import { RequestError } from '../../src/node/ports'
 import type { Delivery, Network, NetworkHandlers, PeerId, PeerLink, Topic } from '../../src/node/ports'
 import { MAX_GOSSIP_BYTES, MAX_REQUEST_BYTES, MAX_RESPONSE_BYTES } from '../../src/platform/libp2p/limits'
+import { TaskQueue } from './taskQueue'
 
 /** The most messages in transit to one peer. Further ones are lost, as on a congested link. */
 const MAX_IN_TRANSIT = 100_000
@@ -20,6 +21,7 @@ interface Member {
 }
 
 export class InProcessHub {
+  readonly tasks = new TaskQueue()
   readonly #members = new Map<PeerId, Member>()
   readonly #latencies = new Map<PeerId, number>()
   #sides: ReadonlyMap<PeerId, number> = new Map()
@@ -104,7 +106,7 @@ export class InProcessHub {
   #send(from: Member, to: Member, arrive: () => void): boolean {
     if (!this.#isOpen(from, to) || to.pending.size >= MAX_IN_TRANSIT) return false
     const ms = Math.max(this.#latencies.get(from.peerId) ?? 0, this.#latencies.get(to.peerId) ?? 0)
-    const cancel = schedule(ms, () => {
+    const cancel = this.tasks.after(ms, () => {
       to.pending.delete(cancel)
       if (this.#isOpen(from, to)) arrive()
     })
@@ -128,13 +130,15 @@ export class InProcessHub {
       if (bytes.length > MAX_REQUEST_BYTES) return reject(new RequestError('too-large', 'the request is too large'))
       if (from === null || to === undefined) return reject(unreachable())
       const settle = (outcome: Uint8Array | RequestError): void => {
-        clearTimeout(timer)
+        cancelTimeout()
         from.pending.delete(cancel)
         if (outcome instanceof RequestError) reject(outcome)
         else resolve(outcome)
       }
       const cancel = (): void => settle(unreachable())
-      const timer = setTimeout(() => settle(new RequestError('timeout', `${peer} did not answer`)), timeoutMs)
+      const cancelTimeout = this.tasks.after(timeoutMs, () =>
+        settle(new RequestError('timeout', `${peer} did not answer`))
+      )
       from.pending.add(cancel)
       const answer = async (): Promise<void> => {
         const outcome = await to.handlers.onRequest(from.peerId, bytes).then(
@@ -147,14 +151,4 @@ export class InProcessHub {
       if (!this.#send(from, to, () => void answer())) cancel()
     })
   }
-}
-
-/** @returns a function that cancels the call */
-function schedule(ms: number, callback: () => void): () => void {
-  if (ms === 0) {
-    const immediate = setImmediate(callback)
-    return () => clearImmediate(immediate)
-  }
-  const timer = setTimeout(callback, ms)
-  return () => clearTimeout(timer)
 }

@@ -16,7 +16,6 @@ import { nodeFastSign } from '../../src/platform/crypto/nodeFast'
 import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
 import { openLevelStore } from '../../src/platform/server/levelStore'
 import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
-import { systemClock } from '../../src/platform/systemClock'
 import { nodeHandle } from '../library/nodeHandle'
 import type { RunningNode } from '../library/runningNode'
 import { storeDirectory, WATERMARKS_FOLDER } from '../node/dataDirectory'
@@ -50,6 +49,7 @@ class YieldingStore extends MemoryStore {
 export interface ValidatorHost {
   plan: ChainPlan
   data: string | undefined
+  clock: RuntimeOptions['clock']
   /** One verifier serves all nodes, so that each signature is verified once. */
   verification: Pick<RuntimeOptions, 'verifier' | 'signatures'>
   openNetwork(validator: Validator): Promise<Network>
@@ -163,7 +163,7 @@ export class Validator {
         isRelay: this.index === 0,
         isUnattended: true,
         anchorAfterMs: null,
-        clock: systemClock,
+        clock: host.clock,
         ...host.verification,
         fastSign: nodeFastSign,
         version,

@@ -1,0 +1,66 @@
+/** @module-tag slow */
+import { describe, expect, it } from 'vitest'
+import { signTransaction } from '../library/library'
+import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet'
+
+describe("a testnet's transactions", TESTNET_TEST, () => {
+  it.each([1, 4])('numbers more concurrent transfers than a mempool holds, with %i nodes', async nodes => {
+    const net = await testnet({ nodes })
+    const [alice, bob] = net.accounts
+    const receipts = await Promise.all(
+      Array.from({ length: 150 }, () => net.transfer({ from: alice, to: bob, amount: 2n }))
+    )
+    expect(receipts.map(({ nonce }) => nonce - receipts[0]!.nonce)).toEqual([...receipts.keys()])
+    expect(await balances(net)).toEqual(['700', '1300', '1000'])
+    const { id, height, blockHash, index } = receipts.at(-1)!
+    const found = await fetch(`${net.url}/api/transactions/${id}`)
+    expect(await found.json()).toMatchObject({ status: 'final', height, blockHash, index })
+  })
+
+  it('gives the reason for a refusal, and accepts the same transfer once it is valid', async () => {
+    const net = await testnet()
+    const [alice, bob] = net.accounts
+    const tooMuch = { from: alice, to: bob, amount: 1500 }
+    await expect(net.transfer(tooMuch)).rejects.toMatchObject({ code: 'insufficient-balance' })
+    await expect(net.transfer({ ...tooMuch, to: 'ab'.repeat(32) })).rejects.toMatchObject({ code: 'bad-recipient' })
+    await expect(net.transfer({ ...tooMuch, amount: 0.5 })).rejects.toThrow('amount must be a whole number')
+    await expect(net.transfer({ ...tooMuch, from: 'ab'.repeat(32) })).rejects.toThrow('has no key for')
+    await expect(net.submit(alice, { kind: 'profile', status: 'active' })).rejects.toThrow('cannot become active')
+    await expect(net.balance('ab'.repeat(32))).rejects.toMatchObject({ code: 'unknown-agent' })
+    await net.transfer({ from: bob, to: alice, amount: 500 })
+    await net.transfer(tooMuch)
+    expect(await balances(net)).toEqual(['0', '2000', '1000'])
+  })
+
+  it('drops the transfers that overdraw an account, without blocking later ones', async () => {
+    const net = await testnet()
+    const [alice, bob] = net.accounts
+    const outcomes = await Promise.all(
+      [600, 600, 600, 300, 200, 100].map(amount =>
+        net.transfer({ from: alice, to: bob, amount }).then(
+          () => 'final',
+          (error: unknown) => (error as { code: string }).code
+        )
+      )
+    )
+    const dropped = 'insufficient-balance'
+    expect(outcomes).toEqual(['final', dropped, dropped, 'final', dropped, 'final'])
+    await net.transfer({ from: bob, to: alice, amount: 2000 })
+    await advance(net, 3)
+    expect(await balances(net)).toEqual(['2000', '0', '1000'])
+  })
+
+  it('submits other kinds from accounts and nodes, beside transactions signed elsewhere', async () => {
+    const net = await testnet()
+    const [alice, bob] = net.accounts
+    await net.submit(net.nodes[2]!, { kind: 'poll', question: 'Lunch?', options: ['Yes', 'No'] })
+    const { nonce } = await net.submit(alice, { kind: 'answer', option: 1 })
+    const intent = { kind: 'transfer', to: bob.publicKey, amount: '10' } as const
+    const signed = await signTransaction({ key: alice.key, networkId: net.networkId, nonce: nonce + 1, intent })
+    const posted = await fetch(`${net.url}/api/transactions`, { method: 'POST', body: signed.ok ? signed.value : '' })
+    expect(posted.ok).toBe(true)
+    expect(await net.submit(alice, intent)).toMatchObject({ nonce: nonce + 2 })
+    await net.transfer({ from: net.nodes[1]!, to: bob, amount: 3 })
+    expect(await balances(net)).toEqual(['980', '1023', '1000'])
+  })
+})
