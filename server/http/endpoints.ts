@@ -2,7 +2,6 @@
  * The route table. The server routes requests by it, and docs/API.md and docs/openapi.json are
  * generated from it. A test sends each example to a real server.
  */
-import type { ListName } from '../../src/bridge/views'
 import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '../../src/node/runtime/lookups/finalIndex'
 import { MAX_REMEMBERED_DROPS } from '../../src/node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes'
@@ -57,8 +56,6 @@ const BLOCK_ID: Parameter = {
 }
 const LIST = { parameters: [AFTER], errors: { 400: [OTHER_CODES] } }
 const CLASS_REFUSALS = ['cross-origin', 'unknown-host', 'bad-host']
-
-export const LIST_NAMES: readonly ListName[] = ['peers', 'agents', 'memes', 'alliances', 'transactions']
 
 /** The path to which signed transactions are submitted. */
 const SUBMIT_PATH = '/api/transactions'

@@ -3,7 +3,6 @@ import { request } from 'node:http'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { FakeNode, fakeBlock, fakeCheck, fakeMining, fakeSlices, fakeStatus } from '../testing/fakeNode'
 import { FrontServer } from './frontServer'
-import { LIST_NAMES } from './endpoints'
 import { createHttpApi, MAX_TICK_AGE_MS } from './httpApi'
 import { createMetrics } from './metrics'
 import type { ServerNode } from '../node/serverNode'
@@ -175,10 +174,13 @@ describe('GET /api', () => {
     expect([block.mock.lastCall, witness.mock.lastCall]).toEqual([[10], [9]])
   })
 
-  it.each(LIST_NAMES)('returns the list /api/%s one page at a time', async name => {
-    expect((await get(`/api/${name}`)).body).toEqual({ items: [{ name, after: null }], total: 2, next: 'b' })
-    expect((await get(`/api/${name}?after=b`)).body).toEqual({ items: [{ name, after: 'b' }], total: 2, next: null })
-  })
+  it.each(['peers', 'agents', 'memes', 'alliances', 'transactions'])(
+    'returns the list /api/%s one page at a time',
+    async name => {
+      expect((await get(`/api/${name}`)).body).toEqual({ items: [{ name, after: null }], total: 2, next: 'b' })
+      expect((await get(`/api/${name}?after=b`)).body).toEqual({ items: [{ name, after: 'b' }], total: 2, next: null })
+    }
+  )
 
   it.each([
     ['01ff07\n', 202, { id: 'e'.repeat(64) }],
