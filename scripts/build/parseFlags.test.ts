@@ -11,5 +11,5 @@ it.each([
   ['--help', 0, 'Options: --only VALUE\n']
 ])('a script answers %s with one line', (argument, code, output) => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [script, argument], { encoding: 'utf8' })
-  expect([status, stdout + stderr]).toEqual([code, output])
+  expect([status, `${stdout}${stderr}`]).toEqual([code, output])
 })

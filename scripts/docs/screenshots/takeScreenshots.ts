@@ -405,8 +405,8 @@ async function updateDocumentedScreenshots(camera: Camera): Promise<void> {
  */
 async function drawingsIn(folder: string | undefined): Promise<string[]> {
   if (folder === undefined) return []
-  const names = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
-    console.error(`--drawings: the folder ${folder} cannot be read (${error.code}).`)
+  const names = await readdir(folder).catch(() => {
+    console.error(`--drawings: the folder ${folder} cannot be read. Check the path.`)
     return process.exit(2)
   })
   return names
