@@ -35,7 +35,7 @@ export class Cluster {
     const host: ValidatorHost = {
       plan,
       data,
-      clock: { now: () => Date.now(), after: (ms, callback) => this.#hub.tasks.after(ms, callback) },
+      clock: this.#hub.tasks,
       verification: createNodeVerifier({ verify: async check => fast.verify(check) }, null),
       openNetwork: validator => this.#openNetwork(validator),
       onFinal: ({ index }, { tree }) => {

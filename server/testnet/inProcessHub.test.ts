@@ -21,7 +21,7 @@ networkContract('in-process hub', {
 
 describe('InProcessHub', () => {
   it('delays messages, and loses those that a partition overtakes', async ({ onTestFinished }) => {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] })
     onTestFinished(() => void vi.useRealTimers())
     const hub = new InProcessHub()
     const advance = (ms: number) => {

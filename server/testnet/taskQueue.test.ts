@@ -1,0 +1,20 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { TaskQueue } from './taskQueue'
+
+it("a testnet's clock stands still while a task is overdue, and then catches up", async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 0 })
+  onTestFinished(() => void vi.useRealTimers())
+  const clock = new TaskQueue()
+  const timeout = vi.fn<() => void>()
+  clock.after(200, timeout)
+  clock.after(0, () => vi.advanceTimersByTime(5000))
+  const arrival = await new Promise(resolve => clock.after(0, () => resolve(clock.now())))
+  await new Promise(resolve => setImmediate(resolve))
+  expect([arrival, timeout.mock.calls.length]).toEqual([50, 0])
+
+  vi.advanceTimersByTime(200)
+  await new Promise(resolve => setImmediate(() => setImmediate(resolve)))
+  expect(timeout).toHaveBeenCalledOnce()
+  vi.advanceTimersByTime(60_000)
+  expect(clock.now()).toBe(Date.now())
+})
