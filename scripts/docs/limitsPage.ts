@@ -49,6 +49,16 @@ const SECTIONS: readonly Section[] = [
     ]
   },
   {
+    heading: 'A local testnet',
+    limits: [
+      'server/testnet/settings.ts MAX_TESTNET_NODES MAX_TESTNET_ACCOUNTS',
+      'server/testnet/attachedNodes.ts MAX_ATTACHED_NODES',
+      'server/testnet/waiters.ts MAX_TESTNET_CALLS',
+      'server/testnet/runningTestnet.ts MAX_LATENCY_MS',
+      'server/testnet/validator.ts TESTNET_MEMORY_BLOCKS'
+    ]
+  },
+  {
     heading: 'What a peer may send',
     text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](MESSAGES.md).',
     limits: [

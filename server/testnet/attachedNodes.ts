@@ -11,7 +11,7 @@ import { stoppedError, TestnetError } from './testnetError'
 import type { AttachOptions } from './types'
 
 /** The most attached nodes. Each has its own libp2p stack and up to three threads. */
-export const MAX_ATTACHED_NODES = 16
+const MAX_ATTACHED_NODES = 16
 
 export class AttachedNodes {
   /** The nodes that are starting or running. */

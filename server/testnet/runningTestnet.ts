@@ -27,7 +27,7 @@ import { Waiters } from './waiters'
  * The longest delay of a message. Slots grow to cover it long before the chain runs out of decided
  * validator sets, and a request and its reply still fit in the request's timeout.
  */
-export const MAX_LATENCY_MS = 2000
+const MAX_LATENCY_MS = 2000
 
 export class RunningTestnet implements Testnet {
   readonly url: string

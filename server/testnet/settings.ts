@@ -5,9 +5,9 @@ import { badOption } from './testnetError'
 import type { TestnetOptions } from './types'
 
 /** The most validators. They share one thread, and their traffic grows quadratically. */
-export const MAX_TESTNET_NODES = 32
+const MAX_TESTNET_NODES = 32
 /** The most funded accounts. Their registrations fit in one block. */
-export const MAX_TESTNET_ACCOUNTS = 100
+const MAX_TESTNET_ACCOUNTS = 100
 /** The longest block interval. Starting takes up to two intervals. */
 const MAX_INTERVAL_MS = 60_000
 /** The protocol's shortest block interval. */

@@ -30,7 +30,7 @@ import type { TestnetNode } from './types'
  * The number of final blocks that a validator without a data folder retains. Every write copies
  * the index of an in-memory store, so an unpruned one slows the chain down.
  */
-export const TESTNET_MEMORY_BLOCKS = 2048
+const TESTNET_MEMORY_BLOCKS = 2048
 /** Size limit of one validator's in-memory store. A node prunes further when it is full. */
 const MEMORY_BYTES = 128 * 1024 * 1024
 

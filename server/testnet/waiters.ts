@@ -2,7 +2,7 @@
 import { stoppedError, TestnetError } from './testnetError'
 
 /** The most calls that may wait at once, transactions included. */
-export const MAX_TESTNET_CALLS = 20_000
+const MAX_TESTNET_CALLS = 20_000
 
 export class Waiters {
   /** Rejects a waiting call. */
