@@ -6,6 +6,8 @@ const REQUEST_TIMEOUT_MS = 30_000
 
 const agent = new Agent({ keepAlive: true, timeout: REQUEST_TIMEOUT_MS })
 
+export const closeConnections = (): void => agent.destroy()
+
 /** Sends a POST request if there is a body, and otherwise a GET. Rejects unless the status is 2xx. */
 export async function requestJson<Answer>(port: number, path: string, body?: string): Promise<Answer> {
   const text = await new Promise<string>((resolve, reject) => {

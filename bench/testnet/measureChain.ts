@@ -6,6 +6,7 @@ import { findFreePort } from '../../src/platform/server/freePort'
 import { median } from '../measure'
 import { CLIENTS } from './contender'
 import type { Chain, Contender, SignedTransfer } from './contender'
+import { closeConnections } from './httpClient'
 
 /** The number of single transfers whose time to a final receipt is measured. */
 const LATENCY_SAMPLES = 10
@@ -86,7 +87,10 @@ async function measureLatency(chain: Chain): Promise<number> {
 }
 
 async function measureLoad(chain: Chain, pid: number): Promise<LoadMeasurement> {
+  // Signing blocks this process for seconds, in which the chain may close idle connections.
+  closeConnections()
   const batches = signBatches(chain)
+  await pause(LOAD_POLL_MS)
   const [before, startedAt] = [usageOf(pid), performance.now()]
   const counts = await Promise.all(batches.map(own => runClient(chain, own, startedAt + LOAD_MS)))
   const [after, seconds] = [usageOf(pid), (performance.now() - startedAt) / 1000]

@@ -15,19 +15,16 @@ import { requestJson } from './httpClient'
 
 const PROGRAM = fileURLToPath(new URL('../../program/quorumble.mjs', import.meta.url))
 
-/** @param profileFolder where the process writes a CPU profile, if given */
-export function quorumbleChain(nodes: number, blockIntervalMs: number, profileFolder?: string): Contender {
+/**
+ * @param flags options of the command, separated by spaces
+ * @param profileFolder where the process writes a CPU profile, if given
+ */
+export function quorumbleChain(flags: string, profileFolder?: string): Contender {
   const profiling = profileFolder === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileFolder}`]
+  const args = `testnet ${flags} --json --accounts ${CLIENTS}`.split(' ')
   return {
-    name: `Quorumble, ${nodes} ${nodes === 1 ? 'validator' : 'validators'}, ${blockIntervalMs} ms blocks`,
-    command: port => [
-      process.execPath,
-      ...profiling,
-      PROGRAM,
-      ...`testnet --json --nodes ${nodes} --accounts ${CLIENTS} --block-interval ${blockIntervalMs} --port ${port}`.split(
-        ' '
-      )
-    ],
+    name: `quorumble testnet ${flags}`,
+    command: port => [process.execPath, ...profiling, PROGRAM, ...args, '--port', String(port)],
     isReady: async (port, output) =>
       output.endsWith('\n') && (await requestJson<{ finalHeight: number }>(port, '/healthz')).finalHeight > 0,
     connect: async (port, output) => connect(port, JSON.parse(output) as TestnetSummary)

@@ -25,9 +25,9 @@ export interface TestnetBenchOptions {
 
 /** The default testnet comes first, because the ratios refer to it. */
 const TESTNETS = [
-  { nodes: 4, blockIntervalMs: 200 },
-  { nodes: 4, blockIntervalMs: 100 },
-  { nodes: 1, blockIntervalMs: 100 }
+  '--nodes 4',
+  '--nodes 4 --block-interval 100 --family midnight:leader',
+  '--nodes 1 --block-interval 100'
 ]
 
 const formatBytes = (bytes: number): string => `${formatNumber(bytes / 1e6)} MB`
@@ -50,7 +50,7 @@ export async function testnet(options: TestnetBenchOptions): Promise<Report> {
     const tools = options['install-tools'] ? scratch : options.tools
     if (tools === undefined) console.log('To compare with anvil and hardhat, add --install-tools or --tools <folder>.')
     const contenders = [
-      ...TESTNETS.map(({ nodes, blockIntervalMs }) => quorumbleChain(nodes, blockIntervalMs, options.profile)),
+      ...TESTNETS.map(flags => quorumbleChain(flags, options.profile)),
       ...(tools === undefined ? [] : ethereumChains(resolve(tools), scratch))
     ]
     const rows: Row[] = []
