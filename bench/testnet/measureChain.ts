@@ -24,7 +24,7 @@ const BATCH_TRANSFERS = 24
 /** The most batches that a client sends, which bounds the time spent on signing. */
 const MAX_BATCHES = 16
 /** After this long under load, clients start no further batch. */
-const LOAD_MS = 7000
+const LOAD_MS = 6000
 /** A chain that takes longer than this to start, or to finalise a transfer, has failed. */
 const WAIT_TIMEOUT_MS = 20_000
 /** The length of a clock tick in /proc, which is the same on all Linux systems. */
