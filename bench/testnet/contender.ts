@@ -30,7 +30,7 @@ export interface Chain {
    */
   sign(client: number, index: number): SignedTransfer
   /** Rejects if the chain refuses the transfer. */
-  submit(transfer: SignedTransfer): Promise<void>
+  submit(transfer: SignedTransfer): Promise<unknown>
   /** Rejects if the transfer has failed. */
   isFinal(transfer: SignedTransfer): Promise<boolean>
 }

@@ -120,7 +120,7 @@ function createConnect({ addr, Transaction }: EthereumSigner): (port: number) =>
         if (!signed.has(key)) signed.set(key, sign(client, nonce))
         return signed.get(key)!
       },
-      submit: async ({ body }) => void (await send(port, body)),
+      submit: ({ body }) => send(port, body),
       isFinal: async ({ id }) => {
         const receipt = (await call(port, 'eth_getTransactionReceipt', id)) as { status: string } | null
         if (receipt !== null && receipt.status !== '0x1') throw new Error(`Transfer ${id} failed.`)

@@ -42,7 +42,7 @@ function connect(port: number, { accounts, networkId }: TestnetSummary): Chain {
       const signed = signTransaction(network, { kind, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
       return { id: toHex(transactionId(signed)), body: toHex(encode(Transaction, signed)) }
     },
-    submit: async ({ body }) => void (await requestJson(port, '/api/transactions', body)),
+    submit: ({ body }) => requestJson(port, '/api/transactions', body),
     isFinal: async ({ id }) => {
       const found = await requestJson<TransactionStatus>(port, `/api/transactions/${id}`)
       if (found.status === 'dropped') throw new Error(`Transfer ${id} was dropped: ${found.message}`)

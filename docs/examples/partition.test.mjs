@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startTestnet } from 'quorumble'
 
-test('a transfer becomes final only after the partition heals', async t => {
+await test('a transfer becomes final only after the partition heals', async t => {
   const net = await startTestnet({ nodes: 4, balance: '10000' })
   t.after(() => net.stop())
   const [alice, bob] = net.accounts
