@@ -55,9 +55,11 @@ export class Testnet {
     $effect.root(() => {
       $effect(() => {
         const plan = this.isJoined && !this.#isPageHidden ? this.plan : null
-        // A node that has just started needs the partition applied.
-        void session.tab.phase
         untrack(() => this.#follow(plan))
+      })
+      // A node that has just started needs the partition applied.
+      $effect(() => {
+        if (session.live) untrack(() => this.plan && this.#membership?.follow(this.plan))
       })
       $effect(() => {
         const isStranded = session.settings.isInTestnet && !this.isJoined
