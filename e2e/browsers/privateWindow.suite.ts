@@ -20,7 +20,9 @@ it('makes a plot and erases the agent in a private window of Firefox', async () 
   await tab.open(`http://${SECURE_HOST}:${server.port}/`)
   await tab.click(/^Take part$/)
   await tab.status()
-  expect(await tab.run(() => navigator.storage.getDirectory().catch(({ name }) => name))).toBe('SecurityError')
+  expect(await tab.run(() => navigator.storage.getDirectory().catch((error: unknown) => (error as Error).name))).toBe(
+    'SecurityError'
+  )
   expect(await tab.run(() => window.quorumble!.space({ kind: 'make', bytes: 2 ** 20 }))).toMatchObject({ ok: true })
   await tab.show('#/node')
   await tab.click(/^Erase this agent$/)
