@@ -86,7 +86,7 @@ it('gives students who scan the new code their places back, and the teacher cont
   await teacher.getByRole('button', { name: 'More about Anna' }).click()
   await press(teacher, 'Not the same student')
   // The new key goes back to the name that its student typed.
-  await room.asStudent(pages[0]!, () => pages[0]!.getByText('anna 2', { exact: true }).first().waitFor())
+  await room.asStudent(pages[0]!, () => pages[0]!.locator('.me').getByText('anna', { exact: true }).waitFor())
 })
 
 it('needs no forced restart if a third of the votes follow from their old pages', async () => {

@@ -7,7 +7,7 @@ import { hashAt, joinTab, status, waitForStatus } from './support/node'
 import { openPage } from './support/page'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
-import { waitFor } from './support/wait'
+import { scaleTimeout, waitFor, withinMs } from './support/wait'
 import { withoutServer } from './support/withoutServer'
 
 const SOON_MS = 30_000
@@ -16,7 +16,21 @@ const FINAL = /^Blocks are becoming final/
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const column = (page: Page, selector: string) => page.locator(`tbody ${selector}`).allInnerTexts()
 const finalHeights = async (page: Page) => (await column(page, '.final')).map(Number)
+const ANSWER_MS = 3000
+
 const nodeWorkers = (page: Page) => page.workers().filter(worker => worker.url().includes('node.worker')).length
+
+/** Playwright sometimes keeps listing a worker that has been terminated. Such a worker runs no code. */
+async function runningNodeWorkers(page: Page): Promise<string[]> {
+  const listed = page.workers().filter(worker => worker.url().includes('node.worker'))
+  const answers = listed.map(worker =>
+    withinMs(
+      scaleTimeout(ANSWER_MS),
+      worker.evaluate(() => [self.name])
+    ).catch(() => [])
+  )
+  return (await Promise.all(answers)).flat()
+}
 
 const waitForSummary = (page: Page, expected: RegExp) =>
   waitFor(
@@ -118,7 +132,7 @@ describe('the Testnet screen', () => {
       await second.getByRole('button', { name: 'Start 4 nodes' }).waitFor()
       await waitFor(
         'all node workers to end',
-        async () => nodeWorkers(page) + nodeWorkers(second),
+        async () => (await Promise.all([page, second].map(runningNodeWorkers))).flat().length,
         count => count === 0,
         SOON_MS
       )
