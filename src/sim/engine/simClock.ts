@@ -1,6 +1,6 @@
 /**
- * The local clock of a simulated node. It can have a constant offset, drift for a while, and jump
- * when it is resynchronised.
+ * The local clock of a simulated node. It can have a constant offset, drift for a while, and step
+ * when it is set or resynchronised.
  */
 
 export class SimClock {
@@ -51,8 +51,16 @@ export class SimClock {
   }
 
   /**
-   * Undoes all calls to `drift`. The clock jumps forwards or backwards to the reading that it would
-   * otherwise have had.
+   * Sets the clock forwards, or backwards if `ms` is negative. The caller must then give the node a
+   * tick, as a real node's `Ticker` does when it notices a step.
+   */
+  step(ms: number): void {
+    this.#localAtSince += ms
+  }
+
+  /**
+   * Undoes all calls to `drift` and `step`. The clock jumps to the reading that it would otherwise
+   * have had.
    */
   resync(): void {
     this.#since = this.start
