@@ -40,3 +40,16 @@ jobs:
           name: test-results-node-${{ matrix.node }}
           path: test-results/
           if-no-files-found: ignore
+
+  fresh-seeds:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 100
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: '24'
+      - run: npm ci --ignore-scripts
+      - name: Check the invariants on fresh simulator seeds
+        run: npm run sim:long -- --minutes 60

@@ -60,13 +60,7 @@ const RUN_ELSEWHERE: Record<string, string> = {
   'npm pack': 'e2e/support/installed.ts',
   'npm install ./quorumble-0.1.0.tgz': 'e2e/support/installed.ts',
   'npm install --global --prefix /usr/local ./quorumble-0.1.0.tgz': 'Containerfile',
-  // These commands run for minutes to days and extend the simulation results that are committed to
-  // the repository. The slow tests replay samples of those results.
-  'npm run sim:long': 'npm run test:all',
-  'npm run sim:long -- --rooms': 'npm run test:all',
-  'npm run sim:long -- --status': 'npm run test:all',
-  'npm run sim:long -- --again': 'npm run test:all',
-  'npm run sim:long -- --new --max-minutes 5': 'npm run test:all'
+  'npm run sim:long -- --minutes 60': '.github/workflows/ci.yml'
 }
 
 const NOT_RUNNABLE: Record<string, string> = {

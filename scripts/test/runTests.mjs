@@ -14,7 +14,7 @@ import { scaledTimeout } from './timeouts.mjs'
 import { programFile } from '../build/testPrograms.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root, runCommand, toolCommand, drainJobs } from '../build/runCommand.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './testPlan.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, SIMULATOR_GC_FLAGS } from './testPlan.mjs'
 
 /**
  * @typedef {import('./testResults.mjs').Count} Count
@@ -32,8 +32,6 @@ const TIMEOUT_MS = {
   networks: 45 * MINUTE_MS,
   model: 10 * MINUTE_MS
 }
-/** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
-const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 /** How many of the slowest files the summary names. */
 const SLOWEST_FILE_COUNT = 3
 const REPORTS = join(root, '.cache', 'test')

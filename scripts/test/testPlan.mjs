@@ -15,6 +15,9 @@
  * @property {boolean} model whether to run `npm run model`
  */
 
+/** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
+export const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
+
 const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
 const OTHER_MODES = [
   'midnight --mode vrf',
@@ -39,13 +42,17 @@ const fixedMixRun = (name, options, seeds) => ({
 /** @param {number} seeds */
 const eachFamily = seeds => FAMILIES.map(family => fixedMixRun(family, `--family ${family} --nodes 4`, seeds))
 
+/**
+ * Runs one seed of the room mix twice, in separate processes, and compares the logs.
+ * @type {Simulation}
+ */
+const DETERMINISM = { name: 'one seed twice', script: 'sim:long', options: '--seeds 1 --seed-start 1' }
+
 /** @type {Simulation[]} */
 const ALL_SIMULATIONS = [
-  // These two simulations replay recorded seeds, so they fail after any change in the behaviour of
-  // the node.
-  { name: 'record', script: 'sim:long', options: '--verify' },
-  { name: 'record of rooms', script: 'sim:long', options: '--rooms --verify' },
-  { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 1' },
+  { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 2' },
+  { name: 'room mix, nine nodes', script: 'sim', options: '--mix room --nodes 9 --minutes 2 --seeds 2 --seed-start 1' },
+  DETERMINISM,
   ...eachFamily(4),
   ...FAMILIES.map(family => fixedMixRun(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 4)),
   // With seven nodes, the run can also tolerate an honest node that loses its storage.
@@ -71,7 +78,7 @@ export const QUICK_PLAN = {
   checks: true,
   unit: ['--tags-filter=!slow'],
   e2e: ['--tags-filter=quick'],
-  simulations: eachFamily(1),
+  simulations: [...eachFamily(1), DETERMINISM],
   browsers: false,
   networks: false,
   model: false

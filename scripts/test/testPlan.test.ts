@@ -61,7 +61,8 @@ it('npm test simulates every consensus family', () => {
   const families = readdirSync(join(root, 'src/core/families'), { recursive: true, encoding: 'utf8' }).flatMap(
     path => /^(\w+)[/\\]README\.md$/.exec(path)?.[1] ?? []
   )
-  expect(QUICK_PLAN.simulations.map(({ name }) => name).toSorted()).toEqual(families.toSorted())
+  const simulated = QUICK_PLAN.simulations.flatMap(({ options }) => /--family (\w+)/.exec(options)?.[1] ?? [])
+  expect(simulated.toSorted()).toEqual(families.toSorted())
 })
 
 it.each(['', '3', '0/8', '9/8', '1/0', '-1/8', '1.5/8', '3/8/2', 'a/b'])(

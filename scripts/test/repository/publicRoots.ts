@@ -109,8 +109,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     logLine: ['data', 'src/sim/engine/eventLog.ts', 'LogLine'],
     logInput: ['objects', 'src/sim/engine/eventLog.ts', 'idsOf'],
     logEvent: ['objects', 'src/sim/engine/simulation.ts', 'sink'],
-    output: ['json', 'src/sim/cli/main.ts'],
-    campaign: ['data', 'scripts/test/longRunPlan.ts', 'LongRun']
+    output: ['json', 'src/sim/cli/main.ts']
   },
   files: {
     key: ['json', 'src/node/storage/keyFile.ts'],
