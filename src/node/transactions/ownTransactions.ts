@@ -7,7 +7,7 @@ import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, decodeTrusted, encode } from '../../core/encoding/codec'
 import { nextContext, transactionRules } from '../../core/chain/execute'
 import { epochOf } from '../../core/consensus/validatorSet'
-import { MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
+import { MAX_REQUESTS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
 import { AGENT_ACTIVE, HeartbeatPayload, VoteEvidencePayload } from '../../core/schema'
@@ -27,6 +27,11 @@ import type { ComposedIntent } from './payloads'
 
 /** The number of block intervals after which pending transactions are sent directly to a peer. */
 const RESUBMIT_INTERVALS = 2
+/**
+ * A backlog that needs several requests is sent only while fewer requests than this are in flight,
+ * so that an unresponsive peer cannot tie up those that consensus needs.
+ */
+const MAX_REQUESTS_FOR_BACKLOG = MAX_REQUESTS / 2
 /**
  * The maximum number of own transactions tracked until their nonce is used in a final block. It
  * exceeds a mempool's limit for one sender.
@@ -84,11 +89,18 @@ export class OwnTransactions {
 
   #checkOnTip(transaction: Transaction): Failure | null {
     const { context } = this
-    const failure = transactionRules(context.rules).check(this.#contextOnTip(), transaction)
+    const { check } = transactionRules(context.rules)
+    const onTip = this.#contextOnTip()
+    const failure = check(onTip, transaction)
     const waitsForOthers =
       failure?.code === 'nonce-gap' ||
       (failure?.code === 'unknown-sender' && context.mempool.of(transaction.sender).length > 0)
     if (failure !== null && !waitsForOthers) return failure
+    // An expired heartbeat would occupy its nonce, and keep out the heartbeat that replaces it.
+    if (failure?.code === 'nonce-gap' && transaction.kind === TX_HEARTBEAT && namedHeight(transaction) < onTip.height) {
+      const inTurn = check(onTip, { ...transaction, nonce: onTip.state.agent(transaction.sender)!.nonce })
+      if (inTurn?.code === 'stale-heartbeat') return inTurn
+    }
     // A heartbeat that refers to a block on an abandoned branch is invalid at any nonce. Peers that
     // still follow that branch keep relaying it.
     return this.#namesOrphanedBlock(transaction)
@@ -265,13 +277,16 @@ export class OwnTransactions {
    */
   resubmit(now: number, anchor: Transaction | null): number {
     const { context } = this
-    const waiting = [...(anchor === null ? [] : [anchor]), ...context.mempool.of(context.publicKey)]
+    // The lowest nonces go first, because no block can include the others without them.
+    const own = context.mempool.of(context.publicKey).sort((a, b) => a.nonce - b.nonce)
+    const waiting = anchor === null ? own : [anchor, ...own]
     if (waiting.length === 0) return Infinity
     if (this.#resubmitAt > now) return this.#resubmitAt
     this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs
     const peer = this.#recipient()
-    if (peer !== null)
-      context.request(peer, 'submitRequest', { transactions: waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) })
+    if (peer === null) return this.#resubmitAt
+    do context.request(peer, 'submitRequest', { transactions: waiting.splice(0, MAX_SUBMIT_TRANSACTIONS) })
+    while (waiting.length > 0 && context.requestCount < MAX_REQUESTS_FOR_BACKLOG)
     return this.#resubmitAt
   }
 
