@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toHex, u32le } from '../encoding/bytes'
+import { equalBytes, toHex, u32le } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
 import { Transaction } from '../schema'
@@ -17,6 +17,9 @@ const make = (from: number, nonce: number, fee = 0n, payloadBytes = 40): Transac
   signature: new Uint8Array(64)
 })
 const idOf = (transaction: Transaction) => toHex(transactionId(transaction))
+const rateOf = (transaction: Transaction) =>
+  (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))
+const byPriority = (a: Transaction, b: Transaction) => Number(rateOf(b) - rateOf(a)) || (idOf(a) < idOf(b) ? -1 : 1)
 const filled = (transactions: Transaction[]) => {
   const pool = new Mempool()
   for (const transaction of transactions) pool.add(transaction)
@@ -55,13 +58,7 @@ describe('Mempool ordering', () => {
     fc.assert(
       fc.property(distinct, drawn => {
         const ordered = filled(drawn.map(({ from, nonce, fee, size }) => make(from, nonce, fee, size))).ordered()
-        for (let i = 1; i < ordered.length; i++) {
-          const [a, b] = [ordered[i - 1]!, ordered[i]!]
-          const [rateA, rateB] = [a, b].map(
-            transaction => (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))
-          ) as [bigint, bigint]
-          expect(rateA > rateB || (rateA === rateB && idOf(a) < idOf(b))).toBe(true)
-        }
+        expect(ordered).toEqual(ordered.toSorted(byPriority))
       }),
       { numRuns: 200 }
     )
@@ -86,6 +83,12 @@ describe('Mempool admission', () => {
     expect(pool.add(make(1, 3, 9n))).toBeNull()
     expect(pool.size).toBe(MAX_MEMPOOL_PER_SENDER)
     expect(pool.add(make(2, 0))).toBeNull()
+  })
+
+  it('lets a sender at the limit fill a nonce gap, at the cost of its highest nonce (L2)', () => {
+    const pool = filled(Array.from({ length: MAX_MEMPOOL_PER_SENDER }, (_, i) => make(1, i + 1)))
+    expect(pool.add(make(1, 0))).toBeNull()
+    expect([pool.size, pool.nextNonce(sender(1), 0)]).toEqual([MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_PER_SENDER])
   })
 
   it('a full mempool evicts its lowest-paying transaction for one that pays more, and rejects one that pays less (S10)', () => {
@@ -117,6 +120,100 @@ describe('Mempool admission', () => {
     expect([pool.size, pool.of(sender(1000)).length, pool.of(sender(1001)).length]).toEqual([200, 1, 100])
     pool.resize(MIN_MEMPOOL_TRANSACTIONS)
     expect([pool.size, pool.of(sender(1000)).length]).toEqual([MIN_MEMPOOL_TRANSACTIONS, 1])
+  })
+})
+
+/** The admission and eviction rules on a plain list, which is sorted whenever the order matters. */
+class ModelPool {
+  pending: Transaction[] = []
+  members: ReadonlySet<string> = new Set()
+
+  constructor(
+    public capacity: number,
+    readonly perSender: number
+  ) {}
+
+  add(added: Transaction): string | undefined {
+    const own = this.#of(added).sort((a, b) => b.nonce - a.nonce)
+    let removed = own.find(({ nonce }) => nonce === added.nonce)
+    if (removed !== undefined) {
+      if (idOf(removed) === idOf(added)) return 'duplicate'
+      if (rateOf(removed) >= rateOf(added)) return 'nonce-taken'
+    } else if (own.length >= this.perSender) {
+      removed = own[0]!
+      if (removed.nonce < added.nonce) return 'mempool-sender-full'
+    } else if (this.pending.length >= this.capacity) {
+      const candidates = this.pending.filter(other => !this.#isReserved(other, 0))
+      removed = [...candidates, ...(this.#isReserved(added, 1) ? [] : [added])].sort(byPriority).at(-1)
+      if (removed === undefined || removed === added) return 'mempool-full'
+    }
+    this.pending = [...this.pending.filter(other => other !== removed), added]
+    return undefined
+  }
+
+  #of({ sender: key }: Transaction): Transaction[] {
+    return this.pending.filter(other => equalBytes(other.sender, key))
+  }
+
+  #isReserved(transaction: Transaction, extra: number): boolean {
+    const quota = Math.max(1, Math.floor(this.capacity / this.members.size))
+    return this.members.has(toHex(transaction.sender)) && this.#of(transaction).length + extra <= quota
+  }
+}
+
+describe('Mempool eviction', () => {
+  it('admits and evicts the same transactions as a sorted list, while the members change', () => {
+    const from = fc.nat({ max: 11 })
+    const step = fc.oneof(
+      { weight: 12, arbitrary: fc.record({ from, nonce: fc.nat({ max: 5 }), fee: fc.bigInt({ min: 0n, max: 4n }) }) },
+      { weight: 1, arbitrary: fc.record({ remove: fc.nat() }) },
+      { weight: 1, arbitrary: fc.record({ members: fc.array(from, { maxLength: 12 }) }) }
+    )
+    const steps = fc.array(step, { maxLength: 120, size: 'max' })
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 16 }), steps, (capacity, drawn) => {
+        const model = new ModelPool(capacity, 3)
+        const pool = new Mempool({ transactions: capacity, perSender: 3 }, () => model.members)
+        for (const next of drawn) {
+          if ('members' in next) model.members = new Set(next.members.map(number => toHex(sender(number))))
+          else if ('remove' in next)
+            for (const removed of model.pending.splice(next.remove % capacity, 1)) pool.remove(idOf(removed))
+          else {
+            const transaction = make(next.from, next.nonce, next.fee)
+            expect(pool.add(transaction)?.code).toBe(model.add(transaction))
+          }
+          expect(pool.inArrivalOrder().map(idOf).join()).toBe(model.pending.map(idOf).join())
+        }
+      }),
+      { numRuns: 60 }
+    )
+  })
+
+  it('applies the larger quotas after its capacity has grown', () => {
+    const members = new Set([1, 2].map(number => toHex(sender(number))))
+    const pool = new Mempool(undefined, () => members)
+    pool.resize(64)
+    for (let nonce = 0; nonce < 40; nonce++) pool.add(make(1, nonce))
+    for (let i = 0; i < 25; i++) pool.add(make(100 + i, 0, 9n))
+    expect(pool.of(sender(1))).toHaveLength(39)
+    pool.resize(80)
+    for (let i = 0; i < 40; i++) pool.add(make(200 + i, 0, 99n))
+    expect([pool.size, pool.of(sender(1)).length]).toEqual([80, 39])
+  })
+
+  it('does not examine the other senders for each insertion into a full pool', () => {
+    let quotaChecks = 0
+    const members = new (class extends Set<string> {
+      override has(key: string): boolean {
+        quotaChecks++
+        return super.has(key)
+      }
+    })(Array.from({ length: 200 }, (_, i) => toHex(sender(i))))
+    const pool = new Mempool({ transactions: 400, perSender: 64 }, () => members)
+    for (let i = 0; i <= 400; i++) pool.add(make(i, 0, BigInt(i)))
+    quotaChecks = 0
+    expect(pool.add(make(401, 0, 1000n))).toBeNull()
+    expect(quotaChecks).toBeLessThanOrEqual(3)
   })
 })
 

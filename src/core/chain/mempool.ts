@@ -4,6 +4,7 @@
  * build the same list.
  */
 import { cachedHex } from '../encoding/bytes'
+import { IndexedHeap } from '../indexedHeap'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
 import { fail } from '../result'
 import type { Failure } from '../result'
@@ -59,10 +60,16 @@ export class Mempool {
   /** Cached value of `maxSenderCount`, or null if it must be recomputed. */
   #maxSenderCount: number | null = null
   readonly #members: () => ReadonlySet<string>
+  /**
+   * The lowest-paying entry of each sender outside its quota, with the next to be evicted on top.
+   * Quotas depend on the members and the capacity, so a change to either discards this index.
+   */
+  #evictable: { members: ReadonlySet<string>; heap: IndexedHeap<string, MempoolEntry> } | null = null
 
   /**
    * @param members Returns the public keys (hex) of the senders for which mempool space is
-   *   reserved. The mempool calls it only when it may have to evict transactions.
+   *   reserved. The mempool calls it only when it may have to evict transactions. It must return
+   *   the same set object until the members change, and a new one afterwards.
    */
   constructor(
     readonly limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
@@ -82,6 +89,7 @@ export class Mempool {
    */
   resize(capacity: number): void {
     this.#capacity = Math.min(this.limits.transactions, Math.max(MIN_MEMPOOL_TRANSACTIONS, capacity))
+    this.#evictable = null
     const members = this.#members()
     for (const sparesMembers of [true, false])
       for (const { id, sender } of [...this.#sorted()].reverse())
@@ -103,7 +111,8 @@ export class Mempool {
 
   /**
    * Adds a transaction. It replaces a pending one with the same sender and nonce only if it pays
-   * more per byte.
+   * more per byte. If its sender is at the limit, it replaces the sender's highest nonce, provided
+   * that its own is lower. Otherwise a sender could never fill the gap that blocks all the others.
    */
   add(transaction: Transaction): Failure | null {
     const entry = entryOf(transaction)
@@ -113,15 +122,19 @@ export class Mempool {
     const sameNonce = others.find(other => other.transaction.nonce === transaction.nonce)
     if (sameNonce !== undefined && sameNonce.feeRate >= entry.feeRate)
       return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
-    if (sameNonce === undefined && others.length >= this.limits.perSender) return fail('mempool-sender-full')
-    if (sameNonce === undefined && this.#byId.size >= this.#capacity && !this.#evictFor(entry))
-      return fail('mempool-full')
-    if (sameNonce !== undefined) this.remove(sameNonce.id)
+    let replaced = sameNonce
+    if (replaced === undefined && others.length >= this.limits.perSender) {
+      replaced = others.reduce((a, b) => (a.transaction.nonce > b.transaction.nonce ? a : b))
+      if (replaced.transaction.nonce < transaction.nonce) return fail('mempool-sender-full')
+    }
+    if (replaced !== undefined) this.remove(replaced.id)
+    else if (this.#byId.size >= this.#capacity && !this.#evictFor(entry)) return fail('mempool-full')
     this.#byId.set(id, entry)
     const entries = this.#bySender.has(sender) ? [...this.#entriesOf(sender), entry] : [entry]
     this.#bySender.set(sender, entries)
     if (this.#maxSenderCount !== null) this.#maxSenderCount = Math.max(this.#maxSenderCount, entries.length)
     this.#ordered = null
+    this.#indexForEviction(sender)
     return null
   }
 
@@ -138,6 +151,7 @@ export class Mempool {
       )
     this.#maxSenderCount = null
     this.#ordered = null
+    this.#indexForEviction(entry.sender)
   }
 
   /** Returns the transactions by descending fee per byte. */
@@ -199,10 +213,24 @@ export class Mempool {
    */
   #evictFor(entry: MempoolEntry): boolean {
     const members = this.#members()
-    const worst = this.#sorted().findLast(({ sender }) => !this.#isWithinQuota(sender, members))
+    if (this.#evictable?.members !== members) {
+      this.#evictable = { members, heap: new IndexedHeap((a, b) => compareEntries(b, a)) }
+      for (const sender of this.#bySender.keys()) this.#indexForEviction(sender)
+    }
+    const worst = this.#evictable.heap.top
     if (worst === undefined || (!this.#isWithinQuota(entry.sender, members, 1) && compareEntries(entry, worst) >= 0))
       return false
     this.remove(worst.id)
     return true
+  }
+
+  /** Updates the eviction index after a change to this sender's entries. */
+  #indexForEviction(sender: string): void {
+    if (this.#evictable === null) return
+    const { members, heap } = this.#evictable
+    const entries = this.#entriesOf(sender)
+    if (entries.length === 0 || this.#isWithinQuota(sender, members)) return heap.delete(sender)
+    const worst = entries.reduce((a, b) => (compareEntries(a, b) > 0 ? a : b))
+    heap.set(sender, worst)
   }
 }
