@@ -58,6 +58,17 @@ export function abstentionToRow(
 }
 
 /**
+ * Returns the highest start height of an abstention whose row is stored at or below `rowHeight`. It
+ * is the inverse of `lastVoteHeight`, and is not positive if there is no such abstention.
+ */
+export function highestStartUpTo(
+  rowHeight: number,
+  { epochLength, lookahead }: Pick<Genesis, 'epochLength' | 'lookahead'>
+): number {
+  return (Math.floor(rowHeight / epochLength) - lookahead) * epochLength
+}
+
+/**
  * Returns the validator's newest stored abstention (commitment to stop voting) and its serial
  * number. The abstention is null if none is stored or the newest one has ended.
  */

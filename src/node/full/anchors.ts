@@ -82,14 +82,17 @@ export class Anchors {
 
   /**
    * Reapplies the stored checkpoint at start-up, so that every vote is counted against the
-   * checkpoint's validator set.
+   * checkpoint's validator set. The authority treats it as unpublished, because a crash may have
+   * come before the record that lets the watermark reveal the loss of the checkpoint.
    */
   restore(anchor: string | undefined, now: number): void {
     const bytes = anchor === undefined ? null : fromHex(anchor)
     const transaction = bytes === null ? null : decode(Transaction, bytes)
     const payload = transaction?.ok === true ? decode(ReanchorPayload, transaction.value.payload) : null
-    if (transaction?.ok === true && payload?.ok === true)
-      this.#activate(transaction.value, payload.value, this.context.tree.final, now)
+    if (transaction?.ok !== true || payload?.ok !== true) return
+    const { genesis, hasRecoveryRules, publicKey, tree } = this.context
+    this.#activate(transaction.value, payload.value, tree.final, now)
+    if (hasRecoveryRules && isAuthority(genesis, publicKey)) this.#unpublished = transaction.value
   }
 
   /** @param entry the block that the checkpoint finalises, or a descendant of it */

@@ -14,12 +14,14 @@ import type { OwnTransactions } from '../transactions/ownTransactions'
  * rules.
  */
 export function upgradeRules(
-  { genesis, head, mempool, publicKey, rounds }: NodeContext,
+  { closedUpTo, genesis, head, mempool, publicKey, rounds, tree }: NodeContext,
   own: OwnTransactions,
   now: number
 ): void {
   const version = head.state?.rulesVersion ?? RULES_VERSION
   if (version >= RULES_VERSION || !isAuthority(genesis, publicKey)) return
+  // After a restore, the validator sets below the watermark are history, and others may have joined.
+  if (tree.final.height < closedUpTo) return
   const voters = rounds.setAt(rounds.round)?.weights
   const isPending = mempool.of(publicKey).some(({ kind }) => kind === TX_UPGRADE)
   if (isPending || voters?.size !== 1 || !voters.has(toHex(publicKey))) return

@@ -9,7 +9,7 @@ import { cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { blocksQuorum, recoveryModeOf } from '../../core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
-import { GOODBYE, abstentionFromRows } from '../../core/consensus/abstention'
+import { GOODBYE, abstentionFromRows, highestStartUpTo } from '../../core/consensus/abstention'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '../../core/schema'
@@ -108,6 +108,20 @@ export class RecoveryCoordinator {
     return this.context.tree.final.state!.config.slotMs
   }
 
+  /**
+   * An upper bound on the heights of checkpoints that this key may have signed but that the
+   * database lacks, because it was restored, emptied or damaged. A release must not take effect
+   * below it, since such a checkpoint may rely on the goodbye.
+   *
+   * Before it publishes a checkpoint, the authority stores an abstention record that starts above
+   * the checkpoint. That record is either still in the database or at a closed height. Votes alone
+   * close far fewer heights, so a restore of a healthy room delays no release.
+   */
+  protected get forgottenUpTo(): number {
+    const { closedUpTo, genesis } = this.context
+    return Math.min(closedUpTo, highestStartUpTo(Math.max(closedUpTo, this.ledger.releasedUpTo), genesis))
+  }
+
   receive({ what, signer, height: from, until, number }: RestMessage): void {
     const { context } = this
     const validator = cachedHex(signer)
@@ -124,7 +138,7 @@ export class RecoveryCoordinator {
       publishAbstentionMessage(context, {
         what: ABSTENTION_RELEASE,
         height: from,
-        until: this.anchors.newestHeight,
+        until: Math.max(this.anchors.newestHeight, this.forgottenUpTo),
         number,
         about: signer
       })

@@ -89,9 +89,9 @@ export class OwnAbstention {
     if (!hasRecoveryRules || this.isLeaving || !isAuthority(genesis, signer)) return
     const goodbye = this.active?.until === GOODBYE ? this.active : null
     if (what === ABSTENTION_CALL && goodbye === null && until > tree.final.height) this.begin(until)
-    // In a release (the authority's permission to vote again), `until` is the height of the newest
-    // recovery checkpoint. That checkpoint may rely on this node's abstention, so the node must
-    // reach it before voting again.
+    // In a release (the authority's permission to vote again), `until` is at least the height of
+    // every recovery checkpoint so far. One of them may rely on this node's abstention, so the node
+    // must reach that height before voting again.
     const isRelease = what === ABSTENTION_RELEASE && equalBytes(about, publicKey) && tree.final.height >= until
     if (isRelease && height === goodbye?.from && this.#requests.includes(number)) this.end()
   }

@@ -5,6 +5,7 @@ import type { FastSign } from '../../core/crypto/ed25519'
 import { decodeGenesis } from '../../core/chain/genesis'
 import { defaultPersonality } from '../../core/social/personalities'
 import type { Personality } from '../../core/social/personalities'
+import { isAuthority } from '../../core/transactions/rule'
 import { NodeCore } from '../full/nodeCore'
 import type { Identity, NodeStore, Stored } from '../ports'
 import { loadChain, discardChain } from './storedChain'
@@ -80,8 +81,12 @@ export async function openCore(
   let chain = preloaded ?? (await loadChain(store, warn))
   if (chain.stored === null) await store.init(genesis)
   // The watermark file belongs to a network, so a new store can read it only after `init`. If the
-  // file is unreadable, the node still starts, and the store refuses its votes.
-  const closedUpTo = await store.closedUpTo().catch(() => 0)
+  // file is unreadable, a validator still starts, and the store refuses its votes. The authority
+  // cannot, because only the file tells it whether it has lost a checkpoint.
+  const closedUpTo = await store.closedUpTo().catch((error: unknown) => {
+    if (isAuthority(decoded.value, signer.publicKey)) throw error
+    return 0
+  })
   const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, closedUpTo }
   const open = ({ stored, stateHeaders }: StoredChain) =>
     NodeCore.open({ ...settings, genesis: decoded.value, signer, stateHeaders }, stored, now)

@@ -917,6 +917,23 @@ export function storeContract(name: string, harness: StoreHarness): void {
       expect((await after.load())?.final).toEqual(final(1))
     })
 
+    it.each([
+      ['closes', 'with', 'c0ffee', { code: 'below-watermark' }],
+      ['does not close', 'without', undefined, { ok: true }]
+    ])(
+      '%s the next height when a key that has abstained discards a chain %s a pending checkpoint (R14)',
+      async (_, __, anchor, outcome) => {
+        const store = await open(newDatabaseName())
+        await store.init(GENESIS)
+        await store.commit(batch({ blocks: [block(1)], final: { ...final(1), ...(anchor && { anchor }) } }))
+        await store.castVote(abstentionToRow({ from: 1, until: 0 }, 1, { epochLength: 2, lookahead: 2 }), [])
+        await store.forgetChain()
+        await store.forgetChain()
+        expect(await store.castVote(row('notarise', 2), [])).toMatchObject(outcome)
+        expect(await store.castVote(row('notarise', 3), [])).toEqual({ ok: true })
+      }
+    )
+
     it('is empty after an erase, including its key', async () => {
       const database = newDatabaseName()
       const store = await open(database)

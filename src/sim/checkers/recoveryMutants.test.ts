@@ -6,6 +6,7 @@
 import { expect, it } from 'vitest'
 import { RECOVERY_MUTANTS } from './recoveryMutants'
 import {
+  forgetCheckpoint,
   partitionWithClones,
   replayReleasedGoodbye,
   restartBelowOwnVote,
@@ -22,6 +23,7 @@ const FAULTS = {
   },
   'crash-safe-for-proven': mutant => partitionWithClones(4, 1, { mutant }).pass(30),
   'forgotten-release': mutant => replayReleasedGoodbye({ mutant }).pass(30),
+  'forgotten-checkpoint': mutant => forgetCheckpoint(store => store.wipe(true), { mutant }).pass(30),
   'abstention-above-round': mutant => restartBelowOwnVote({ mutant }),
   'checkpoint-before-stored'(mutant) {
     const room = roomOfFour(mutant)

@@ -26,6 +26,12 @@ class ForgetsReleases extends RecoveryCoordinator {
   }
 }
 
+class TrustsRestoredDatabase extends RecoveryCoordinator {
+  protected override get forgottenUpTo(): number {
+    return 0
+  }
+}
+
 class CountsLaterAbstention extends RecoveryCoordinator {
   constructor(...parameters: Arguments) {
     super(...parameters)
@@ -61,6 +67,12 @@ export const RECOVERY_MUTANTS: readonly Mutant[] = [
     breaks: 'a restarted authority counts a goodbye that it has released',
     finds: ['S1', 'S3'],
     coordinator: ForgetsReleases
+  },
+  {
+    name: 'forgotten-checkpoint',
+    breaks: 'a restored authority releases a goodbye on which a lost checkpoint relies',
+    finds: ['S1', 'S3'],
+    coordinator: TrustsRestoredDatabase
   },
   {
     name: 'abstention-above-round',

@@ -85,6 +85,11 @@ export class SimDisk {
     this.#durable = new MemoryTables(backup ? this.#backup : null)
   }
 
+  /** Deletes everything but the key's metadata and vote records. The disk must be powered off. */
+  forgetChain(): void {
+    this.#durable = this.#durable.withoutChain()
+  }
+
   get usedBytes(): number {
     return this.#view.usedBytes
   }

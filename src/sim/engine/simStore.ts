@@ -18,7 +18,12 @@ import type {
   StoredSnapshot
 } from '../../node/ports'
 import { commit } from '../../node/storage/store/commits'
-import { castVote, readSigningWatermark, reconcileWithWatermark } from '../../node/storage/store/voteRecords'
+import {
+  castVote,
+  closeAfterCheckpoint,
+  readSigningWatermark,
+  reconcileWithWatermark
+} from '../../node/storage/store/voteRecords'
 import { maxWatermark, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
 import { finalBlocks, storeGenesis, load } from '../../node/storage/store/chainQueries'
 import { storeChunks } from '../../node/storage/store/snapshots'
@@ -54,6 +59,10 @@ export class SimStore {
       tx => storeGenesis(tx, this.genesis),
       tx => reconcileWithWatermark(tx, { ...this.#watermark, foreign: false })
     )
+    // A crash may have come between a record and the raise of the watermark.
+    const { height, promises } = this.#read(readSigningWatermark)
+    if (promises > this.#watermark.promises && this.options.laggingWatermark !== true)
+      this.#watermark = maxWatermark(this.#watermark, { height, promises })
     return this.peek()
   }
 
@@ -133,6 +142,12 @@ export class SimStore {
    */
   wipe(backup: boolean): void {
     this.#disk.wipe(backup)
+  }
+
+  /** Discards the chain, as a node does if a record is unreadable. The node must be offline. */
+  forgetChain(): void {
+    this.#disk.open(tx => closeAfterCheckpoint(tx))
+    this.#disk.forgetChain()
   }
 
   /** Returns final blocks in ascending order of height. */

@@ -7,6 +7,7 @@ import { VOTE_FINALISE } from '../../core/schema'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { GossipName, Input } from '../../node/full/messages'
 import type { Scenario } from '../engine/scenario'
+import type { SimStore } from '../engine/simStore'
 import type { Fault } from '../faults/faultPlan'
 import { defaultRoom, range } from './defaultRoom'
 
@@ -73,6 +74,45 @@ export function replayReleasedGoodbye(changes: Changes = {}): Room {
   room.sim.crash(0, 1000, 'kept')
   room.pass(1.5)
   room.sim.give(0, { type: 'gossip', from: '1', message: goodbye as AdmittedGossip })
+  return room
+}
+
+/** Makes the authority forget its chain while it is offline. Its watermark survives. */
+export const DATA_LOSSES = {
+  'is restored from a backup': store => store.wipe(true),
+  'starts with an empty database': store => store.wipe(false),
+  'discards a damaged chain': store => store.forgetChain()
+} satisfies Record<string, (store: SimStore) => void>
+
+/**
+ * Creates a room of four validators and a spare node. The simulator's backup is the database at the
+ * last start, so the authority's backup predates the other validators.
+ */
+export function roomWithBackup(changes: Changes = {}): Room {
+  const room = defaultRoom(5, changes)
+  room.pass(4)
+  room.sim.crash(0, 500, 'kept')
+  room.pass(1)
+  room.join([1, 2, 3])
+  room.pass(24)
+  return room
+}
+
+/**
+ * Lets a checkpoint rely on the goodbye of node 1 while nodes 2 and 3 are partitioned. Only the
+ * offline node 4 still has that checkpoint when the authority has lost its data and node 1 returns.
+ */
+export function forgetCheckpoint(lose: (store: SimStore) => void, changes: Changes = {}): Room {
+  const room = roomWithBackup(changes)
+  const partition = room.sim.partition([2, 3])
+  room.leave([1])
+  room.join([4])
+  room.pass(20)
+  if (room.checkpoints.length !== 1) throw new Error('The authority should have signed one checkpoint.')
+  for (const node of [4, 0]) room.sim.crash(node, null, 'kept')
+  lose(room.sim.nodes[0]!.store)
+  room.sim.heal(partition)
+  room.join([0, 1])
   return room
 }
 

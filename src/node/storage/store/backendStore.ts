@@ -23,7 +23,7 @@ import type {
 import { commit } from './commits'
 import { WatermarkGuard } from './watermarkGuard'
 import { isSealed, KeyAccess } from './keyAccess'
-import { castVote, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords'
+import { castVote, closeAfterCheckpoint, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords'
 import type { OpenWatermark } from './watermarkStore'
 import { finalBlocks, storeGenesis, load, MAX_READ_BLOCKS } from './chainQueries'
 import { checkStorable, validateRecord } from './records'
@@ -224,8 +224,11 @@ export class BackendStore implements NodeStore {
     return this.#watermarkGuard.findings
   }
 
-  forgetChain(): Promise<void> {
-    return this.backend.forgetChain()
+  async forgetChain(): Promise<void> {
+    await this.backend
+      .write(tx => closeAfterCheckpoint(tx))
+      .catch(() => this.backend.write(tx => closeAfterCheckpoint(tx, false)))
+    await this.backend.forgetChain()
   }
 
   /**

@@ -73,6 +73,24 @@ export function closeUpTo(tx: Transaction, current: number, watermark: number, r
   tx.drop('votes', current + 1, rowsUpTo)
 }
 
+/**
+ * Prepares for the loss of the chain, and with it of a checkpoint that no block includes yet.
+ *
+ * The checkpoint may have ended this key's abstention while still relying on it. Without the
+ * checkpoint, the key could then help the old validator set to notarise the next height (R14), so
+ * that height is closed.
+ * @param isFinalReadable false if the final pointer is damaged, and so may have held a checkpoint
+ */
+export function* closeAfterCheckpoint(tx: Transaction, isFinalReadable = true): Step<void> {
+  const { watermark = 0 } = yield* tx.meta('watermark')
+  if (isFinalReadable) {
+    const { final } = yield* tx.meta('final')
+    if (final?.anchor === undefined || final.height < watermark) return
+  }
+  const rows = yield* tx.range('votes', { from: watermark + 1 })
+  if (rows.some(({ kind }) => kind === 'rest')) closeUpTo(tx, watermark, watermark + 1)
+}
+
 export function* reopenHeights(tx: Transaction): Step<void> {
   const { final } = yield* tx.meta('final')
   tx.set({ watermark: final?.height ?? 0 })

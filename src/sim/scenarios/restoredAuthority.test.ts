@@ -1,0 +1,102 @@
+/**
+ * Tests an authority that has lost its chain but not its watermark (R13, R14). The simulator's
+ * checkers fail a test at the first conflicting final block.
+ * @module-tag slow
+ */
+import { describe, expect, it } from 'vitest'
+import { ABSTENTION_CALL } from '../../core/schema'
+import { STATE_VERSION } from '../../core/state/version'
+import { TX_UPGRADE } from '../../core/transactions/dispatcher'
+import { defaultRoom, range } from '../testing/defaultRoom'
+import { DATA_LOSSES, forgetCheckpoint, roomWithBackup } from '../testing/recoverySchedules'
+
+/** Collects the gossip messages that a node sends from now on. */
+function recordGossip(room, node) {
+  const messages = []
+  room.observer.sent = ({ from, message: { reading } }) => {
+    if (from === node && reading.decoded.ok) messages.push(reading.decoded.value)
+  }
+  return messages
+}
+
+describe.each(Object.entries(DATA_LOSSES))('an authority that %s', (_, lose) => {
+  it('does not end a goodbye on which a forgotten checkpoint relies, and continues once a peer supplies the checkpoint', () => {
+    const room = forgetCheckpoint(lose)
+    const [checkpoint] = room.checkpoints
+    const sent = recordGossip(room, 0)
+    room.pass(20)
+    room.sim.crash(0, 500, 'kept')
+    room.pass(20)
+    expect(Math.max(...range(0, 3).map(room.height))).toBeLessThan(checkpoint)
+    expect(room.core(1).isAwaitingAuthority).toBe(true)
+    expect(sent.filter(({ kind, value }) => kind === 'rest' && value.what === ABSTENTION_CALL)).toEqual([])
+
+    room.join([4])
+    room.pass(40)
+    expect(room.core(1).isAwaitingAuthority).toBe(false)
+    for (const node of range(0, 4)) expect(room.growth(node, 4)).toBeGreaterThan(0)
+  })
+
+  it('releases a goodbye on which no checkpoint can rely, when the room needs that vote', () => {
+    const room = roomWithBackup()
+    room.leave([1])
+    room.sim.crash(0, null, 'kept')
+    room.sim.crash(3, null, 'kept')
+    lose(room.sim.nodes[0].store)
+    room.join([0, 1])
+    room.pass(4)
+    expect(room.core(1).isAwaitingAuthority).toBe(false)
+    expect(room.growth(2, 10)).toBeGreaterThan(2)
+    expect(room.checkpoints).toEqual([])
+  })
+
+  it('does not count a late copy of a goodbye that it released earlier', () => {
+    const room = roomWithBackup({ latencyMs: [20, 40] })
+    const sent = recordGossip(room, 1)
+    room.leave([1], 300)
+    room.pass(2)
+    expect(room.core(1).rounds.abstention).toBeNull()
+    room.sim.crash(0, null, 'kept')
+    lose(room.sim.nodes[0].store)
+    room.join([0])
+    room.pass(1)
+    room.sim.partition([0])
+    room.sim.give(0, { type: 'gossip', from: '1', message: sent.find(({ kind }) => kind === 'rest') })
+    expect(room.growth(1, 30)).toBeGreaterThan(5)
+    expect(room.checkpoints).toEqual([])
+  })
+})
+
+it('an authority that restarts with an unpublished checkpoint raises its watermark before it publishes the checkpoint', () => {
+  const room = roomWithBackup({ diskMs: [300, 300], latencyMs: [10, 20] })
+  for (const node of [2, 3]) room.sim.crash(node, null)
+  for (let step = 0; step < 1000 && room.checkpoints.length === 0; step++) room.pass(0.02)
+  room.sim.crash(0, null, 'kept')
+  room.pass(3)
+  const hasPublished = () => room.height(1) >= room.checkpoints[0]
+  room.join([0])
+  expect(room.checkpoints).toEqual([room.height(0)])
+  room.pass(0.25)
+  expect(hasPublished()).toBe(false)
+  room.pass(2)
+  expect(hasPublished()).toBe(true)
+  expect(room.growth(1, 30)).toBeGreaterThan(2)
+})
+
+it('a restored authority does not upgrade the rules because it was the only validator in an old part of the chain', () => {
+  const room = defaultRoom(2, { rules: STATE_VERSION })
+  room.pass(4)
+  room.sim.crash(0, 500, 'kept')
+  room.pass(10)
+  room.sim.crash(0, null, 'kept')
+  room.sim.nodes[0].store.wipe(true)
+  room.sim.scenario.renewsRules = true
+  room.join([0])
+  room.pass(5)
+  expect(
+    room
+      .core(0)
+      .mempool.of(room.core(0).publicKey)
+      .map(({ kind }) => kind)
+  ).not.toContain(TX_UPGRADE)
+})
