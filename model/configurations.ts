@@ -15,6 +15,9 @@ export const BUGS = {
   BUG_OWN_ABSTENTION: 'the authority counts its own abstention that starts above its round',
   BUG_FORGETS_RELEASE: 'the authority forgets a release at a restart',
   BUG_RESUMES_EARLY: 'a released validator votes before it learns the newest checkpoint',
+  BUG_RELEASES_AFTER_RESTORE: 'a restored authority releases a goodbye on which a forgotten checkpoint relies',
+  BUG_RECOVERS_AFTER_RESTORE: 'a restored authority recovers a round below its watermark',
+  BUG_DISCARDS_CHECKPOINT: 'the authority votes right above a checkpoint that it discarded with its chain',
   BUG_CURRENT_SET_ONLY: "the authority weighs only the current height's set",
   BUG_R15_FINALISE_ONLY: 'R15 applies to finalisations only',
   BUG_NO_R15: 'R15 is off',
@@ -39,6 +42,11 @@ export interface Configuration extends Network {
    * restarts of the other nodes.
    */
   restarts?: boolean
+  /**
+   * Whether the authority may also return on an old or empty database, or without its chain, while
+   * its watermark file survives. It requires `restarts`.
+   */
+  dataLosses?: boolean
   bugs: readonly Bug[]
 }
 
@@ -103,7 +111,14 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     newSets: [[0]],
     leavers: [2],
     restarts: true,
-    bugs: ['BUG_FORGETS_RELEASE', 'BUG_RESUMES_EARLY']
+    dataLosses: true,
+    bugs: [
+      'BUG_FORGETS_RELEASE',
+      'BUG_RESUMES_EARLY',
+      'BUG_RELEASES_AFTER_RESTORE',
+      'BUG_RECOVERS_AFTER_RESTORE',
+      'BUG_DISCARDS_CHECKPOINT'
+    ]
   },
   {
     ...BASE,
@@ -156,6 +171,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     lastRecoveryRound: 2,
     newSets: [[0], [0, 1, 2]],
     restarts: true,
+    dataLosses: true,
     bugs: ['BUG_PUBLISHES_UNSTORED', 'BUG_COUNTS_BEFORE_LEARNING']
   }
 ]

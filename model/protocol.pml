@@ -23,6 +23,7 @@
 #define BIT(v) (1 << (v))
 #define HAS(set, v) (((set) & BIT(v)) != 0)
 #define MAX(x, y) ((x) > (y) -> (x) : (y))
+#define MIN(x, y) ((x) < (y) -> (x) : (y))
 
 /* ---- Constants, which setup.h fills in ---- */
 
@@ -93,6 +94,20 @@ bool isUnstored;
 byte released[NODES];
 byte distrustsUpTo;
 byte storedUpTo;
+/*
+ * signedUpTo is the authority's watermark file, which survives the loss of its database. After such
+ * a loss, the authority neither votes nor recovers up to closedUpTo, and may have forgotten
+ * checkpoints up to forgottenUpTo. The real file also counts votes and proposals. Leaving them out
+ * closes fewer heights, and so only allows more steps.
+ */
+byte signedUpTo;
+byte closedUpTo;
+byte forgottenUpTo;
+#if DATA_LOSSES
+#define RAISE_WATERMARK(from) signedUpTo = MAX(signedUpTo, LAST_VOTE_HEIGHT(from))
+#else
+#define RAISE_WATERMARK(from) skip
+#endif
 
 /* ---- Validator sets (R9): validatorSet.ts, decidedSets.ts, pendingAnchor.ts ---- */
 
@@ -155,7 +170,8 @@ inline countFinalisations() {
 #define IS_SILENT(v, h) (abstainsUntil[v] != 0 && (h) <= LAST_VOTE_HEIGHT(abstainsFrom[v]))
 #define MAY_VOTE(v, b) \
   (!HAS(finalisedOne[height[b]], v) && !IS_SILENT(v, height[b]) && IS_OPEN(known[v], b) && \
-    IS_DECIDED(known[v], b) && HAS(SET_OF(known[v], b), v))
+    IS_DECIDED(known[v], b) && HAS(SET_OF(known[v], b), v) && \
+    ((v) != AUTHORITY || height[b] > closedUpTo))
 
 #if defined(BUG_NO_R15)
 #define R15_NOTARISE(v, b) true
@@ -261,10 +277,13 @@ inline release(v) {
 #ifndef BUG_FORGETS_RELEASE
   storedUpTo = MAX(storedUpTo, LAST_VOTE_HEIGHT(abstainsFrom[v]));
 #endif
-#ifdef BUG_RESUMES_EARLY
+  RAISE_WATERMARK(abstainsFrom[v]);
+#if defined(BUG_RESUMES_EARLY)
   releaseNeeds[v] = 1
-#else
+#elif defined(BUG_RELEASES_AFTER_RESTORE)
   releaseNeeds[v] = 1 + height[target[known[AUTHORITY]]]
+#else
+  releaseNeeds[v] = 1 + MAX(height[target[known[AUTHORITY]]], forgottenUpTo)
 #endif
 }
 
@@ -312,12 +331,15 @@ inline collectAbstainers(round) {
 
 /*
  * The authority's own abstention is not modelled, because it can end that at will. It counts as
- * abstaining in a round if none of its votes would contradict an abstention from that round.
+ * abstaining in a round if none of its votes would contradict an abstention from that round, and
+ * its store has not closed the round.
  */
-#ifdef BUG_OWN_ABSTENTION
+#if defined(BUG_OWN_ABSTENTION)
 #define AUTHORITY_ABSTAINS(round) true
-#else
+#elif defined(BUG_RECOVERS_AFTER_RESTORE)
 #define AUTHORITY_ABSTAINS(round) (firstUnsigned[AUTHORITY] <= (round))
+#else
+#define AUTHORITY_ABSTAINS(round) (firstUnsigned[AUTHORITY] <= (round) && closedUpTo < (round))
 #endif
 
 /* In the round after p, the authority may checkpoint any descendant b of p, notarised or not. */
@@ -328,6 +350,7 @@ inline collectAbstainers(round) {
 
 inline publish() {
   published++;
+  RAISE_WATERMARK(height[target[published]] + 1);
   printf("the authority publishes checkpoint %d\n", published);
   makeFinal(published, target[published]);
   countFinalisations()
@@ -366,7 +389,35 @@ inline restartAuthority() {
   distrustsUpTo = storedUpTo
 }
 
-#define MAY_LEARN(v, k) ((v) != AUTHORITY && known[v] < (k) && (k) <= published)
+/* ---- Data loss: voteRecords.ts, and forgottenUpTo in coordinator.ts ---- */
+
+#define HIGHEST_START_UP_TO(h) MAX(0, ((h) / EPOCH_LENGTH - LOOKAHEAD) * EPOCH_LENGTH)
+
+/* The authority can learn its checkpoints again, so forgetting all of them covers every backup. */
+inline forgetCheckpoints(closed) {
+  closedUpTo = MAX(closedUpTo, closed);
+  forgottenUpTo = MIN(closedUpTo, HIGHEST_START_UP_TO(signedUpTo));
+  known[AUTHORITY] = 0;
+  restartAuthority()
+}
+
+inline restoreAuthority() {
+  printf("the authority's database is restored or emptied\n");
+  storedUpTo = 0;
+  forgetCheckpoints(signedUpTo)
+}
+
+/* The vote records survive, and so does the closing of the heights that were final. */
+inline discardChain() {
+  printf("the authority discards its chain\n");
+#ifdef BUG_DISCARDS_CHECKPOINT
+  forgetCheckpoints(height[target[known[AUTHORITY]]])
+#else
+  forgetCheckpoints(height[target[known[AUTHORITY]]] + 1)
+#endif
+}
+
+#define MAY_LEARN(v, k) (((v) != AUTHORITY || closedUpTo > 0) && known[v] < (k) && (k) <= published)
 
 inline learn(v, k) {
   printf("node %d learns checkpoint %d\n", v, k);

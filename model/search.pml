@@ -92,6 +92,11 @@ proctype AuthorityDisk() {
   do
   :: d_step { isUnstored -> storeCheckpoint(); clearLedger() }
   :: d_step { restartAuthority() }
+#if DATA_LOSSES
+  :: d_step { restoreAuthority() }
+  :: d_step { known[AUTHORITY] > 0 -> discardChain() }
+  :: d_step { !isUnstored && MAY_LEARN(AUTHORITY, known[AUTHORITY] + 1) -> known[AUTHORITY]++ }
+#endif
   od
 }
 

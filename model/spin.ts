@@ -48,11 +48,12 @@ function prepare(
 
 /** Visits every reachable state, or stops at the first fork. */
 export function search(name: string, configuration: Configuration, bug?: Bug): Verdict {
-  const { lastRecoveryRound, leavers = [], restarts = false, newSets } = configuration
+  const { lastRecoveryRound, leavers = [], restarts = false, dataLosses = false, newSets } = configuration
   const switches = {
     LAST_RECOVERY_ROUND: lastRecoveryRound,
     LEAVERS: maskOf(leavers),
     RESTARTS: Number(restarts),
+    DATA_LOSSES: Number(dataLosses),
     ...(bug && { [bug]: 1 })
   }
   const run = prepare(name, 'search.pml', {
