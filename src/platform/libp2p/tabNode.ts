@@ -38,8 +38,11 @@ export interface TabNodeInit {
  */
 export function createRelayClient(): { transport: TransportFactory; reserve: Reservations['reserve'] } {
   let circuit: CircuitTransport | null = null
+  // Whenever one reservation succeeds, libp2p discards those in its queue without settling their
+  // promises. No reservation or renewal may therefore wait there. `RelayManager` limits their number.
+  const create = circuitRelayTransport({ reservationConcurrency: Infinity })
   return {
-    transport: (components: Components) => (circuit = circuitRelayTransport()(components) as CircuitTransport),
+    transport: (components: Components) => (circuit = create(components) as CircuitTransport),
     reserve: async relay => {
       try {
         await circuit?.reservationStore.addRelay(relay, 'configured')
