@@ -4,7 +4,6 @@
  * accepts the same options as `npm start`.
  */
 import '../../src/platform/server/polyfills'
-import { surviveClosedStreams } from '../../src/platform/server/closedStreamErrors'
 import { suggestion, withoutPassword } from '../../src/sim/cli/argumentErrors'
 import { StartError } from './startError'
 import { exitOnStartError, run } from './run'
@@ -35,7 +34,6 @@ async function agent(): Promise<void> {
   const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agentCommand')
   const options = await readAgentOptions(commandArgs, process.env, userFolder())
   if (options === null) return console.log(AGENT_HELP)
-  surviveClosedStreams()
   await runUntilShutdown(() => runAgent(options))
 }
 
@@ -43,12 +41,10 @@ async function miner(): Promise<void> {
   const { MINE_HELP, readMineOptions } = await import('./mineCommand')
   const options = readMineOptions(commandArgs)
   if (options === null) return console.log(MINE_HELP)
-  surviveClosedStreams()
   await runUntilShutdown(async () => (await import('./miner')).mine(options))
 }
 
 async function testnet(): Promise<void> {
-  surviveClosedStreams()
   await (await import('../testnet/command')).runTestnetCommand(commandArgs)
 }
 

@@ -2,7 +2,6 @@
  * Runs the server as a process: parses the options, prints the banner, and handles signals and exit
  * codes.
  */
-import { surviveClosedStreams } from '../../src/platform/server/closedStreamErrors'
 import { readOptions } from './options'
 import { DEFAULT_DATA_DIRECTORY, HELP } from './serverFlags'
 import { onShutdown, runUntilShutdown } from './shutdown'
@@ -22,7 +21,6 @@ import { printError, printLine } from '../../src/platform/server/output'
  * @param dataDirectory the default folder for keys and blocks, or null if there is none
  */
 export async function run(openNode: OpenNode, dataDirectory: string | null = DEFAULT_DATA_DIRECTORY): Promise<void> {
-  surviveClosedStreams()
   await exitOnStartError(async () => {
     const args = process.argv.slice(2)
     if (args.includes('--version')) return console.log(version)

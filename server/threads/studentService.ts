@@ -3,7 +3,6 @@ import { setMaxListeners } from 'node:events'
 import { parentPort, workerData } from 'node:worker_threads'
 import { messageOf } from '../../src/bridge/errorMessage'
 import type { Hex } from '../../src/bridge/hex'
-import { surviveClosedStreams } from '../../src/platform/server/closedStreamErrors'
 import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
 import { StartQueue } from '../classroom/simulated/startQueue'
 import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages'
@@ -53,7 +52,6 @@ async function start(order: StartOrder): Promise<void> {
   post({ kind: 'stopped', publicKey, failure })
 }
 
-surviveClosedStreams()
 parentPort?.on('message', (message: ToThread) => {
   switch (message.kind) {
     case 'add':

@@ -12,6 +12,7 @@ import { createGossipsub } from './gossip'
 import { GossipGate } from './gossipGate'
 import { DIAL_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
+import { withContainedWrites } from './containedWrites'
 import { withContiguousSends } from './contiguousSends'
 
 /** The libp2p services that `Libp2pNetwork` accesses by name. */
@@ -58,7 +59,7 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     addresses: { listen: init.listen, announce: init.announce },
     transports: init.transports,
     connectionEncrypters: [withContiguousSends(noise())],
-    streamMuxers: [yamux()],
+    streamMuxers: [withContainedWrites(yamux())],
     // A peer whose id contains no Ed25519 key could claim to be any agent (see node/peerIds.ts).
     connectionGater: {
       ...init.gater,
