@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { get } from 'node:http'
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http'
 import { createInterface } from 'node:readline'
-import { json } from 'node:stream/consumers'
+import { json, text } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { FakeNode, fakeBlock } from '../testing/fakeNode'
@@ -17,6 +17,7 @@ const ROOM = 'a'.repeat(16)
 let node: FakeNode
 let front: FrontServer
 let port = 0
+let isStarting = false
 
 function chainNode(seed = ''): FakeNode {
   const fake = new FakeNode()
@@ -29,8 +30,9 @@ function chainNode(seed = ''): FakeNode {
 
 beforeEach(async () => {
   node = chainNode()
+  isStarting = false
   const handler = createHttpApi({
-    node: () => node,
+    node: () => (isStarting ? null : node),
     metrics: createMetrics(
       () => node,
       () => 0
@@ -132,4 +134,23 @@ it('limits the number of streams, and frees the place of one that closes', async
   expect([refused.statusCode, await json(refused)]).toMatchObject([503, { code: 'too-many-listeners' }])
   streams[0]!.destroy()
   await vi.waitFor(async () => expect((await open()).statusCode).toBe(200), scaledTimeout(10_000))
+})
+
+it.each(['/api/blocks/stream', '/api/space'])(
+  'asks an EventSource on %s to reconnect while the node starts, and gives other clients 503',
+  async path => {
+    isStarting = true
+    const url = `http://127.0.0.1:${port}${path}`
+    const response = await fetch(url, { headers: { accept: 'text/event-stream' } })
+    expect([response.status, response.headers.get('content-type')]).toEqual([200, 'text/event-stream'])
+    expect(response.headers.get('access-control-allow-origin')).toBe('*')
+    expect(await response.text()).toMatch(/^retry: \d+\n$/)
+    expect((await fetch(url)).status).toBe(503)
+  }
+)
+
+it('asks an EventSource to reconnect if the node stops before the stream opens', async () => {
+  node.block = async () => ({ ok: false, code: 'stopped', message: 'The node has stopped.' })
+  const response = await open('?from=1', { accept: 'text/event-stream' })
+  expect([response.statusCode, await text(response)]).toEqual([200, expect.stringMatching(/^retry: \d+\n$/)])
 })

@@ -213,7 +213,7 @@ The search covers the latest ${count(MAX_INDEXED_BLOCKS)} final blocks or ${coun
       409: ['other-room'],
       503: ['too-many-listeners']
     },
-    description: `Streams every final block once and in order, as server-sent events. The data of an event is a block, as \`/api/blocks/<height>\` returns it. The stream starts with the next final block, or at \`?from=<height>\`. An \`EventSource\` that reconnects continues where it stopped, because it sends \`Last-Event-ID\`; it gets 409 if the server has changed to another room.
+    description: `Streams every final block once and in order, as server-sent events. The data of an event is a block, as \`/api/blocks/<height>\` returns it. The stream starts with the next final block, or at \`?from=<height>\`. An \`EventSource\` that reconnects continues where it stopped, because it sends \`Last-Event-ID\`; it gets 409 if the server has changed to another room. While the server starts, a request that accepts \`text/event-stream\` gets an empty stream instead of 503, so that an \`EventSource\` tries again.
 
 If the node stops, the room changes or a block is no longer stored, the stream closes after an \`end\` event with \`{"code","message"}\`. The server sends blocks only as fast as the client reads them, and a comment every ${KEEP_ALIVE_MS / 1000} s. At most ${MAX_BLOCK_STREAMS} streams are open at once.`,
     example: '/api/blocks/stream?from=1'

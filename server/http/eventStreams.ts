@@ -1,6 +1,6 @@
 /** Server-sent event streams, with keep-alives, back-pressure and a limit on their number. */
 import { once } from 'node:events'
-import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
+import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 
 /** The interval of keep-alive comments. The server and proxies close connections that stay idle. */
 export const KEEP_ALIVE_MS = 15_000
@@ -8,6 +8,27 @@ export const KEEP_ALIVE_MS = 15_000
 export const MAX_BLOCK_STREAMS = 64
 /** The maximum number of open streams of the plots' status. Each one costs a read per second. */
 export const MAX_SPACE_STREAMS = 32
+/** How soon a client reconnects to a server whose node is not running. A start takes about this long. */
+const RECONNECT_MS = 1000
+
+const STREAM_HEADERS = {
+  'content-type': 'text/event-stream',
+  // Proxies would otherwise hold events back, to compress them or to fill a buffer.
+  'cache-control': 'no-store, no-transform',
+  'x-accel-buffering': 'no',
+  'x-content-type-options': 'nosniff'
+}
+
+export const wantsEvents = ({ headers }: IncomingMessage): boolean =>
+  headers.accept?.includes('text/event-stream') === true
+
+/**
+ * Sends an empty stream in place of a temporary error, because any error status closes an
+ * `EventSource` permanently. A blank line would dispatch an event, which may reset the last event id.
+ */
+export function askToReconnect(response: ServerResponse, headers: OutgoingHttpHeaders): void {
+  response.writeHead(200, { ...STREAM_HEADERS, ...headers }).end(`retry: ${RECONNECT_MS}\n`)
+}
 
 export interface EventStream {
   /** Aborts when the connection closes. */
@@ -33,14 +54,7 @@ export class EventStreams {
   ): Promise<void> {
     // A response that has already closed emits no `close` event.
     if (response.destroyed) return
-    response.writeHead(200, {
-      'content-type': 'text/event-stream',
-      // Proxies would otherwise hold events back, to compress them or to fill a buffer.
-      'cache-control': 'no-store, no-transform',
-      'x-accel-buffering': 'no',
-      'x-content-type-options': 'nosniff',
-      ...headers
-    })
+    response.writeHead(200, { ...STREAM_HEADERS, ...headers })
     if (response.req.method === 'HEAD') return void response.end()
     const closing = new AbortController()
     const closed = closing.signal

@@ -191,10 +191,13 @@ describe('FrontServer: limits and errors', () => {
     expect(await rawRequest(path)).toMatchObject({ status: 302, headers: { location } })
   })
 
-  it('returns 500 when a handler throws, and keeps serving', async () => {
+  it('returns 500 when a handler throws, logs the cause and keeps serving', async () => {
+    const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    onTestFinished(() => log.mockRestore())
     const { status, body } = await rawRequest('/throws')
     expect(status).toBe(500)
     expect(JSON.parse(body.toString())).toMatchObject({ code: 'internal' })
+    expect(log.mock.calls).toEqual([[expect.any(String), 'GET', '/throws', new Error('a bug')]])
     expect((await rawRequest('/')).status).toBe(200)
   })
 

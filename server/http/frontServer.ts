@@ -13,7 +13,7 @@ import { ONLY_WEBSOCKET_UPGRADES, replayWithoutUpgrade, wantsWebSocket } from '.
 import { ownPath, withClosingSlash } from './mountPath'
 import { StartError } from '../cli/startError'
 import type { RelayGate } from './relayGate'
-import { send, sendError, sendFile, sendNotFoundPage } from './responses'
+import { logServerError, send, sendError, sendFile, sendNotFoundPage } from './responses'
 import type { StaticFile } from './staticFiles'
 
 /**
@@ -153,9 +153,10 @@ export class FrontServer {
     response.on('error', () => response.destroy())
     try {
       await this.route(request, response)
-    } catch {
-      // An exception here is a server bug. Report it to the client as a 500 and keep the process
-      // running.
+    } catch (error) {
+      // Reading a body fails if the client disconnects. Any other exception is the server's fault.
+      if (error === request.errored) return void response.destroy()
+      logServerError(request, error)
       if (response.headersSent) response.destroy()
       else
         sendError(request, response, 500, {

@@ -11,9 +11,10 @@ import type { ClassAccess } from './classAccess'
 import { CORS_HEADERS } from './cors'
 import { COMMON_ERRORS, ENDPOINTS, OTHER_CODES } from './endpoints'
 import type { Endpoint } from './endpoints'
+import { askToReconnect, wantsEvents } from './eventStreams'
 import type { Handler } from './frontServer'
 import { createNodeRoutes } from './nodeRoutes'
-import { send, sendError, sendJson } from './responses'
+import { logServerError, send, sendError, sendJson } from './responses'
 
 /**
  * `/healthz` returns 503 if the node's periodic timer (tick) has not fired for this long. The timer
@@ -59,6 +60,8 @@ export function createHttpApi(init: HttpApiInit): Handler {
     }
     if (id === 'getOpenApi') return sendJson(request, response, 200, await readOpenApi(), CORS_HEADERS)
     const node = init.node()
+    const isEventSource = wantsEvents(request) && endpoint.produces?.includes('text/event-stream') === true
+    if (node === null && isEventSource) return askToReconnect(response, CORS_HEADERS)
     if (node === null) return sendError(request, response, 503, STARTING, { ...CORS_HEADERS, 'retry-after': '1' })
     if (id === 'getClass' || id === 'getClassHistory' || id === 'sendClassMessage') {
       if (init.classroom === undefined) return sendError(request, response, 404, NO_SUCH_ENDPOINT, CORS_HEADERS)
@@ -71,10 +74,10 @@ export function createHttpApi(init: HttpApiInit): Handler {
     const reply = await routes[id]({ request, response, node, parameter, query })
     if (reply === null) return
     if (reply.ok) return sendJson(request, response, endpoint.status ?? 200, reply.value, CORS_HEADERS)
-    sendError(request, response, reply.status ?? errorStatus(endpoint, reply.code), reply, {
-      ...CORS_HEADERS,
-      ...reply.headers
-    })
+    if (isEventSource && COMMON_ERRORS[503]!.includes(reply.code)) return askToReconnect(response, CORS_HEADERS)
+    const status = reply.status ?? errorStatus(endpoint, reply.code)
+    if (status === 500) logServerError(request, `${reply.code}: ${reply.message}`)
+    sendError(request, response, status, reply, { ...CORS_HEADERS, ...reply.headers })
   }
 
   return async (request, response, path) => {

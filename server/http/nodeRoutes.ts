@@ -10,11 +10,11 @@ import type { ServerNode } from '../node/serverNode'
 import type { ApiResponses } from './apiTypes'
 import { streamBlocks } from './blockStream'
 import { CORS_HEADERS } from './cors'
-import { EventStreams, MAX_BLOCK_STREAMS, MAX_SPACE_STREAMS } from './eventStreams'
+import { EventStreams, MAX_BLOCK_STREAMS, MAX_SPACE_STREAMS, wantsEvents } from './eventStreams'
 import { relayMultiaddr, requestedAddress } from './requestAddress'
 import { readRequestBody } from './requestBody'
 import { send } from './responses'
-import { streamSpace, wantsEvents } from './spaceStream'
+import { streamSpace } from './spaceStream'
 
 /**
  * The length of the cooldown after a block witness request, as a multiple of that request's

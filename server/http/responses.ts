@@ -152,3 +152,8 @@ function acceptsGzip(request: IncomingMessage): boolean {
 
 const matchesEtag = (header: string | undefined, etag: string): boolean =>
   header !== undefined && header.split(',').some(tag => tag.trim() === '*' || tag.trim().replace(/^W\//, '') === etag)
+
+/** Tells the operator why a request got status 500. */
+export function logServerError({ method, url }: IncomingMessage, cause: unknown): void {
+  console.error('%s %s failed with an internal error:', method, url, cause)
+}

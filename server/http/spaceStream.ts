@@ -2,7 +2,7 @@
  * Streams the status of the node's proof-of-space plots as server-sent events: one immediately, and
  * one after each change.
  */
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { ServerResponse } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Failure } from '../../src/bridge/api'
 import type { ServerNode } from '../node/serverNode'
@@ -17,9 +17,6 @@ const TOO_MANY: Failure = {
   code: 'too-many-listeners',
   message: 'Too many event streams are open. Send the request without text/event-stream.'
 }
-
-export const wantsEvents = ({ headers }: IncomingMessage): boolean =>
-  headers.accept?.includes('text/event-stream') === true
 
 /** @returns null once the stream has ended, or the reason why it was not opened */
 export async function streamSpace(
