@@ -1,7 +1,8 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { StartError } from '../cli/startError'
 import { isTeacher, loadOrCreateTeacherSecret, readTeacherSecret } from './teacherSecret'
 
 describe('loadOrCreateTeacherSecret', () => {
@@ -28,6 +29,17 @@ describe('loadOrCreateTeacherSecret', () => {
     await expect(readTeacherSecret(folder)).rejects.toThrow('is damaged')
     const secret = await loadOrCreateTeacherSecret(folder)
     expect(await readTeacherSecret(folder)).toBe(secret)
+  })
+
+  // Permissions would not stop a test that runs as root.
+  it.each([
+    ['read', () => mkdir(path())],
+    ['written', () => symlink(join(folder, 'missing', 'file'), path())]
+  ])('names a file that cannot be %s', async (verb, obstruct) => {
+    await obstruct()
+    const loading = loadOrCreateTeacherSecret(folder)
+    await expect(loading).rejects.toThrow(StartError)
+    await expect(loading).rejects.toThrow(`${path()} cannot be ${verb} (E`)
   })
 
   it.each(['', 'abcdefghijk', '\0'.repeat(22)])('reports and replaces the damaged secret %j', async damaged => {

@@ -12,15 +12,27 @@ const SECRET_PATTERN = /^[\w-]{22}$/
 /** The length of the secret: long enough to be unguessable, and short enough to copy by hand. */
 const SECRET_BYTES = 16
 
+/** @throws StartError if the file exists but cannot be read, or a new one cannot be written */
 export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<string> {
   const path = join(dataDirectory, FILE_NAME)
-  const stored = await readFile(path, 'utf8').catch(() => null)
+  const stored = await readFile(path, 'utf8').catch((error: unknown) => {
+    const { code } = error as NodeJS.ErrnoException
+    if (code === 'ENOENT') return null
+    throw new StartError(
+      `${path} cannot be read (${code}). Give the server's user access to it, or delete it to get a new teacher's address.`
+    )
+  })
   if (stored !== null && SECRET_PATTERN.test(stored.trim())) return stored.trim()
+  const secret = randomBytes(SECRET_BYTES).toString('base64url')
+  try {
+    await mkdir(dataDirectory, { recursive: true })
+    await writeFile(path, `${secret}\n`, { mode: 0o600 })
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    throw new StartError(`${path} cannot be written (${code}). Check the folder's permissions and free space.`)
+  }
   if (stored !== null)
     console.error(`${path} is damaged, so the teacher has a new address. The old one no longer works.`)
-  const secret = randomBytes(SECRET_BYTES).toString('base64url')
-  await mkdir(dataDirectory, { recursive: true })
-  await writeFile(path, `${secret}\n`, { mode: 0o600 })
   return secret
 }
 
