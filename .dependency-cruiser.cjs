@@ -47,6 +47,8 @@ const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfil
 const BRIDGE_TYPES = [
   '^src/bridge/(views|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission)[.]ts$'
 ]
+/** The schemas of a class's messages, which the page and the host share, and their library. */
+const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classReplies)[.]ts$', ...npm('valibot/')]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/bridge/(lab(Link)?|longestChain[A-Za-z]*)[.]ts$'
 /**
@@ -123,9 +125,9 @@ module.exports = {
     ),
     ...layer(
       'node',
-      'The node may import only core, agent and the bridge types that describe its views.',
+      'The node may import only core, agent, the class schemas and the bridge types that describe its views.',
       { path: '^src/node/' },
-      { to: ['^src/node/', '^src/core/', '^src/agent/'], types: BRIDGE_TYPES }
+      { to: ['^src/node/', '^src/core/', '^src/agent/', ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
     ),
     ...layer(
       'store',
@@ -210,9 +212,9 @@ module.exports = {
     ),
     ...layer(
       'bridge',
-      'The bridge may import only Comlink and the types of core, agent and node.',
+      'The bridge may import only Comlink, Valibot and the types of core, agent and node.',
       { path: '^src/bridge/' },
-      { to: ['^src/bridge/', ...npm('comlink/')], types: ['^src/core/', '^src/agent/', '^src/node/'] }
+      { to: ['^src/bridge/', ...npm('comlink/', 'valibot/')], types: ['^src/core/', '^src/agent/', '^src/node/'] }
     ),
     ...layer(
       'app',
@@ -225,7 +227,7 @@ module.exports = {
           '^src/agent/config/',
           SCRIPT_VIEW,
           '^src/core/(classroom/(joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
-          ...npm('svelte/', 'comlink/', 'qr/', 'virtua/', '@codemirror/', '@lezer/'),
+          ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           '[.]css$'
         ],
         types: ['^src/core/']

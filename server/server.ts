@@ -130,6 +130,7 @@ export async function startServer(
   }
   const address = new AdvertisedAddress(options)
   const publicHosts = options.publicUrl === undefined ? [] : [new URL(options.publicUrl).hostname]
+  const classFile = new ClassFile(options.dataDirectory)
   const classroom = new ClassService({
     node,
     controls: () => opened?.controls ?? null,
@@ -138,7 +139,7 @@ export async function startServer(
     address,
     now: () => Date.now(),
     next: () => changeRoom(nextRoomOptions(options)),
-    file: new ClassFile(options.dataDirectory)
+    file: classFile
   })
   const classAccess = new ClassAccess({
     hosts: [hostname(), options.host, ...publicHosts, ...(options.allowedHosts ?? [])],
@@ -187,6 +188,7 @@ export async function startServer(
       await changing
       await closeRoom()
       await front.close()
+      await classFile.settled
     }
   }
 }

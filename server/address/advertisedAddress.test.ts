@@ -157,7 +157,8 @@ describe('/api/class', () => {
   it('lets only the teacher see and choose among the machine’s addresses', async () => {
     const { get, choose } = await startClass()
     expect((await choose('172.17.0.1:8080', 'b'.repeat(22))).status).toBe(403)
-    for (const unknown of ['other.example', 7, undefined]) expect((await choose(unknown)).status).toBe(409)
+    expect((await choose('other.example')).status).toBe(409)
+    for (const malformed of [7, undefined]) expect((await choose(malformed)).status).toBe(400)
     expect(JSON.stringify(await get('?wall'))).not.toContain('172.17')
     const { advertised } = (await (await choose('172.17.0.1:8080')).json()) as ClassUpdate
     expect(advertised!.choices!.map(choice => choice.adapter)).toEqual(['wlan0', 'docker0'])

@@ -13,7 +13,10 @@ let [now, writes, savedText] = [0, 0, '']
 
 /** Starts the class host. Calling it again simulates a server restart. */
 function start(): void {
-  const write = createClassRecordWriter(async text => (savedText = text))
+  const write = createClassRecordWriter(
+    async text => (savedText = text),
+    () => undefined
+  )
   host = new ClassHost({
     node: () => node,
     controls: () => ({ signer: signerAt(1), setSuspended: () => undefined, submit: () => Promise.reject(new Error()) }),
@@ -23,7 +26,7 @@ function start(): void {
     every: (_, callback) => ((poll = callback), () => undefined),
     draw: () => 0,
     token: () => crypto.randomUUID(),
-    file: { read: () => parseClassRecord(savedText), write: record => (writes++, write(record)) },
+    file: { read: () => parseClassRecord(savedText).value ?? null, write: record => (writes++, write(record)) },
     next: async () => undefined
   })
 }

@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -31,6 +31,23 @@ describe('ClassFile', () => {
     for (const at of [1, 2, 3]) file.write(savedClass(at))
     await vi.waitFor(() => expect(new ClassFile(folder).read()).toEqual(savedClass(3)), scaledTimeout(5000))
     expect(await readdir(folder)).toEqual(['class.json'])
+  })
+
+  it('reports a failed write once, and saves the class as soon as it can', async () => {
+    const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    onTestFinished(() => log.mockRestore())
+    const file = new ClassFile(folder)
+    const save = () => (file.write(savedClass(1)), file.settled)
+    // Permissions would not stop a test that runs as root.
+    await mkdir(`${path()}.new`)
+    await save()
+    await save()
+    expect(file.failure).toContain('cannot be saved (E')
+    expect(log.mock.calls).toEqual([[`${path()}: ${file.failure}`]])
+    await rm(`${path()}.new`, { recursive: true })
+    await save()
+    expect([file.failure, file.read()]).toEqual([undefined, savedClass(1)])
+    expect(log).toHaveBeenLastCalledWith(expect.stringContaining('saved again'))
   })
 
   it.each([

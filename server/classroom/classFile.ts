@@ -6,26 +6,36 @@ import { readFileSync, renameSync } from 'node:fs'
 import { rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseClassRecord, createClassRecordWriter } from '../../src/node/runtime/classroom/classRecord'
-import type { ClassRecord } from '../../src/node/runtime/classroom/classRecord'
+import type { ClassRecord, ClassStorage } from '../../src/node/runtime/classroom/classRecord'
 
 const FILE_NAME = 'class.json'
 
-export class ClassFile {
+export class ClassFile implements ClassStorage {
+  failure: string | undefined
+  /** Resolves when the latest write has ended. */
+  settled: Promise<void> = Promise.resolve()
   readonly #path: string
-  readonly write = createClassRecordWriter(text => this.#writeAtomically(text))
+  readonly #write = createClassRecordWriter(
+    text => this.#writeAtomically(text),
+    error => this.#report(error)
+  )
 
   constructor(dataDirectory: string) {
     this.#path = join(dataDirectory, FILE_NAME)
+  }
+
+  write(record: ClassRecord): void {
+    this.settled = this.#write(record)
   }
 
   /** Returns null if there is no saved class. A damaged file is reported and set aside. */
   read(): ClassRecord | null {
     try {
       const record = parseClassRecord(readFileSync(this.#path, 'utf8'))
-      if (record !== null) return record
+      if (record.ok) return record.value
       renameSync(this.#path, `${this.#path}.damaged`)
       console.error(
-        `${this.#path} is damaged or from a newer version, so the class starts empty. The file is now ${FILE_NAME}.damaged.`
+        `${this.#path} is damaged or from a newer version (${record.problem}), so the class starts empty. The file is now ${FILE_NAME}.damaged.`
       )
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException
@@ -33,6 +43,16 @@ export class ClassFile {
         console.error(`${this.#path} cannot be used (${code}), so the class starts empty. Check its permissions.`)
     }
     return null
+  }
+
+  /** Logs only changes, because the host repeats a failed write until it succeeds. */
+  #report(error: NodeJS.ErrnoException | null): void {
+    const before = this.failure
+    this.failure =
+      error === null
+        ? undefined
+        : `The class cannot be saved (${error.code}), so a restart of the server would lose the latest names and answers. Check the permissions and the free space of the server’s data folder.`
+    if (this.failure !== before) console.error(`${this.#path}: ${this.failure ?? 'The class has been saved again.'}`)
   }
 
   async #writeAtomically(text: string): Promise<void> {

@@ -27,7 +27,7 @@ function start(): void {
     draw: () => 0,
     token: () => crypto.randomUUID(),
     file: {
-      read: () => parseClassRecord(savedText),
+      read: () => parseClassRecord(savedText).value ?? null,
       write: record => (savedText = JSON.stringify({ version: 1, ...record }))
     },
     next: async () => undefined

@@ -19,7 +19,7 @@ let front, service, node, suspendCalls, next, savedJson
 let base = ''
 let now = 1_000_000
 /** Starts the class service. Calling it again simulates a server restart. */
-function start() {
+function start(file = { read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) }) {
   const controls = {
     signer: server,
     setSuspended: on => suspendCalls.push(on),
@@ -31,7 +31,7 @@ function start() {
     secret: () => SECRET,
     address: new AdvertisedAddress({ host: 'here', port: 80, dataDirectory: '' }),
     now: () => now,
-    file: { read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) },
+    file,
     next: async () => {
       next++
     }
@@ -92,8 +92,7 @@ describe('/api/class', () => {
     const invalidGreetings = [
       { ...signedGreeting(ada), signature: toHex(signerAt(6).sign(new Uint8Array(3))) },
       signedGreeting(ada, now - 120_000),
-      signedGreeting(ada, now, 'b'.repeat(64)),
-      { text: 7, publicKey: 'x', signature: null }
+      signedGreeting(ada, now, 'b'.repeat(64))
     ]
     for (const wrong of invalidGreetings)
       expect(await post(wrong)).toMatchObject({ status: 403, code: 'bad-signature' })
@@ -104,14 +103,6 @@ describe('/api/class', () => {
     expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     expect((await post({ token, since: 0, name: 'Ada' })).board.pupils[0].name).toBe('Ada')
     expect(await post({ token, since: 0, name: '\u0000' })).toMatchObject({ status: 400, code: 'bad-name' })
-    // A malformed report is ignored and does not fail the request.
-    for (const report of [
-      7,
-      null,
-      { finalHeight: 'x', blocks: [] },
-      { finalHeight: 3, blocks: [null, 7, { height: 3, hash: 'zz', maker: 'zz', final: 1 }] }
-    ])
-      expect(await post({ token, since: 0, report })).toMatchObject({ status: 200 })
   })
 
   it('signs the teacher’s commands with the server key, and the signature is not valid for another room', async () => {
@@ -147,7 +138,7 @@ describe('/api/class', () => {
     })
   })
 
-  it('rejects malformed commands and ignores malformed student fields without disturbing the class', async () => {
+  it('rejects malformed commands and student messages without disturbing the class', async () => {
     const greeted = await (await get('?wall'), post(signedGreeting(signerAt(5))))
     const commands = [
       null,
@@ -175,7 +166,7 @@ describe('/api/class', () => {
       follows: 'x',
       report: { finalHeight: 1, blocks: [null, 3, { height: 'x' }] }
     }
-    expect(await post(malformed)).toMatchObject({ status: 200 })
+    expect(await post(malformed)).toMatchObject({ status: 400, code: 'malformed' })
     expect((await get()).board).toMatchObject({ experiment: null, question: null, pupils: [{ state: 'here' }] })
   })
 
@@ -262,6 +253,12 @@ describe('/api/class', () => {
     expect((await post({ teacher: SECRET, do: { kind: 'results' } })).results.questions).toMatchObject([
       { text: 'Which?', correct: null, answers: [[toHex(signerAt(5).publicKey), 1]] }
     ])
+  })
+
+  it('tells only the teacher that the class cannot be saved', async () => {
+    start({ read: () => null, write: () => undefined, failure: 'The disk is full.' })
+    expect(await post({ teacher: SECRET })).toMatchObject({ status: 200, saveFailure: 'The disk is full.' })
+    expect(await get('?wall')).not.toHaveProperty('saveFailure')
   })
 
   it('starts a new room for the next class', async () => {

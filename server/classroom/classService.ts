@@ -5,12 +5,14 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { PAGE_URL_HEADER } from '../../src/bridge/classAddress'
+import { TeacherMessage } from '../../src/bridge/classRequests'
 import type { ClassCall, ClassFrame, ClassReply, ClassStudent, ClassUpdate } from '../../src/bridge/classroom'
+import { parse } from '../../src/bridge/parse'
 import { joinCodeOfAddress } from '../../src/core/classroom/joinCode'
 import { pronounceableCodeOf } from '../../src/node/classroom/pronounceableCode'
 import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '../../src/node/runtime/classroom/classHost'
 import type { ClassInit } from '../../src/node/runtime/classroom/classHost'
-import { errorReply, parseJsonObject } from '../../src/node/runtime/classroom/classMessages'
+import { errorReply, INTERNAL_ERROR, parseJsonObject } from '../../src/node/runtime/classroom/classMessages'
 import type { AdvertisedAddress } from '../address/advertisedAddress'
 import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
@@ -30,6 +32,8 @@ const UNKNOWN_ADDRESS = errorReply(
   'The server does not have this address at the moment. Choose one from the list.'
 )
 
+const logClassError = (error: unknown): void => console.error('The class failed with an internal error:', error)
+
 export type ClassServiceInit = Pick<ClassInit, 'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated'> & {
   address: Pick<AdvertisedAddress, 'seenFrom' | 'choices' | 'choose'>
   /** The secret in the teacher's URL, or null until the server has read it. */
@@ -44,6 +48,7 @@ export class ClassService {
       ...init,
       address: () => init.address.seenFrom('').address,
       isTeacher: given => isTeacher(init.secret(), given),
+      onError: logClassError,
       draw: below => randomInt(below),
       token: () => randomBytes(TOKEN_BYTES).toString('base64url'),
       every: (ms, callback) => {
@@ -64,18 +69,23 @@ export class ClassService {
   isRunning(node: ServerNode): boolean {
     // Requesting the class state (`board`) makes the class host resume any stored class
     // synchronously.
-    void this.#host.answer({ ask: 'board', since: 0, wall: false }, node)
+    this.#host.answer({ ask: 'board', since: 0, wall: false }, node).catch(logClassError)
     return this.#host.isOpen
   }
 
   /** Answers a message from one of this server's simulated students. */
-  answerSimulated(
+  async answerSimulated(
     student: Pick<ClassStudent, 'name' | 'publicKey'>,
     text: string,
     node: ServerNode
   ): Promise<ClassReply> {
-    this.#host.admitSimulated(student)
-    return this.#host.answer({ ask: 'words', text }, node)
+    try {
+      this.#host.admitSimulated(student)
+      return await this.#host.answer({ ask: 'words', text }, node)
+    } catch (error) {
+      logClassError(error)
+      return INTERNAL_ERROR
+    }
   }
 
   end(): void {
@@ -96,7 +106,8 @@ export class ClassService {
   async #answerPage(call: ClassCall, pageUrl: string, node: ServerNode): Promise<ClassReply> {
     const message = call.ask === 'words' ? parseJsonObject(call.text) : null
     const isFromTeacher = isTeacher(this.init.secret(), message?.['teacher'])
-    const command = (isFromTeacher ? message?.['do'] : null) as { kind?: unknown; address?: unknown } | null | undefined
+    const parsed = isFromTeacher ? parse(TeacherMessage, message) : null
+    const command = parsed?.ok === true ? parsed.value.do : undefined
     const isChoice = command?.kind === 'address'
     if (isChoice && !(await this.init.address.choose(command.address))) return UNKNOWN_ADDRESS
     const reply = await this.#host.answer(

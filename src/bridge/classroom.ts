@@ -1,6 +1,6 @@
 /**
- * The JSON protocol between a class and its server. It defines the shared class state (the board),
- * the messages from students' pages and the teacher's commands. None of this is part of consensus.
+ * The JSON protocol between a class and its server. This file defines the shared class state (the
+ * board), and classRequests.ts the pages' messages. None of this is part of consensus.
  * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
 import type { ExperimentName, Obstacle } from '../core/classroom/readiness'
@@ -9,6 +9,14 @@ import type { Hex } from './hex'
 import type { SimulationView } from './simulatedStudents'
 
 export type { ExperimentName } from '../core/classroom/readiness'
+export type {
+  ClassCall,
+  ClassReply,
+  NetworkCommand,
+  StudentMessage,
+  StudentReport,
+  TeacherCommand
+} from './classRequests'
 
 /**
  * How a network blocks the WebSocket to a server that answers plain requests: it refuses the
@@ -302,89 +310,6 @@ export interface SignedPayload {
   signature: Hex
 }
 
-/**
- * The contents of a signed network command, which is sent as JSON. It lists the faults that each
- * node must apply to its own traffic for `forMs`.
- */
-export interface NetworkCommand {
-  networkId: Hex
-  serial: number
-  forMs: number
-  /**
-   * The groups of a network partition. Each node receives messages only from its own group. Empty
-   * if there is no partition.
-   */
-  groups: Hex[][]
-  /** Nodes that neither send nor receive messages. */
-  out: Hex[]
-  /** Nodes whose outgoing messages are delayed by `slowMs`. */
-  slow: Hex[]
-  slowMs: number
-  /** Nodes that sign two blocks at the same height when it is their turn to propose. */
-  liars: Hex[]
-  /** Whether all nodes are paused. */
-  pause: boolean
-}
-
-/** The status that a student's page reports periodically. */
-export interface StudentReport {
-  finalHeight: number
-  /** During a partition, the blocks above the node's final block, oldest first. */
-  blocks: ClassBlock[]
-  /** During a partition, the node's final block: its encoded header and certificate, in hex. */
-  proof?: { header: Hex; certificate: Hex }
-}
-
-/**
- * A message from a student's page to the class server. It is authenticated by the token that the
- * server sent in its first reply.
- */
-export interface StudentMessage {
-  token: string
-  /** The version number (`serial`) of the shared class state that the page already has. */
-  since: number
-  report?: StudentReport
-  /** Sent in every message while the student's node cannot connect to the room. */
-  blocked?: WebSocketBlock
-  name?: string
-  answer?: { question: number; option: number }
-  /** Whether the student's node takes part in the teacher's current fault experiment. */
-  follows?: boolean
-}
-
-export type TeacherCommand =
-  | { kind: 'begin'; name: ExperimentName; who?: Hex[] }
-  | { kind: 'normal' }
-  | { kind: 'ask'; about: ExperimentName | null; text: string; options: string[] }
-  | { kind: 'reveal' }
-  | { kind: 'clear' }
-  /** Requests every student's answers, which come in the reply's `results`. */
-  | { kind: 'results' }
-  | { kind: 'rename'; who: Hex; name: string }
-  | { kind: 'remove'; who: Hex; back: boolean }
-  /** Makes the entry `who` the continuation of the entry `into`, whose name and answers it takes. */
-  | { kind: 'merge'; who: Hex; into: Hex }
-  /** Undoes the latest return or merge of this entry. */
-  | { kind: 'separate'; who: Hex }
-  /** Closes the class to new students, or opens it again. */
-  | { kind: 'close'; back: boolean }
-  /** Deletes the entries of all students who have no node. */
-  | { kind: 'prune' }
-  | { kind: 'hide'; meme: Hex; back: boolean }
-  | { kind: 'order'; studioLocked?: boolean; namesHidden?: boolean }
-  | { kind: 'wind'; to: number | null }
-  | { kind: 'end'; back: boolean }
-  | { kind: 'rules'; family?: string; blockIntervalMs?: number }
-  /** Adds or removes simulated students until there are `count`. */
-  | { kind: 'simulate'; count: number }
-  /** Makes a simulated student volunteer for the running Byzantine experiment. */
-  | { kind: 'volunteer' }
-  /** Chooses one of the server's addresses for the class. Null leaves the choice to the server. */
-  | { kind: 'address'; address: string | null }
-  | { kind: 'next' }
-  /** Forces a restart of a paused room. */
-  | { kind: 'restart' }
-
 export interface ClassUpdate {
   /** The current time by the server's clock. */
   now: number
@@ -406,6 +331,8 @@ export interface ClassUpdate {
   advertised?: ClassAddress
   /** The student's own score. It is sent once the class has ended. */
   score?: ClassScore
+  /** Sent only to the teacher, while the host cannot save the class. It gives the cause and a remedy. */
+  saveFailure?: string
 }
 
 /** How many of a student's predictions an experiment has decided, and how many were correct. */
@@ -414,18 +341,6 @@ export interface ClassScore {
   all: number
 }
 
-/**
- * A request from a page to the host of the class. The request has the same form on every transport.
- */
-export type ClassCall =
-  | { ask: 'board'; since: number; wall: boolean }
-  | { ask: 'past'; after: number }
-  /**
-   * `text` is JSON. A student's page sends a `SignedPayload` or a `StudentMessage`. The teacher's
-   * page sends the teacher's secret and a `TeacherCommand`.
-   */
-  | { ask: 'words'; text: string }
-
 /** The name of the channel that a browser's tabs use to reach the tab that created their room. */
 export const CLASS_CHANNEL = 'quorumble.class'
 /**
@@ -433,18 +348,3 @@ export const CLASS_CHANNEL = 'quorumble.class'
  * needed there, because the user already controls all nodes.
  */
 export const LOCAL_TEACHER_SECRET = 'here'
-
-/** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
-export type ClassChannelMessage =
-  | { say: 'ask'; id: string; call: ClassCall }
-  | { say: 'answer'; id: string; reply: ClassReply }
-  | { say: 'open' | 'next' }
-
-/**
- * The reply to a class request, with an HTTP status. If the status is below 300, the body is a
- * `ClassUpdate` or a list of `ClassFrame`. Otherwise the body holds an error code and a message.
- */
-export interface ClassReply {
-  status: number
-  body: unknown
-}

@@ -243,7 +243,9 @@ describe('ClassState', () => {
       classState.execute({ kind: 'normal' }, now)
     }
     const restart = () => {
-      const { class: saved } = parseClassRecord(JSON.stringify({ version: 1, taughtAt: now, class: classState.saved }))
+      const { class: saved } = parseClassRecord(
+        JSON.stringify({ version: 1, taughtAt: now, class: classState.saved })
+      ).value
       classState = new ClassState(classState.snapshot, () => 0, ++now, saved)
     }
 
@@ -297,7 +299,7 @@ describe('ClassState', () => {
       ask('out', 0)
       const history = [{ ...classState.results(now).questions[0], answers: [[key(1), 7]] }]
       const record = { version: 1, taughtAt: now, class: { ...classState.saved, history } }
-      expect(parseClassRecord(JSON.stringify(record))).toBeNull()
+      expect(parseClassRecord(JSON.stringify(record)).problem).toContain('"class.history.0"')
     })
   })
 

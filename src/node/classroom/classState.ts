@@ -6,7 +6,6 @@
  * balances.
  */
 import type {
-  AnsweredQuestion,
   ClassBoard,
   ClassPause,
   ClassQuestion,
@@ -32,7 +31,8 @@ import { QuestionHistory } from './questionHistory'
 import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, Roster } from './roster'
-import type { Newcomer, SavedRoster } from './roster'
+import type { Newcomer } from './roster'
+import type { SavedClass } from './savedClass'
 import { countVotes } from './voteTally'
 import type { CountedVotes } from './voteTally'
 
@@ -55,24 +55,9 @@ const MAX_OPTIONS = 6
 /** The maximum number of memes that a teacher can hide in one lesson. */
 const MAX_HIDDEN_MEMES = 256
 
-/**
- * The part of a class that survives a server restart. Experiments are not saved, because their
- * network commands expire on their own.
- */
-export interface SavedClass extends SavedRoster {
-  networkId: Hex
-  question: AskedQuestion | null
-  /** Classes saved by older versions do not have this field. */
-  history?: AnsweredQuestion[]
-  hidden: Hex[]
-  order: { studioLocked: boolean; namesHidden: boolean }
-  isOver: boolean
-}
+type AskedQuestion = NonNullable<SavedClass['question']>
 
-type AskedQuestion = Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> & { isRevealed: boolean }
-
-const isText = (value: unknown, maxLength: number): value is string =>
-  typeof value === 'string' && value.trim().length > 0 && value.length <= maxLength
+const isText = (value: string, maxLength: number): boolean => value.trim().length > 0 && value.length <= maxLength
 
 export class ClassState {
   readonly roster: Roster
@@ -201,7 +186,6 @@ export class ClassState {
   /**
    * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
    * (`rules`, `next` and `restart`) and replies to `results`.
-   * @param command untrusted input, exactly as it was received
    */
   execute(command: TeacherCommand, now: number): Result<null> {
     this.#recordQuestion()
@@ -237,8 +221,7 @@ export class ClassState {
         return ok(null)
       case 'hide':
         if (command.back) this.#hidden.delete(command.meme)
-        else if (this.#hidden.size < MAX_HIDDEN_MEMES && /^[0-9a-f]{64}$/.test(command.meme))
-          this.#hidden.add(command.meme)
+        else if (this.#hidden.size < MAX_HIDDEN_MEMES) this.#hidden.add(command.meme)
         return ok(null)
       case 'order':
         this.#order = {
@@ -247,7 +230,7 @@ export class ClassState {
         }
         return ok(null)
       case 'wind':
-        this.#woundTo = typeof command.to === 'number' ? command.to : null
+        this.#woundTo = command.to
         return ok(null)
       case 'end':
         this.#isOver = !command.back
@@ -262,8 +245,7 @@ export class ClassState {
 
   #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
     if (this.#running !== null) return fail('busy', 'an experiment is still running, so end it first')
-    const isValid =
-      isText(text, MAX_QUESTION_LENGTH) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
+    const isValid = isText(text, MAX_QUESTION_LENGTH) && options.length > 1 && options.length <= MAX_OPTIONS
     if (!isValid || !options.every(option => isText(option, MAX_OPTION_LENGTH)))
       return fail(
         'bad-question',
@@ -282,7 +264,6 @@ export class ClassState {
   }
 
   #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
-    if (!Object.hasOwn(EXPERIMENT_ROLES, name)) return fail('unknown-wish', 'there is no experiment with that name')
     if (this.#running !== null) return fail('busy', 'another experiment is still running, so end it first')
     const board = this.board(now)
     const targets = chooseTargets(name, board, who, this.randomInt, (present, total) =>

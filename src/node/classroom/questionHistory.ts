@@ -50,16 +50,3 @@ export class QuestionHistory {
     if (this.#byId.size > MAX_QUESTIONS) this.#byId.delete(this.#byId.keys().next().value!)
   }
 }
-
-/** Checks a question that was read from storage. */
-export function isAnsweredQuestion(value: unknown): boolean {
-  const { id, text, options, correct, answers } = (value ?? {}) as Record<string, unknown>
-  if (!Array.isArray(options) || !Array.isArray(answers)) return false
-  const isOption = (index: unknown): boolean => Number.isInteger(index) && options[index as number] !== undefined
-  return (
-    Number.isFinite(id) &&
-    [text, ...(options as unknown[])].every(each => typeof each === 'string') &&
-    (correct === null || isOption(correct)) &&
-    answers.every(answer => Array.isArray(answer) && typeof answer[0] === 'string' && isOption(answer[1]))
-  )
-}

@@ -20,10 +20,8 @@ describe('Roster', () => {
     expect(roster.presentKeys(0)).toEqual([])
     expect(roster.list([], 0)[0]).toMatchObject({ state: 'asleep', blocked: 'dropped' })
     expect(roster.list([], MUCH_LATER)[0], 'the page has closed').not.toHaveProperty('blocked')
-    for (const reported of [undefined, '<b>', { cut: 1 }]) {
-      roster.recordBlock(ANNA, reported)
-      expect(roster.presentKeys(0)).toEqual([ANNA])
-    }
+    roster.recordBlock(ANNA, undefined)
+    expect(roster.presentKeys(0)).toEqual([ANNA])
   })
 
   it.each([

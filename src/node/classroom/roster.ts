@@ -14,6 +14,7 @@ import { UniqueNames } from '../../core/classroom/uniqueName'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import { checkDisplayName, onChainName } from '../../core/text/displayName'
+import type { SavedClass } from './savedClass'
 
 /**
  * The maximum number of people in a class, enough for two school classes and their teachers. The
@@ -67,26 +68,20 @@ export interface Member {
   chosenBefore?: string | null | undefined
 }
 
-export interface SavedRoster {
-  members: [Hex, Pick<Member, 'chosen' | 'isNameLocked' | 'called' | 'isRemoved' | 'option' | 'optionKey' | 'keys'>][]
-  /** Classes saved by older versions do not have this field. */
-  isClosed?: boolean
-}
+type SavedRoster = Pick<SavedClass, 'members' | 'isClosed'>
 
 export interface Newcomer {
   /** The name reported by the student's node, not yet validated. */
-  called?: unknown
+  called?: string
   isSimulated?: boolean
-  /** The key of the absent student that this newcomer claims to be, not yet validated. */
-  replaces?: unknown
+  /** The key of the absent student that this newcomer claims to be. */
+  replaces?: Hex
 }
 
 export type Refusal = 'class-closed' | 'class-full' | 'place-in-use' | 'place-removed'
 
 /** The fields of a student's entry on the board that do not depend on the lesson. */
 export type RosterEntry = Omit<ClassStudent, 'votes' | 'answered' | 'part'>
-
-const WEBSOCKET_BLOCKS: readonly WebSocketBlock[] = ['refused', 'dropped', 'cut']
 
 const UNKNOWN_STUDENT = fail('unknown-agent', 'no student in this class has that public key')
 
@@ -156,10 +151,10 @@ export class Roster {
       member.hasNode ||= this.keysOf(key).some(each => this.#nodeKeys.has(each))
   }
 
-  /** Records the block that a student's page reports. Any other value means that there is none. */
-  recordBlock(publicKey: Hex, reported: unknown): void {
+  /** Records the block that a student's page reports, or that there is none. */
+  recordBlock(publicKey: Hex, blocked: WebSocketBlock | undefined): void {
     const member = this.#members.get(publicKey)
-    if (member !== undefined) member.blocked = WEBSOCKET_BLOCKS.find(block => block === reported)
+    if (member !== undefined) member.blocked = blocked
   }
 
   /** Returns why `checkIn` would refuse this student, or null if it would not. */
@@ -311,12 +306,12 @@ export class Roster {
    * else the one that it claims. A page that joined automatically has an entry already, and can
    * claim a place until that entry has been given a name.
    */
-  #placeToResume(publicKey: Hex, replaces: unknown, now: number): Hex | undefined {
+  #placeToResume(publicKey: Hex, replaces: Hex | undefined, now: number): Hex | undefined {
     const holder = this.holderOf(publicKey)
     if (holder !== undefined && holder !== publicKey) return this.#isVacant(holder, now) ? holder : undefined
     const own = this.#members.get(publicKey)
     if (own !== undefined && (own.chosen !== null || own.keys !== undefined)) return undefined
-    return typeof replaces === 'string' && this.#canBeClaimed(replaces, now) ? replaces : undefined
+    return replaces !== undefined && this.#canBeClaimed(replaces, now) ? replaces : undefined
   }
 
   /** A hidden page reports rarely, so a student counts as absent only if the node is silent too. */
@@ -398,7 +393,7 @@ function joinedNameOf({ called }: Member, registered: string | undefined): strin
   return called !== null && onChainName(called) === registered ? called : validNameOf(registered)
 }
 
-function validNameOf(called: unknown): string | null {
-  const checked = typeof called === 'string' ? checkDisplayName(called) : null
+function validNameOf(called: string | undefined): string | null {
+  const checked = called === undefined ? null : checkDisplayName(called)
   return checked?.ok === true ? checked.value : null
 }

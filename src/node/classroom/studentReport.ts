@@ -1,7 +1,7 @@
 /** Builds the report that a student's node sends to the host of the class, and reads it there. */
 import type { ClassBlock, StudentReport } from '../../bridge/classroom'
 import type { NodeSlices, Status } from '../../bridge/views'
-import { fromHex, toHex } from '../../core/encoding/bytes'
+import { toHex } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { Certificate, Header } from '../../core/schema'
 
@@ -14,8 +14,6 @@ export const MAX_REPORTED_BLOCKS = 48
 const MAX_BLOCKS_WITH_PROOF = 16
 /** The maximum length of a proof in hex digits. A quorum of a full class takes about 9,000. */
 const MAX_PROOF_LENGTH = 12_000
-/** The length of a hash and of a public key. */
-const ID_BYTES = 32
 
 interface ReportingNode {
   status(): Pick<Status, 'finalHeight'>
@@ -49,24 +47,8 @@ export function studentReportOf(node: ReportingNode, isPartitioned: boolean): St
   return { finalHeight, blocks, ...(proof.header.length + proof.certificate.length <= MAX_PROOF_LENGTH && { proof }) }
 }
 
-/** Returns the well-formed parts of an untrusted report, or null if it is malformed. */
-export function readStudentReport(report: unknown): StudentReport | null {
-  const { blocks, finalHeight, proof } = (report ?? {}) as Record<string, unknown>
-  if (!Number.isSafeInteger(finalHeight) || !Array.isArray(blocks)) return null
-  const { certificate, header } = (proof ?? {}) as Record<string, unknown>
-  return {
-    finalHeight: finalHeight as number,
-    blocks: blocks.slice(-MAX_REPORTED_BLOCKS).flatMap(readBlock),
-    ...(typeof header === 'string' && typeof certificate === 'string' && { proof: { header, certificate } })
-  }
-}
-
-/** Ignores the block's `final` flag, because only a certificate makes a block final. */
-function readBlock(block: unknown): ClassBlock[] {
-  const { hash, height, maker } = (block ?? {}) as Record<string, unknown>
-  return Number.isSafeInteger(height) && isId(hash) && isId(maker)
-    ? [{ height: height as number, hash, maker, final: false }]
-    : []
-}
-
-const isId = (value: unknown): value is string => typeof value === 'string' && fromHex(value)?.length === ID_BYTES
+/** Limits a report, and ignores its `final` flags because only a certificate makes a block final. */
+export const readStudentReport = (report: StudentReport): StudentReport => ({
+  ...report,
+  blocks: report.blocks.slice(-MAX_REPORTED_BLOCKS).map(block => ({ ...block, final: false }))
+})

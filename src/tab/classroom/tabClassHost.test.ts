@@ -58,6 +58,10 @@ describe('a classroom lesson in a room without a server', () => {
     const { cuts, node } = fakeTab(founder)
     await hostClass(node, founder)
     await hostClass(node, founder)
+    const stranger = new BroadcastChannel(CLASS_CHANNEL)
+    channels.push(stranger)
+    for (const message of [null, { say: 'ask', id: '' }, { say: 'ask', id: '', call: { ask: 'words' } }])
+      stranger.postMessage(message)
     expect(await ask({ ask: 'board', since: 0, wall: false })).toMatchObject({ status: 200, body: { board: null } })
     expect(await ask({ ask: 'board', since: 0, wall: true })).toMatchObject({
       body: { board: { address: '', pupils: [] } }

@@ -2,12 +2,16 @@
  * Hosts a classroom lesson in a room that has no server. The tab that founded the room takes the
  * place of the server's `/api/class` endpoint, and serves the other tabs of the same browser.
  */
+import { ClassChannelMessage } from '../../bridge/classRequests'
 import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '../../bridge/classroom'
-import type { ClassChannelMessage } from '../../bridge/classroom'
+import type { ClassCall } from '../../bridge/classroom'
+import { parse } from '../../bridge/parse'
 import { toHex } from '../../core/encoding/bytes'
 import type { Signer } from '../../core/crypto/ed25519'
 import { ClassHost } from '../../node/runtime/classroom/classHost'
+import { INTERNAL_ERROR } from '../../node/runtime/classroom/classMessages'
 import { parseClassRecord, createClassRecordWriter } from '../../node/runtime/classroom/classRecord'
+import type { ClassStorage } from '../../node/runtime/classroom/classRecord'
 import { createSuspendSwitch } from '../../node/runtime/suspendNode'
 import { forgetOriginGenesis, withOriginDatabase } from '../../platform/browser/originDb'
 import { systemClock } from '../../platform/systemClock'
@@ -28,7 +32,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
   const channel = new BroadcastChannel(CLASS_CHANNEL)
   const post = (message: ClassChannelMessage): void => channel.postMessage(message)
   const { runtime } = node
-  const savedClass = await loadSavedClass().catch(() => null)
+  const file = await openClassStorage()
   const controls = {
     signer,
     setSuspended: createSuspendSwitch(node, systemClock),
@@ -47,29 +51,54 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
       const timer = setInterval(callback, ms)
       return () => clearInterval(timer)
     },
-    file: {
-      read: () => savedClass,
-      write: createClassRecordWriter(text => withOriginDatabase(db => db.put('settings', text, 'class')))
-    },
+    file,
+    onError: logError,
     next: async () => {
       await forgetOriginGenesis()
       post({ say: 'next' })
     }
   })
-  channel.onmessage = ({ data }: MessageEvent<ClassChannelMessage>) => {
-    if (data.say !== 'ask') return
-    void host.answer(data.call, runtime).then(reply => {
-      post({ say: 'answer', id: data.id, reply })
-      // Tell the other pages that the lesson has opened, because they poll only rarely while no
-      // lesson is open.
-      if (host.isOpen && !wasOpen) post({ say: 'open' })
-      wasOpen = host.isOpen
+  const answer = async (id: string, call: ClassCall): Promise<void> => {
+    const reply = await host.answer(call, runtime).catch((error: unknown) => {
+      logError(error)
+      return INTERNAL_ERROR
     })
+    post({ say: 'answer', id, reply })
+    // Tell the other pages that the lesson has opened, because they poll only rarely while no
+    // lesson is open.
+    if (host.isOpen && !wasOpen) post({ say: 'open' })
+    wasOpen = host.isOpen
+  }
+  channel.onmessage = ({ data }: MessageEvent<unknown>) => {
+    const message = parse(ClassChannelMessage, data)
+    if (message.ok && message.value.say === 'ask') void answer(message.value.id, message.value.call)
   }
 }
 
+const logError = (error: unknown): void => console.error('The class failed with an internal error:', error)
+
 /**
- * Loads the saved classroom lesson. It is stored in the database that all tabs of this browser
- * share, because the room's founder may return in a different tab.
+ * The class is stored in the database that all tabs of this browser share, because the room's
+ * founder may return in a different tab.
  */
-const loadSavedClass = () => withOriginDatabase(async db => parseClassRecord(String(await db.get('settings', 'class'))))
+async function openClassStorage(): Promise<ClassStorage> {
+  const text = await withOriginDatabase(db => db.get('settings', 'class')).catch(() => null)
+  const saved = parseClassRecord(String(text))
+  let failure: string | undefined
+  const write = createClassRecordWriter(
+    record => withOriginDatabase(db => db.put('settings', record, 'class')),
+    error => {
+      failure =
+        error === null
+          ? undefined
+          : `This browser cannot save the class (${error.name}), so closing the tab that hosts it would lose the latest names and answers. Free some space, or allow this site to store data.`
+    }
+  )
+  return {
+    read: () => (saved.ok ? saved.value : null),
+    write: record => void write(record),
+    get failure() {
+      return failure
+    }
+  }
+}

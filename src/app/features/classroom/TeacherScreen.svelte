@@ -146,6 +146,7 @@
     </section>
   {/if}
   <main>
+    {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if board.paused}<PausedRoom
         pause={board.paused}
         onrestart={() => sendCommand({ kind: 'restart' })}

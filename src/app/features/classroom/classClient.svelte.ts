@@ -32,6 +32,8 @@ export class ClassClient {
    */
   error = $state<'server' | 'lost' | 'teacher' | 'refused' | null>(null)
   refusal = $state('')
+  /** Why the host cannot save the class, or empty if it can. Only the teacher is told. */
+  saveFailure = $state('')
   /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
   #isStopped = false
@@ -88,8 +90,9 @@ export class ClassClient {
       )
       if (status === 403) this.#noteRefusal(body as { code: string; message: string })
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
-      const { advertised = null, board, now } = body as ClassUpdate
+      const { advertised = null, board, now, saveFailure = '' } = body as ClassUpdate
       this.error = null
+      this.saveFailure = saveFailure
       this.aheadMs = now - Date.now()
       if (JSON.stringify(advertised) !== JSON.stringify(this.advertised)) this.advertised = advertised
       const latest = board ?? this.board

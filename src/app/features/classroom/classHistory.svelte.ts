@@ -3,12 +3,16 @@
  * ten minutes or the contents of a saved file.
  */
 import { untrack } from 'svelte'
+import * as v from 'valibot'
+import { ClassFrames } from '../../../bridge/classReplies'
 import type { ClassBoard, ClassFrame } from '../../../bridge/classroom'
 import { decodeTextFile } from '../../../bridge/fileText'
+import { parseJson } from '../../../bridge/parse'
 import { askClass } from './classTransport'
 
 /** The format marker that distinguishes a saved class from other files. */
 const FORMAT = 'quorumble-class'
+const SavedFile = v.object({ format: v.literal(FORMAT), frames: ClassFrames })
 /** The largest file accepted. Ten minutes of a full class take a few megabytes. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024
 const REQUEST_TIMEOUT_MS = 7000
@@ -50,10 +54,9 @@ export class ClassHistory {
       const text = decodeTextFile(bytes)
       // A picture is not Unicode either, but saving it as UTF-8 would not help.
       if (text === null) return new TextDecoder().decode(bytes).includes(FORMAT) ? 'not-unicode' : 'not-a-class'
-      const { format, frames } = JSON.parse(text) as { format?: unknown; frames?: unknown }
-      if (format !== FORMAT || !Array.isArray(frames) || frames.length === 0 || !frames.every(isFrame))
-        return 'not-a-class'
-      this.frames = frames
+      const saved = parseJson(SavedFile, text)
+      if (!saved.ok || saved.value.frames.length === 0) return 'not-a-class'
+      this.frames = saved.value.frames
       this.#isFromFile = true
       return 'opened'
     } catch {
@@ -80,10 +83,4 @@ export class ClassHistory {
       return previous !== undefined && previous.experiment?.since !== board.experiment?.since ? [at] : []
     })
   }
-}
-
-function isFrame(value: unknown): value is ClassFrame {
-  const { at, board } = (value ?? {}) as Partial<ClassFrame>
-  const { blocks, letters, pupils: students } = (board ?? {}) as Partial<ClassBoard>
-  return typeof at === 'number' && typeof letters === 'string' && Array.isArray(students) && Array.isArray(blocks)
 }

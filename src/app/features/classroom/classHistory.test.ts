@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 
-const frame = (at, networkId) => ({ at, board: { networkId, letters: 'ABCDEF', pupils: [], blocks: [] } })
+const RELEASED = new URL('../../../../vectors/released/9675733/class/quorumble-class.json', import.meta.url)
+const { board } = JSON.parse(readFileSync(RELEASED, 'utf8')).frames.findLast(each => each.board.pupils.length > 0)
+const frame = (at, networkId) => ({ at, board: { ...board, networkId } })
 const LIVE = [frame(1000, 'live'), frame(2000, 'live')]
 
 let ClassHistory
@@ -20,6 +23,13 @@ it('keeps each frame once when requests overlap', async () => {
   expect(history.frames).toEqual(LIVE)
 })
 
+it('opens every frame of a released class unchanged', async () => {
+  const text = readFileSync(RELEASED, 'utf8')
+  const history = new ClassHistory()
+  expect(await history.open(new File([text], 'class.json'))).toBe('opened')
+  expect(history.frames).toEqual(JSON.parse(text).frames)
+})
+
 it('does not replace an opened file with the class that is running on the server', async () => {
   const history = new ClassHistory()
   const frames = [frame(5, 'saved')]
@@ -28,7 +38,7 @@ it('does not replace an opened file with the class that is running on the server
   expect(history.frames).toEqual(frames)
 })
 
-const SAVED = [{ at: 5, board: { ...frame(5, 'saved').board, pupils: [{ name: 'Zoë' }] } }]
+const SAVED = [{ at: 5, board: { ...frame(5, 'saved').board, pupils: [{ ...board.pupils[0], name: 'Zoë' }] } }]
 const SAVED_TEXT = JSON.stringify({ format: 'quorumble-class', frames: SAVED })
 
 it.each([
@@ -43,6 +53,7 @@ it.each([
 it.each([
   ['a class in a legacy code page', Buffer.from(SAVED_TEXT, 'latin1'), 'not-unicode'],
   ['a picture', Buffer.from([0x89, 0x50, 0x4e, 0x47]), 'not-a-class'],
+  ['a class with a student that is null', SAVED_TEXT.replace('"pupils":[', '"pupils":[null,'), 'not-a-class'],
   ['a class without frames', '{"format":"quorumble-class","frames":[]}', 'not-a-class']
 ])('refuses %s, and keeps the frames that it has', async (_, bytes, outcome) => {
   const history = new ClassHistory()

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
 
 const BOARD = { ask: 'board', since: 3, wall: true }
+const UPDATE = { now: 1, board: null, wish: null }
 const json = (body, status = 200) =>
   new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })
 const htmlPage = status => new Response('<p>Sorry</p>', { status, headers: { 'content-type': 'text/html' } })
@@ -22,8 +23,9 @@ describe('class transport', () => {
   })
 
   it('sends requests to the page’s server, and treats a proxy’s error page as a failure', async () => {
-    respond = () => json({ board: null })
-    expect(await askClass(BOARD, 100)).toEqual({ status: 200, body: { board: null } })
+    respond = () => json(UPDATE)
+    expect(await askClass(BOARD, 100)).toEqual({ status: 200, body: UPDATE })
+    respond = () => json([])
     await askClass({ ask: 'past', after: 7 }, 100)
     expect(requestedUrls).toEqual([
       'https://school.example/q/api/class?wall&since=3',
@@ -31,8 +33,17 @@ describe('class transport', () => {
     ])
     respond = () => htmlPage(502)
     await expect(askClass(BOARD, 100)).rejects.toThrow()
-    respond = () => json({ code: 'no-class' }, 409)
+    respond = () => json({ code: 'no-class', message: 'No class.' }, 409)
     expect(await askClass(BOARD, 100)).toMatchObject({ status: 409 })
+  })
+
+  it('rejects a malformed reply, and passes on fields that a newer host has added', async () => {
+    respond = () => json({ ...UPDATE, wish: { text: 7 } })
+    await expect(askClass(BOARD, 100)).rejects.toThrow('"wish.text" must be string')
+    respond = () => json({ code: 7 }, 409)
+    await expect(askClass(BOARD, 100)).rejects.toThrow('"code" must be string')
+    respond = () => json({ ...UPDATE, added: 1 })
+    expect((await askClass(BOARD, 100)).body).toEqual({ ...UPDATE, added: 1 })
   })
 
   it('keeps asking the server that delivered the page, whatever its proxy answers', async () => {
@@ -41,7 +52,7 @@ describe('class transport', () => {
       respond = () => response
       await expect(askClass(BOARD, 100)).rejects.toThrow(`status ${response.status}`)
     }
-    respond = () => json({ board: null })
+    respond = () => json(UPDATE)
     expect((await askClass(BOARD, 100)).status).toBe(200)
   })
 
@@ -50,8 +61,10 @@ describe('class transport', () => {
     await expect(askClass(BOARD, 50), 'no tab hosts a class').rejects.toThrow('no tab replied')
     const tab = new BroadcastChannel(CLASS_CHANNEL)
     tab.onmessage = ({ data }) =>
-      data.say === 'ask' && tab.postMessage({ say: 'answer', id: data.id, reply: { status: 200, body: data.call } })
-    for (let i = 0; i < 2; i++) expect(await askClass(BOARD, 2000)).toEqual({ status: 200, body: BOARD })
+      data.say === 'ask' &&
+      tab.postMessage({ say: 'answer', id: data.id, reply: { status: 200, body: { ...UPDATE, now: data.call.since } } })
+    for (let i = 0; i < 2; i++)
+      expect(await askClass(BOARD, 2000)).toEqual({ status: 200, body: { ...UPDATE, now: BOARD.since } })
     expect(requestedUrls).toHaveLength(2)
     tab.close()
   })

@@ -3,8 +3,11 @@
  * requests go to that server over HTTP. Otherwise they go to the browser tab that founded the room.
  */
 import { PAGE_URL_HEADER } from '../../../bridge/classAddress'
+import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '../../../bridge/classReplies'
+import { ClassChannelMessage } from '../../../bridge/classRequests'
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
-import type { ClassChannelMessage, ClassCall, ClassReply } from '../../../bridge/classroom'
+import type { ClassCall, ClassReply } from '../../../bridge/classroom'
+import { parse } from '../../../bridge/parse'
 import { isTemporaryStatus } from '../../../bridge/serverUrl'
 import { declaredServer } from '../../session/declaredServer'
 
@@ -36,10 +39,19 @@ let resolveServerAbsent = (): void => undefined
 export const serverAbsent = new Promise<void>(resolve => (resolveServerAbsent = resolve))
 
 /**
- * Sends a request to the class. The promise rejects if no reply arrives in time.
+ * Sends a request to the class. The promise rejects if no well-formed reply arrives in time.
  * @returns the reply; status 404 means that the host has no class API
  */
 export async function askClass(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  const { body, status } = await requestFromHost(call, timeoutMs)
+  if (status === 404) return NOT_FOUND
+  const schema = status >= 300 ? ClassRefusal : call.ask === 'past' ? ClassFrames : ClassUpdateSchema
+  const parsed = parse<unknown>(schema, body)
+  if (!parsed.ok) throw new Error(`the reply of the class is malformed: ${parsed.problem}`)
+  return { status, body: parsed.value }
+}
+
+async function requestFromHost(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
   const { kind } = declaredServer()
   // A default room's class is not available to this page, because it belongs to another origin.
   if (kind !== 'unknown') hasServer = kind === 'own'
@@ -86,10 +98,11 @@ function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassRe
   const channel = new BroadcastChannel(CLASS_CHANNEL)
   return new Promise<ClassReply>((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error('no tab replied to the class request in time')), timeoutMs)
-    channel.onmessage = ({ data }: MessageEvent<ClassChannelMessage>) => {
-      if (data.say !== 'answer' || data.id !== id) return
+    channel.onmessage = ({ data }: MessageEvent<unknown>) => {
+      const message = parse(ClassChannelMessage, data)
+      if (!message.ok || message.value.say !== 'answer' || message.value.id !== id) return
       clearTimeout(timer)
-      resolve(data.reply)
+      resolve(message.value.reply)
     }
     channel.postMessage({ say: 'ask', id, call } satisfies ClassChannelMessage)
   }).finally(() => channel.close())
@@ -108,8 +121,9 @@ export function onTabClassEvent(listener: (what: 'open' | 'next') => void): () =
     // Firefox throws here when cookies are blocked. A class on a server works without a channel.
     return () => undefined
   }
-  channel.onmessage = ({ data }: MessageEvent<ClassChannelMessage>) => {
-    if (data.say === 'open' || data.say === 'next') listener(data.say)
+  channel.onmessage = ({ data }: MessageEvent<unknown>) => {
+    const message = parse(ClassChannelMessage, data)
+    if (message.ok && (message.value.say === 'open' || message.value.say === 'next')) listener(message.value.say)
   }
   return () => channel.close()
 }

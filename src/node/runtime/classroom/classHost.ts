@@ -4,6 +4,7 @@
  * the user guide.
  */
 import type { Result as ApiResult, TransactionIntent } from '../../../bridge/api'
+import { SignedGreeting, StudentMessage, TeacherMessage } from '../../../bridge/classRequests'
 import type {
   ClassBoard,
   ClassCall,
@@ -11,20 +12,20 @@ import type {
   ClassUpdate,
   ClassReply,
   ClassStudent,
-  StudentMessage,
   SignedPayload,
   TeacherCommand
 } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
+import { parse } from '../../../bridge/parse'
 import { toHex } from '../../../core/encoding/bytes'
 import { classMessageHash } from '../../../core/classroom/classSigning'
 import type { Signer } from '../../../core/crypto/ed25519'
 import { ClassState } from '../../classroom/classState'
-import type { SavedClass } from '../../classroom/classState'
+import type { SavedClass } from '../../classroom/savedClass'
 import { roomSnapshotOf } from '../../classroom/roomSnapshot'
 import type { HostNode } from '../../classroom/roomSnapshot'
-import { errorReply, isObject, parseJsonObject, reply } from './classMessages'
-import type { ClassRecord } from './classRecord'
+import { errorReply, malformed, parseJsonObject, reply } from './classMessages'
+import type { ClassStorage } from './classRecord'
 import { readStudentReport } from '../../classroom/studentReport'
 import { SimulatedClass } from './simulatedClass'
 import type { StudentPool } from './simulatedClass'
@@ -56,6 +57,17 @@ const FRAME_MS = 1000
 /** The time of the teacher's last request is saved at this resolution, to avoid constant writes. */
 const SAVED_TIME_RESOLUTION_MS = 60_000
 
+const NOT_TEACHER = errorReply(
+  403,
+  'not-teacher',
+  'This is not the teacher’s link. Use the link that the server printed.'
+)
+
+interface CommandFailure {
+  code: string
+  message: string
+}
+
 /** The operations that a class can perform on the host's node. */
 export interface HostControls {
   signer: Signer
@@ -84,8 +96,9 @@ export interface ClassInit {
   draw: (below: number) => number
   /** Returns an unguessable session token. */
   token: () => string
-  /** Persistent storage for the class. */
-  file: { read(): ClassRecord | null; write(note: ClassRecord): void }
+  file: ClassStorage
+  /** Reports an exception in the host's own timer, which must not stop the node that it shares. */
+  onError: (error: unknown) => void
   /** Replaces this room with a new one. */
   next: () => Promise<void>
   /** Returns the runner of simulated students. A host that cannot run any omits it. */
@@ -104,6 +117,7 @@ export class ClassHost {
   #stopPolling: (() => void) | null = null
   #isSuspended = false
   #isResumed = false
+  #hasPollFailed = false
 
   constructor(readonly init: ClassInit) {
     this.#sessions = new StudentSessions(init.token)
@@ -149,13 +163,19 @@ export class ClassHost {
     if (call.text.length > MAX_MESSAGE_LENGTH) return BODY_TOO_LARGE
     const body = parseJsonObject(call.text)
     if (body === null) return errorReply(400, 'malformed', 'The request body must be a JSON object.')
-    if ('teacher' in body)
-      return this.#handleTeacher(node, body as { teacher: unknown; since?: number; do?: TeacherCommand })
+    if ('teacher' in body) {
+      if (!this.init.isTeacher(body['teacher'])) return NOT_TEACHER
+      const message = parse(TeacherMessage, body)
+      return message.ok ? this.#handleTeacher(node, message.value) : malformed(message.problem)
+    }
     const state = this.#state
     if (state === null) return errorReply(409, 'no-class', 'No class is open in this room at the moment.')
-    return 'text' in body
-      ? this.#handleGreeting(state, body as unknown as SignedPayload)
-      : this.#handleStudent(state, body as unknown as StudentMessage)
+    if ('text' in body) {
+      const greeting = parse(SignedGreeting, body)
+      return greeting.ok ? this.#handleGreeting(state, greeting.value) : malformed(greeting.problem)
+    }
+    const message = parse(StudentMessage, body)
+    return message.ok ? this.#handleStudent(state, message.value) : malformed(message.problem)
   }
 
   /** Records a request from a teacher or a projector view, and opens the class if necessary. */
@@ -165,7 +185,7 @@ export class ClassHost {
   }
 
   #open(node: HostNode, saved: SavedClass | null): ClassState {
-    this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#poll())
+    this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#pollSafely())
     this.#state = new ClassState(roomSnapshotOf(node, this.init.address(), 0), this.init.draw, this.init.now(), saved)
     recordNodes(this.#state, node)
     this.#refresh()
@@ -188,7 +208,7 @@ export class ClassHost {
 
   // ------------------------------------------------------------------------------ Request handlers
 
-  #handleGreeting(state: ClassState, greeting: SignedPayload): ClassReply {
+  #handleGreeting(state: ClassState, greeting: SignedGreeting): ClassReply {
     const token = this.#sessions.greet(state, greeting, this.init.now())
     if (typeof token !== 'string') return token
     this.#refresh()
@@ -201,11 +221,10 @@ export class ClassHost {
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
     if (state.roster.isRemoved(publicKey)) return reply(this.#updateSince(message.since))
     state.roster.recordBlock(publicKey, message.blocked)
-    const report = readStudentReport(message.report)
-    if (report !== null) state.report(publicKey, report)
-    if (typeof message.follows === 'boolean') state.setParticipation(publicKey, message.follows)
-    if (isObject(message.answer)) state.answer(publicKey, message.answer.question, message.answer.option)
-    const named = typeof message.name === 'string' ? state.roster.rename(publicKey, message.name) : null
+    if (message.report !== undefined) state.report(publicKey, readStudentReport(message.report))
+    if (message.follows !== undefined) state.setParticipation(publicKey, message.follows)
+    if (message.answer !== undefined) state.answer(publicKey, message.answer.question, message.answer.option)
+    const named = message.name === undefined ? null : state.roster.rename(publicKey, message.name)
     if (named?.ok === false) {
       const lead = named.code === 'name-locked' ? 'Your name was not changed' : 'Choose another name'
       return errorReply(400, named.code, `${lead}: ${named.detail}.`)
@@ -216,27 +235,20 @@ export class ClassHost {
     return reply({ ...this.#updateSince(message.since), score: state.finalScoreOf(publicKey) })
   }
 
-  async #handleTeacher(
-    node: HostNode,
-    { teacher, since = 0, do: command }: { teacher: unknown; since?: number; do?: TeacherCommand }
-  ): Promise<ClassReply> {
-    if (!this.init.isTeacher(teacher))
-      return errorReply(403, 'not-teacher', 'This is not the teacher’s link. Use the link that the server printed.')
+  async #handleTeacher(node: HostNode, { since, do: command }: TeacherMessage): Promise<ClassReply> {
     const state = this.#keepOpen(node)
-    if (command !== undefined && !isObject(command))
-      return errorReply(400, 'malformed', 'The teacher’s command must be a JSON object.')
     if (command !== undefined) {
-      const failure = await this.#execute(state, command)
+      const failure = await this.#execute(node, state, command)
       if (failure !== null) return { status: 409, body: failure }
       this.#refresh()
       this.#save()
     }
     const results = command?.kind === 'results' && { results: state.results(this.init.now()) }
-    return reply({ ...this.#updateSince(since), ...results })
+    return reply({ ...this.#updateSince(since), ...results, saveFailure: this.init.file.failure })
   }
 
   /** @returns the reason for the failure, or null on success */
-  async #execute(state: ClassState, command: TeacherCommand): Promise<{ code: string; message: string } | null> {
+  async #execute(node: HostNode, state: ClassState, command: TeacherCommand): Promise<CommandFailure | null> {
     if (command.kind === 'next') {
       this.forget()
       await this.init.next()
@@ -245,13 +257,12 @@ export class ClassHost {
     if (command.kind === 'restart') {
       // The teacher's screen may be out of date, and a forced restart of a working room can fork
       // it.
-      if (this.#isSuspended || this.init.node()!.status().paused === null)
+      if (this.#isSuspended || node.status().paused === null)
         return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
-      const result = await this.init.controls()!.submit({ kind: 'reanchor' })
-      return result.ok ? null : { code: result.code, message: result.message }
+      return this.#submit({ kind: 'reanchor' })
     }
     if (command.kind === 'rules') {
-      const { family, mode, room } = this.init.node()!.status()
+      const { family, mode, room } = node.status()
       const { blockIntervalMs = room.blockIntervalMs } = command
       const isSame = command.family === undefined || command.family === family
       const parameters = isSame ? (room.families.find(({ name }) => name === family)?.parameters ?? {}) : {}
@@ -262,13 +273,18 @@ export class ClassHost {
         blockIntervalMs,
         parameters
       }
-      const result = await this.init.controls()!.submit(intent)
-      return result.ok ? null : { code: result.code, message: result.message }
+      return this.#submit(intent)
     }
     const result = this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now())
     return result.ok
       ? null
       : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
+  }
+
+  async #submit(intent: TransactionIntent): Promise<CommandFailure | null> {
+    const result = await this.init.controls()?.submit(intent)
+    if (result === undefined) return { code: 'stopped', message: 'The room is closing. Try again in a moment.' }
+    return result.ok ? null : { code: result.code, message: result.message }
   }
 
   #updateSince(since: number): ClassUpdate {
@@ -281,6 +297,17 @@ export class ClassHost {
   }
 
   // ------------------------------------------------------------------ Polling and network commands
+
+  /** Reports only the first of consecutive failures, which would otherwise flood the log. */
+  #pollSafely(): void {
+    try {
+      this.#poll()
+      this.#hasPollFailed = false
+    } catch (error) {
+      if (!this.#hasPollFailed) this.init.onError(error)
+      this.#hasPollFailed = true
+    }
+  }
 
   #poll(): void {
     const node = this.init.node()

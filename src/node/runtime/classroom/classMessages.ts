@@ -1,6 +1,7 @@
 /** Parses the untrusted JSON of class requests and builds the replies. */
+import * as v from 'valibot'
 import type { ClassReply } from '../../../bridge/classroom'
-import { fromHex } from '../../../core/encoding/bytes'
+import { parseJson } from '../../../bridge/parse'
 
 export const reply = (body: unknown): ClassReply => ({ status: 200, body })
 
@@ -9,19 +10,19 @@ export const errorReply = (status: number, code: string, message: string): Class
   body: { code, message }
 })
 
-export const parseHex = (text: unknown, bytes: number): Uint8Array | null => {
-  const read = typeof text === 'string' ? fromHex(text) : null
-  return read?.length === bytes ? read : null
-}
+export const INTERNAL_ERROR = errorReply(500, 'internal', 'The class failed with an internal error. Try again.')
 
-export const isObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
+export const malformed = (problem: string): ClassReply =>
+  errorReply(400, 'malformed', `The message is malformed: ${problem}.`)
 
+const JsonObject = v.pipe(
+  v.unknown(),
+  v.check(value => !Array.isArray(value), 'must not be a list'),
+  v.looseObject({})
+)
+
+/** Reads just enough of a message to tell who sent it. */
 export function parseJsonObject(text: string): Record<string, unknown> | null {
-  try {
-    const value: unknown = JSON.parse(text)
-    return isObject(value) ? (value as Record<string, unknown>) : null
-  } catch {
-    return null
-  }
+  const parsed = parseJson(JsonObject, text)
+  return parsed.ok ? parsed.value : null
 }

@@ -2,65 +2,59 @@
  * Saves and loads a class (names, removed students, hidden memes, questions and answers), so that a
  * host can resume a lesson after a restart.
  */
-import type { SavedClass } from '../../classroom/classState'
-import { isAnsweredQuestion } from '../../classroom/questionHistory'
+import * as v from 'valibot'
+import { Finite, parseJson } from '../../../bridge/parse'
+import type { Parsed } from '../../../bridge/parse'
+import { SavedClass } from '../../classroom/savedClass'
 
 /** The version of the saved format. */
 const VERSION = 1
 
+const ClassRecord = v.pipe(
+  v.object({ version: v.literal(VERSION), taughtAt: Finite, class: SavedClass }),
+  v.transform(({ taughtAt, class: saved }) => ({ taughtAt, class: saved }))
+)
 /** A saved class, with the time of the last request from a teacher or a projector view. */
-export interface ClassRecord {
-  taughtAt: number
-  class: SavedClass
+export type ClassRecord = v.InferOutput<typeof ClassRecord>
+
+/** Where a host keeps its class. */
+export interface ClassStorage {
+  read(): ClassRecord | null
+  write(record: ClassRecord): void
+  /** A sentence for the teacher while the latest write has failed, because the lesson continues. */
+  readonly failure?: string | undefined
 }
 
 /**
- * Returns a function that writes records one at a time, skipping unchanged and superseded ones.
- * Write errors are ignored, because a lesson can continue without being saved.
+ * Returns a function that writes records one at a time, skipping unchanged and superseded ones. A
+ * failed write is repeated at the next call. The function resolves when its record needs no more work.
+ * @param onWritten called after each write, with its error or with null
  */
-export function createClassRecordWriter(write: (text: string) => Promise<unknown>): (record: ClassRecord) => void {
+export function createClassRecordWriter(
+  write: (text: string) => Promise<unknown>,
+  onWritten: (error: Error | null) => void
+): (record: ClassRecord) => Promise<void> {
   let newest = ''
-  let writing: Promise<unknown> = Promise.resolve()
+  let stored: string | null = ''
+  let writing = Promise.resolve()
+  const writeNewest = async (): Promise<void> => {
+    const text = newest
+    if (text === stored) return
+    try {
+      await write(text)
+      stored = text
+      onWritten(null)
+    } catch (error) {
+      stored = null
+      onWritten(error as Error)
+    }
+  }
   return record => {
     const text = JSON.stringify({ version: VERSION, ...record })
-    if (text === newest) return
+    if (text === newest && stored !== null) return writing
     newest = text
-    writing = writing.then(() => (text === newest ? write(text) : null)).catch(() => undefined)
+    return (writing = writing.then(writeNewest))
   }
 }
 
-/** Returns null if the text is damaged or has an unsupported version. */
-export function parseClassRecord(text: string): ClassRecord | null {
-  try {
-    const { version, ...record } = JSON.parse(text) as ClassRecord & { version: number }
-    return version === VERSION && isWellFormed(record) ? record : null
-  } catch {
-    return null
-  }
-}
-
-const isString = (value: unknown): boolean => typeof value === 'string'
-const isBoolean = (value: unknown): boolean => typeof value === 'boolean'
-
-/** @throws TypeError if an object or a list is missing */
-function isWellFormed({ taughtAt, class: saved }: ClassRecord): boolean {
-  const { networkId, members, question, history = [], hidden, order, isOver } = saved
-  return (
-    Number.isFinite(taughtAt) &&
-    history.every(isAnsweredQuestion) &&
-    [networkId, ...hidden.values()].every(isString) &&
-    [isOver, order.studioLocked, order.namesHidden].every(isBoolean) &&
-    members.every(
-      ([key, { chosen, called, isRemoved, option, optionKey = key, keys = [key] }]) =>
-        [key, optionKey, ...keys.values()].every(isString) &&
-        keys.includes(key) &&
-        [chosen, called].every(name => name === null || isString(name)) &&
-        isBoolean(isRemoved) &&
-        (option === null || Number.isInteger(option))
-    ) &&
-    (question === null ||
-      (Number.isFinite(question.id) &&
-        isBoolean(question.isRevealed) &&
-        [question.text, ...question.options.values()].every(isString)))
-  )
-}
+export const parseClassRecord = (text: string): Parsed<ClassRecord> => parseJson(ClassRecord, text)

@@ -3,7 +3,9 @@
  * at the node's network interface, so the node still decides what it votes for and stores. Every
  * command expires by itself, even if its sender disappears.
  */
-import type { NetworkCommand, SignedPayload } from '../../../bridge/classroom'
+import { NetworkCommand } from '../../../bridge/classRequests'
+import type { SignedPayload } from '../../../bridge/classroom'
+import { parseJson } from '../../../bridge/parse'
 import type { PeerView, Status } from '../../../bridge/views'
 import { classMessageHash } from '../../../core/classroom/classSigning'
 import { KEY_BYTES, verifyZip215 } from '../../../core/crypto/ed25519'
@@ -68,7 +70,7 @@ export class NetworkFaultInjector {
   /**
    * Verifies and applies a command, or ends the current one if `signed` is null.
    * @param isHost returns whether a public key belongs to the host of the class
-   * @returns false if the host did not sign the command
+   * @returns false if the host did not sign the command, or it is malformed
    */
   follow(signed: SignedPayload | null, isHost: (publicKey: Uint8Array) => boolean): boolean {
     if (signed === null) {
@@ -79,8 +81,9 @@ export class NetworkFaultInjector {
     const [publicKey, signature] = [fromHex(signed.publicKey), fromHex(signed.signature)]
     if (publicKey?.length !== KEY_BYTES || signature === null || !isHost(publicKey)) return false
     if (!this.verify({ publicKey, message: classMessageHash(networkId, signed.text), signature })) return false
-    const command = JSON.parse(signed.text) as NetworkCommand
-    if (command.networkId === networkId) this.#replace(command)
+    const command = parseJson(NetworkCommand, signed.text)
+    if (!command.ok) return false
+    if (command.value.networkId === networkId) this.#replace(command.value)
     return true
   }
 

@@ -65,10 +65,7 @@ export class SimulatedClass {
       : null
   }
 
-  /**
-   * Adds students, or dismisses the newest ones, until there are `count`.
-   * @param count untrusted input
-   */
+  /** Adds students, or dismisses the newest ones, until there are `count`. */
   #resize(state: ClassState, board: ClassBoard, count: number): Result<null> {
     const pool = this.pool()
     const { max, obstacle } = this.view(state)

@@ -2,15 +2,18 @@
  * Authenticates students. A page signs a greeting once with its node's key, and receives a session
  * token for its later messages.
  */
-import type { ClassReply, SignedPayload } from '../../../bridge/classroom'
+import { Greeting } from '../../../bridge/classRequests'
+import type { SignedGreeting } from '../../../bridge/classRequests'
+import type { ClassReply } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
+import { parseJson } from '../../../bridge/parse'
 import { classMessageHash } from '../../../core/classroom/classSigning'
 import { verifyZip215 } from '../../../core/crypto/ed25519'
-import { toHex } from '../../../core/encoding/bytes'
+import { fromHex } from '../../../core/encoding/bytes'
 import type { ClassState } from '../../classroom/classState'
 import { MAX_STUDENTS } from '../../classroom/roster'
 import type { Refusal } from '../../classroom/roster'
-import { errorReply, parseHex, parseJsonObject } from './classMessages'
+import { errorReply, malformed } from './classMessages'
 
 /**
  * How long a student's signed sign-in message (greeting) stays valid. The message includes the
@@ -61,20 +64,17 @@ export class StudentSessions {
    * the only expensive step.
    * @returns the new session's token, or the reply that refuses the greeting
    */
-  greet(state: ClassState, { publicKey: keyText, signature, text }: SignedPayload, now: number): string | ClassReply {
-    const [key, signed] = [parseHex(keyText, 32), parseHex(signature, 64)]
-    const greeting = typeof text === 'string' ? parseJsonObject(text) : null
-    const greetedAt = typeof greeting?.['at'] === 'number' ? greeting['at'] : NaN
-    const isFresh = Math.abs(greetedAt - now) < MAX_GREETING_AGE_MS
-    if (key === null || signed === null || !isFresh) return BAD_GREETING
-    // Encode the key again, so that upper-case digits cannot make it a second student.
-    const publicKey = toHex(key)
+  greet(state: ClassState, { publicKey, signature, text }: SignedGreeting, now: number): string | ClassReply {
+    const greeting = parseJson(Greeting, text)
+    if (!greeting.ok) return malformed(`in "text", ${greeting.problem}`)
+    const { at: greetedAt, name, replaces } = greeting.value
+    if (Math.abs(greetedAt - now) >= MAX_GREETING_AGE_MS) return BAD_GREETING
     if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
-    const newcomer = { called: greeting?.['name'], replaces: greeting?.['replaces'] }
+    const newcomer = { called: name, replaces }
     const refusal = state.roster.refusalOf(publicKey, now, newcomer)
     if (refusal !== null) return REFUSALS[refusal]
     const message = classMessageHash(state.snapshot.networkId, text)
-    if (!verifyZip215({ publicKey: key, message, signature: signed })) return BAD_GREETING
+    if (!verifyZip215({ publicKey: fromHex(publicKey)!, message, signature: fromHex(signature)! })) return BAD_GREETING
     state.checkIn(publicKey, now, newcomer)
     for (const former of this.#sessions.keys())
       if (state.roster.holderOf(former) === undefined) this.#sessions.delete(former)
@@ -87,7 +87,7 @@ export class StudentSessions {
    * Records that the student with this token is still present.
    * @returns the student's public key, or null if the token does not belong to a member
    */
-  checkIn(state: ClassState, token: unknown, now: number): Hex | null {
+  checkIn(state: ClassState, token: string, now: number): Hex | null {
     const publicKey = [...this.#sessions].find(([, session]) => session.token === token)?.[0]
     if (publicKey === undefined || !state.roster.members.has(publicKey)) return null
     state.checkIn(publicKey, now)

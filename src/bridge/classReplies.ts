@@ -1,0 +1,233 @@
+/**
+ * The schemas of what a page receives from the host of a class, or reads from a saved class. A field
+ * that a release did not write must be optional.
+ */
+import * as v from 'valibot'
+import type { Obstacle } from '../core/classroom/readiness'
+import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
+import { ExperimentNameSchema, WebSocketBlockSchema } from './classRequests'
+import type * as Class from './classroom'
+import { Finite, Integer, objectOf, oneOf } from './parse'
+import type { SimulationView } from './simulatedStudents'
+
+const Text = v.string()
+const Texts = v.array(Text)
+const Flag = v.optional(v.boolean())
+const Count = v.optional(Finite)
+
+const Named = v.object({ publicKey: Text, name: Text })
+
+const Student = objectOf<Class.ClassStudent>({
+  ...Named.entries,
+  place: Finite,
+  state: oneOf<Class.ClassStudent['state']>({ here: true, asleep: true, gone: true }),
+  votes: v.boolean(),
+  weight: Count,
+  votesSoon: Flag,
+  isExcluded: Flag,
+  voted: Flag,
+  answered: v.boolean(),
+  part: v.nullable(
+    oneOf<NonNullable<Class.ClassStudent['part']>>({ left: true, right: true, out: true, slow: true, liar: true })
+  ),
+  isSimulated: Flag,
+  lacksNode: Flag,
+  canReturn: Flag,
+  otherKeys: v.optional(Texts),
+  blocked: v.optional(WebSocketBlockSchema)
+})
+
+const Blocks = v.array(objectOf<Class.ClassBlock>({ height: Finite, hash: Text, maker: Text, final: v.boolean() }))
+
+const Tally = objectOf<Class.ClassTally>({
+  height: Finite,
+  status: oneOf<Class.ClassTally['status']>({ final: true, checkpoint: true, waiting: true }),
+  votes: Finite,
+  total: Finite,
+  needed: Finite
+})
+
+const Side = objectOf<Class.PartitionSide>({
+  voters: Finite,
+  blocks: Blocks,
+  finals: Finite,
+  dropped: v.nullable(Finite)
+})
+const Halves = v.nullable(v.tuple([Side, Side]))
+
+const OBSTACLES: Record<Obstacle, true> = {
+  paused: true,
+  'too-few-voters': true,
+  'voters-joining': true,
+  'no-turns': true,
+  'no-vote': true,
+  'empty-half': true,
+  'quorum-kept': true,
+  'quorum-lost': true
+}
+
+const Experiment = objectOf<Class.Experiment>({
+  name: ExperimentNameSchema,
+  since: Finite,
+  until: Finite,
+  halves: Halves,
+  hadCheckpoint: Flag,
+  lostTurns: Count,
+  convicted: Count,
+  hasResult: Flag,
+  obstacle: v.optional(oneOf(OBSTACLES))
+})
+
+const Finding = oneOf<Class.Finding>({
+  'bigger-half': true,
+  'both-halves': true,
+  'neither-half': true,
+  continued: true,
+  recovered: true,
+  halted: true,
+  'waited-on-turn': true,
+  caught: true,
+  resumed: true
+})
+
+const InconclusiveReason = oneOf<Class.InconclusiveReason>({
+  ...OBSTACLES,
+  'opted-out': true,
+  asleep: true,
+  'not-applied': true,
+  'too-short': true,
+  'others-missing': true,
+  'not-recovered': true,
+  'no-progress': true,
+  'turn-not-reached': true,
+  'no-volunteer': true,
+  'not-caught': true,
+  unchecked: true
+})
+
+const Verdict = v.variant('state', [
+  v.looseObject({ state: v.literal('checking') }),
+  v.looseObject({ state: v.literal('inconclusive'), reason: InconclusiveReason }),
+  v.looseObject({ state: v.literal('conclusive'), finding: Finding, answer: v.nullable(Integer) })
+])
+
+const Outcome = objectOf<Class.Outcome>({
+  name: ExperimentNameSchema,
+  verdict: v.optional(Verdict),
+  halves: Halves,
+  hit: Finite,
+  hitVotes: Count,
+  finals: Finite,
+  lastedMs: Finite,
+  usualMs: v.nullable(Finite),
+  longestMs: Finite,
+  afterMs: v.nullable(Finite),
+  convicted: Finite,
+  hadCheckpoint: Flag,
+  lostTurns: Count,
+  voters: Finite,
+  needed: Finite
+})
+
+const QUESTION_FIELDS = { id: Finite, text: Text, options: Texts }
+
+/** Earlier hosts stored any value as `about`, so an unknown one counts as the teacher's own question. */
+export const AskedQuestion = v.object({
+  ...QUESTION_FIELDS,
+  about: v.fallback(v.nullable(ExperimentNameSchema), null)
+})
+
+const Question = objectOf<Class.ClassQuestion>({
+  ...AskedQuestion.entries,
+  answers: Finite,
+  counts: v.nullable(v.array(Finite))
+})
+
+export const AnsweredQuestionSchema = v.pipe(
+  objectOf<Class.AnsweredQuestion>({
+    ...QUESTION_FIELDS,
+    correct: v.nullable(Integer),
+    answers: v.array(v.tuple([Text, Integer]))
+  }),
+  v.check(
+    ({ answers, correct, options }) =>
+      (correct === null || correct in options) && answers.every(([, option]) => option in options),
+    'refers to an option that the question does not have'
+  )
+)
+
+const Simulation = objectOf<SimulationView>({
+  count: Finite,
+  max: Finite,
+  obstacle: v.nullable(
+    oneOf<NonNullable<SimulationView['obstacle']>>({
+      'no-server': true,
+      invited: true,
+      stake: true,
+      space: true,
+      'no-recovery': true
+    })
+  ),
+  failure: v.nullable(Text)
+})
+
+const Board = objectOf<Class.ClassBoard>({
+  networkId: Text,
+  serial: Finite,
+  at: Finite,
+  letters: Text,
+  address: Text,
+  pupils: v.array(Student),
+  removed: v.array(Named),
+  isClosed: Flag,
+  server: objectOf<Class.ClassBoard['server']>({ ...Named.entries, place: Finite, voted: Flag }),
+  voters: Finite,
+  needed: Finite,
+  otherVotes: Count,
+  hasTurns: Flag,
+  blockIntervalMs: Finite,
+  family: Text,
+  blocks: Blocks,
+  tentative: v.optional(Blocks),
+  tally: v.optional(Tally),
+  paused: v.nullish(objectOf<Class.ClassPause>({ missing: Texts, returned: v.optional(Texts) })),
+  simulated: v.optional(Simulation),
+  experiment: v.nullable(Experiment),
+  outcome: v.nullable(Outcome),
+  question: v.nullable(Question),
+  hidden: Texts,
+  studioLocked: v.boolean(),
+  namesHidden: v.boolean(),
+  isOver: v.boolean(),
+  woundTo: v.nullable(Finite)
+})
+
+export const ClassFrames = v.array(objectOf<Class.ClassFrame>({ at: Finite, board: Board }))
+
+const Kind = oneOf<AddressKind>({ network: true, 'link-local': true, vpn: true, virtual: true, loopback: true })
+
+const Address = objectOf<ClassAddress>({
+  address: Text,
+  letters: Text,
+  kind: Kind,
+  source: oneOf<ClassAddress['source']>({ automatic: true, teacher: true, 'public-url': true, page: true }),
+  offline: v.optional(oneOf<NonNullable<ClassAddress['offline']>>({ 'no-network': true, 'ipv6-only': true })),
+  localUrl: v.optional(Text),
+  choices: v.optional(v.array(objectOf<AddressChoice>({ address: Text, adapter: Text, kind: Kind })))
+})
+
+export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
+  now: Finite,
+  board: v.nullable(Board),
+  wish: v.nullable(objectOf<Class.SignedPayload>({ text: Text, publicKey: Text, signature: Text })),
+  token: v.optional(Text),
+  results: v.optional(
+    objectOf<Class.ClassResults>({ students: v.array(Named), questions: v.array(AnsweredQuestionSchema) })
+  ),
+  advertised: v.optional(Address),
+  score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite })),
+  saveFailure: v.optional(Text)
+})
+
+/** The body of a reply that refuses a request. */
+export const ClassRefusal = v.looseObject({ code: Text, message: Text })

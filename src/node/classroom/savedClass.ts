@@ -1,0 +1,36 @@
+/**
+ * The part of a class that survives a restart of its host. Experiments are not saved, because their
+ * network commands expire on their own. A field that a release did not write must be optional.
+ */
+import * as v from 'valibot'
+import { AnsweredQuestionSchema, AskedQuestion } from '../../bridge/classReplies'
+import { Integer } from '../../bridge/parse'
+
+/** A public key with its place in the class. `Member` in roster.ts describes the fields. */
+const SavedMember = v.pipe(
+  v.tuple([
+    v.string(),
+    v.object({
+      chosen: v.nullable(v.string()),
+      called: v.nullable(v.string()),
+      isNameLocked: v.optional(v.boolean()),
+      isRemoved: v.boolean(),
+      option: v.nullable(Integer),
+      optionKey: v.optional(v.string()),
+      keys: v.optional(v.array(v.string()))
+    })
+  ]),
+  v.check(([key, { keys = [key] }]) => keys.includes(key), 'must list its own key in "keys"')
+)
+
+export const SavedClass = v.object({
+  networkId: v.string(),
+  members: v.array(SavedMember),
+  isClosed: v.optional(v.boolean()),
+  question: v.nullable(v.object({ ...AskedQuestion.entries, isRevealed: v.boolean() })),
+  history: v.optional(v.array(AnsweredQuestionSchema)),
+  hidden: v.array(v.string()),
+  order: v.object({ studioLocked: v.boolean(), namesHidden: v.boolean() }),
+  isOver: v.boolean()
+})
+export type SavedClass = v.InferOutput<typeof SavedClass>
