@@ -1,7 +1,26 @@
 // @ts-check
-/** A Vitest reporter that prints how many tests have finished, at most one line per interval. */
+/**
+ * A Vitest reporter for long runs. It prints each failure when it happens, and how many tests have
+ * finished at most once per interval.
+ */
 
-const INTERVAL_MS = 20_000
+const INTERVAL_MS = 30_000
+/** How much of an error to print at once. Vitest prints all of it at the end. */
+const MAX_ERROR_LINES = 25
+/** Names the stage, because several can print at the same time. */
+const STAGE = process.env.QUORUMBLE_STAGE ?? 'tests'
+
+/**
+ * @param {string} place
+ * @param {readonly import('vitest').SerializedError[]} errors
+ */
+function printFailure(place, errors) {
+  const lines = errors.flatMap(({ message, diff, stacks }) => [
+    ...(stacks ?? []).slice(0, 3).map(({ file, line }) => `at ${file}:${line}`),
+    ...`${message}\n${typeof diff === 'string' ? diff : ''}`.trim().split('\n').slice(0, MAX_ERROR_LINES)
+  ])
+  console.log([`FAIL  ${STAGE}: ${place}`, ...lines].join('\n      '))
+}
 
 export default class ProgressReporter {
   #files = 0
@@ -14,16 +33,22 @@ export default class ProgressReporter {
     this.#files = files.length
   }
 
-  onTestModuleEnd() {
+  /** @param {import('vitest/node').TestModule} file */
+  onTestModuleEnd(file) {
     this.#finishedFiles++
+    // These errors come from imports and hooks, and belong to no test.
+    const errors = [file, ...file.children.allSuites()].flatMap(each => each.errors())
+    if (errors.length > 0) printFailure(file.relativeModuleId, errors)
   }
 
   /** @param {import('vitest/node').TestCase} test */
   onTestCaseResult(test) {
-    if (test.result().state === 'skipped') return
+    const result = test.result()
+    if (result.state === 'skipped') return
+    if (result.state === 'failed') printFailure(`${test.module.relativeModuleId} > ${test.fullName}`, result.errors)
     this.#finishedTests++
     if (performance.now() - this.#printedAt < INTERVAL_MS) return
     this.#printedAt = performance.now()
-    console.log(`  … ${this.#finishedTests} tests, ${this.#finishedFiles} of ${this.#files} files`)
+    console.log(`  … ${STAGE}: ${this.#finishedTests} tests, ${this.#finishedFiles} of ${this.#files} files`)
   }
 }

@@ -7,6 +7,9 @@ import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
 
 /** @typedef {import('./testResults.mjs').Count} Count */
 
+/** @param {'browsers' | 'networks'} kind */
+export const suiteReportFile = kind => join(root, '.cache', 'test', `${kind}.json`)
+
 /**
  * Runs the suites in e2e/<kind>, and prints how to replay those that fail.
  * @param {'browsers' | 'networks'} kind
@@ -15,11 +18,25 @@ import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
  * @returns {Promise<Count>}
  */
 export async function runSuites(kind, { args, timeoutMs, env = {}, prefix = [] }) {
-  const reportFile = join(root, '.cache', `${kind}-report.json`)
-  const reporters = ['--reporter=verbose', '--reporter=json', `--outputFile.json=${reportFile}`]
-  const vitest = [...toolCommand('vitest'), 'run', '--config', `e2e/${kind}/vitest.config.ts`, ...reporters, ...args]
+  const reportFile = suiteReportFile(kind)
+  const reporters = ['verbose', 'json', join(root, 'scripts/test/progressReporter.mjs')].map(
+    name => `--reporter=${name}`
+  )
+  const vitest = [
+    ...toolCommand('vitest'),
+    'run',
+    '--config',
+    `e2e/${kind}/vitest.config.ts`,
+    ...reporters,
+    `--outputFile.json=${reportFile}`,
+    ...args
+  ]
   rmSync(reportFile, { force: true })
-  const { ok, timedOut } = await runCommand([...prefix, ...vitest], { timeoutMs, live: true, env })
+  const { ok, timedOut } = await runCommand([...prefix, ...vitest], {
+    timeoutMs,
+    live: true,
+    env: { ...env, QUORUMBLE_STAGE: kind }
+  })
   if (timedOut) console.error(`The suite was stopped after ${timeoutMs / 60_000} minutes.`)
   /** @type {unknown} */
   const report = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')) : null

@@ -8,13 +8,16 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
 import { ensureChromium } from './chromium.mjs'
+import { ensureSpin } from './installSpin.mjs'
+import { LOW_PRIORITY_SLOWDOWN, withLowPriority } from './lowPriority.mjs'
+import { suiteReportFile } from './runSuites.mjs'
 import { installCoturn } from './systemPackages.mjs'
-import { countSummary, countVitest, replayCommandsFor, slowestFiles, sumCounts } from './testResults.mjs'
-import { scaledTimeout } from './timeouts.mjs'
+import { countSummary, countVitest, describeSlowestFiles, replayCommandsFor, sumCounts } from './testResults.mjs'
+import { machineSlowdown, scaledTimeout } from './timeouts.mjs'
 import { programFile } from '../build/testPrograms.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root, runCommand, toolCommand, drainJobs } from '../build/runCommand.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, SIMULATOR_GC_FLAGS } from './testPlan.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, SIMULATOR_GC_FLAGS, UNIT_FILTERS } from './testPlan.mjs'
 
 /**
  * @typedef {import('./testResults.mjs').Count} Count
@@ -32,8 +35,6 @@ const TIMEOUT_MS = {
   networks: 45 * MINUTE_MS,
   model: 10 * MINUTE_MS
 }
-/** How many of the slowest files the summary names. */
-const SLOWEST_FILE_COUNT = 3
 const REPORTS = join(root, '.cache', 'test')
 
 function readPlan() {
@@ -54,6 +55,21 @@ const plan = readPlan()
 const counts = []
 /** @type {string[]} */
 const replayCommands = []
+/** @type {string[]} */
+const summary = []
+
+/**
+ * Runs a command that needs only the CPU, at low priority if the plan overlaps its stages.
+ * @type {typeof runCommand}
+ */
+const runComputation = (command, options) =>
+  plan.overlaps
+    ? runCommand(withLowPriority(command), {
+        ...options,
+        timeoutMs: options.timeoutMs * LOW_PRIORITY_SLOWDOWN,
+        env: { ...options.env, QUORUMBLE_PACE: String(machineSlowdown() * LOW_PRIORITY_SLOWDOWN) }
+      })
+    : runCommand(command, options)
 
 /**
  * Records and prints the result of a stage.
@@ -61,17 +77,18 @@ const replayCommands = []
  * @param {CommandResult} result
  * @param {Count} count
  * @param {string[]} commands the commands that replay its failures
+ * @param {string[]} [details] further lines to print
  */
-function record(name, { seconds, timedOut }, count, commands) {
+function record(name, { seconds, timedOut }, count, commands, details = []) {
   counts.push(count)
   if (count.failed > 0) replayCommands.push(...commands)
   const remarks = [
     count.passed + count.failed > 1 ? `${count.passed} of ${count.passed + count.failed} tests passed` : '',
     timedOut ? 'timed out' : ''
   ]
-  console.log(
-    `${count.failed === 0 ? 'ok  ' : 'FAIL'}  ${name} (${[`${seconds.toFixed(0)} s`, ...remarks.filter(Boolean)].join(', ')})`
-  )
+  const line = `${count.failed === 0 ? 'ok  ' : 'FAIL'}  ${name} (${[`${seconds.toFixed(0)} s`, ...remarks.filter(Boolean)].join(', ')})`
+  summary.push([line, ...details].join('\n      '))
+  console.log(summary.at(-1))
 }
 
 /**
@@ -94,36 +111,39 @@ function readReport(file) {
   }
 }
 
-/** @param {'unit' | 'e2e'} kind @param {string} config */
-async function runVitest(kind, config) {
-  console.log(`Running the ${kind} tests …`)
-  const file = join(REPORTS, `${kind}.json`)
+/**
+ * @param {'unit' | 'e2e'} kind
+ * @param {{name?: string, filters?: string[], run?: typeof runCommand}} [part] for a stage that runs
+ *   only some of the files
+ */
+async function runVitest(kind, { name = kind, filters = [], run = runCommand } = {}) {
+  console.log(`Running the ${name} tests …`)
+  const file = join(REPORTS, `${name}.json`)
+  const options = [...plan[kind], ...filters]
   const reporters = ['minimal', 'json', join(root, 'scripts/test/progressReporter.mjs')].map(
-    name => `--reporter=${name}`
+    reporter => `--reporter=${reporter}`
   )
   const command = [
     ...toolCommand('vitest'),
     'run',
     '--config',
-    config,
-    ...plan[kind],
+    kind === 'e2e' ? 'e2e/vitest.config.ts' : 'vitest.config.ts',
+    ...options,
     ...reporters,
     `--outputFile.json=${file}`
   ]
-  const result = await runCommand(command, {
+  const result = await run(command, {
     timeoutMs: scaledTimeout(TIMEOUT_MS[kind]),
-    env: { QUORUMBLE_TESTS: plan.tier },
+    env: { QUORUMBLE_TESTS: plan.tier, QUORUMBLE_STAGE: name },
     live: true
   })
   const report = readReport(file)
   const script = `npm run test:${kind} --`
   // The specs of one file share a room and build on each other, so the whole file is replayed.
   const commands = replayCommandsFor(report, root, script, { wholeFiles: kind === 'e2e' })
-  const wholeStage = `QUORUMBLE_TESTS=${plan.tier} ${script} ${plan[kind].map(option => `'${option}'`).join(' ')}`
-  record(kind, result, countVitest(report, result.ok), commands.length > 0 ? commands : [wholeStage])
-  const files = slowestFiles(report, root).filter(({ seconds }, index) => index < SLOWEST_FILE_COUNT && seconds >= 1)
-  if (files.length > 0)
-    console.log(`      slowest: ${files.map(each => `${each.file} ${each.seconds.toFixed(0)} s`).join(', ')}`)
+  const wholeStage = `QUORUMBLE_TESTS=${plan.tier} ${script} ${options.map(option => `'${option}'`).join(' ')}`
+  const count = countVitest(report, result.ok)
+  record(name, result, count, commands.length > 0 ? commands : [wholeStage], describeSlowestFiles(report, root))
 }
 
 /** @param {import('./testPlan.mjs').Simulation} simulation */
@@ -132,7 +152,7 @@ async function runSimulation({ name, script, options }) {
     script === 'sim'
       ? [...SIMULATOR_GC_FLAGS, await programFile('simulator'), '--trust-own']
       : ['--import', 'tsx', 'scripts/test/longRun.ts']
-  const result = await runCommand([process.execPath, ...program, ...options.split(' ')], {
+  const result = await runComputation([process.execPath, ...program, ...options.split(' ')], {
     timeoutMs: scaledTimeout(TIMEOUT_MS.sim)
   })
   recordSingle(`simulator: ${name}`, `npm run ${script} -- ${options}${script === 'sim' ? ' --trust-own' : ''}`, result)
@@ -145,11 +165,15 @@ async function runAllSuites(kind, script) {
     timeoutMs: scaledTimeout(TIMEOUT_MS[kind]),
     live: true
   })
-  record(kind, result, countSummary(result.output, result.ok), [`npm run test:${kind} -- --all`])
+  const report = readReport(suiteReportFile(kind))
+  const commands = replayCommandsFor(report, root, `npm run test:${kind} --`, { wholeFiles: true })
+  const wholeStage = `npm run test:${kind} -- --all`
+  const count = countSummary(result.output, result.ok)
+  record(kind, result, count, commands.length > 0 ? commands : [wholeStage], describeSlowestFiles(report, root))
 }
 
 async function runModel() {
-  const result = await runCommand([process.execPath, '--import', 'tsx', 'model/check.ts'], {
+  const result = await runComputation([process.execPath, '--import', 'tsx', 'model/check.ts'], {
     timeoutMs: scaledTimeout(TIMEOUT_MS.model)
   })
   recordSingle('model', 'npm run model', result)
@@ -157,6 +181,8 @@ async function runModel() {
 
 /** @returns {never} */
 function finish() {
+  // The output of overlapping stages is interleaved, so their results are repeated together.
+  if (plan.overlaps) console.log(`\n${summary.join('\n')}`)
   if (replayCommands.length > 0) console.log(`\nTo replay the failures:\n${replayCommands.join('\n')}`)
   const { passed, failed } = sumCounts(counts)
   console.log(`\nFinished in ${process.uptime().toFixed(0)} s.\n${passed} passed, ${failed} failed`)
@@ -178,6 +204,8 @@ try {
 
 // The full plan includes the TURN spec. A shard may include it, and CI must not skip it.
 if (plan === FULL_PLAN || (plan.tier === 'all' && process.env.CI)) installCoturn()
+// Debian installs one set of packages at a time, and the model may start while a suite installs its own.
+if (plan.model) ensureSpin()
 
 const build = await runCommand([...toolCommand('vite'), 'build'], {
   timeoutMs: scaledTimeout(TIMEOUT_MS.build),
@@ -191,15 +219,39 @@ await programFile('simulator')
 
 const jobs = [
   ...(plan.checks ? CHECK_NAMES : []).map(
-    name => async () => recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name))
+    name => async () =>
+      recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name, runComputation))
   ),
   ...plan.simulations.map(simulation => () => runSimulation(simulation)),
   ...(plan.model ? [runModel] : [])
 ]
-// Run one other job at a time while the unit tests run, and two at a time once they have finished.
-await Promise.all([runVitest('unit', 'vitest.config.ts').then(() => drainJobs(jobs)), drainJobs(jobs)])
-// Browser specs run in real time, so they get the machine to themselves.
-await runVitest('e2e', 'e2e/vitest.config.ts')
-if (plan.browsers) await runAllSuites('browsers', 'scripts/test/testBrowsers.mjs')
-if (plan.networks) await runAllSuites('networks', 'scripts/test/testNetworks.mjs')
+
+if (plan.overlaps) await Promise.all([runRealTimeStages(), runComputeStages()])
+else {
+  // Run one other job at a time while the unit tests run, and two at a time once they have finished.
+  await Promise.all([runVitest('unit').then(() => drainJobs(jobs)), drainJobs(jobs)])
+  await runVitest('e2e')
+}
 finish()
+
+/**
+ * Runs the stages that depend on real time, two at once. The browser specs run beside the network
+ * suites, which mostly wait for blocks and for outages to end.
+ */
+async function runRealTimeStages() {
+  await Promise.all([
+    runVitest('unit', { filters: UNIT_FILTERS.realTime }),
+    runAllSuites('browsers', 'scripts/test/testBrowsers.mjs')
+  ])
+  await Promise.all([runVitest('e2e'), runAllSuites('networks', 'scripts/test/testNetworks.mjs')])
+}
+
+/** Runs the stages that need only the CPU. They fill the time in which the others wait. */
+async function runComputeStages() {
+  await Promise.all([
+    runVitest('unit', { name: 'compute', filters: UNIT_FILTERS.compute, run: runComputation }).then(() =>
+      drainJobs(jobs)
+    ),
+    drainJobs(jobs)
+  ])
+}

@@ -54,12 +54,13 @@ export const CHECK_NAMES = Object.keys(CHECKS)
 /**
  * Runs the commands of a check, and stops at the first that fails.
  * @param {string} name one of CHECK_NAMES
+ * @param {typeof runCommand} [run] runs one command
  * @returns {Promise<import('../build/runCommand.mjs').CommandResult>}
  */
-export async function runCheck(name) {
+export async function runCheck(name, run = runCommand) {
   const sum = { ok: true, seconds: 0, timedOut: false, output: '' }
   for (const command of CHECKS[name]?.() ?? []) {
-    const { ok, seconds, timedOut, output } = await runCommand(command, { timeoutMs: scaledTimeout(TOOL_TIMEOUT_MS) })
+    const { ok, seconds, timedOut, output } = await run(command, { timeoutMs: scaledTimeout(TOOL_TIMEOUT_MS) })
     sum.seconds += seconds
     sum.output += output
     if (!ok) return { ...sum, ok, timedOut }

@@ -5,10 +5,11 @@ import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 /**
- * Packages whose systemd service, of the same name, would start listening on every interface. The
- * tests run these programs themselves. Without systemd, Debian leaves the service off.
+ * The packages whose systemd service would start listening on every interface, with the name of
+ * that service. The tests run these programs themselves. Without systemd, Debian leaves it off.
+ * @type {Record<string, string>}
  */
-const UNWANTED_SERVICES = ['coturn']
+const UNWANTED_SERVICES = { coturn: 'coturn', 'nginx-light': 'nginx' }
 
 /**
  * @param {string[]} commands
@@ -48,7 +49,7 @@ export function installOnDebian(packages) {
   console.log(`Installing the Debian packages ${packages.join(', ')}.`)
   const asRoot = (/** @type {string[]} */ ...command) => runInstaller([...prefix, ...command])
   if (!asRoot('apt-get', 'update')) return
-  const services = which(['systemctl']) ? packages.filter(name => UNWANTED_SERVICES.includes(name)) : []
+  const services = which(['systemctl']) ? packages.flatMap(name => UNWANTED_SERVICES[name] ?? []) : []
   // A masked service cannot start during the installation, and a disabled one does not start at boot.
   if (services.length > 0 && !asRoot('systemctl', 'mask', ...services)) return
   asRoot('apt-get', 'install', '-y', '--no-install-recommends', ...packages)

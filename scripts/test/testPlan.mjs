@@ -10,13 +10,24 @@
  * @property {string[]} unit Vitest options for the unit tests
  * @property {string[]} e2e Vitest options for the browser specs
  * @property {Simulation[]} simulations
- * @property {boolean} browsers whether to run `npm run test:browsers`
- * @property {boolean} networks whether to run `npm run test:networks`
+ * @property {boolean} overlaps whether to add the cross-browser and network suites, and run stages
+ *   that wait beside stages that compute
  * @property {boolean} model whether to run `npm run model`
  */
 
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
 export const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
+
+/**
+ * The folders whose unit tests only compute. No test in them may wait for real time, because `npm
+ * run test:all` runs them at low priority.
+ */
+const COMPUTE_FOLDERS = ['src/sim/', 'src/core/', 'src/app/features/lab/']
+/** The Vitest options that select those unit tests, and all others. */
+export const UNIT_FILTERS = {
+  compute: COMPUTE_FOLDERS,
+  realTime: COMPUTE_FOLDERS.map(folder => `--exclude=${folder}**`)
+}
 
 const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
 const OTHER_MODES = [
@@ -48,16 +59,19 @@ const eachFamily = seeds => FAMILIES.map(family => fixedMixRun(family, `--family
  */
 const DETERMINISM = { name: 'one seed twice', script: 'sim:long', options: '--seeds 1 --seed-start 1' }
 
-/** @type {Simulation[]} */
+/**
+ * A few fixed seeds of each configuration. The nightly `npm run sim:long` runs them in bulk.
+ * @type {Simulation[]}
+ */
 const ALL_SIMULATIONS = [
   { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 2' },
   { name: 'room mix, nine nodes', script: 'sim', options: '--mix room --nodes 9 --minutes 2 --seeds 2 --seed-start 1' },
   DETERMINISM,
-  ...eachFamily(4),
-  ...FAMILIES.map(family => fixedMixRun(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 4)),
+  ...eachFamily(2),
+  ...FAMILIES.map(family => fixedMixRun(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 2)),
   // With seven nodes, the run can also tolerate an honest node that loses its storage.
-  ...FAMILIES.map(family => fixedMixRun(`${family}, seven nodes`, `--family ${family} --nodes 7`, 2)),
-  ...OTHER_MODES.map(mode => fixedMixRun(mode.replace(' --mode ', ':'), `--family ${mode} --nodes 4`, 3))
+  ...FAMILIES.map(family => fixedMixRun(`${family}, seven nodes`, `--family ${family} --nodes 7`, 1)),
+  ...OTHER_MODES.map(mode => fixedMixRun(mode.replace(' --mode ', ':'), `--family ${mode} --nodes 4`, 2))
 ]
 
 /**
@@ -79,8 +93,7 @@ export const QUICK_PLAN = {
   unit: ['--tags-filter=!slow'],
   e2e: ['--tags-filter=quick'],
   simulations: [...eachFamily(1), DETERMINISM],
-  browsers: false,
-  networks: false,
+  overlaps: false,
   model: false
 }
 
@@ -91,8 +104,7 @@ export const FULL_PLAN = {
   unit: [],
   e2e: [],
   simulations: ALL_SIMULATIONS,
-  browsers: true,
-  networks: true,
+  overlaps: true,
   model: true
 }
 
@@ -113,8 +125,7 @@ export function shardPlan({ index, count }) {
     unit: options,
     e2e: options,
     simulations,
-    browsers: false,
-    networks: false,
+    overlaps: false,
     model: index === count
   }
 }

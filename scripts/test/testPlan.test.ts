@@ -1,9 +1,11 @@
+import { execFile } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createVitest, parseCLI } from 'vitest/node'
-import { root } from '../build/runCommand.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './testPlan.mjs'
+import { root, toolCommand } from '../build/runCommand.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, UNIT_FILTERS } from './testPlan.mjs'
 import { sampleOf } from './tier.mjs'
 
 const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shardPlan({ index: i + 1, count }))
@@ -55,6 +57,16 @@ describe('the test shards together', () => {
       await vitest.close()
     }
   })
+})
+
+it('npm run test:all runs every unit test file in exactly one of its two stages', { tags: 'slow' }, async () => {
+  const filesOf = async (filters: string[]) => {
+    const args = [...toolCommand('vitest').slice(1), 'list', ...filters, '--filesOnly', '--json']
+    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root })
+    return (JSON.parse(stdout) as { file: string }[]).map(({ file }) => file)
+  }
+  const files = [...(await filesOf(UNIT_FILTERS.compute)), ...(await filesOf(UNIT_FILTERS.realTime))]
+  expect(files.toSorted()).toEqual(findFiles('.test.ts').toSorted())
 })
 
 it('npm test simulates every consensus family', () => {

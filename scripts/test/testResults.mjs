@@ -64,15 +64,21 @@ export function sumCounts(counts) {
   return sum
 }
 
+/** A summary names at most this many files, and only those that took at least this long. */
+const SLOWEST_FILES = { count: 10, minSeconds: 10 }
+
 /**
  * @param {unknown} report
  * @param {string} root
- * @returns {{file: string, seconds: number}[]} all test files, slowest first
+ * @returns {string[]} one line for each of the slowest test files, slowest first
  */
-export const slowestFiles = (report, root) =>
+export const describeSlowestFiles = (report, root) =>
   filesOf(report)
     .map(({ name, startTime, endTime }) => ({ file: relative(root, name), seconds: (endTime - startTime) / 1000 }))
+    .filter(({ seconds }) => seconds >= SLOWEST_FILES.minSeconds)
     .sort((a, b) => b.seconds - a.seconds)
+    .slice(0, SLOWEST_FILES.count)
+    .map(({ file, seconds }) => `${seconds.toFixed(0).padStart(4)} s  ${file}`)
 
 /**
  * Quotes text for a POSIX shell.

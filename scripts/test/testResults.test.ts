@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { countSummary, countVitest, replayCommandsFor, slowestFiles, sumCounts } from './testResults.mjs'
+import { countSummary, countVitest, describeSlowestFiles, replayCommandsFor, sumCounts } from './testResults.mjs'
 
 const file = (status: string, ...tests: string[]) => ({
   status,
@@ -70,13 +70,13 @@ describe('run summary', () => {
         name: '/q/src/a.test.ts',
         status: 'failed',
         startTime: 1000,
-        endTime: 3500,
+        endTime: 13_000,
         assertionResults: [
           { ...test("R5: it's (so) fast", 'failed'), failureMessages: ['Error: too slow\n    at a.test.ts:1'] },
           test('b', 'passed')
         ]
       },
-      { name: '/q/src/b.test.ts', status: 'failed', startTime: 1000, endTime: 9000, assertionResults: [] },
+      { name: '/q/src/b.test.ts', status: 'failed', startTime: 1000, endTime: 81_000, assertionResults: [] },
       {
         name: '/q/src/c.test.ts',
         status: 'passed',
@@ -87,12 +87,8 @@ describe('run summary', () => {
     ]
   }
 
-  it('lists the slowest files first', () => {
-    expect(slowestFiles(report, '/q')).toEqual([
-      { file: 'src/b.test.ts', seconds: 8 },
-      { file: 'src/a.test.ts', seconds: 2.5 },
-      { file: 'src/c.test.ts', seconds: 0 }
-    ])
+  it('lists the slowest files first, and leaves out fast ones', () => {
+    expect(describeSlowestFiles(report, '/q')).toEqual(['  80 s  src/b.test.ts', '  12 s  src/a.test.ts'])
   })
 
   it('gives a rerun command and the failure reason for each failed test, and a rerun command for each file that failed to load', () => {
@@ -110,7 +106,7 @@ describe('run summary', () => {
   })
 
   it('lists no slow files and no rerun commands if the test run wrote no report', () => {
-    expect(slowestFiles(null, '/q')).toEqual([])
+    expect(describeSlowestFiles(null, '/q')).toEqual([])
     expect(replayCommandsFor(null, '/q', 'npm run test:unit --')).toEqual([])
   })
 })

@@ -55,8 +55,7 @@ describe('mining pool', () => {
       expect(earned[0] + earned[1]).toBe((made[0] + made[1]) * reward)
       // The earnings have the same 1 : 2 ratio as the plots.
       expect(earned[0] / (earned[0] + earned[1])).toBeCloseTo(1 / 3, 1)
-    },
-    60_000
+    }
   )
 
   it("divides an alliance's part of the block reward equally among the proposer's allies while no member has proved disk space", () => {

@@ -173,8 +173,7 @@ describe('voting weight by proved disk space', () => {
       expect(third / (first + second + third)).toBeCloseTo(1 / 2, 1)
       expect(first / (first + second + third)).toBeCloseTo(1 / 4, 1)
       expect(tip.state.sets.at(-1).weights.has(toHex(adversary.publicKey))).toBe(false)
-    },
-    60_000
+    }
   )
 
   /**

@@ -82,8 +82,7 @@ describe('LabRun', () => {
           for (const { height, maker } of winners) expect([height > 0, maker >= 0 && maker < 5]).toEqual([true, true])
         }
       }
-    },
-    60_000
+    }
   )
 
   it.each<[string, LabAction, Partial<MessageRecord>]>([

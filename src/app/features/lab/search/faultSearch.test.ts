@@ -33,7 +33,7 @@ describe('fault search', () => {
     expect(found.what).toBe('fork')
     expect(found.script.acts.length).toBeLessThanOrEqual(5)
     expect(found.script.acts.some(act => act.do === 'lie')).toBe(true)
-  }, 120_000)
+  })
 
   it('finds no failure when fewer than a third of the nodes are Byzantine', async () => {
     for (const byzantineCount of [0, 1]) {
@@ -43,7 +43,7 @@ describe('fault search', () => {
         `${byzantineCount} Byzantine nodes`
       ).toBeNull()
     }
-  }, 120_000)
+  })
 
   it('runs the search in a background worker and closes the worker on completion or failure', async () => {
     const random = new Random(4)
@@ -72,5 +72,5 @@ describe('fault search', () => {
       null,
       'The worker has ended.'
     ])
-  }, 120_000)
+  })
 })

@@ -1,0 +1,12 @@
+import { getPriority } from 'node:os'
+import { expect, it } from 'vitest'
+import { runCommand } from '../build/runCommand.mjs'
+import { withLowPriority } from './lowPriority.mjs'
+import { scaledTimeout } from './timeouts.mjs'
+
+it.skipIf(process.platform === 'win32')('lowers the priority of a command and passes its arguments on', async () => {
+  const script = 'console.log(os.getPriority(), process.argv[1])'
+  const command = withLowPriority([process.execPath, '--eval', script, 'two $words'])
+  const { output } = await runCommand(command, { timeoutMs: scaledTimeout(10_000), env: { FORCE_COLOR: '0' } })
+  expect(output).toContain(`${Math.min(19, getPriority() + 10)} two $words`)
+})
