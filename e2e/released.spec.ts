@@ -1,4 +1,4 @@
-/** Tests that the page can open a Chromium profile and a saved class written by release 9675733. */
+/** Tests that the page can open the Chromium profiles and saved classes that releases wrote. */
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -17,25 +17,27 @@ import { scaleTimeout } from './support/wait'
 /** Browser storage is tied to an origin, so the page must be served at its original address. */
 const ORIGINAL_HOST = '127.0.0.1:8320'
 const START_MS = 60_000
+
+const sample = (name: string) => fileURLToPath(new URL(`../vectors/released/${name}`, import.meta.url))
+
+let host: StaticServer
+let page: Page
+
 /**
- * A time shortly after the profile was written, so that the result does not depend on today's date.
+ * Opens the page in a release's profile for the specs of one group.
+ * @param reopenedAt a time shortly after the profile was written, so that the result does not depend
+ *   on today's date
  */
-const REOPENED_AT = 1_798_239_600_000
-
-const sample = (name: string) => fileURLToPath(new URL(`../vectors/released/9675733/${name}`, import.meta.url))
-
-describe('browser data from release 9675733', () => {
-  let host: StaticServer
+function useProfile(release: string, reopenedAt: number): void {
   let profile: string
   let context: BrowserContext
-  let page: Page
 
   beforeAll(async () => {
-    host = await startStaticServer('/', `const { now } = Date; Date.now = () => now() + ${REOPENED_AT - Date.now()}`)
+    host = await startStaticServer('/', `const { now } = Date; Date.now = () => now() + ${reopenedAt - Date.now()}`)
     profile = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
     execFileSync('tar', ['-xzf', '-', '--no-same-owner'], {
       cwd: profile,
-      input: await readFile(sample('browser/profile-static-8320.tar.gz'))
+      input: await readFile(sample(`${release}/browser/profile-static-8320.tar.gz`))
     })
     context = await chromium.launchPersistentContext(
       profile,
@@ -49,14 +51,18 @@ describe('browser data from release 9675733', () => {
     await host?.stop()
     if (profile) await rm(profile, { recursive: true, force: true, maxRetries: 5 })
   })
+}
 
-  const report = (name: string, body: () => Promise<void>) =>
-    withReport(
-      name,
-      () => [page],
-      () => host.missed.join('\n'),
-      body
-    )
+const report = (name: string, body: () => Promise<void>) =>
+  withReport(
+    name,
+    () => [page],
+    () => host.missed.join('\n'),
+    body
+  )
+
+describe('browser data from release 9675733', () => {
+  useProfile('9675733', 1_798_239_600_000)
 
   it('restores the agent with its key, its chain and its proof-of-space plot', () =>
     report('released-agent', async () => {
@@ -85,9 +91,32 @@ describe('browser data from release 9675733', () => {
   it('opens the saved class', () =>
     report('released-class', async () => {
       await showScreen(page, '#/class/past')
-      await page.getByLabel('Open a saved class').setInputFiles(sample('class/quorumble-class.json'))
+      await page.getByLabel('Open a saved class').setInputFiles(sample('9675733/class/quorumble-class.json'))
       await page.getByText('Replay: the class as it was').waitFor()
       await page.getByRole('slider').press('End')
       await page.getByText('Is block 10 final?').first().waitFor()
+    }))
+})
+
+describe('browser data from release de6050d3', () => {
+  useProfile('de6050d3', 1_798_334_500_000)
+
+  it('restores the testnet with its four nodes, and continues its chain', () =>
+    report('released-testnet', async () => {
+      const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 5, START_MS)
+      expect(status).toMatchObject({ name: 'Fern-62', agentId: '134d0092c94921343547165ce5a9d53dff539efb' })
+      expect(await hashAt(page, 5)).toBe('8a93b1c8997d6e89cf0dbc8776ce5fbbec5fdb4063e6bef277c22f0aefe9f200')
+      await showScreen(page, '#/testnet')
+      for (const name of ['Vole-95', 'Basil-64', 'Otter-69']) await page.getByRole('row', { name }).waitFor()
+      await waitForStatus(page, 'new final blocks', each => each.finalHeight > status.finalHeight + 2, START_MS)
+    }))
+
+  it('opens the saved class', () =>
+    report('released-second-class', async () => {
+      await showScreen(page, '#/class/past')
+      await page.getByLabel('Open a saved class').setInputFiles(sample('de6050d3/class/quorumble-class.json'))
+      await page.getByText('Replay: the class as it was').waitFor()
+      await page.getByRole('slider').press('End')
+      await page.getByText('Zoë').first().waitFor()
     }))
 })

@@ -1,20 +1,11 @@
-/** Provides access to the sample files that release 9675733 wrote (vectors/released/README.md). */
+/** Provides access to the sample files that releases wrote (vectors/released/README.md). */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
-import { onTestFinished } from 'vitest'
-
-export const samplePath = (name: string): string =>
-  fileURLToPath(new URL(`../../vectors/released/9675733/${name}`, import.meta.url))
-
-/** Reads a sample as text, and decompresses it if its name ends in `.gz`. */
-export function sampleText(name: string): string {
-  const bytes = readFileSync(samplePath(name))
-  return (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString()
-}
+import { onTestFinished, vi } from 'vitest'
 
 /** Creates an empty folder that is removed when the current test ends. */
 export function scratchFolder(): string {
@@ -23,9 +14,59 @@ export function scratchFolder(): string {
   return folder
 }
 
-/** @returns a scratch folder with the contents of the archive */
-export function unpack(name: string): string {
-  const folder = scratchFolder()
-  execFileSync('tar', ['-xzf', '-'], { cwd: folder, input: readFileSync(samplePath(name)) })
-  return folder
+/** The files of one release. */
+class Samples {
+  /** @param writtenAt a time a few minutes after the release wrote its last file */
+  constructor(
+    readonly release: string,
+    private readonly writtenAt: number
+  ) {}
+
+  path(name: string): string {
+    return fileURLToPath(new URL(`../../vectors/released/${this.release}/${name}`, import.meta.url))
+  }
+
+  /** Reads a sample as text, and decompresses it if its name ends in `.gz`. */
+  text(name: string): string {
+    const bytes = readFileSync(this.path(name))
+    return (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString()
+  }
+
+  /** @returns a scratch folder with the contents of the archive */
+  unpack(name: string): string {
+    const folder = scratchFolder()
+    execFileSync('tar', ['-xzf', '-'], { cwd: folder, input: readFileSync(this.path(name)) })
+    return folder
+  }
+
+  /**
+   * Sets the clock to just after the files were written, so that a test does not depend on today's
+   * date. For example, the server closes a class after thirty idle minutes.
+   * @returns a function that restores the clock
+   */
+  setClock(): () => void {
+    const realNow = Date.now
+    const offset = this.writtenAt - realNow()
+    const spy = vi.spyOn(Date, 'now').mockImplementation(() => realNow() + offset)
+    return () => spy.mockRestore()
+  }
+}
+
+export const RELEASE_9675733 = new Samples('9675733', 1_798_239_600_000)
+export const RELEASE_DE6050D3 = new Samples('de6050d3', 1_798_334_500_000)
+
+/**
+ * Lists every field of a JSON value as `path: type`. A null field has no type, and all items of an
+ * array have the same path.
+ */
+export function fieldsOf(value: unknown, path = ''): string[] {
+  if (value === null) return [path]
+  const own = [path, `${path}: ${Array.isArray(value) ? 'array' : typeof value}`]
+  if (typeof value !== 'object') return own
+  return [
+    ...own,
+    ...Object.entries(value).flatMap(([key, field]) =>
+      fieldsOf(field, Array.isArray(value) ? `${path}[]` : `${path}.${key}`)
+    )
+  ]
 }
